@@ -24,9 +24,9 @@ pub static DEMOS: &[&dyn Figure] = &LIST;
 
 /// If this array had no name, every crate that points into it would compile the demos' generic code again.
 static LIST: [&dyn Figure; 9] = [
-    &Entry::<raft::figures::RaftElection>::NEW,
-    &Entry::<raft::figures::RaftLog>::NEW,
-    &Entry::<raft::figures::RaftMembership>::NEW,
+    &Entry::<raft::demo::RaftElection>::NEW,
+    &Entry::<raft::demo::RaftLog>::NEW,
+    &Entry::<raft::demo::RaftMembership>::NEW,
     &Entry::<paxos::Paxos>::NEW,
     &Entry::<leader_election::LeaderElection>::NEW,
     &Entry::<lock::Lock>::NEW,

@@ -3,7 +3,7 @@
 //! model](https://etcd.io/docs/v3.6/learning/data_model/)).
 //!
 //! The [store](demos_parts::store) responds as etcd does, which `tests/coordination` verifies. [`node`] runs it on a
-//! node, with a shop that watches it and desks that update it. [`truth`] is the ghost state, and `scenarios` has the
+//! node, with a shop that watches it and desks that update it. `ghost` is the ghost state, and `scenarios` has the
 //! guided runs.
 //!
 //! Simplifications:
@@ -14,13 +14,15 @@
 //! - A lease lasts 500 ms. Real TTLs are whole seconds.
 
 mod beats;
-mod drawing;
-mod facts;
+mod ghost;
 pub mod node;
+mod released;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
-pub mod truth;
+
+pub use released::*;
 
 use crate::beats::Step;
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
@@ -34,10 +36,10 @@ use demos_engine::scene::{Color, Fact, Scene};
 use demos_engine::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
 use demos_engine::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 use demos_parts::store::{Store, Version};
+use ghost::Truth;
 use node::{
     Command, DESKS, Desk, Message, Node, PRICE, Raise, Rules, SHOP, STORE, Server, Shop, key_of, price,
 };
-use truth::Truth;
 
 /// The initial price.
 const FIRST_PRICE: u32 = 10;
@@ -190,8 +192,8 @@ impl Demo for Etcd {
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
         let claim =
             "writes succeed, the watcher catches up, and a client has a key if and only if it is registered";
-        let liveness = Liveness::new(claim, 4_000, |world, _, since| truth::unrecovered(world, since))
-            .since(|world, _| truth::revision(world))
+        let liveness = Liveness::new(claim, 4_000, |world, _, since| ghost::unrecovered(world, since))
+            .since(|world, _| ghost::revision(world))
             .after(|_| vec![Intervention::Request(DESKS[0], RAISE)]);
         // Check liveness only if `attach` is on. Otherwise, a key is expected to outlive its client.
         self.rules.attach.then_some(liveness)
@@ -214,11 +216,11 @@ impl Demo for Etcd {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(self.rules, moment)
+        scene::draw(self.rules, moment)
     }
 
     fn facts(&self, world: &World<Node>, _: &Truth, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        facts::of(world, change).into_iter().collect()
+        scene::facts::of(world, change).into_iter().collect()
     }
 
     fn beats(&self, world: &World<Node>, _: &Truth, action: Action, change: &Change<Node>) -> Vec<Beat> {

@@ -7,10 +7,9 @@
 //! Not modeled: repairing the ring after a crash, and a replicated store.
 
 mod beats;
-mod drawing;
-mod history;
 pub mod node;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 
@@ -226,7 +225,7 @@ impl Demo for LeaderElection {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(self, moment)
+        scene::draw(self, moment)
     }
 
     fn facts(
@@ -236,7 +235,7 @@ impl Demo for LeaderElection {
         action: Action,
         change: &Change<Node>,
     ) -> Vec<Fact> {
-        history::facts(world, action, change)
+        scene::history::facts(world, action, change)
     }
 
     fn beats(&self, world: &World<Node>, _: &Reigns, action: Action, change: &Change<Node>) -> Vec<Beat> {

@@ -1,7 +1,7 @@
 //! The beats of free play. An order's topic is its client, and an episode ends when Storage decides on a write.
 
-use super::facts::{ClientEvent, Outcome};
 use super::node::{FILE, LOCK, Message, Node, Phase, Timer, holder};
+use super::scene::facts::{ClientEvent, Outcome};
 use super::{CLIENTS, Lock};
 use crate::beats::{Step, is_active, obstacle, requester};
 use demos_engine::figure::Moment;

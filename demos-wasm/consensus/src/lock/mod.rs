@@ -3,20 +3,20 @@
 //! lock service”, OSDI 2006, §2.4; Kleppmann, “How to do distributed locking”, 2016).
 //!
 //! [`node`] is the protocol. As in etcd, the lock is a key with a lease in a [store](demos_parts::store), and tokens
-//! are the store's revisions. [`truth`] is the ghost state, and `scenarios` has the guided runs.
+//! are the store's revisions. `ghost` is the ghost state, and `scenarios` has the guided runs.
 //!
 //! Not modeled: lease renewal and a replicated lock service.
 
 mod beats;
-mod drawing;
-mod facts;
-mod history;
+mod ghost;
 pub mod node;
-pub(crate) mod products;
+mod released;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
-pub mod truth;
+
+pub use released::*;
 
 use crate::beats::Step;
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
@@ -30,8 +30,8 @@ use demos_engine::sim::{Action, Change, CommandId, Node as Place, NodeId, World}
 use demos_engine::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
 use demos_parts::store::{Revision, Store};
+use ghost::Truth;
 use node::{FILE, File, LOCK, Message, Node, Order, Phase, Rules, Till};
-use truth::Truth;
 
 const CLIENTS: [NodeId; 2] = [NodeId(2), NodeId(3)];
 
@@ -203,7 +203,7 @@ impl Demo for Lock {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(self.rules, moment)
+        scene::draw(self.rules, moment)
     }
 
     fn facts(
@@ -213,7 +213,7 @@ impl Demo for Lock {
         action: Action,
         change: &Change<Node>,
     ) -> Vec<Fact> {
-        facts::facts(world, action, change)
+        scene::facts::facts(world, action, change)
     }
 
     fn beats(&self, world: &World<Node>, _: &Truth, action: Action, change: &Change<Node>) -> Vec<Beat> {

@@ -2,20 +2,21 @@
 //! §2).
 //!
 //! Every server plays all three roles in the paper: it proposes the values that it is asked to, accepts or rejects
-//! proposals, and learns the chosen value. [`node`] contains the protocol, [`votes`] the ghost state for the
+//! proposals, and learns the chosen value. [`node`] contains the protocol, `ghost` the ghost state for the
 //! invariants, and `scenarios` the guided runs.
 //!
 //! Not modeled: a log of many decisions (§3), and learners that ask which value was chosen while they were down.
 
-mod ballots;
 mod beats;
-mod drawing;
-mod focus;
+mod ghost;
 pub mod node;
+mod released;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
-pub mod votes;
+
+pub use released::*;
 
 use crate::beats::Step;
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
@@ -28,8 +29,8 @@ use demos_engine::scene::{Fact, Scene};
 use demos_engine::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
+use ghost::Votes;
 use node::{Command, Message, Node, Rules, Value, name};
-use votes::Votes;
 
 /// The values that servers can be asked to propose.
 const VALUES: [Value; 3] = ['a', 'b', 'c'];
@@ -203,11 +204,14 @@ impl Demo for Paxos {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(self.rules, moment)
+        scene::draw(self.rules, moment)
     }
 
     fn facts(&self, world: &World<Node>, votes: &Votes, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        ballots::facts(world, change).into_iter().chain(focus::topic(world, votes, change)).collect()
+        scene::ballots::facts(world, change)
+            .into_iter()
+            .chain(scene::focus::topic(world, votes, change))
+            .collect()
     }
 
     fn beats(&self, world: &World<Node>, _: &Votes, action: Action, change: &Change<Node>) -> Vec<Beat> {

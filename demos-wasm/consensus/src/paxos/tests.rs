@@ -1,7 +1,7 @@
 //! Step-by-step tests of the paper's claims. The tests shared by all demos are in `tests/every_demo.rs`.
 
+use super::ghost::Votes;
 use super::node::{Ballot, Command, Message, Node, Rules};
-use super::votes::Votes;
 use crate::registered;
 use demos_engine::conformance::cases;
 use demos_engine::sim::{Action, NodeId, World};

@@ -1,8 +1,8 @@
 //! The options of the three Raft demos. Each demo offers a different subset, so the options are constants instead of
 //! fields of one struct.
 
-use super::config::{Additions, Config, Reads, Rules, Transition};
-use super::configuration::{Configuration, Servers};
+use super::node::config::{Additions, Config, Reads, Rules, Transition};
+use super::node::configuration::{Configuration, Servers};
 use demos_engine::choices;
 use demos_engine::figure::{OptionKind, OptionLabel, OptionSpec, Values};
 use demos_engine::options::OptionValue;

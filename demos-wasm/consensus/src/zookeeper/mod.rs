@@ -2,7 +2,7 @@
 //! others, “ZooKeeper: Wait-free coordination for Internet-scale systems”, USENIX ATC 2010, §2.4).
 //!
 //! The [tree](demos_parts::znodes) responds as ZooKeeper does, which `tests/coordination` verifies. [`node`] wraps it
-//! in a server and adds the clients that wait for the lock. [`truth`] contains the ghost state for the invariants, and
+//! in a server and adds the clients that wait for the lock. `ghost` contains the ghost state for the invariants, and
 //! `scenarios` the guided runs. Reads from followers are covered by [`zookeeper_reads`](crate::zookeeper_reads).
 //!
 //! Simplifications:
@@ -15,12 +15,15 @@
 //! - The work that a client does while it holds the lock is the subject of [`lock`](crate::lock).
 
 mod beats;
-mod drawing;
+mod ghost;
 pub mod node;
+mod released;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
-pub mod truth;
+
+pub use released::*;
 
 use crate::beats::Step;
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
@@ -34,8 +37,8 @@ use demos_engine::scene::drawing::Icon;
 use demos_engine::scene::{Color, Fact, Scene};
 use demos_engine::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use demos_engine::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
+use ghost::Truth;
 use node::{Message, Node, Phase, QUEUE, Rules, SERVER, Server, Till, number, znode};
-use truth::Truth;
 
 const LEAVE: CommandId = CommandId::new("leave");
 
@@ -197,7 +200,7 @@ impl Demo for ZooKeeper {
         // Check liveness only if both rules are enabled, because otherwise an abandoned znode is expected to block the
         // queue.
         (self.rules.once && self.rules.ephemeral)
-            .then(|| liveness.since(|world, _| truth::next_number(world)))
+            .then(|| liveness.since(|world, _| ghost::next_number(world)))
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, _: Action, change: &Change<Node>) {
@@ -217,11 +220,11 @@ impl Demo for ZooKeeper {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(self.rules, moment)
+        scene::draw(self.rules, moment)
     }
 
     fn facts(&self, _: &World<Node>, _: &Truth, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        drawing::facts(change)
+        scene::facts(change)
     }
 
     fn beats(&self, world: &World<Node>, _: &Truth, action: Action, change: &Change<Node>) -> Vec<Beat> {

@@ -1,7 +1,7 @@
 //! The guided runs and missions.
 
+use super::ghost::holders;
 use super::node::{Phase, SERVER, Till, number};
-use super::truth::holders;
 use super::{LEAVE, Options, ZooKeeper};
 use demos_engine::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};

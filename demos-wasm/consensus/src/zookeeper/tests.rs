@@ -1,8 +1,8 @@
 //! Tests specific to this demo. The tests shared by all demos are in `tests/every_demo.rs`, and the comparison with a
 //! real ZooKeeper is in `tests/coordination`.
 
+use super::ghost::holders;
 use super::node::{Message, Node, Phase, Rules, SERVER, Server, Till};
-use super::truth::holders;
 use super::{LEAVE, Options, ZooKeeper};
 use crate::registered;
 use demos_engine::figure::{Demo, Settings, Value};

@@ -1,7 +1,7 @@
 //! Reads from ZooKeeper followers, which are fast and ordered but may be stale (Hunt and others, “ZooKeeper: Wait-free
 //! coordination for Internet-scale systems”, USENIX ATC 2010, §2.3 and §4.4).
 //!
-//! [`node`] contains the protocol, including ZooKeeper's watches. [`truth`] contains the ghost state for the
+//! [`node`] contains the protocol, including ZooKeeper's watches. `ghost` contains the ghost state for the
 //! invariants, and `scenarios` the guided runs. The lock recipe is in [`zookeeper`](crate::zookeeper).
 //!
 //! Simplifications:
@@ -13,13 +13,15 @@
 //!   clients use heartbeats.
 
 mod beats;
-mod drawing;
-mod history;
+mod ghost;
 pub mod node;
+mod released;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
-pub mod truth;
+
+pub use released::*;
 
 use crate::beats::Step;
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
@@ -32,8 +34,8 @@ use demos_engine::scene::{Color, Fact, Scene};
 use demos_engine::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
 use demos_engine::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
+use ghost::Truth;
 use node::{Command, FOLLOWER, LEADER, Message, Node, OFFICE, Phase, Rules, SHOP, Server, Shop};
-use truth::Truth;
 
 const RAISE: CommandId = CommandId::new("raise");
 const READ: CommandId = CommandId::new("read");
@@ -174,7 +176,7 @@ impl Demo for ZooKeeperReads {
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
         // Issue one more write during the liveness check, to verify that the shop's watch still works.
         let liveness =
-            Liveness::new("the shop shows the latest price", 30_000, |world, _, _| truth::lag(world))
+            Liveness::new("the shop shows the latest price", 30_000, |world, _, _| ghost::lag(world))
                 .after(|_| vec![Intervention::Request(OFFICE, RAISE)]);
         self.rules.order.then_some(liveness)
     }
@@ -196,11 +198,11 @@ impl Demo for ZooKeeperReads {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(moment)
+        scene::draw(moment)
     }
 
     fn facts(&self, world: &World<Node>, truth: &Truth, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        history::facts(world, truth, change).into_iter().collect()
+        scene::history::facts(world, truth, change).into_iter().collect()
     }
 
     fn beats(&self, world: &World<Node>, _: &Truth, action: Action, change: &Change<Node>) -> Vec<Beat> {

@@ -1,7 +1,7 @@
 //! The guided runs and missions.
 
+use super::ghost::latest;
 use super::node::{FIRST_PRICE, FOLLOWER, LEADER, Message, Node, OFFICE, Phase, SHOP};
-use super::truth::latest;
 use super::{Options, RAISE, READ, SYNC, ZooKeeperReads};
 use demos_engine::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};

@@ -3,9 +3,9 @@
 
 use super::{
     Choices, Cue, Intervention, Judgement, NowOf, ONE_ENTRY, Question, Raft, Role, Scenario, ScenarioOf,
-    Term, all_started, almost_elected, applied_everywhere, asks, cut_off, first_leader, ids, is_quiet,
-    is_request, judge_election_race, leader, leader_or_first, list, next_to, nothing, opened_with_one_entry,
-    options, others, server, settled,
+    Term, all_started, almost_elected, applied_everywhere, cut_off, first_leader, ids, is_quiet, is_request,
+    judge_election_race, leader, leader_or_first, list, next_to, nothing, opened_with_one_entry, options,
+    others, requests, server, settled,
 };
 use demos_engine::sim::NodeId;
 
@@ -454,7 +454,7 @@ pub(super) const ONE_WAY: ScenarioOf<Raft> = Scenario {
             act: |now| {
                 let deaf = leader_or_first(now);
                 let cuts = others(now, deaf).map(|other| Intervention::Cut(other, deaf));
-                cuts.chain([Intervention::Request(deaf, asks::WRITE)]).collect()
+                cuts.chain([Intervention::Request(deaf, requests::WRITE)]).collect()
             },
             say: |now| {
                 format!(

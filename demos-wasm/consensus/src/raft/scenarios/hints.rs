@@ -2,8 +2,8 @@
 //! mission shows.
 
 use super::missions::{leading, majority, reach, requests, waits};
-use super::{NowOf, Raft, asks, leader, list, server, up};
-use crate::raft::config::Reads;
+use super::{NowOf, Raft, leader, list, requests, server, up};
+use crate::raft::node::config::Reads;
 use demos_engine::check::linearizability::{Kind, Outcome};
 use demos_engine::sim::{Links, NodeId};
 
@@ -88,9 +88,9 @@ pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
     }
     // Each write stores a higher value than all earlier writes, so an acknowledged write of a higher value means that
     // the old leader is stale.
-    let value = server(now, old).store.value(asks::X).0;
+    let value = server(now, old).store.value(requests::X).0;
     let is_stale = now.ghost.operations().operations().iter().any(|it| {
-        it.key == asks::X
+        it.key == requests::X
             && it.outcome == Outcome::Done
             && matches!(it.kind, Kind::Write(new) if new.0 > value)
     });

@@ -2,9 +2,9 @@
 
 use super::{
     C1, C2, Choices, Cue, Intervention, Judgement, LogIndex, NowOf, ONE_ENTRY, Question, Raft, S1, S1_LEADS,
-    S2, S3, S4, S5, Scenario, ScenarioOf, Term, all_started, applied_everywhere, asks, cut_off, first_leader,
-    has, ids, is_known_to_match, is_quiet, is_request, leader, leader_or_first, leads, list, minority,
-    nothing, opened_with_one_entry, options, response_count, server, settled,
+    S2, S3, S4, S5, Scenario, ScenarioOf, Term, all_started, applied_everywhere, cut_off, first_leader, has,
+    ids, is_known_to_match, is_quiet, is_request, leader, leader_or_first, leads, list, minority, nothing,
+    opened_with_one_entry, options, requests, response_count, server, settled,
 };
 use demos_engine::check::linearizability::Outcome;
 use demos_engine::sim::NodeId;
@@ -47,7 +47,7 @@ pub(super) const PARTITION: ScenarioOf<Raft> = Scenario {
             when: |now| applied_everywhere(now, 1),
             act: |now| {
                 let old = leader_or_first(now);
-                vec![cut_off(now, &minority(now, old)), Intervention::Request(old, asks::WRITE)]
+                vec![cut_off(now, &minority(now, old)), Intervention::Request(old, requests::WRITE)]
             },
             say: |now| {
                 let old = first_leader(now);
@@ -63,7 +63,7 @@ pub(super) const PARTITION: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| leader(now).is_some_and(|new| new != first_leader(now)),
-            act: |now| vec![Intervention::Request(leader_or_first(now), asks::WRITE)],
+            act: |now| vec![Intervention::Request(leader_or_first(now), requests::WRITE)],
             say: |now| {
                 let new = leader_or_first(now);
                 let old = server(now, first_leader(now));
@@ -143,7 +143,7 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
         Cue { when: all_started, act: |_| vec![Intervention::fire_timer(S1, None)], say: |_| String::new() },
         Cue {
             when: |now| leads(now, S1, 1) && settled(now),
-            act: |_| vec![Intervention::Request(S1, asks::WRITE)],
+            act: |_| vec![Intervention::Request(S1, requests::WRITE)],
             say: |_| String::new(),
         },
         Cue {
@@ -160,7 +160,7 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
                     Intervention::Cut(S1, S3),
                     Intervention::Cut(S1, S4),
                     Intervention::Cut(S1, S5),
-                    Intervention::Request(S1, asks::WRITE),
+                    Intervention::Request(S1, requests::WRITE),
                 ]
             },
             say: |_| {
@@ -183,7 +183,7 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
                 [S1, S2, S3, S4]
                     .map(|other| Intervention::Cut(S5, other))
                     .into_iter()
-                    .chain([Intervention::Request(S5, asks::WRITE)])
+                    .chain([Intervention::Request(S5, requests::WRITE)])
                     .collect()
             },
             say: |_| {
@@ -313,7 +313,7 @@ pub(super) const WRITE: ScenarioOf<Raft> = Scenario {
     cues: &[
         Cue {
             when: |now| settled(now) && is_quiet(now),
-            act: |_| vec![Intervention::Request(C1, asks::WRITE)],
+            act: |_| vec![Intervention::Request(C1, requests::WRITE)],
             say: |_| String::new(),
         },
         Cue {
@@ -426,7 +426,7 @@ pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| leads(now, S1, 8),
-            act: |_| vec![Intervention::Request(S1, asks::WRITE)],
+            act: |_| vec![Intervention::Request(S1, requests::WRITE)],
             say: |_| {
                 "S1 is the leader of term 8 and appends a write at index 11. A follower accepts the write \
                  only if its own entry at index 10 matches."
@@ -518,7 +518,7 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
         S1_LEADS,
         Cue {
             when: |now| leader(now) == Some(S1) && settled(now),
-            act: |_| vec![Intervention::Request(C1, asks::WRITE)],
+            act: |_| vec![Intervention::Request(C1, requests::WRITE)],
             say: |_| String::new(),
         },
         Cue {
@@ -528,7 +528,7 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| leader(now).is_some_and(|new| new != S1),
-            act: |_| vec![Intervention::Request(C1, asks::WRITE)],
+            act: |_| vec![Intervention::Request(C1, requests::WRITE)],
             say: |now| {
                 format!(
                     "{} is the leader of term {}. C1 sends another write to S1, and will retry at the new \
@@ -540,7 +540,7 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| response_count(now) >= 2,
-            act: |_| vec![Intervention::Request(C2, asks::READ)],
+            act: |_| vec![Intervention::Request(C2, requests::READ)],
             say: |_| {
                 "The new value is committed and acknowledged. Now C2 reads x from S1, the only server on \
                  that side of the partition."
@@ -627,12 +627,12 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
         S1_LEADS,
         Cue {
             when: |now| settled(now) && leader(now) == Some(S1) && is_quiet(now),
-            act: |_| vec![Intervention::Cut(S1, C1), Intervention::Request(C1, asks::WRITE)],
+            act: |_| vec![Intervention::Cut(S1, C1), Intervention::Request(C1, requests::WRITE)],
             say: |_| "From now on, messages from S1 to C1 are lost. C1 writes x=1.".to_owned(),
         },
         Cue {
             when: |now| applied_everywhere(now, 1),
-            act: |_| vec![Intervention::Request(C2, asks::READ)],
+            act: |_| vec![Intervention::Request(C2, requests::READ)],
             say: |_| {
                 "The write is committed and applied, but the response is lost. While C1 waits, C2 reads x."
                     .to_owned()
@@ -640,7 +640,7 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| last_response(now, C2).is_some(),
-            act: |_| vec![Intervention::Request(C2, asks::WRITE)],
+            act: |_| vec![Intervention::Request(C2, requests::WRITE)],
             say: |_| "C2 has read the value that C1 wrote, and now writes x=3.".to_owned(),
         },
         Cue {
@@ -654,7 +654,7 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| last_response(now, C1).is_some(),
-            act: |_| vec![Intervention::Request(C2, asks::READ)],
+            act: |_| vec![Intervention::Request(C2, requests::READ)],
             say: |_| {
                 "C1 retried with the same serial number and received a response. C2 reads x again.".to_owned()
             },

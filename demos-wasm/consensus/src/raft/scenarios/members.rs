@@ -1,12 +1,12 @@
 //! Membership scenarios: a learner, rival candidates, two concurrent changes, joint consensus, and a snapshot.
 
-use super::super::configuration::{Reconfiguration, Servers};
 use super::{
     Choices, Cue, Intervention, Judgement, LogIndex, NowOf, Question, Raft, S1, S1_LEADS, S2, S3, S4, S5,
-    Scenario, ScenarioOf, applied_everywhere, asks, cut_off, has, is_known_to_match, is_quiet, leader, leads,
-    nothing, options, server, settled,
+    Scenario, ScenarioOf, applied_everywhere, cut_off, has, is_known_to_match, is_quiet, leader, leads,
+    nothing, options, requests, server, settled,
 };
-use crate::raft::message::Message;
+use crate::raft::node::configuration::{Reconfiguration, Servers};
+use crate::raft::node::message::Message;
 use demos_engine::figure::CueOf;
 use demos_engine::sim::NodeId;
 
@@ -19,12 +19,12 @@ const STICKY_LEADER: (&str, i64) = options::CHECK_QUORUM.on();
 /// Sends S1 one write, without narration, as soon as it leads.
 const S1_WRITES: CueOf<Raft> = Cue {
     when: |now| leads(now, S1, 1) && settled(now),
-    act: |_| vec![Intervention::Request(S1, asks::WRITE)],
+    act: |_| vec![Intervention::Request(S1, requests::WRITE)],
     say: |_| String::new(),
 };
 
 fn change(reconfiguration: Reconfiguration) -> Intervention {
-    Intervention::Request(S1, asks::reconfigure(reconfiguration))
+    Intervention::Request(S1, requests::reconfigure(reconfiguration))
 }
 
 fn has_committed_configuration(now: &NowOf<'_, Raft>, id: NodeId) -> bool {
@@ -65,7 +65,9 @@ pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
         S1_LEADS,
         Cue {
             when: |now| leads(now, S1, 1) && settled(now),
-            act: |_| vec![Intervention::Request(S1, asks::WRITE), Intervention::Request(S1, asks::WRITE)],
+            act: |_| {
+                vec![Intervention::Request(S1, requests::WRITE), Intervention::Request(S1, requests::WRITE)]
+            },
             say: |_| String::new(),
         },
         Cue {
@@ -252,7 +254,7 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
             act: |_| {
                 vec![
                     Intervention::Cut(S2, S4),
-                    Intervention::Request(S2, asks::reconfigure(Reconfiguration::Remove(S1))),
+                    Intervention::Request(S2, requests::reconfigure(Reconfiguration::Remove(S1))),
                 ]
             },
             say: |now| {
@@ -423,7 +425,7 @@ pub(super) const SNAPSHOT: ScenarioOf<Raft> = Scenario {
             when: |now| applied_everywhere(now, 1) && is_quiet(now),
             act: |now| {
                 let mut acts = vec![cut_off(now, &[S3])];
-                acts.extend([Intervention::Request(S1, asks::WRITE); 5]);
+                acts.extend([Intervention::Request(S1, requests::WRITE); 5]);
                 acts
             },
             say: |_| "S3 is partitioned from the others. S1 replicates five more writes to S2.".to_owned(),

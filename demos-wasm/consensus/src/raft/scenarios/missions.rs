@@ -5,14 +5,14 @@ use super::rules::{
 };
 use super::{
     C1, Cue, CueOf, Intervention, LogIndex, Mission, MissionOf, NowOf, ONE_ENTRY, Raft, S1_LEADS, Scenario,
-    ScenarioOf, Term, all_started, applied_everywhere, asks, first_leader, hints, ids, leader, list,
-    opened_with_one_entry, options, response_count, server, settled, up,
+    ScenarioOf, Term, all_started, applied_everywhere, first_leader, hints, ids, leader, list,
+    opened_with_one_entry, options, requests, response_count, server, settled, up,
 };
-use crate::raft::configuration::{Configuration, Servers};
-use crate::raft::invariants::breach;
-use crate::raft::log::Payload;
-use crate::raft::safety::{Breach, Property};
-use crate::raft::store::{Operation, Request};
+use crate::raft::ghost::invariants::breach;
+use crate::raft::ghost::{Breach, Property};
+use crate::raft::node::configuration::{Configuration, Servers};
+use crate::raft::node::log::Payload;
+use crate::raft::node::store::{Operation, Request};
 use demos_engine::check::linearizability::{Kind, Outcome};
 use demos_engine::lesson::{MissionStatus, Solution};
 use demos_engine::order::in_order;
@@ -24,7 +24,7 @@ pub(super) const RUNNING_CLUSTER: ScenarioOf<Raft> =
 
 /// The scripted step in which client C1 sends a write as soon as all servers follow a leader.
 pub(super) const C1_WRITES: CueOf<Raft> =
-    Cue { when: settled, act: |_| vec![Intervention::Request(C1, asks::WRITE)], say: |_| String::new() };
+    Cue { when: settled, act: |_| vec![Intervention::Request(C1, requests::WRITE)], say: |_| String::new() };
 
 /// A running cluster with clients, in which C1 has received the response to one write.
 pub(super) const SERVING: ScenarioOf<Raft> = Scenario {

@@ -10,11 +10,11 @@ mod missions;
 mod quorum;
 mod rules;
 
-use super::figures::Raft;
-use super::log::{Entry, LogIndex, Payload, Term};
-use super::safety::acting_leader;
-use super::server::{Role, Server};
-use super::{asks, options};
+use super::demo::Raft;
+use super::ghost::acting_leader;
+use super::node::log::{Entry, LogIndex, Payload, Term};
+use super::node::server::{Role, Server};
+use super::{options, requests};
 use demos_engine::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choice, Choices, Judgement, Mission, Question};
 use demos_engine::sim::{EventKind, Groups, Intervention, NodeId, Record};
@@ -108,7 +108,7 @@ fn opened_with_one_entry(now: &NowOf<'_, Raft>) -> bool {
 /// server.
 const ONE_ENTRY: CueOf<Raft> = Cue {
     when: settled,
-    act: |now| vec![Intervention::Request(leader_or_first(now), asks::WRITE)],
+    act: |now| vec![Intervention::Request(leader_or_first(now), requests::WRITE)],
     say: |_| String::new(),
 };
 

@@ -2,8 +2,8 @@
 
 use super::{
     C1, Choices, Cue, Intervention, Judgement, NowOf, Question, Raft, S1, S4, S5, Scenario, ScenarioOf,
-    all_started, applied_everywhere, asks, ids, is_quiet, is_request, leader_or_first, list, nothing,
-    options, response_count, server, settled,
+    all_started, applied_everywhere, ids, is_quiet, is_request, leader_or_first, list, nothing, options,
+    requests, response_count, server, settled,
 };
 use demos_engine::sim::{LinkFault, NodeId};
 
@@ -70,7 +70,7 @@ pub(super) const MAJORITY: ScenarioOf<Raft> = Scenario {
         Cue { when: all_started, act: |_| vec![Intervention::fire_timer(S5, None)], say: |_| String::new() },
         Cue {
             when: settled,
-            act: |now| vec![Intervention::Request(leader_or_first(now), asks::WRITE); EARLIER_WRITES],
+            act: |now| vec![Intervention::Request(leader_or_first(now), requests::WRITE); EARLIER_WRITES],
             say: |_| String::new(),
         },
         Cue {
@@ -83,7 +83,7 @@ pub(super) const MAJORITY: ScenarioOf<Raft> = Scenario {
             act: |now| {
                 vec![
                     Intervention::toggle_link_fault(leader_or_first(now), S4, LinkFault::Slow),
-                    Intervention::Request(C1, asks::WRITE),
+                    Intervention::Request(C1, requests::WRITE),
                 ]
             },
             say: |_| String::new(),

@@ -4,10 +4,10 @@
 use super::missions::{C1_WRITES, OLD_VALUE, RUNNING_CLUSTER, SERVING, open};
 use super::{
     Cue, Intervention, LogIndex, Mission, MissionOf, NowOf, ONE_ENTRY, Raft, Role, S1, S1_LEADS, S2, S3,
-    Scenario, ScenarioOf, Term, all_started, applied_everywhere, asks, ids, leader, leads, list, options,
+    Scenario, ScenarioOf, Term, all_started, applied_everywhere, ids, leader, leads, list, options, requests,
     response_count, server, settled, up,
 };
-use crate::raft::safety::{Breach, Property};
+use crate::raft::ghost::{Breach, Property};
 use demos_engine::lesson::{MissionStatus, Solution};
 use demos_engine::sim::NodeId;
 
@@ -144,7 +144,7 @@ const TWO_OLD_ENTRIES: ScenarioOf<Raft> = Scenario {
                 vec![
                     Intervention::Cut(S1, S2),
                     Intervention::Cut(S1, S3),
-                    Intervention::Request(S1, asks::WRITE),
+                    Intervention::Request(S1, requests::WRITE),
                 ]
             },
             say: |_| String::new(),
@@ -161,7 +161,7 @@ const TWO_OLD_ENTRIES: ScenarioOf<Raft> = Scenario {
                 vec![
                     Intervention::Cut(S3, S1),
                     Intervention::Cut(S3, S2),
-                    Intervention::Request(S3, asks::WRITE),
+                    Intervention::Request(S3, requests::WRITE),
                 ]
             },
             say: |_| String::new(),

@@ -1,8 +1,8 @@
 //! The buttons around the ring.
 
 use super::{Cluster, Focus};
-use crate::raft::asks::{READ, WRITE, reconfigure};
-use crate::raft::configuration::Reconfiguration;
+use crate::raft::node::configuration::Reconfiguration;
+use crate::raft::requests::{READ, WRITE, reconfigure};
 use demos_engine::scene::drawing::{Align, Drawing, Part, Rect, Token, parts};
 use demos_engine::sim::{CommandId, NodeId};
 

@@ -2,9 +2,9 @@
 
 use super::tally::Tally;
 use super::{Cluster, Event, View, members, ring, tokens};
-use crate::raft::invariants::breach;
-use crate::raft::log::count;
-use crate::raft::server::Server;
+use crate::raft::ghost::invariants::breach;
+use crate::raft::node::log::count;
+use crate::raft::node::server::Server;
 use demos_engine::names::capital;
 use demos_engine::scene::drawing::Drawing;
 use demos_engine::scene::duration;

@@ -3,9 +3,9 @@
 
 use super::headline::Headline;
 use super::tally::{Kind, Tally};
+use super::view::label;
 use super::{Cluster, Event, ring, tokens};
-use crate::raft::server::Server;
-use crate::raft::view::label;
+use crate::raft::node::server::Server;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Part, Style, Token};
 use demos_engine::sim::Intervention;
 

@@ -1,19 +1,19 @@
 //! Records the events that the scenes need to show but that the servers no longer store.
 
 use super::tally::confirmed_by;
-use crate::raft::configuration::{Configuration, Servers};
-use crate::raft::log::{LogIndex, Payload, Term};
-use crate::raft::member::Member;
-use crate::raft::message::Message;
-use crate::raft::safety::GhostState;
-use crate::raft::server::{Role, Server};
-use crate::raft::view::label;
+use super::view::label;
+use crate::raft::ghost::GhostState;
+use crate::raft::node::Member;
+use crate::raft::node::configuration::{Configuration, Servers};
+use crate::raft::node::log::{LogIndex, Payload, Term};
+use crate::raft::node::message::Message;
+use crate::raft::node::server::{Role, Server};
 use demos_engine::scene::Fact;
 use demos_engine::sim::{Action, Change, NodeId, World};
 
 /// Something that happened to a node.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Event {
+pub(in crate::raft) enum Event {
     /// The server's election timer expired, and it wants to lead this term.
     TimedOut(Term),
     /// The server requested votes or pre-votes.

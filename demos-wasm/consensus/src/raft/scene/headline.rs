@@ -2,9 +2,9 @@
 
 use super::tally::{Kind, Tally};
 use super::{Cluster, Focus, View, logs, members, tokens};
-use crate::raft::log::Payload;
-use crate::raft::safety::Breach;
-use crate::raft::server::{Role, Server};
+use crate::raft::ghost::Breach;
+use crate::raft::node::log::Payload;
+use crate::raft::node::server::{Role, Server};
 use demos_engine::scene::drawing::{Align, Color, Drawing, Part, Token, parts};
 
 pub(super) struct Headline {

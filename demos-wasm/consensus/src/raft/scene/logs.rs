@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use super::headline::Headline;
 use super::tally::{Kind as TallyKind, Tally};
+use super::view::label;
 use super::{Cluster, Event, Focus, majorities, ring, tokens};
-use crate::raft::asks::X;
-use crate::raft::log::{Entry, LogIndex, Payload, Term};
-use crate::raft::server::Server;
-use crate::raft::store::Store;
-use crate::raft::view::label;
+use crate::raft::node::log::{Entry, LogIndex, Payload, Term};
+use crate::raft::node::server::Server;
+use crate::raft::node::store::Store;
+use crate::raft::requests::X;
 use demos_engine::check::linearizability::{Kind, Outcome};
 use demos_engine::order::in_order;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Part, Rect, Style, Token};
@@ -117,7 +117,12 @@ pub(super) fn is_unaware(cluster: &Cluster<'_>, server: &Server, index: LogIndex
 }
 
 /// Whether an entry repeats a client's request that is earlier in the same log.
-pub(super) fn is_retry(cluster: &Cluster<'_>, server: &Server, index: LogIndex, entry: &Entry) -> bool {
+pub(in crate::raft) fn is_retry(
+    cluster: &Cluster<'_>,
+    server: &Server,
+    index: LogIndex,
+    entry: &Entry,
+) -> bool {
     let earlier = &server.log().entries()[..index.previous().since(server.log().base_index())];
     cluster.focus == Focus::Clients
         && matches!(entry.payload, Payload::Request(request) if request.client.is_client())

@@ -4,7 +4,7 @@
 use super::members::{self, Group};
 use super::tally::{Kind, Tally};
 use super::{Cluster, tokens};
-use crate::raft::configuration::Servers;
+use crate::raft::node::configuration::Servers;
 use demos_engine::order::in_order;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Part, Style, Token, parts};
 use demos_engine::sim::NodeId;

@@ -2,11 +2,11 @@
 
 use super::tally::{Kind, Tally};
 use super::{Cluster, Event, Focus, set};
-use crate::raft::asks;
-use crate::raft::configuration::{Configuration, Reconfiguration, Servers};
-use crate::raft::member::{Command, Member};
-use crate::raft::safety::{Breach, Property};
-use crate::raft::server::{Role, Server};
+use crate::raft::ghost::{Breach, Property};
+use crate::raft::node::configuration::{Configuration, Reconfiguration, Servers};
+use crate::raft::node::server::{Role, Server};
+use crate::raft::node::{Command, Member};
+use crate::raft::requests;
 use demos_engine::scene::drawing::Color;
 use demos_engine::sim::{Intervention, NodeId, World};
 
@@ -115,7 +115,7 @@ pub(super) fn is_removed(cluster: &Cluster<'_>, server: &Server) -> bool {
 
 /// Whether some server has committed a later configuration in which `server` doesn't vote. Unlike [`is_removed`], this needs no
 /// leader.
-pub(super) fn has_missed_its_removal(world: &World<Member>, server: &Server) -> bool {
+pub(in crate::raft) fn has_missed_its_removal(world: &World<Member>, server: &Server) -> bool {
     world.nodes().iter().filter_map(|it| it.process.server()).any(|other| {
         let (index, committed) = other.configuration_up_to(other.commit_index);
         index > server.configuration_index && !committed.electors().has(server.id)
@@ -128,7 +128,7 @@ pub(super) fn rejected_change(cluster: &Cluster<'_>) -> Option<String> {
     let action =
         cluster.log.interventions().iter().rfind(|it| matches!(it.what, Intervention::Request(..)))?;
     let Intervention::Request(id, request) = action.what else { return None };
-    let Command::Reconfigure(change) = asks::command(request, 0)? else { return None };
+    let Command::Reconfigure(change) = requests::command(request, 0)? else { return None };
     let mut since = cluster.events().take_while(|it| it.step >= action.step);
     let is_over = since.any(|it| matches!(it.event, Event::Appended | Event::TimedOut(_)));
     (cluster.leader()?.id == id && cluster.is_recent(action.at) && !is_over).then(|| match change {

@@ -12,37 +12,36 @@
 //! | Gold and purple bands | The voters of the old and the new configuration. A server has the color of the one that it uses |
 //! | Filled slot in a band | A vote or an acknowledgment that counts toward a majority of that configuration |
 
-mod beats;
 mod controls;
 mod description;
 mod election;
-mod events;
+pub(super) mod events;
 mod guided;
 mod headline;
-mod logs;
+pub(super) mod logs;
 mod majorities;
-mod members;
+pub(super) mod members;
 mod ring;
+pub(super) mod showcase;
 mod slots;
-mod status;
-mod tally;
-mod tokens;
+pub(super) mod tally;
+pub(super) mod tokens;
 mod traffic;
+pub(super) mod view;
 
-use super::configuration::Servers;
-use super::log::{Entry, LogIndex, Payload};
-use super::member::Member;
-use super::message::Message;
-use super::safety::{Breach, GhostState, acting_leader};
-use super::server::{Role, Server};
-use super::view::label;
+use super::ghost::{Breach, GhostState, acting_leader};
+use super::node::Member;
+use super::node::configuration::Servers;
+use super::node::log::{Entry, LogIndex, Payload};
+use super::node::message::Message;
+use super::node::server::{Role, Server};
 use demos_engine::scene::drawing::{Color, Drawing, Part, Transit};
 use demos_engine::scene::{EventLog, Logged, Scene};
 use demos_engine::sim::{EventKind, MessageId, NodeId, Tick, World};
 use events::Event;
 use members::Group;
+use view::label;
 
-pub(super) use beats::beats;
 pub(super) use events::facts;
 
 /// The subject that the drawing emphasizes.
@@ -75,9 +74,9 @@ pub(super) struct Origin {
 
 /// The inputs from which a scene and the status of an episode are computed.
 pub(super) struct Cluster<'a> {
-    world: &'a World<Member>,
-    ghost: &'a GhostState,
-    log: EventLog<'a>,
+    pub(super) world: &'a World<Member>,
+    pub(super) ghost: &'a GhostState,
+    pub(super) log: EventLog<'a>,
     /// Looks up a message, even after its delivery.
     origin: &'a dyn Fn(MessageId) -> Option<Origin>,
     focus: Focus,
@@ -123,7 +122,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// All servers, including crashed servers with their last state.
-    fn servers(&self) -> impl Iterator<Item = &'a Server> + use<'a> {
+    pub(super) fn servers(&self) -> impl Iterator<Item = &'a Server> + use<'a> {
         self.world.nodes().iter().filter_map(|node| node.process.server())
     }
 
@@ -132,16 +131,16 @@ impl<'a> Cluster<'a> {
         self.servers().filter(move |server| world.is_up(server.id))
     }
 
-    fn server(&self, id: NodeId) -> Option<&'a Server> {
+    pub(super) fn server(&self, id: NodeId) -> Option<&'a Server> {
         self.world.node(id).process.server()
     }
 
-    fn size(&self) -> i64 {
+    pub(super) fn size(&self) -> i64 {
         units(self.servers().count())
     }
 
     /// The latest leader, if it is running and hasn't stepped down.
-    fn leader(&self) -> Option<&'a Server> {
+    pub(super) fn leader(&self) -> Option<&'a Server> {
         self.server(acting_leader(self.world)?).filter(|it| !self.is_deposed(it))
     }
 
@@ -156,7 +155,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// The voters that would respond to a leader, including itself.
-    fn reach(&self, leader: &Server) -> Servers {
+    pub(super) fn reach(&self, leader: &Server) -> Servers {
         let responds = |it: &&Server| {
             self.silent_since(it.id).is_none()
                 && (it.id == leader.id
@@ -166,7 +165,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Whether a server is a leader that can commit entries.
-    fn is_healthy_leader(&self, server: &Server) -> bool {
+    pub(super) fn is_healthy_leader(&self, server: &Server) -> bool {
         server.is_leader()
             && self.silent_since(server.id).is_none()
             && server.configuration.decides(self.reach(server))
@@ -183,7 +182,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// The servers that store the entry that `server` has at `index`, either in their log or in a snapshot.
-    fn holders(&self, server: &Server, index: LogIndex) -> Servers {
+    pub(super) fn holders(&self, server: &Server, index: LogIndex) -> Servers {
         let has = |other: &&Server| {
             other.log().base_index() >= index || other.log().term_at(index) == server.log().term_at(index)
         };
@@ -240,7 +239,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// All events, latest first.
-    fn events(&self) -> impl Iterator<Item = Logged<'a, Event>> + use<'a> {
+    pub(super) fn events(&self) -> impl Iterator<Item = Logged<'a, Event>> + use<'a> {
         self.log.events::<Event>().rev()
     }
 
@@ -286,7 +285,7 @@ pub(super) fn draw<'a>(
     drawing.into()
 }
 
-fn set(ids: impl Iterator<Item = NodeId>) -> Servers {
+pub(super) fn set(ids: impl Iterator<Item = NodeId>) -> Servers {
     ids.fold(Servers::NONE, Servers::with)
 }
 

@@ -1,16 +1,16 @@
 //! The servers, the clients, and the wires between them.
 
 use super::tally::Tally;
+use super::view::{operation_label, outcome_label, role};
 use super::{Cluster, Event, Focus, View, members, tokens};
-use crate::raft::config::Reads;
-use crate::raft::figures::ELECTION;
-use crate::raft::log::Term;
-use crate::raft::member::{Member, Timer};
-use crate::raft::message::Message;
-use crate::raft::safety::{Breach, Property};
-use crate::raft::server::{Role, Server};
-use crate::raft::store::Operation;
-use crate::raft::view::{operation_label, outcome_label, role};
+use crate::raft::demo::ELECTION;
+use crate::raft::ghost::{Breach, Property};
+use crate::raft::node::config::Reads;
+use crate::raft::node::log::Term;
+use crate::raft::node::message::Message;
+use crate::raft::node::server::{Role, Server};
+use crate::raft::node::store::Operation;
+use crate::raft::node::{Member, Timer};
 use demos_engine::check::linearizability::{Kind, Outcome};
 use demos_engine::scene::drawing::{Actor, Color, Drawing, Icon, Part, Side, Silhouette, Style, Token, Wire};
 use demos_engine::sim::NodeId;

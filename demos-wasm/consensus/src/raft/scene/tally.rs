@@ -1,9 +1,9 @@
 //! The votes or acknowledgments that a candidate or leader has collected toward a majority.
 
 use super::{Cluster, Event, Focus, View, set};
-use crate::raft::configuration::Servers;
-use crate::raft::log::Payload;
-use crate::raft::server::{Progress, Role, Server};
+use crate::raft::node::configuration::Servers;
+use crate::raft::node::log::Payload;
+use crate::raft::node::server::{Progress, Role, Server};
 use demos_engine::check::linearizability;
 use demos_engine::sim::NodeId;
 
@@ -34,7 +34,7 @@ pub(super) struct Tally<'a> {
 }
 
 /// The leader and the servers whose replication progress meets `condition`.
-pub(super) fn confirmed_by(server: &Server, condition: impl Fn(&Progress) -> bool) -> Servers {
+pub(in crate::raft) fn confirmed_by(server: &Server, condition: impl Fn(&Progress) -> bool) -> Servers {
     let progress = server.leader().into_iter().flat_map(|it| it.progress.iter().zip(0..));
     set(progress.filter(|(it, _)| condition(it)).map(|(_, id)| NodeId(id))).with(server.id)
 }

@@ -1,12 +1,12 @@
 //! Icons and labels for votes, acknowledgments and log entries. Each looks the same in flight as it does at a server.
 
+use super::view::label;
 use super::{Cluster, Event, Focus, members};
-use crate::raft::asks::X;
-use crate::raft::configuration::Servers;
-use crate::raft::log::{Entry, LogIndex, Payload, Term};
-use crate::raft::member::Member;
-use crate::raft::server::Server;
-use crate::raft::view::label;
+use crate::raft::node::Member;
+use crate::raft::node::configuration::Servers;
+use crate::raft::node::log::{Entry, LogIndex, Payload, Term};
+use crate::raft::node::server::Server;
+use crate::raft::requests::X;
 use demos_engine::scene::EventLog;
 use demos_engine::scene::drawing::{Color, Icon, Style, Token};
 use demos_engine::sim::{NodeId, World};
@@ -110,7 +110,7 @@ pub(super) fn entry_color(cluster: &Cluster<'_>, entry: &Entry) -> Color {
 }
 
 /// Returns the label of a log entry, such as `x=3` or `add S4`.
-pub(super) fn entry_label(server: &Server, index: LogIndex, entry: &Entry) -> String {
+pub(in crate::raft) fn entry_label(server: &Server, index: LogIndex, entry: &Entry) -> String {
     let Payload::Configuration(new) = entry.payload else { return label(entry) };
     let (_, old) = server.configuration_up_to(index.previous());
     let first = |servers: Servers| servers.iter().next();

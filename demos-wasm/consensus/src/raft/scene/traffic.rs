@@ -1,9 +1,9 @@
 //! The appearance of each message.
 
+use super::view::{operation_label, outcome_label};
 use super::{Cluster, Focus, View, guided, ring, tokens};
-use crate::raft::log::count;
-use crate::raft::message::{Agreement, Entries, Message};
-use crate::raft::view::{operation_label, outcome_label};
+use crate::raft::node::log::count;
+use crate::raft::node::message::{Agreement, Entries, Message};
 use demos_engine::check::linearizability::Outcome;
 use demos_engine::scene::drawing::{Color, Drawing, Fate, Icon, MessageStyle, Style, Token, Transit};
 use demos_engine::sim::{EventKind, NodeId};

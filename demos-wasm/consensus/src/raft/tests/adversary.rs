@@ -1,10 +1,10 @@
 //! Random walks in which an adversary controls connectivity, which makes rare event orderings more likely.
 
 use super::walk::Walk;
-use crate::raft::config::Config;
-use crate::raft::member::{Command, Member, Timer};
-use crate::raft::safety::Breach;
-use crate::raft::store::Operation;
+use crate::raft::ghost::Breach;
+use crate::raft::node::config::Config;
+use crate::raft::node::store::Operation;
+use crate::raft::node::{Command, Member, Timer};
 use demos_engine::check::linearizability::{Key, Value};
 use demos_engine::sim::world::place_of;
 use demos_engine::sim::{Action, NodeId};

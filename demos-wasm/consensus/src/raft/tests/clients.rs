@@ -1,9 +1,9 @@
 //! Tests of clients, sessions, and reads (dissertation chapter 6).
 
 use super::*;
-use crate::raft::client::Client;
-use crate::raft::config::{Additions, Reads, Rules};
-use crate::raft::member::Command;
+use crate::raft::node::Command;
+use crate::raft::node::client::Client;
+use crate::raft::node::config::{Additions, Reads, Rules};
 use demos_engine::check::linearizability::Outcome;
 use demos_engine::figure::{Entry as Registered, Settings};
 use demos_engine::player::Player;
@@ -204,7 +204,7 @@ fn after_timeout_now_no_lease_holds_even_if_the_transfer_is_given_up() {
 
 #[test]
 fn linearizability_is_shown_as_undecided_with_too_many_concurrent_operations() {
-    let figure = &Registered::<crate::raft::figures::RaftLog>::NEW;
+    let figure = &Registered::<crate::raft::demo::RaftLog>::NEW;
     let indicators_after = |writes: usize| {
         let mut player = Player::new(figure, "raft-log", Settings::default(), None).unwrap();
         player.handle("lab", "");

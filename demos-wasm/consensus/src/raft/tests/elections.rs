@@ -1,9 +1,9 @@
 //! Tests of elections (§5.2, §5.4.1; dissertation §3.10, §4.2.3, §6.2, §9.6).
 
 use super::*;
-use crate::raft::config::{Additions, Reads, Rules};
-use crate::raft::member::{Command, Refusal};
-use crate::raft::server::Role;
+use crate::raft::node::config::{Additions, Reads, Rules};
+use crate::raft::node::server::Role;
+use crate::raft::node::{Command, Refusal};
 
 fn with_additions(additions: Additions) -> Config {
     Config { additions, ..Config::new(5) }

@@ -1,7 +1,7 @@
 //! Tests of the Raft demos: every guided run, with every rule.
 
-use crate::raft::config::Reads;
-use crate::raft::figures::{RaftElection, RaftLog, RaftMembership};
+use crate::raft::demo::{RaftElection, RaftLog, RaftMembership};
+use crate::raft::node::config::Reads;
 use crate::registered;
 use demos_engine::conformance::cases;
 use demos_engine::figure::{Demo, Entry as Registered, Figure, OptionKind, Settings, Value, Values};

@@ -1,12 +1,12 @@
 //! Tests that the ghost state detects a violation in the step that causes it.
 
 use super::adversary::Epochs;
+use super::walk::{Walk, Weights};
 use super::*;
-use crate::raft::config::Rules;
-use crate::raft::configuration::{Configuration, Servers};
-use crate::raft::member::Command;
-use crate::raft::safety::{Breach, GhostState, Property};
-use crate::raft::tests::walk::{Walk, Weights};
+use crate::raft::ghost::{Breach, GhostState, Property};
+use crate::raft::node::Command;
+use crate::raft::node::config::Rules;
+use crate::raft::node::configuration::{Configuration, Servers};
 use demos_engine::sim::{Action, Change, Effects, World};
 
 /// Returns the state of the server that caused the first violation, before and after the offending step. Returns `None`
@@ -172,7 +172,7 @@ fn a_server_elected_twice_in_a_term_is_not_reported_as_two_servers() {
     let mut ghost = GhostState::default();
     observe(&mut ghost, &servers, 0, before.clone());
     observe(&mut ghost, &servers, 0, before);
-    let message = crate::raft::invariants::breach(&ghost, Property::ElectionSafety);
+    let message = crate::raft::ghost::invariants::breach(&ghost, Property::ElectionSafety);
     assert_eq!(
         message.as_deref(),
         Some("S1 was elected twice in term 3, because it lost its record of the first election")

@@ -1,8 +1,8 @@
 //! Tests of replication, the commit rule, and snapshots (§5.3, §5.4.2, §7).
 
 use super::*;
-use crate::raft::config::Additions;
-use crate::raft::member::Command;
+use crate::raft::node::Command;
+use crate::raft::node::config::Additions;
 
 #[test]
 fn a_refusal_names_the_conflicting_term_and_its_first_index_or_the_end_of_the_log() {
@@ -230,7 +230,7 @@ fn a_late_snapshot_does_not_undo_progress() {
 fn after_snapshot(log_terms: [u32; 3]) -> Log {
     let [one, two, three] = log_terms;
     let mut log = log(&[1, 2, 2, one, two, three]);
-    log.compact(Rc::new(crate::raft::snapshot::Snapshot {
+    log.compact(Rc::new(crate::raft::node::snapshot::Snapshot {
         last_index: LogIndex(3),
         last_term: Term(2),
         configuration: Config::new(3).first_configuration,

@@ -1,10 +1,10 @@
 //! Tests of membership changes (§6; dissertation chapter 4).
 
 use super::*;
-use crate::raft::config::{Rules, Transition};
-use crate::raft::configuration::{Configuration, Reconfiguration, Servers};
-use crate::raft::member::{Command, Refusal};
-use crate::raft::server::Role;
+use crate::raft::node::config::{Rules, Transition};
+use crate::raft::node::configuration::{Configuration, Reconfiguration, Servers};
+use crate::raft::node::server::Role;
+use crate::raft::node::{Command, Refusal};
 
 const S4: NodeId = NodeId(3);
 

@@ -20,12 +20,12 @@ mod walk;
 
 use std::rc::Rc;
 
-use super::config::Config;
-use super::log::{Entry, Log, LogIndex, Payload, Term};
-use super::member::{Disk, Member, Reply, Timer};
-use super::message::{Agreement, Entries, Message, Round};
-use super::server::Server;
-use super::store::{Operation, Request};
+use super::node::config::Config;
+use super::node::log::{Entry, Log, LogIndex, Payload, Term};
+use super::node::message::{Agreement, Entries, Message, Round};
+use super::node::server::Server;
+use super::node::store::{Operation, Request};
+use super::node::{Disk, Member, Reply, Timer};
 use demos_engine::check::linearizability::{Key, Value};
 use demos_engine::sim::{Effect, Event, NodeId, Process};
 

@@ -3,9 +3,9 @@
 
 use super::adversary::{Epochs, adversary};
 use super::walk::{Weights, walk};
-use crate::raft::config::{Config, Reads, Rules};
-use crate::raft::configuration::{Configuration, Servers};
-use crate::raft::safety::{Breach, Property};
+use crate::raft::ghost::{Breach, Property};
+use crate::raft::node::config::{Config, Reads, Rules};
+use crate::raft::node::configuration::{Configuration, Servers};
 use demos_engine::conformance::cases;
 
 /// The parameters of a search for a violation: the numbers of voters and spare servers, the read mode, and the

@@ -4,11 +4,11 @@
 //! Each run uses a demo's own options and network. After a few seconds of faults, a majority is running and connected
 //! in both directions. Faults on the other servers' links persist.
 
-use crate::raft::config::Config;
-use crate::raft::configuration::Servers;
-use crate::raft::figures::{Election, Membership, RaftDemo, Replication, Subject};
-use crate::raft::safety::acting_leader;
-use crate::raft::server::Role;
+use crate::raft::demo::{Election, Membership, RaftDemo, Replication, Subject};
+use crate::raft::ghost::acting_leader;
+use crate::raft::node::config::Config;
+use crate::raft::node::configuration::Servers;
+use crate::raft::node::server::Role;
 use demos_engine::conformance::cases;
 use demos_engine::demo_cluster::DemoCluster;
 use demos_engine::figure::{Demo, Scenario, Value, Values};
@@ -216,7 +216,7 @@ fn assert_stable_leader_responds<S: Subject>(seed: u64) {
             0 => leader.unwrap().0,
             _ => NodeId::client(u8::try_from(run.below(clients.into())).unwrap()),
         };
-        run.act(at, Intervention::Request(asked, crate::raft::asks::WRITE));
+        run.act(at, Intervention::Request(asked, crate::raft::requests::WRITE));
     }
     let config = run.config();
     at += u64::from(config.tries) * config.retry_after.end() + 500;

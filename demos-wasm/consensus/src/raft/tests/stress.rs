@@ -2,9 +2,9 @@
 
 use super::adversary::{Epochs, adversary};
 use super::walk::{Tally, Walk, Weights, walk};
-use crate::raft::config::{Additions, Config, Reads, Transition};
-use crate::raft::configuration::{Configuration, Servers};
-use crate::raft::log::Payload;
+use crate::raft::node::config::{Additions, Config, Reads, Transition};
+use crate::raft::node::configuration::{Configuration, Servers};
+use crate::raft::node::log::Payload;
 use demos_engine::conformance::cases;
 
 /// Returns the configuration of a cluster with two spare servers. The bits of `seed` select the extensions, the read

@@ -1,11 +1,11 @@
 //! Tests that leases are safe while clock drift stays within the bound. Each node has its own virtual clock, which may
 //! run fast or slow.
 
-use crate::raft::config::{Additions, Config, Reads, Rules};
-use crate::raft::member::{Command, Member};
-use crate::raft::safety::{Breach, Property};
-use crate::raft::server::Server;
-use crate::raft::tests::walk::Walk;
+use super::walk::Walk;
+use crate::raft::ghost::{Breach, Property};
+use crate::raft::node::config::{Additions, Config, Reads, Rules};
+use crate::raft::node::server::Server;
+use crate::raft::node::{Command, Member};
 use demos_engine::conformance::cases;
 use demos_engine::sim::{Action, Change, MessageId, NodeId, TimerId};
 

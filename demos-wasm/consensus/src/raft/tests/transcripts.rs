@@ -7,11 +7,11 @@ use std::collections::VecDeque;
 use std::fmt::Write;
 
 use super::*;
-use crate::raft::client::Client;
-use crate::raft::configuration::{Configuration, Reconfiguration, Servers};
-use crate::raft::member::Command;
-use crate::raft::safety::GhostState;
-use crate::raft::server::Role;
+use crate::raft::ghost::GhostState;
+use crate::raft::node::Command;
+use crate::raft::node::client::Client;
+use crate::raft::node::configuration::{Configuration, Reconfiguration, Servers};
+use crate::raft::node::server::Role;
 use demos_engine::sim::world::place_of;
 use demos_engine::sim::{Action, Change, World};
 
@@ -388,7 +388,7 @@ fn a_removed_leader_steps_down_after_commit() {
 fn two_servers_are_replaced_at_once_by_joint_consensus() {
     let config = Config {
         first_configuration: Configuration::of(Servers::first(3)),
-        transition: crate::raft::config::Transition::JointConsensus,
+        transition: crate::raft::node::config::Transition::JointConsensus,
         ..Config::new(5)
     };
     let mut stage = Stage::new(config, 0);

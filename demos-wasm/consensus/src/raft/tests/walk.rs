@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::raft::client::Client;
-use crate::raft::config::{Config, Transition};
-use crate::raft::configuration::{Reconfiguration, Servers};
-use crate::raft::member::{Command, Member, Timer};
-use crate::raft::safety::{Breach, GhostState};
-use crate::raft::server::Server;
-use crate::raft::store::Operation;
+use crate::raft::ghost::{Breach, GhostState};
+use crate::raft::node::client::Client;
+use crate::raft::node::config::{Config, Transition};
+use crate::raft::node::configuration::{Reconfiguration, Servers};
+use crate::raft::node::server::Server;
+use crate::raft::node::store::Operation;
+use crate::raft::node::{Command, Member, Timer};
 use demos_engine::check::linearizability::{Key, Value};
 use demos_engine::sim::world::place_of;
 use demos_engine::sim::{Action, Change, MessageId, NodeId, Rng, World};

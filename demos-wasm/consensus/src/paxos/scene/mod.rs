@@ -1,0 +1,571 @@
+//! Draws each acceptor as a lane along which time runs to the right. Ballots cross the lanes, each with one column
+//! of promises and one of votes. Majorities are outlined, so that the lane that they share is visible.
+
+pub(super) mod ballots;
+pub(super) mod focus;
+mod traffic;
+
+use super::node::{Ballot, Message, Rules, Value, name};
+use super::{Paxos, VALUES, request};
+use ballots::{History, Phase, latest_first};
+use demos_engine::figure::Moment;
+use demos_engine::order::in_order;
+use demos_engine::scene::Scene;
+use demos_engine::scene::drawing::{
+    Actor, Align, Color, Drawing, Icon, Line, Part, Point, Rect, Side, Silhouette, Style, Token, Wire, parts,
+};
+use demos_engine::sim::{Intervention, NodeId};
+use focus::Focus;
+
+const PERSON: Icon = Icon::filled("customer", "M12 1a5.2 5.2 0 1 0 .01 0zM1.5 23a10.5 10 0 0 1 21 0z");
+
+struct Picture<'a> {
+    drawing: Drawing,
+    moment: &'a Moment<'a, Paxos>,
+    servers: &'a [NodeId],
+    /// The ballots that are shown, from left to right.
+    ballots: &'a [History],
+    focus: &'a Focus,
+    /// Whether to use smaller tokens and fewer labels, which is needed for more than three servers.
+    is_dense: bool,
+}
+
+pub(super) fn draw(rules: Rules, moment: &Moment<'_, Paxos>) -> Scene {
+    let servers: Vec<NodeId> = moment.world.servers().collect();
+    let drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, 70);
+    let focus = &Focus::of(moment);
+    let (ballots, is_dense) = (&focus.ballots, servers.len() > 3);
+    let mut picture = Picture { drawing, moment, servers: &servers, ballots, focus, is_dense };
+    picture.layout();
+    picture.carry_over();
+    picture.report(rules.adopt);
+    ballots.iter().for_each(|ballot| picture.majorities(ballot));
+    for (_, value) in moment.ghost.chosen() {
+        picture.drawing.require(format!("chosen {value}"));
+    }
+    picture.traffic();
+    let recent = distinct(latest_first(&moment.log).take(4).chain(ballots.iter().map(|it| it.ballot)));
+    picture.describe(&recent.into_iter().map(|ballot| History::of(&moment.log, ballot)).collect::<Vec<_>>());
+    picture.drawing.into()
+}
+
+fn distinct(ballots: impl Iterator<Item = Ballot>) -> Vec<Ballot> {
+    let mut distinct = Vec::new();
+    ballots.for_each(|ballot| distinct.extend((!distinct.contains(&ballot)).then_some(ballot)));
+    distinct
+}
+
+fn color(value: Value) -> Color {
+    match value {
+        'a' => Color::Gold,
+        'b' => Color::Blue,
+        _ => Color::Purple,
+    }
+}
+
+fn chip(value: Value) -> Token {
+    Token::chip(name(value)).color(color(value))
+}
+
+/// The name of an acceptor's cell in a ballot's column.
+fn cell(ballot: &History, phase: Phase, id: NodeId) -> String {
+    format!("{} {} {id}", ballot.ballot, phase as u8)
+}
+
+/// The name of the token in that cell.
+fn mark(ballot: &History, phase: Phase, id: NodeId) -> String {
+    cell(ballot, phase, id) + " mark"
+}
+
+/// The name of the value that a ballot's proposer wants or proposes.
+fn proposal(ballot: &History) -> String {
+    format!("proposal {}", ballot.ballot)
+}
+
+impl<'a> Picture<'a> {
+    /// The later of the two ballots that the story is about.
+    fn latest(&self) -> Option<&'a History> {
+        self.ballots.iter().take(2).next_back()
+    }
+
+    fn is_latest(&self, history: &History) -> bool {
+        self.latest().is_some_and(|latest| latest.ballot == history.ballot)
+    }
+
+    /// Whether a ballot has a column for this phase.
+    fn has_column(&self, history: &History, phase: Phase) -> bool {
+        !self.is_compact(history) || history.proposed().is_some() == (phase == Phase::Accept)
+    }
+
+    /// Whether a ballot shows only its latest phase, to make room for a third ballot.
+    fn is_compact(&self, history: &History) -> bool {
+        self.ballots.len() > 2 && history.ballot != self.focus.subject
+    }
+
+    /// The acceptors whose promises are outlined as a majority. A ballot has them until the story moves on to the next.
+    fn promised(&self, history: &History) -> Vec<NodeId> {
+        let is_narrated = history.ballot == self.focus.subject;
+        let is_current = self.is_latest(history) || is_narrated && self.decision(history).is_none();
+        self.majority(|id| is_current && self.has_column(history, Phase::Promise) && history.is_counted(id))
+    }
+
+    /// Returns the acceptors that match a condition if they form a majority, and otherwise no acceptors.
+    fn majority(&self, is_member: impl Fn(NodeId) -> bool) -> Vec<NodeId> {
+        let members: Vec<NodeId> = self.servers.iter().copied().filter(|id| is_member(*id)).collect();
+        if members.len() > self.servers.len() / 2 { members } else { Vec::new() }
+    }
+
+    /// Whether an acceptor is in both the majority that chose the earlier ballot and the one that promised the later.
+    fn is_in_both(&self, id: NodeId) -> bool {
+        let [earlier, later, ..] = self.ballots else { return false };
+        self.majority(|id| earlier.accepted(id).is_some()).contains(&id)
+            && self.majority(|id| later.is_counted(id)).contains(&id)
+    }
+
+    /// Returns a ballot's round, followed by its proposer only if the other ballot in the drawing has the same round.
+    fn number(&self, ballot: Ballot) -> String {
+        let is_tied =
+            self.ballots.iter().any(|other| other.ballot.round == ballot.round && other.ballot != ballot);
+        if is_tied { ballot.to_string() } else { ballot.round.to_string() }
+    }
+
+    /// The token for a promise, which shows the lowest ballot that the acceptor can still accept.
+    fn promise(&self, history: &History) -> Token {
+        let number = self.number(history.ballot);
+        let shield = if self.is_dense || number.len() > 4 {
+            Token::icon(Icon::SHIELD)
+        } else {
+            Token::emblem(Icon::SHIELD, number).scaled(self.drawing.pick(115, 100))
+        };
+        shield.color(color(history.wanted)).key(format!("promise {}", history.ballot))
+    }
+
+    /// The word and the color for a ballot that a majority has accepted.
+    fn decision(&self, history: &History) -> Option<(&'static str, Color)> {
+        let chosen = self.moment.ghost.chosen();
+        let index = chosen.iter().position(|(ballot, _)| *ballot == history.ballot)?;
+        Some(if chosen[..index].iter().any(|(_, value)| *value != chosen[index].1) {
+            ("also chosen", Color::Red)
+        } else {
+            (if index > 0 { "chosen again" } else { "chosen" }, Color::Green)
+        })
+    }
+
+    /// Lists every chosen value with the ballot that first chose it, which may have no column.
+    fn outcome(&self) -> Token {
+        let chosen = self.moment.ghost.chosen();
+        let firsts = chosen.iter().filter(|it| chosen.iter().find(|first| first.1 == it.1) == Some(it));
+        let entries = firsts.map(|&(ballot, value)| {
+            let entry = Token::text(format!("{} in {ballot}", name(value)));
+            entry.bold().color(color(value)).key(format!("chosen {value}"))
+        });
+        let tone = if self.moment.ghost.two_values().is_some() { Color::Red } else { Color::Green };
+        let title = if chosen.is_empty() {
+            Token::note(self.drawing.pick("no value is\nchosen yet", "no value is chosen yet"))
+        } else {
+            Token::text("chosen:").bold().color(tone)
+        };
+        let parts: Vec<Token> = [title].into_iter().chain(entries).collect();
+        self.drawing.pick(Token::column(parts.clone()).gap(1), Token::row(parts).gap(8))
+    }
+
+    /// Counts the ballots that have no column, and names the latest ballots of the server that the reader last asked to
+    /// propose and of the servers that are still trying.
+    fn omitted(&self) -> Option<Token> {
+        let (log, world) = (&self.moment.log, self.moment.world);
+        let is_omitted = |ballot: &Ballot| self.ballots.iter().all(|it| it.ballot != *ballot);
+        let count = latest_first(log).filter(is_omitted).count();
+        let requested = log.interventions().iter().rev().find_map(|it| match it.what {
+            Intervention::Request(id, _) => Some(id),
+            _ => None,
+        });
+        let is_trying = |id: &NodeId| world.is_up(*id) && world.node(*id).process.requested().is_some();
+        let proposers = requested.into_iter().chain(self.servers.iter().copied().filter(is_trying));
+        let latest = proposers.filter_map(|id| latest_first(log).find(|it| it.proposer == id));
+        let listed = distinct(latest.filter(is_omitted));
+        if listed.is_empty() {
+            let noun = if count == 1 { "ballot" } else { "ballots" };
+            return (count > 0).then(|| Token::note(format!("{count} other {noun} not shown")));
+        }
+        let entries = listed.iter().take(self.drawing.pick(3, 2)).map(|&ballot| {
+            let history = History::of(log, ballot);
+            let value = history.proposed().unwrap_or(history.wanted);
+            Token::note(format!("{ballot} for {}", name(value))).bold().color(color(value))
+        });
+        let more = (count > entries.len()).then(|| Token::note(format!("{} more", count - entries.len())));
+        Some(Token::row([Token::note("other ballots:")].into_iter().chain(entries).chain(more)).gap(8))
+    }
+
+    /// The member of a majority below whose response a label fits inside the outline.
+    fn labeled_member(&self, members: &[NodeId]) -> Option<NodeId> {
+        members.windows(2).find(|pair| !self.is_dense && pair[0].0 + 1 == pair[1].0).map(|pair| pair[0])
+    }
+
+    fn layout(&mut self) {
+        let gap = self.drawing.pick(if self.ballots.len() > 2 { 16 } else { 56 }, 8);
+        // A row has a heading, and then a cell for each ballot.
+        let row = |heading: Part, cell: &dyn Fn(&History) -> Part| {
+            let cells = (0..self.ballots.len().max(2)).map(|index| {
+                let ballot = self.ballots.get(index);
+                Part::from(ballot.map(cell)).grow(if ballot.is_some_and(|it| self.is_compact(it)) {
+                    4
+                } else {
+                    7
+                })
+            });
+            Part::row([heading].into_iter().chain(cells)).gap(gap).align(self.lane_alignment(), Align::Center)
+        };
+        let phases = |ballot: &History, parts: [Part; 2]| {
+            let shown = parts
+                .into_iter()
+                .zip([Phase::Promise, Phase::Accept])
+                .filter(|it| self.has_column(ballot, it.1));
+            Part::row(shown.map(|it| it.0)).evenly().gap(gap)
+        };
+        let omitted = self.omitted();
+        let outcome = omitted.is_some().then(|| self.outcome());
+        let (corner, outcome) =
+            self.drawing.pick((outcome.clone(), None), (Some(Token::note("server")), outcome));
+        let corner = Part::from(corner).align(Align::Center, self.drawing.pick(Align::Center, Align::End));
+        let mut header = row(corner, &|ballot| {
+            Part::row(self.proposer(ballot))
+                .evenly()
+                .gap(gap)
+                .padding(0, 4)
+                .framed(color(ballot.wanted), Style::Soft)
+                .fill()
+        });
+        if self.ballots.is_empty() {
+            let customer = |value| {
+                Token::column([Token::icon(PERSON).scaled(210), Token::text(name(value)).bold()])
+                    .color(color(value))
+            };
+            let count = if self.buttons().is_some() { 3 } else { 2 };
+            let customers = VALUES.into_iter().take(count).map(|value| customer(value).scaled(120));
+            header = Part::stack([Part::row(customers).evenly()]);
+        }
+        let lanes = self.servers.iter().map(|&id| {
+            row(self.acceptor(id), &|ballot| phases(ballot, self.responses(ballot, id))).lane().grow(1)
+        });
+        let axis =
+            if self.ballots.is_sorted_by_key(|it| it.began) { self.drawing.pick("time →", "") } else { "" };
+        let footer = row(Token::note(axis).into(), &|ballot| {
+            let is_inside = self.labeled_member(&self.majority(|id| ballot.accepted(id).is_some())).is_some();
+            let decision =
+                self.decision(ballot).filter(|_| !is_inside).map(|it| self.decision_label(ballot, it));
+            let promised = self.promised(ballot);
+            let promise = if promised.is_empty() || self.labeled_member(&promised).is_some() {
+                Token::note("promise")
+            } else {
+                Token::text("majority").bold().color(color(ballot.wanted))
+            };
+            phases(ballot, parts![promise, decision.unwrap_or(Token::note("accept"))])
+        });
+        let rows = [header.min_size((0, self.drawing.pick(112, 106)))]
+            .into_iter()
+            .chain(lanes)
+            .chain([self.reserved(footer, 20, 32)]);
+        let omitted =
+            Part::from(omitted).align(self.drawing.pick(Align::Start, Align::Center), Align::Center);
+        let rows = parts![
+            Part::grid(rows).gap(4).grow(1),
+            self.reserved(outcome.into(), 0, 16),
+            self.reserved(omitted, 18, 16),
+            self.buttons()
+        ];
+        self.drawing.arrange(Part::column(rows).gap(0));
+        for (index, &id) in self.servers.iter().enumerate() {
+            self.servers[..index]
+                .iter()
+                .for_each(|&other| self.drawing.wire(Wire::new(other, id).quiet(true)));
+        }
+    }
+
+    /// A different proposal for each of the first three servers. Their menus have the others.
+    fn buttons(&self) -> Option<Part> {
+        let button = |(id, value): (&NodeId, Value)| {
+            self.moment.button(*id, request(value), &format!("Propose {}\nat {id}", name(value)))
+        };
+        let buttons: Option<Vec<Part>> = self.servers.iter().zip(VALUES).map(button).collect();
+        Some(Part::row(buttons?).gap(6).min_size((0, 50)))
+    }
+
+    fn decision_label(&self, history: &History, (words, color): (&str, Color)) -> Token {
+        let words = self.drawing.pick(words.to_owned(), words.replace(' ', "\n"));
+        Token::text(words)
+            .bold()
+            .color(color)
+            .key(format!("chosen {}", history.proposed().unwrap_or_default()))
+    }
+
+    /// The heading of an acceptor's lane.
+    fn acceptor(&self, id: NodeId) -> Part {
+        let actor = Actor::of(id, Silhouette::Heading);
+        let height = if self.is_dense { self.drawing.pick(26, 20) } else { self.drawing.pick(40, 28) };
+        let actor = actor.size((self.drawing.pick(104, 28), height));
+        let actor = if self.is_dense { actor.without_caption() } else { actor };
+        // The margin leaves room for a wall and for announcements, which the narrow gaps between three ballots don't.
+        let margin = self.drawing.pick(if self.ballots.len() > 2 { 148 } else { 0 }, 0);
+        let heading = Part::from(self.drawing.pick(actor.clone(), actor.short_name(id.number().to_string())));
+        heading
+            .min_size((margin, 0))
+            .align(self.drawing.pick(self.lane_alignment(), Align::Center), Align::Center)
+    }
+
+    /// In free play, the acceptors stay at the left edge, however many ballots there are.
+    fn lane_alignment(&self) -> Align {
+        self.drawing.quiet(Align::Start).unwrap_or(Align::Center)
+    }
+
+    /// In free play, reserves the greatest height of a part, so that the lanes stay in place.
+    fn reserved(&self, part: Part, wide: i64, narrow: i64) -> Part {
+        part.min_size((0, self.drawing.quiet(self.drawing.pick(wide, narrow)).unwrap_or(0)))
+    }
+
+    /// A ballot's number and proposer, and its value.
+    fn proposer(&self, history: &History) -> Vec<Part> {
+        let (wanted, proposer, drawing) = (history.wanted, history.ballot.proposer, &self.drawing);
+        // The proposer's part of the number only breaks ties, so it is less prominent than the round.
+        let round =
+            Token::text(format!("ballot {}", history.ballot.round)).bold().scaled(drawing.pick(135, 100));
+        let number = Token::row([round, Token::note(format!(".{}", proposer.number()))])
+            .gap(1)
+            .align_parts(Align::End);
+        let identity = [Token::icon(PERSON).scaled(180), number, Token::note(format!("by {proposer}"))];
+        let scale = drawing.pick(150, 125);
+        let own = chip(wanted).key(format!("wish {}", history.ballot));
+        let attempt = self.moment.world.node(proposer).process.attempt();
+        let is_active = self.moment.world.is_up(proposer) && attempt.is_some_and(|it| it.0 == history.ballot);
+        let (above, value) = match history.proposed() {
+            Some(value) if value != wanted => (
+                own.style(Style::Outline).scaled(scale - 25).struck(),
+                chip(value).highlighted(self.is_latest(history)),
+            ),
+            Some(_) => {
+                let counted = self.servers.iter().filter(|id| history.is_counted(**id));
+                let reported: Vec<Value> = counted.filter_map(|id| Some(history.reported(*id)?.1)).collect();
+                let words = match reported.first().filter(|_| !reported.contains(&wanted)) {
+                    Some(&ignored) => {
+                        let words = format!("ignores{}{}", drawing.pick(' ', '\n'), name(ignored));
+                        Token::note(words).bold().color(color(ignored))
+                    }
+                    None => Token::note(if is_active { "proposes" } else { "proposed" }),
+                };
+                (words, own)
+            }
+            None if is_active => (Token::note("wants"), own),
+            None => {
+                let latest = latest_first(&self.moment.log).find(|it| it.proposer == proposer);
+                let words = match latest.filter(|it| *it != history.ballot) {
+                    Some(latest) => format!("replaced{}by {latest}", drawing.pick(' ', '\n')),
+                    None => "gave up".to_owned(),
+                };
+                (Token::note(words), own.style(Style::Outline))
+            }
+        };
+        if self.is_compact(history) {
+            let [_, number, by] = identity;
+            let state = (!is_active && self.decision(history).is_none()).then(|| Token::note("ended"));
+            let lines = [number, by, value.highlighted(false)].into_iter().chain(state);
+            return vec![Token::column(lines).gap(2).color(color(wanted)).into()];
+        }
+        let value = Part::column(parts![above, Part::from(value.scaled(scale)).named(proposal(history))]);
+        vec![Token::column(identity).gap(1).color(color(wanted)).into(), value]
+    }
+
+    /// An acceptor's responses to a ballot. A promise or vote that the acceptor has lost is struck out.
+    fn responses(&self, history: &History, id: NodeId) -> [Part; 2] {
+        let disk = self.moment.world.node(id).process.disk;
+        let rejected =
+            |request: Token| Part::from(request.style(Style::Dashed).with_badge(Icon::CROSS, Color::Red));
+        let promise = if history.has_promised(id) {
+            let shield = self.promise(history);
+            Some(
+                Part::from(if disk.promised < history.ballot { shield.struck() } else { shield }).held_by(id),
+            )
+        } else {
+            history.rejection(Phase::Promise, id).map(|_| rejected(self.promise(history)))
+        };
+        let vote = match history.proposed() {
+            Some(value) if history.accepted(id).is_some() => {
+                let vote = chip(value).scaled(if self.is_dense { 100 } else { self.drawing.pick(135, 115) });
+                let vote = if disk.accepted.is_none() { vote.struck() } else { vote };
+                Some(Part::from(vote.key(format!("vote {}", history.ballot))).held_by(id))
+            }
+            Some(value) if history.rejection(Phase::Accept, id).is_some() => Some(rejected(chip(value))),
+            _ => None,
+        };
+        [(Phase::Promise, promise), (Phase::Accept, vote)].map(|(phase, response)| {
+            Part::stack(response.map(|it| it.named(mark(history, phase, id)))).named(cell(history, phase, id))
+        })
+    }
+
+    /// Outlines a ballot's majorities, and explains its rejections.
+    fn majorities(&mut self, history: &History) {
+        let (members, tone) = (self.promised(history), color(history.wanted));
+        let is_labeled = self.is_latest(history) && self.drawing.pick(self.ballots.len() > 2, true);
+        let shared = members.iter().find(|id| is_labeled && self.is_in_both(**id));
+        let words = shared.map_or("majority".to_owned(), |id| format!("{id}\nin both"));
+        self.outline(history, Phase::Promise, &members, (Token::text(words).bold().color(tone), tone));
+        if let Some(decision) = self.decision(history) {
+            let members = self.majority(|id| history.accepted(id).is_some());
+            self.outline(
+                history,
+                Phase::Accept,
+                &members,
+                (self.decision_label(history, decision), decision.1),
+            );
+        }
+        if let Some((value, from)) = history.proposed().zip(self.drawing.area(proposal(history))) {
+            let top = self.area(history, Phase::Accept, self.servers[0]).y;
+            let line = Line::new(
+                (from.center().x, from.bottom() + 4),
+                (from.center().x, top + self.drawing.pick(8, -2)),
+            );
+            self.drawing.line(line.color(color(value)).thick().arrow());
+        }
+        for &id in self.servers.iter().filter(|_| !self.is_dense) {
+            for phase in [Phase::Promise, Phase::Accept] {
+                let Some(promised) = history.rejection(phase, id) else { continue };
+                let reason = if self.ballots.iter().any(|it| it.ballot == promised) {
+                    format!("{} < {}", self.number(history.ballot), self.number(promised))
+                } else {
+                    format!("{} < {promised}", history.ballot)
+                };
+                // The buttons leave no room between the last lane and the heading of the column.
+                let is_tight = self.buttons().is_some() && self.servers.last() == Some(&id);
+                let side = if is_tight { self.drawing.pick(Side::Left, Side::Below) } else { Side::Below };
+                self.drawing.label(Token::note(reason).color(Color::Red), mark(history, phase, id), side);
+            }
+        }
+    }
+
+    fn outline(
+        &mut self,
+        history: &History,
+        phase: Phase,
+        members: &[NodeId],
+        (label, tone): (Token, Color),
+    ) {
+        let inset = if self.is_dense { self.drawing.pick(5, 3) } else { self.drawing.pick(16, 3) };
+        let cells: Vec<Rect> =
+            members.iter().map(|id| self.area(history, phase, *id).grown(-inset)).collect();
+        self.drawing.enclose(cells, tone);
+        if let Some(id) = self.labeled_member(members) {
+            self.drawing.label(label, self.response(history, phase, id).grown(8), Side::Below);
+        }
+    }
+
+    fn area(&self, history: &History, phase: Phase, id: NodeId) -> Rect {
+        self.drawing.area(cell(history, phase, id)).unwrap_or(self.drawing.bounds())
+    }
+
+    /// The area of an acceptor's response, or else the center of its cell.
+    fn response(&self, history: &History, phase: Phase, id: NodeId) -> Rect {
+        let center = self.area(history, phase, id).center();
+        self.drawing.area(mark(history, phase, id)).unwrap_or(Rect::around(center, 0, 0))
+    }
+
+    /// Returns the ends of the path from an acceptor's response up to the ballot's value.
+    fn way_up(&self, history: &History, phase: Phase, id: NodeId) -> (Point, Point) {
+        let (from, to) = (self.response(history, phase, id), self.drawing.area(proposal(history)));
+        let to = to.unwrap_or(from);
+        match phase {
+            Phase::Promise => ((from.right() + 4, from.center().y).into(), (to.x - 6, to.center().y).into()),
+            Phase::Accept => {
+                let x = self.area(history, phase, id).right() - 4;
+                ((x, from.center().y).into(), (x, to.center().y).into())
+            }
+        }
+    }
+
+    /// The acceptor and the value of the report that matters most to a ballot's proposer.
+    fn best_report(&self, history: &History) -> Option<(NodeId, Value)> {
+        let source = self.ballots[0].ballot;
+        let reports = self.servers.iter().filter_map(|id| Some((*id, history.reported(*id)?)));
+        let best = reports.min_by_key(|&(id, (ballot, value))| {
+            (!history.is_counted(id), history.proposed() != Some(value), ballot != source)
+        });
+        // A report of the proposer's own value changes nothing, so it is drawn only if its source is.
+        let (id, (ballot, value)) = best?;
+        (ballot == source || value != history.wanted).then_some((id, value))
+    }
+
+    /// Joins a vote in the earlier ballot to the promise that reports it. A promise that was just made comes first.
+    fn carry_over(&mut self) {
+        let [earlier, later, ..] = self.ballots else { return };
+        let narrated = self.moment.messages().find(|it| {
+            Some(it.sent_step) == self.moment.log.focus()
+                && matches!(it.message, Message::Promise(_, Some(_)))
+        });
+        let Some(id) = narrated.map(|it| it.from).or(self.best_report(later).map(|it| it.0)) else { return };
+        let Some((_, value)) = later.reported(id).filter(|it| it.0 == earlier.ballot) else { return };
+        let (from, to) = (mark(earlier, Phase::Accept, id), mark(later, Phase::Promise, id));
+        self.drawing.connect(from, to, Line::connector().color(color(value)).thick().arrow());
+        // A phone or a third ballot leaves no room between the columns, so the label of the later majority says this instead.
+        if self.is_in_both(id) && !self.is_dense && self.drawing.pick(self.ballots.len() == 2, false) {
+            let between = self.area(earlier, Phase::Accept, id).union(self.area(later, Phase::Promise, id));
+            self.drawing.label(
+                Token::note("in both\nmajorities").color(Color::Ink),
+                between.center(),
+                Side::Above,
+            );
+        }
+    }
+
+    /// Draws the path of a reported value from a promise up to the proposer that has used that promise.
+    fn report(&mut self, adopts: bool) {
+        let Some(history) = self.latest().filter(|it| !self.is_compact(it)) else { return };
+        let Some((id, value)) = self.best_report(history) else { return };
+        let tone = color(value);
+        // Without the rule, a proposal can equal the reported value only by coincidence.
+        let is_drawn = |proposed: &Value| {
+            history.is_counted(id) && if *proposed == value { adopts } else { self.drawing.pick(true, false) }
+        };
+        if let Some(proposed) = history.proposed().filter(is_drawn) {
+            let (from, to) = self.way_up(history, Phase::Promise, id);
+            let x = self
+                .area(history, Phase::Promise, id)
+                .right()
+                .midpoint(self.area(history, Phase::Accept, id).x);
+            let path = Line::new(from, (x, from.y)).then((x, to.y)).then(to);
+            self.drawing.line(if proposed == value {
+                path.color(tone).thick().arrow()
+            } else {
+                path.dashed()
+            });
+            if self.drawing.pick(proposed == value, false) {
+                let label = Token::note(format!("reports {}", name(value))).bold().color(tone);
+                self.drawing.label(label, Point { x: x + 2, y: to.y - 8 }, Side::Above);
+            }
+        }
+    }
+
+    fn describe(&mut self, recent: &[History]) {
+        for history in in_order(recent, |history| history.ballot) {
+            let (ballot, wanted, all) = (history.ballot, history.wanted, self.servers.len());
+            let promises = self.servers.iter().filter(|id| history.has_promised(**id)).count();
+            let votes = self.servers.iter().filter(|id| history.accepted(**id).is_some()).count();
+            let second_phase = history.proposed().map_or(String::new(), |value| {
+                let verb = if value == wanted { "proposes" } else { "adopts" };
+                format!(". It {verb} {}, and {votes} of {all} have accepted", name(value))
+            });
+            self.drawing.describe(format!(
+                "In ballot {ballot}, {} wants {}, and {promises} of {all} have promised{second_phase}",
+                ballot.proposer,
+                name(wanted)
+            ));
+            for id in self.servers.iter().filter(|id| history.rejection(Phase::Accept, **id).is_some()) {
+                self.drawing.describe(format!("{id}’s promise blocked ballot {ballot}"));
+            }
+        }
+        if let Some(id) = self.servers.iter().find(|id| self.is_in_both(**id)) {
+            self.drawing.describe(format!("{id} is in both majorities"));
+        }
+        let votes = self.moment.ghost;
+        self.drawing.describe(votes.two_values().unwrap_or_else(|| match votes.chosen().first() {
+            Some((_, value)) => format!("{} is chosen", name(*value)),
+            None => "No value is chosen yet".to_owned(),
+        }));
+    }
+}

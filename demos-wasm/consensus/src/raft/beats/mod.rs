@@ -1,0 +1,256 @@
+//! The beats of free play: the stages of a request, an election, and the repair of a log.
+
+mod status;
+
+use super::ghost::GhostState;
+use super::node::client::Client;
+use super::node::config::Reads;
+use super::node::log::{Entry, LogIndex, Payload, Term, count};
+use super::node::message::Message;
+use super::node::server::{Role, Server};
+use super::node::store::key_name;
+use super::node::{Command, Member, Reply};
+use super::scene::members::has_missed_its_removal;
+use super::scene::tally::confirmed_by;
+use super::scene::tokens::entry_label;
+use super::scene::view::operation_label;
+use crate::beats::Step;
+use demos_engine::check::linearizability::{Kind, Outcome};
+use demos_engine::prelude::Beat;
+use demos_engine::sim::{Action, Change, NodeId, World};
+
+/// What an episode is about.
+#[derive(Clone, Copy)]
+enum Topic {
+    /// The cluster as a whole. The episode of a request skips such beats.
+    Cluster,
+    /// A client's request, with its serial number.
+    Request(NodeId, u32),
+    /// A request that the reader made directly to a leader.
+    Entry(Term, LogIndex),
+}
+
+impl Topic {
+    fn of(index: LogIndex, entry: &Entry) -> Self {
+        match entry.payload {
+            Payload::Request(it) if it.client.is_client() => Self::Request(it.client, it.serial),
+            _ => Self::Entry(entry.term, index),
+        }
+    }
+
+    /// Packs the term into the upper 32 bits, the index or serial number into the next 24, and the client into the rest.
+    fn encode(self) -> u64 {
+        match self {
+            Self::Cluster => 0,
+            Self::Request(client, serial) => u64::from(serial) << 8 | u64::from(client.0),
+            Self::Entry(term, index) => u64::from(term.0) << 32 | u64::from(index.0) << 8,
+        }
+    }
+
+    fn decode(topic: u64) -> Self {
+        let [client, a, b, c, term @ ..] = topic.to_le_bytes();
+        match (u32::from_le_bytes(term), u32::from_le_bytes([a, b, c, 0])) {
+            (0, 0) => Self::Cluster,
+            (0, serial) => Self::Request(NodeId(client), serial),
+            (term, index) => Self::Entry(Term(term), LogIndex(index)),
+        }
+    }
+
+    fn beat(self, text: String) -> Beat {
+        Beat::new(text).topic(self.encode())
+    }
+}
+
+pub(super) fn beats(
+    world: &World<Member>,
+    ghost: &GhostState,
+    action: Action,
+    change: &Change<Member>,
+) -> Vec<Beat> {
+    let Some(step) = Step::of(world, action, change) else { return Vec::new() };
+    match (step.before, step.after) {
+        (Member::Client(before), Member::Client(after)) => {
+            Vec::from_iter(client(&step, before, after, change))
+        }
+        (Member::Server(before), Member::Server(after)) => {
+            let mut beats = Vec::from_iter(request(&step, before, after, change));
+            commits(before, after, change, &mut beats);
+            beats.extend(election(world, &step, before, after));
+            beats.extend(repair(&step, before, after, ghost));
+            beats
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// An entry's name in a sentence.
+fn name(server: &Server, index: LogIndex, entry: &Entry) -> String {
+    match entry.payload {
+        Payload::Request(it) if it.operation.kind == Kind::Read => "the read".to_owned(),
+        Payload::Request(it) => operation_label(it.operation),
+        _ => format!("“{}”", entry_label(server, index, entry)),
+    }
+}
+
+fn client(step: &Step<'_, Member>, before: &Client, after: &Client, change: &Change<Member>) -> Option<Beat> {
+    let (id, operation) = (step.id, after.requests.pending().or(before.requests.pending())?);
+    let (topic, key, label) =
+        (Topic::Request(id, after.requests.serial()), key_name(operation.key), operation_label(operation));
+    if let Some(Reply::Ended { outcome, .. }) = change.replies.first() {
+        let text = match outcome {
+            Outcome::Done => format!("{id} gets OK for {label}"),
+            Outcome::Saw(value) => format!("{id} gets {key}={}", value.0),
+            Outcome::Mismatch | Outcome::Failed => format!("{id}’s swap fails: {key} had another value"),
+            Outcome::Unknown if operation.kind == Kind::Read => format!("{id} gives up on the read"),
+            Outcome::Unknown => format!("{id} gives up, unsure whether {label} took effect"),
+        };
+        return Some(Beat::outcome(text).topic(topic.encode()));
+    }
+    step.sent?;
+    Some(topic.beat(match operation.kind {
+        _ if step.is_timeout => format!("{id} times out, and tries another server"),
+        _ if step.received.is_some() => format!("{} redirects {id} to {}", step.from, after.leader),
+        Kind::Read => format!("{id} reads {key}"),
+        Kind::Write(_) => format!("{id} writes {label}"),
+        Kind::CompareAndSwap { from, to } => format!("{id} asks to swap {key} from {} to {}", from.0, to.0),
+    }))
+}
+
+/// What a server does about a request, other than committing it.
+fn request(
+    step: &Step<'_, Member>,
+    before: &Server,
+    after: &Server,
+    change: &Change<Member>,
+) -> Option<Beat> {
+    let (id, last) = (step.id, after.log().last_index());
+    if change.command == Some(Command::TakeSnapshot) {
+        return Some(Beat::outcome(format!(
+            "{id}’s snapshot covers {}",
+            count(after.log().base_index().0 as usize)
+        )));
+    }
+    let (earlier, leader) = (before.leader()?, after.leader()?);
+    if let Some(entry) = after.log().get(last).filter(|_| last > before.log().last_index()) {
+        return Some(
+            Topic::of(last, entry)
+                .beat(format!("{id} appends {} and replicates it", name(after, last, entry))),
+        );
+    }
+    if let Some(read) =
+        earlier.reads.iter().find(|it| it.round <= after.confirmed_round() && !leader.reads.contains(it))
+    {
+        return Some(
+            Topic::Request(read.client, read.serial).beat(format!("A majority confirms that {id} leads")),
+        );
+    }
+    if leader.transferee != earlier.transferee {
+        return Some(Beat::new(match leader.transferee {
+            Some(to) => format!("{id} offers its leadership to {to}"),
+            None => format!("{id} abandons the transfer"),
+        }));
+    }
+    let &Message::Request { serial, .. } = step.received? else { return None };
+    Some(Topic::Request(step.from, serial).beat(match step.sent? {
+        Message::Response { .. } if after.holds_lease() => {
+            format!("{id} holds a lease, so it replies at once")
+        }
+        Message::Response { .. } => format!("{id} replies without checking that it leads"),
+        Message::Redirect { .. } => return None,
+        _ => format!("{id} checks that it still leads"),
+    }))
+}
+
+/// Adds a beat for each entry that a leader has committed, latest first.
+fn commits(before: &Server, after: &Server, change: &Change<Member>, beats: &mut Vec<Beat>) {
+    let electors = before.configuration.electors();
+    let is_leader = before.is_leader() && before.term() == after.term();
+    for index in (before.commit_index.0 + 1..=after.commit_index.0).rev().map(LogIndex).filter(|_| is_leader)
+    {
+        let Some(entry) = before.log().get(index).filter(|it| it.payload != Payload::NoOp) else { continue };
+        let (topic, name) = (Topic::of(index, entry), name(before, index, entry));
+        let known = confirmed_by(before, |it| it.match_index >= index);
+        let copies = change.envelope.as_ref().map_or(known, |it| known.with(it.from)).and(electors).count();
+        beats.push(topic.beat(if before.configuration.is_joint() {
+            format!("Both majorities store {name}, so it commits")
+        } else {
+            format!("{copies} of {} store {name}, so it commits", electors.count())
+        }));
+        if change.replies.contains(&Reply::Done { index, outcome: Outcome::Done }) {
+            beats.push(
+                Beat::outcome(format!("{} applies {name} and replies OK", after.id)).topic(topic.encode()),
+            );
+        }
+    }
+}
+
+fn election(world: &World<Member>, step: &Step<'_, Member>, before: &Server, after: &Server) -> Option<Beat> {
+    let (id, term, electors) = (step.id, after.term(), after.configuration.electors());
+    let is_campaign = step.is_timeout && step.sent.is_some();
+    let text = match (&before.role, &after.role) {
+        (Role::Leader(_), Role::Leader(_)) => return None,
+        (Role::Leader(_), _) if term > before.term() => format!("{id} sees term {term} and steps down"),
+        (Role::Leader(_), _) if step.is_timeout => format!("{id} hears from no majority, and steps down"),
+        (Role::Leader(_), _) => format!("{id} steps down"),
+        (Role::Candidate { votes }, Role::Leader(_)) => {
+            format!("{id} wins {} of {} votes", votes.with(step.from).and(electors).count(), electors.count())
+        }
+        _ if is_campaign && has_missed_its_removal(world, after) => {
+            return Some(Topic::Cluster.beat(format!("{id}, unaware of its removal, asks for votes")));
+        }
+        (Role::Follower { .. }, Role::PreCandidate { .. }) => {
+            format!("{id} times out and asks for pre-votes")
+        }
+        (Role::Follower { .. }, Role::Candidate { .. }) if is_campaign => {
+            let text = format!("{id} times out and asks for votes");
+            let mut servers = world.nodes().iter().filter_map(|it| it.process.server());
+            // The episode of a request skips a term's later candidates, which leaves room for the winner.
+            if servers.any(|it| it.id != id && it.term() == term) {
+                return Some(Topic::Cluster.beat(text).notable());
+            }
+            text
+        }
+        (Role::Follower { .. }, Role::Follower { .. }) if defers_to_lease(step, after) => {
+            return Some(Beat::new(format!("{id} times out, but honors the lease")));
+        }
+        // A server that is cut off does this forever, so it isn't notable.
+        _ if is_campaign => {
+            return Some(Topic::Cluster.beat(format!("{id} has too few votes, and tries again")));
+        }
+        _ => {
+            let &Message::RequestVote { last_log_term, last_log_index, .. } = step.received? else {
+                return None;
+            };
+            let is_behind = !step.sent?.grants()
+                && !has_missed_its_removal(world, world.node(step.from).process.server()?)
+                && after.config.rules.up_to_date_check
+                && !after.log().is_at_most_as_up_to_date_as(last_log_term, last_log_index);
+            return is_behind
+                .then(|| Topic::Cluster.beat(format!("{} is denied a vote: its log is behind", step.from)));
+        }
+    };
+    Some(Beat::new(text).notable())
+}
+
+/// Whether a follower's election timer has fired while the leader's lease may still be valid.
+fn defers_to_lease(step: &Step<'_, Member>, after: &Server) -> bool {
+    step.is_timeout && after.may_stand() && after.leader_is_fresh && after.config.reads == Reads::Lease
+}
+
+/// A follower's discarding of conflicting entries, or its catching up on committed ones.
+fn repair(step: &Step<'_, Member>, before: &Server, after: &Server, ghost: &GhostState) -> Option<Beat> {
+    let (id, erased, last) = (step.id, ghost.erased(), before.log().last_index());
+    if let [entry, others @ ..] = &erased.entries[..] {
+        let what =
+            if others.is_empty() { name(before, erased.first, entry) } else { count(erased.entries.len()) };
+        return Some(Beat::new(format!("{id} discards {what} to match {}’s log", step.from)).notable());
+    }
+    let text = match step.received.filter(|_| after.commit_index > last)? {
+        Message::InstallSnapshot { .. } => format!("{id} catches up from {}’s snapshot", step.from),
+        Message::AppendEntries(_) => {
+            format!("{id} catches up on {}", count(after.log().last_index().since(last)))
+        }
+        _ => return None,
+    };
+    Some(Topic::Cluster.beat(text))
+}

@@ -1,0 +1,230 @@
+//! What an episode of free play is waiting for, or how it has ended.
+
+use super::{Topic, name};
+use crate::raft::demo::ELECTION;
+use crate::raft::node::client::Client;
+use crate::raft::node::log::{LogIndex, Payload, Term};
+use crate::raft::node::server::{Role, Server};
+use crate::raft::node::{Member, Timer};
+use crate::raft::scene::events::Event;
+use crate::raft::scene::tally::confirmed_by;
+use crate::raft::scene::{Cluster, logs, members, set};
+use demos_engine::prelude::Beat;
+use demos_engine::sim::NodeId;
+use demos_engine::sim::world::place_of;
+
+impl<'a> Cluster<'a> {
+    pub(in crate::raft) fn status(&self) -> Option<Beat> {
+        match self.log.episode()?.topic().map_or(Topic::Cluster, Topic::decode) {
+            Topic::Request(id, _) => self.client_wait(self.world.node(id).process.client()?),
+            Topic::Entry(term, index) => self.entry_status(term, index),
+            Topic::Cluster => None,
+        }
+        .or_else(|| self.cluster_status())
+    }
+
+    fn is_active(&self, id: NodeId) -> bool {
+        self.world.is_up(id) && !self.log.scheduler().is_paused(id)
+    }
+
+    fn active(&self) -> impl Iterator<Item = &'a Server> {
+        self.servers().filter(|it| self.is_active(it.id))
+    }
+
+    fn can_talk(&self, a: NodeId, b: NodeId) -> bool {
+        self.is_active(a) && self.is_active(b) && (a == b || self.log.is_connected(a, b))
+    }
+
+    fn reaches_majority(&self, server: &Server) -> bool {
+        let reach = set(self.world.servers().filter(|id| self.can_talk(server.id, *id)));
+        server.configuration.decides(reach) && !members::has_missed_its_removal(self.world, server)
+    }
+
+    /// Counts the voters that store the entry that `server` has at `index`.
+    fn copies(&self, server: &Server, index: LogIndex) -> String {
+        let electors = server.configuration.electors();
+        let is_retry = server.log().get(index).is_some_and(|it| logs::is_retry(self, server, index, it));
+        let stored = if is_retry { "Retry stored" } else { "Stored" };
+        format!("{stored} on {} of {}", self.holders(server, index).and(electors).count(), electors.count())
+    }
+
+    fn commit_wait(&self, leader: &Server, index: LogIndex) -> Beat {
+        let need = match leader.configuration.decides(self.holders(leader, index)) {
+            true if leader.log().term_at(index) < Some(leader.term()) => "an entry of its own term",
+            true => "acknowledgments",
+            false if leader.configuration.is_joint() => "both majorities",
+            false => "a majority",
+        };
+        Beat::waiting(format!("{}; {} needs {need}", self.copies(leader, index), leader.id))
+    }
+
+    /// What a client's pending request is waiting for. If the server can't answer it, that is the client's timeout.
+    fn client_wait(&self, client: &Client) -> Option<Beat> {
+        client.requests.pending().filter(|_| self.is_active(client.id))?;
+        let (id, to, server) = (client.id, client.leader, self.server(client.leader)?);
+        let is_own = |index: &LogIndex| {
+            let payload = server.log().get(*index).map(|it| it.payload);
+            matches!(payload, Some(Payload::Request(it)) if it.client == id && client.requests.waits_for(it.serial))
+        };
+        let index = (server.commit_index.0 + 1..=server.log().last_index().0).map(LogIndex).find(is_own);
+        let read = server.leader().and_then(|it| it.reads.iter().rfind(|read| read.client == id));
+        let is_flying = |link| self.world.flights().iter().any(|it| (it.from, it.to) == link);
+        let reason = match (index, read) {
+            _ if !self.world.is_up(to) => format!("{to} is down"),
+            _ if !self.is_active(to) => format!("{to} is paused"),
+            _ if !self.log.is_connected(id, to) => format!("{to} is unreachable"),
+            _ if is_flying((to, id)) => return Some(Beat::waiting(format!("{to}’s reply is on its way"))),
+            _ if is_flying((id, to)) => {
+                return Some(Beat::waiting(format!("The request is on its way to {to}")));
+            }
+            _ if !server.is_leader() => format!("{to} isn’t the leader"),
+            (Some(index), _) if self.is_healthy_leader(server) => {
+                return Some(self.commit_wait(server, index));
+            }
+            (Some(index), _) => self.copies(server, index),
+            (_, Some(read)) if read.index > server.commit_index && self.is_healthy_leader(server) => {
+                return Some(self.commit_wait(server, read.index));
+            }
+            (_, Some(read)) => {
+                let confirmations = confirmed_by(server, |it| it.round >= read.round).count();
+                let count = format!("{confirmations} of {} confirm", self.size());
+                if self.is_healthy_leader(server) {
+                    return Some(Beat::waiting(format!("{count}; {to} needs a majority")));
+                }
+                count
+            }
+            _ => "No reply".to_owned(),
+        };
+        let next = if client.requests.may_retry(client.config.tries) { "retry" } else { "give up" };
+        Some(
+            Beat::waiting(format!("{reason}; {id} will {next}"))
+                .with_timer(id, place_of::<Member>(Timer::Retry)),
+        )
+    }
+
+    /// The fate of an entry that the reader asked a leader to append.
+    fn entry_status(&self, term: Term, index: LogIndex) -> Option<Beat> {
+        let committed = self.ghost.committed();
+        let holders = self.servers().filter(|it| it.log().term_at(index) == Some(term));
+        let holder = holders.max_by_key(|it| (it.is_leader(), it.term(), it.commit_index));
+        let Some(entry) =
+            committed.get(index.previous().0 as usize).map(|it| it.entry).filter(|it| it.term == term)
+        else {
+            let is_lost = holder.is_none() || committed.last().is_some_and(|it| it.entry.term > term);
+            let is_replaced = |old: &Server| self.active().any(|it| it.is_leader() && it.term() > old.term());
+            return Some(match holder {
+                Some(it) if !is_lost && it.is_leader() && !is_replaced(it) => self.commit_wait(it, index),
+                Some(it) if !is_lost => {
+                    Beat::waiting(format!("{}; a later leader decides its fate", self.copies(it, index)))
+                }
+                _ => Beat::outcome("The entry is lost: it can never commit"),
+            });
+        };
+        let server = holder?;
+        Some(match entry.payload {
+            Payload::Configuration(_) if server.configuration_index > server.commit_index => {
+                self.commit_wait(server, server.configuration_index)
+            }
+            Payload::Configuration(it) => {
+                let voters = it.voters.count();
+                Beat::outcome(format!("The change is complete: a majority is {} of {voters}", voters / 2 + 1))
+            }
+            _ => Beat::outcome(format!("The cluster has committed {}", name(server, index, &entry))),
+        })
+    }
+
+    fn cluster_status(&self) -> Option<Beat> {
+        let leader = self.leader().filter(|it| self.is_healthy_leader(it));
+        if let Some(wait) = self.vote_wait() {
+            return Some(wait);
+        }
+        let Some(leader) = leader else {
+            if !self.active().any(|it| self.reaches_majority(it)) {
+                return Some(Beat::outcome("No server reaches a majority, so nothing can commit"));
+            }
+            let wait = self.timeout_wait(&|it| self.reaches_majority(it));
+            return wait.or_else(|| Some(Beat::waiting("No leader hears from a majority")));
+        };
+        self.leader_wait(leader)
+            .or_else(|| self.world.nodes().iter().find_map(|it| self.client_wait(it.process.client()?)))
+            .or_else(|| self.leadership(leader))
+    }
+
+    /// The votes of the leading candidate among the servers that reach a majority.
+    fn vote_wait(&self) -> Option<Beat> {
+        let contenders = self.active().filter(|it| self.reaches_majority(it));
+        let votes = |it: &Server| {
+            if let Role::Candidate { votes } = it.role {
+                Some(votes.and(it.configuration.electors()).count())
+            } else {
+                None
+            }
+        };
+        let best = contenders.max_by_key(|it| (it.term(), it.is_leader(), votes(it)))?;
+        let count =
+            format!("{} has {} of {} votes", best.id, votes(best)?, best.configuration.electors().count());
+        if self.world.flights().iter().any(|it| it.from == best.id || it.to == best.id) {
+            return Some(Beat::waiting(count));
+        }
+        let next = self.first_timeout(&|it| self.reaches_majority(it))?;
+        Some(Beat::waiting(format!("No winner; {next} will time out")).with_timer(next, ELECTION))
+    }
+
+    /// The server whose election timer expires first, among the wanted ones that no leader's heartbeats reach.
+    fn first_timeout(&self, is_wanted: &dyn Fn(&Server) -> bool) -> Option<NodeId> {
+        let links = self.log.scheduler().links();
+        let hears_leader = |server: &Server| {
+            self.active().any(|it| {
+                it.is_leader()
+                    && it.term() >= server.term()
+                    && (it.id == server.id || links.get(it.id, server.id).up)
+            })
+        };
+        let waiting = self.active().filter(|it| is_wanted(it) && !hears_leader(it));
+        waiting.filter_map(|it| Some((self.log.countdown(it.id, ELECTION)?.0, it.id))).min().map(|it| it.1)
+    }
+
+    fn timeout_wait(&self, is_wanted: &dyn Fn(&Server) -> bool) -> Option<Beat> {
+        let id = self.first_timeout(is_wanted)?;
+        Some(Beat::waiting(format!("Without heartbeats, {id} will time out")).with_timer(id, ELECTION))
+    }
+
+    /// What a leader with a majority has yet to finish.
+    fn leader_wait(&self, leader: &Server) -> Option<Beat> {
+        let (id, last) = (leader.id, leader.log().last_index());
+        if let Some(successor) = leader.known_leader() {
+            return Some(Beat::waiting(format!("Waiting for {successor} to take over")));
+        }
+        if last > leader.commit_index && leader.log().last_term() == leader.term() {
+            return Some(self.commit_wait(leader, last));
+        }
+        let holders = self.holders(leader, last);
+        let mut members = self.servers().filter(|it| {
+            it.id != id && leader.configuration.members().has(it.id) && self.can_talk(id, it.id)
+        });
+        let text = members.find_map(|it| match it.term() {
+            term if term > leader.term() => Some(format!("{id} has yet to see {}’s term {term}", it.id)),
+            term if term < leader.term() || it.known_leader() != Some(id) => {
+                Some(format!("Waiting for {id}’s heartbeats to arrive"))
+            }
+            _ => (!holders.has(it.id)).then(|| format!("Waiting for {} to catch up", it.id)),
+        });
+        text.map(Beat::waiting)
+    }
+
+    /// Names the leader, unless the same one still leads and a follower is about to challenge it.
+    fn leadership(&self, leader: &Server) -> Option<Beat> {
+        let start = self.log.episode()?.start();
+        let is_new =
+            self.events().take_while(|it| it.step >= start).any(|it| matches!(it.event, Event::Elected(..)));
+        let is_follower = |it: &Server| {
+            matches!(it.role, Role::Follower { .. }) && leader.configuration.electors().has(it.id)
+        };
+        if let Some(wait) = self.timeout_wait(&is_follower).filter(|_| !is_new) {
+            return Some(wait);
+        }
+        let state = if is_new { format!("leads term {}", leader.term()) } else { "still leads".to_owned() };
+        let (reach, all) = (self.reach(leader).count(), leader.configuration.electors().count());
+        Some(Beat::outcome(format!("{} {state}, with {reach} of {all} servers", leader.id)))
+    }
+}

@@ -1,0 +1,119 @@
+//! The properties that [`GhostState`] checks, as demo invariants, with their violation messages.
+
+use super::{Breach, GhostState, Property};
+use crate::raft::node::Member;
+use crate::raft::node::store::{Operation, key_name, told};
+use demos_engine::figure;
+
+type Invariant = figure::Invariant<Member, GhostState>;
+
+const ELECTION_SAFETY: Invariant = Invariant::new(
+    "Election Safety",
+    "at most one leader is elected in a term",
+    "Raft paper, §5.2",
+    |_, ghost, _| breach(ghost, Property::ElectionSafety),
+);
+const LEADER_APPEND_ONLY: Invariant = Invariant::new(
+    "Leader Append-Only",
+    "a leader never overwrites or deletes entries in its own log",
+    "Raft paper, §5.3",
+    |_, ghost, _| breach(ghost, Property::LeaderAppendOnly),
+);
+const LOG_MATCHING: Invariant = Invariant::new(
+    "Log Matching",
+    "if two logs have an entry with the same index and term, they are identical up to that entry",
+    "Raft paper, §5.3",
+    |_, ghost, _| breach(ghost, Property::LogMatching),
+);
+const LEADER_COMPLETENESS: Invariant = Invariant::new(
+    "Leader Completeness",
+    "a committed entry is in the log of every later leader",
+    "Raft paper, §5.4",
+    |_, ghost, _| breach(ghost, Property::LeaderCompleteness),
+);
+const STATE_MACHINE_SAFETY: Invariant = Invariant::new(
+    "State Machine Safety",
+    "no two servers apply different entries at the same index",
+    "Raft paper, §5.4.3",
+    |_, ghost, _| breach(ghost, Property::StateMachineSafety),
+);
+const LINEARIZABILITY: Invariant = Invariant::new(
+    "Linearizability",
+    "every response is one that a single copy of the data could have given",
+    "Herlihy and Wing, 1990; Raft dissertation, §6.3",
+    |_, ghost, _| breach(ghost, Property::Linearizability),
+);
+const QUORUMS_OVERLAP: Invariant = Invariant::new(
+    "Quorum overlap",
+    "any two quorums have a server in common",
+    "Raft paper, §6; Raft dissertation, §4.1",
+    |_, ghost, _| breach(ghost, Property::QuorumsOverlap),
+);
+
+/// The five safety properties in figure 3 of the Raft paper.
+pub(in crate::raft) const FIGURE_3: &[Invariant] = WITH_CLIENTS.split_at(5).0;
+/// The invariants for a cluster with clients: the five properties in figure 3 of the Raft paper, plus linearizability.
+pub(in crate::raft) const WITH_CLIENTS: &[Invariant] = &[
+    ELECTION_SAFETY,
+    LEADER_APPEND_ONLY,
+    LOG_MATCHING,
+    LEADER_COMPLETENESS,
+    STATE_MACHINE_SAFETY,
+    LINEARIZABILITY,
+];
+/// The invariants for a cluster with membership changes: the five properties in figure 3 of the Raft paper, plus quorum
+/// overlap and linearizability.
+pub(in crate::raft) const WITH_QUORUMS: &[Invariant] = &[
+    ELECTION_SAFETY,
+    LEADER_APPEND_ONLY,
+    LOG_MATCHING,
+    LEADER_COMPLETENESS,
+    STATE_MACHINE_SAFETY,
+    QUORUMS_OVERLAP,
+    LINEARIZABILITY,
+];
+
+/// Describes the violation of a property, if there is one.
+pub(in crate::raft) fn breach(ghost: &GhostState, property: Property) -> Option<String> {
+    Some(match ghost.breach(property)? {
+        Breach::TwoLeaders { term, first, second } if first == second => {
+            format!(
+                "{first} was elected twice in term {term}, because it lost its record of the first election"
+            )
+        }
+        Breach::TwoLeaders { term, first, second } => {
+            format!("{first} and {second} were both elected in term {term}")
+        }
+        Breach::Overwritten { leader } => format!("{leader} overwrote its own log while it was the leader"),
+        Breach::Mismatch { one, other, index } => format!(
+            "{one} and {other} have an entry with the same index and term, but their logs differ at the \
+             earlier index {index}"
+        ),
+        Breach::Incomplete { leader, index } => {
+            let missing = ghost.committed().get(index.previous().0 as usize).map(|it| it.entry);
+            let missing =
+                missing.map_or_else(String::new, |it| format!(" ({}, from term {})", it.payload, it.term));
+            format!("{leader} was elected without the committed entry at index {index}{missing}")
+        }
+        Breach::Different { server, index } => {
+            format!("{server} and another server applied different entries at index {index}")
+        }
+        Breach::Apart { one, other } => {
+            format!("{one} and {other} can form quorums that have no server in common")
+        }
+        Breach::Unexplained { operation: number } => {
+            let operations = ghost.operations().operations();
+            let answer = operations.get(number).map_or_else(String::new, |it| {
+                format!("{}: {}", Operation { key: it.key, kind: it.kind }, told(it.outcome))
+            });
+            format!("this response is not linearizable ({answer})")
+        }
+    })
+}
+
+/// If linearizability could not be decided, returns the index of that invariant in `invariants` and the reason.
+pub(in crate::raft) fn undecided(ghost: &GhostState, invariants: &[Invariant]) -> Option<(usize, String)> {
+    let why = format!("too many concurrent operations on {}", key_name(*ghost.undecided().first()?));
+    let name = LINEARIZABILITY.info.name;
+    invariants.iter().position(|invariant| invariant.info.name == name).map(|place| (place, why))
+}

@@ -1,0 +1,292 @@
+//! Log replication and the commit rule (§5.3, §5.4.2).
+
+use std::rc::Rc;
+
+use super::configuration::Servers;
+use super::log::{Entry, LogIndex, Payload, Term, count};
+use super::message::{Agreement, Entries, Message, Round};
+use super::server::{Role, Server};
+use super::snapshot::Snapshot;
+use super::store::{Store, told};
+use super::{Out, Reply, Timer};
+use demos_engine::explain;
+use demos_engine::sim::NodeId;
+
+impl Server {
+    pub(super) fn send_heartbeats(&mut self, out: &mut Out) {
+        if self.is_leader() {
+            explain!(routine, out, "sends heartbeats as the leader of term {}", self.term());
+            self.reset_heartbeat_timer(out);
+            self.begin_round(out);
+            self.serve_reads(out);
+        }
+    }
+
+    pub(super) fn reset_heartbeat_timer(&self, out: &mut Out) {
+        out.set_timer(Timer::Heartbeat, self.config.heartbeat_interval..=self.config.heartbeat_interval);
+    }
+
+    /// Starts a heartbeat round by sending each member its missing entries, or an empty heartbeat if it is up to date.
+    /// The round number lets the leader match responses to this round.
+    pub(super) fn begin_round(&mut self, out: &mut Out) {
+        let Some(leader) = self.leader_mut() else { return };
+        leader.round = leader.round.next();
+        self.start_lease(out);
+        for peer in self.configuration.members().without(self.id).iter() {
+            self.replicate_to(peer, out);
+        }
+    }
+
+    pub(super) fn replicate_to(&self, peer: NodeId, out: &mut Out) {
+        let Some(leader) = self.leader() else { return };
+        let (term, round, log) = (self.term(), leader.round, self.log());
+        let prev_log_index = leader.progress[peer.index()].next_index.previous();
+        let message = match (log.after(prev_log_index), log.snapshot()) {
+            (None, Some(snapshot)) => Message::InstallSnapshot { term, snapshot: snapshot.clone(), round },
+            (entries, _) => Message::AppendEntries(Entries {
+                term,
+                prev_log_index,
+                prev_log_term: log.term_at(prev_log_index).unwrap_or_default(),
+                entries: Rc::from(entries.unwrap_or_default()),
+                leader_commit: self.commit_index,
+                round,
+            }),
+        };
+        out.send(peer, message);
+    }
+
+    /// Becomes a follower of the sender and returns `true`, unless the message is from an earlier term.
+    fn accept_leader(&mut self, from: NodeId, term: Term, out: &mut Out) -> bool {
+        if term != self.term() {
+            explain!(routine, out, "rejects the message from {from}: {}", self.stale_term_reason(term));
+            return false;
+        }
+        if self.is_leader() {
+            explain!(routine, out, "steps down because {from} is also a leader of term {term}");
+        }
+        self.become_follower(Some(from), out);
+        self.record_leader_contact(out);
+        true
+    }
+
+    fn has_leader(&self, id: NodeId) -> bool {
+        matches!(self.role, Role::Follower { leader: Some(leader) } if leader == id)
+    }
+
+    /// Handles entries from a leader (figure 2, "AppendEntries RPC", receiver implementation).
+    pub(super) fn receive_entries(&mut self, from: NodeId, sent: &Entries, out: &mut Out) {
+        let is_known = self.has_leader(from);
+        let is_current = self.accept_leader(from, sent.term, out);
+        if is_current && sent.entries.is_empty() {
+            if is_known {
+                explain!(routine, out, "receives a heartbeat from {from}");
+            } else {
+                explain!(routine, out, "follows {from}, the leader of term {}", sent.term);
+            }
+        }
+        let agreement = is_current.then(|| self.accept_entries(from, sent, out));
+        self.respond_to_leader(from, agreement, sent.round, out);
+    }
+
+    /// Handles a snapshot from a leader (figure 13, receiver implementation).
+    pub(super) fn receive_snapshot(
+        &mut self,
+        from: NodeId,
+        term: Term,
+        snapshot: &Rc<Snapshot>,
+        round: Round,
+        out: &mut Out,
+    ) {
+        let is_current = self.accept_leader(from, term, out);
+        let agreement = is_current.then(|| self.install(from, snapshot, out));
+        self.respond_to_leader(from, agreement, round, out);
+    }
+
+    /// Responds to a leader. `agreement` is `None` for a deposed leader, which needs only the current term. A deposed
+    /// leader's round number is not echoed, because that server may become the leader of the current term and would
+    /// then mistake the response for the confirmation of a round that it hasn't started.
+    fn respond_to_leader(&self, to: NodeId, agreement: Option<Agreement>, round: Round, out: &mut Out) {
+        if agreement.is_some() {
+            // Reset the timer only now, because the new entries may change whether this server can become a candidate.
+            self.reset_election_timer(out);
+        }
+        let round = if agreement.is_some() { round } else { Round(0) };
+        let first_index = self.log().last_index().next();
+        let agreement = agreement.unwrap_or(Agreement::Conflicts { term: None, first_index });
+        out.send(to, Message::Appended { term: self.term(), agreement, round });
+    }
+
+    /// Checks and stores a leader's entries (figure 2, "AppendEntries RPC", receiver implementation, steps 2 to 5).
+    fn accept_entries(&mut self, from: NodeId, sent: &Entries, out: &mut Out) -> Agreement {
+        let Entries { prev_log_index, prev_log_term, ref entries, leader_commit, .. } = *sent;
+        let (last_index, base) = (self.log().last_index(), self.log().base_index());
+        let found = self.log().term_at(prev_log_index);
+        // A snapshot covers only committed entries, which match every leader's log.
+        let follows_on = prev_log_index < base || found == Some(prev_log_term);
+        if !follows_on {
+            let refuses = self.config.rules.consistency_check;
+            let [word, because] = if refuses { ["rejects", "because"] } else { ["accepts", "although"] };
+            explain!(
+                routine,
+                out,
+                "{word} the AppendEntries request from {from} {because} their logs do not match at index \
+                 {prev_log_index}"
+            );
+            if refuses {
+                let log = self.log();
+                let first_index =
+                    if found.is_some() { log.first_of_term_at(prev_log_index) } else { last_index.next() };
+                return Agreement::Conflicts { term: found, first_index };
+            }
+        }
+        let prev_log_index = prev_log_index.min(last_index);
+        let last_new = prev_log_index.plus(entries.len());
+        if let Some(first) = self.log().first_change(prev_log_index, entries) {
+            let [deleted, stored] = [last_index, last_new].map(|last| last.since(first.previous()));
+            if deleted > 0 {
+                // Playback pauses at this event, because a client's write is about to be lost.
+                explain!(
+                    out,
+                    "replaces {} with {stored} from {from} because their logs conflict",
+                    count(deleted)
+                );
+            } else if first <= leader_commit {
+                // Playback pauses when a follower catches up on committed entries.
+                explain!(out, "stores {} from {from}", count(stored));
+            } else {
+                explain!(routine, out, "stores {} from {from}", count(stored));
+            }
+            self.persistent.log.merge(prev_log_index, entries);
+            self.log_changed(out);
+        } else if !entries.is_empty() {
+            explain!(routine, out, "already has the entries that {from} sent");
+        }
+        // Never commit past the last entry known to match the leader's log, because later entries may be from an old
+        // leader.
+        let committed = leader_commit.min(last_new);
+        if committed > self.commit_index {
+            explain!(routine, out, "learns that index {committed} is committed");
+        }
+        self.commit_up_to(committed, out);
+        Agreement::Matches(last_new)
+    }
+
+    pub(super) fn receive_appended(
+        &mut self,
+        from: NodeId,
+        term: Term,
+        agreement: Agreement,
+        round: Round,
+        out: &mut Out,
+    ) {
+        if term != self.term() {
+            return;
+        }
+        let Role::Leader(leader) = &mut self.role else { return };
+        let leader = Rc::make_mut(leader);
+        if self.config.additions.check_quorum {
+            leader.answered = leader.answered.with(from);
+        }
+        let follower = &mut leader.progress[from.index()];
+        // Responses can be reordered, so a follower's known progress must never decrease within a term.
+        follower.round = follower.round.max(round);
+        match agreement {
+            Agreement::Matches(index) => {
+                if index == LogIndex(0) {
+                    explain!(routine, out, "receives a heartbeat response from {from}");
+                } else {
+                    explain!(routine, out, "learns that {from}’s log matches its own through index {index}");
+                }
+                follower.match_index = follower.match_index.max(index);
+                follower.next_index = follower.next_index.max(follower.match_index.next());
+                self.transfer_when_ready(from, out);
+            }
+            Agreement::Conflicts { term, first_index } => {
+                // Back up past the follower's conflicting term in one step, but keep any entries from that term that
+                // the leader's log also has (end of §5.3).
+                let log = &self.persistent.log;
+                let shared = term.and_then(|term| log.last_of_term(term, follower.next_index.previous()));
+                let back = shared.map_or(first_index, LogIndex::next).max(follower.match_index.next());
+                if back < follower.next_index {
+                    explain!(routine, out, "resends its entries to {from}, starting at index {back}");
+                    follower.next_index = back;
+                    self.replicate_to(from, out);
+                }
+            }
+        }
+        self.advance_commit_index(out);
+        self.serve_reads(out);
+    }
+
+    /// Advances the commit index to the highest entry that a quorum has stored, provided that the entry is from the
+    /// current term (§5.4.2; figure 2, "Rules for Servers", last rule for leaders). A leader that is no longer in its
+    /// latest configuration doesn't count itself (§6).
+    pub(super) fn advance_commit_index(&mut self, out: &mut Out) {
+        let Some(leader) = self.leader() else { return };
+        let matched = |server: NodeId| {
+            if server == self.id {
+                self.log().last_index()
+            } else {
+                leader.progress[server.index()].match_index
+            }
+        };
+        let electors = self.configuration.electors();
+        let mut decided = self.commit_index;
+        // The highest index stored on a quorum must equal some server's match index, so only those indexes need to be
+        // checked.
+        for server in electors.iter() {
+            let index = matched(server);
+            if index > decided {
+                let mut replicated_on = Servers::NONE;
+                for other in electors.iter().filter(|&other| matched(other) >= index) {
+                    replicated_on = replicated_on.with(other);
+                }
+                if self.configuration.decides(replicated_on) {
+                    decided = index;
+                }
+            }
+        }
+        let is_own = self.log().term_at(decided) == Some(self.term());
+        if decided > self.commit_index && (is_own || !self.config.rules.commit_current_term_only) {
+            let both = if self.configuration.is_joint() { " of both configurations" } else { "" };
+            explain!(routine, out, "commits index {decided}, which a majority{both} has stored");
+            self.commit_up_to(decided, out);
+            self.finish_change(out);
+        }
+    }
+
+    pub(super) fn commit_up_to(&mut self, index: LogIndex, out: &mut Out) {
+        while self.commit_index < index {
+            let next = self.commit_index.next();
+            let Some(entry) = self.log().get(next).copied() else { return };
+            self.commit_index = next;
+            self.apply(entry, out);
+        }
+    }
+
+    fn apply(&mut self, entry: Entry, out: &mut Out) {
+        match entry.payload {
+            Payload::NoOp => {}
+            Payload::Request(request) => {
+                let deduplicate = self.config.rules.session_deduplication;
+                let Some(outcome) = Store::apply(&mut self.store, &request, deduplicate) else { return };
+                if !self.is_leader() {
+                    return;
+                }
+                if request.client.is_client() {
+                    explain!(routine, out, "responds to {}: {}", request.client, told(outcome));
+                    out.send(request.client, Message::Response { serial: request.serial, outcome });
+                } else if entry.term == self.term() {
+                    // Only the leader that accepted the request has a local client waiting for it.
+                    explain!(routine, out, "responds to its client: {}", told(outcome));
+                    out.reply(Reply::Done { index: self.commit_index, outcome });
+                }
+            }
+            Payload::Configuration(configuration) => {
+                if self.is_leader() && entry.term == self.term() && !configuration.is_joint() {
+                    out.reply(Reply::Reconfigured(self.commit_index));
+                }
+            }
+        }
+    }
+}

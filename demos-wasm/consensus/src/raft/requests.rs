@@ -1,0 +1,166 @@
+//! The named requests that readers, scenarios, and links can make. This module converts [`CommandId`]s to and from
+//! commands, and labels their buttons.
+
+use super::node::configuration::{Reconfiguration, Servers};
+use super::node::store::Operation;
+use super::node::{Command, Member};
+use demos_engine::check::linearizability::{Key, Value};
+use demos_engine::sim::{CommandId, NodeId, World};
+
+/// The first key, shown as `x`.
+pub const X: Key = Key(0);
+/// The second key, shown as `y`.
+pub const Y: Key = Key(1);
+
+/// The request that writes to `x`, which is the default request. The value written is the request's sequence number in
+/// the run, so every write is unique. Free play's own scenario numbers only the requests that write.
+pub const WRITE: CommandId = CommandId::USUAL;
+/// The request that reads `x`.
+pub const READ: CommandId = CommandId::new("read");
+/// The request that performs a compare-and-swap on `x`, expecting the value that the previous numbered request would have
+/// written.
+pub const SWAP: CommandId = CommandId::new("swap");
+/// The request that writes to `y`.
+pub const WRITE_Y: CommandId = CommandId::new("write-y");
+/// The request that reads `y`.
+pub const READ_Y: CommandId = CommandId::new("read-y");
+/// The request that makes a server take a snapshot.
+pub const TAKE_SNAPSHOT: CommandId = CommandId::new("snapshot");
+
+/// Returns the request that asks a leader to transfer leadership to the server `to`.
+pub fn transfer(to: NodeId) -> CommandId {
+    CommandId::new(&format!("hand-over-{to}"))
+}
+
+/// Returns the request that asks a leader to change the configuration, such as `add-S4`. A request such as `voters-145`
+/// replaces all voters and can name only `S1` to `S7`.
+pub fn reconfigure(change: Reconfiguration) -> CommandId {
+    let word = match change {
+        Reconfiguration::Add(server) => format!("add-{server}"),
+        Reconfiguration::AddLearner(server) => format!("learner-{server}"),
+        Reconfiguration::Promote(server) => format!("promote-{server}"),
+        Reconfiguration::Remove(server) => format!("remove-{server}"),
+        Reconfiguration::Replace(voters) => {
+            let numbers = Servers(voters.0 & 0x7f).iter().map(|server| server.number().to_string());
+            format!("voters-{}", numbers.collect::<String>())
+        }
+    };
+    CommandId::new(&word)
+}
+
+/// Converts the `number`-th request of the run to a command. Returns `None` for an unknown request.
+pub fn command(ask: CommandId, number: u32) -> Option<Command> {
+    let value = Value(number);
+    Some(match ask {
+        WRITE => Command::Operate(Operation::write(X, value)),
+        READ => Command::Operate(Operation::read(X)),
+        SWAP => Command::Operate(Operation::compare_and_swap(X, Value(number.saturating_sub(1)), value)),
+        WRITE_Y => Command::Operate(Operation::write(Y, value)),
+        READ_Y => Command::Operate(Operation::read(Y)),
+        TAKE_SNAPSHOT => Command::TakeSnapshot,
+        _ => {
+            let (verb, object) = ask.as_str().rsplit_once('-')?;
+            if verb == "voters" {
+                let voters = object.chars().try_fold(Servers::NONE, |voters, digit| {
+                    let place = u8::try_from(digit.to_digit(8)?).ok()?.checked_sub(1)?;
+                    Some(voters.with(NodeId(place)))
+                })?;
+                return Some(Command::Reconfigure(Reconfiguration::Replace(voters)));
+            }
+            let server = NodeId::read(object).filter(|id| !id.is_client())?;
+            match verb {
+                "hand-over" => Command::Transfer(server),
+                "add" => Command::Reconfigure(Reconfiguration::Add(server)),
+                "learner" => Command::Reconfigure(Reconfiguration::AddLearner(server)),
+                "promote" => Command::Reconfigure(Reconfiguration::Promote(server)),
+                "remove" => Command::Reconfigure(Reconfiguration::Remove(server)),
+                _ => return None,
+            }
+        }
+    })
+}
+
+/// Returns the requests that a node currently accepts, with their button labels. If `has_members` is true, a leader
+/// also accepts membership changes and snapshot requests.
+pub(super) fn available_requests(
+    world: &World<Member>,
+    node: NodeId,
+    has_members: bool,
+) -> Vec<(CommandId, String)> {
+    if node.is_client() {
+        return [
+            (WRITE, "Write x"),
+            (READ, "Read x"),
+            (SWAP, "Compare-and-swap x"),
+            (WRITE_Y, "Write y"),
+            (READ_Y, "Read y"),
+        ]
+        .map(|(ask, label)| (ask, label.to_owned()))
+        .to_vec();
+    }
+    // One toolbar button sends a write either through a client or directly to a server, so both requests need the same
+    // label.
+    let label = if world.ids().any(NodeId::is_client) { "Write x" } else { "Client write" };
+    let mut requests = vec![(WRITE, label.to_owned())];
+    let Some(server) = world.node(node).process.server().filter(|server| server.is_leader()) else {
+        return requests;
+    };
+    for other in world.servers() {
+        let configuration = server.configuration;
+        if other != node && configuration.electors().has(other) {
+            requests.push((transfer(other), format!("Transfer leadership to {other}")));
+        }
+        if !has_members {
+            continue;
+        }
+        let change = if configuration.learners.has(other) {
+            requests.push((reconfigure(Reconfiguration::Promote(other)), format!("Promote {other}")));
+            continue;
+        } else if configuration.voters.has(other) {
+            (Reconfiguration::Remove(other), "Remove")
+        } else {
+            let learner = reconfigure(Reconfiguration::AddLearner(other));
+            requests.push((learner, format!("Add {other} as learner")));
+            (Reconfiguration::Add(other), "Add")
+        };
+        requests.push((reconfigure(change.0), format!("{} {other}", change.1)));
+    }
+    if has_members {
+        requests.push((TAKE_SNAPSHOT, "Take a snapshot".to_owned()));
+    }
+    requests
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn command_ids_map_to_the_intended_commands() {
+        let server = NodeId(6);
+        assert_eq!(command(transfer(server), 1), Some(Command::Transfer(server)));
+        for change in [
+            Reconfiguration::Add(server),
+            Reconfiguration::AddLearner(server),
+            Reconfiguration::Promote(server),
+            Reconfiguration::Remove(server),
+            Reconfiguration::Replace(Servers(0b101_0101)),
+        ] {
+            assert_eq!(command(reconfigure(change), 1), Some(Command::Reconfigure(change)));
+        }
+        let (x, y) = (X, Y);
+        for (ask, operation) in [
+            (WRITE, Operation::write(x, Value(7))),
+            (READ, Operation::read(x)),
+            (SWAP, Operation::compare_and_swap(x, Value(6), Value(7))),
+            (WRITE_Y, Operation::write(y, Value(7))),
+            (READ_Y, Operation::read(y)),
+        ] {
+            assert_eq!(command(ask, 7), Some(Command::Operate(operation)));
+        }
+        assert_eq!(command(TAKE_SNAPSHOT, 7), Some(Command::TakeSnapshot));
+        for word in ["raed", "add", "add-C1", "add-S99", "voters-190", "sell-S1"] {
+            assert_eq!(command(CommandId::new(word), 1), None, "{word}");
+        }
+    }
+}

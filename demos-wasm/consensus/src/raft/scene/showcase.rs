@@ -1,0 +1,167 @@
+//! The showcase of the Raft demos: a ring of servers whose leader the reader can crash, described without Raft's terms.
+
+use crate::raft::demo::ELECTION;
+use crate::raft::node::Member;
+use crate::raft::node::message::Message;
+use crate::raft::node::server::{Role, Server};
+use demos_engine::lesson::Showcase;
+use demos_engine::scene::EventLog;
+use demos_engine::scene::drawing::{Actor, Color, Drawing, Icon, MessageStyle, Token, Transit};
+use demos_engine::sim::{Action, Intervention, NodeId, World};
+
+/// The servers at one moment.
+struct Cluster<'a> {
+    log: EventLog<'a>,
+    running: Vec<&'a Server>,
+    crashed: Vec<&'a Server>,
+}
+
+pub(in crate::raft) fn showcase<'a>(
+    drawing: Drawing,
+    world: &'a World<Member>,
+    log: EventLog<'a>,
+    messages: impl Iterator<Item = Transit<'a, Message>>,
+) -> Showcase {
+    let servers = world.nodes().iter().filter_map(|node| node.process.server());
+    let (running, crashed) = servers.partition(|server| world.is_up(server.id));
+    let cluster = Cluster { log, running, crashed };
+    let mut drawing = drawing.with_height(380, 350);
+    drawing.peers(drawing.bounds(), world.ids().map(|id| cluster.actor(id)));
+    drawing.messages(messages, 0, style);
+    let showcase = Showcase::new(drawing, cluster.text());
+    if cluster.running.len() < cluster.majority() {
+        showcase
+            .with_action("Restart the servers", cluster.crashed.iter().map(|it| Intervention::Restart(it.id)))
+    } else {
+        showcase.with_action("Crash the leader", cluster.leader().map(Intervention::Crash))
+    }
+}
+
+fn style(transit: &Transit<'_, Message>) -> MessageStyle {
+    let badge = |icon, color, label| Token::badge(icon).color(color).message_label(label);
+    match transit.message {
+        Message::AppendEntries(_) => {
+            MessageStyle::payload(Token::icon(Icon::HEART).color(Color::Teal).message_label("I’m alive"))
+        }
+        Message::RequestVote { .. } => {
+            MessageStyle::payload(badge(Icon::QUESTION, Color::Blue, "vote for me?"))
+        }
+        Message::Vote { granted: true, .. } => MessageStyle::reply(badge(Icon::CHECK, Color::Green, "yes")),
+        Message::Vote { .. } => MessageStyle::reply(badge(Icon::MINUS, Color::Gray, "no")),
+        _ => MessageStyle::routine_reply().color(Color::Teal),
+    }
+}
+
+impl Cluster<'_> {
+    fn size(&self) -> usize {
+        self.running.len() + self.crashed.len()
+    }
+
+    fn majority(&self) -> usize {
+        self.size() / 2 + 1
+    }
+
+    /// The running servers in the latest term whose role matches.
+    fn current(&self, is_wanted: fn(&Role) -> bool) -> Vec<NodeId> {
+        let latest = self.running.iter().map(|it| it.term()).max();
+        self.running
+            .iter()
+            .filter(|it| Some(it.term()) == latest && is_wanted(&it.role))
+            .map(|it| it.id)
+            .collect()
+    }
+
+    fn leader(&self) -> Option<NodeId> {
+        self.current(|role| matches!(role, Role::Leader(_))).pop()
+    }
+
+    fn actor(&self, id: NodeId) -> Actor {
+        let actor = Actor::peer(id).color(Color::Gray);
+        match self.running.iter().find(|it| it.id == id).map(|it| &it.role) {
+            Some(Role::Leader(_)) => actor.color(Color::Teal).filled(true).icon(Icon::CROWN).status("leader"),
+            Some(Role::Candidate { .. }) => actor.color(Color::Blue).filled(true).status("asks for votes"),
+            _ => self.follower(actor, id),
+        }
+    }
+
+    /// A follower with its timer. While no server leads or campaigns, the timers count down, and the shortest stands out.
+    fn follower(&self, actor: Actor, id: NodeId) -> Actor {
+        let left = |id| self.log.countdown(id, ELECTION).map(|(left, _)| left);
+        let longest = self.running.first().map(|it| *it.config.election_timeout.end());
+        let actor = actor.timer(left(id).zip(longest));
+        let is_race = self.current(|role| !matches!(role, Role::Follower { .. })).is_empty();
+        let Some(own) = left(id).filter(|_| is_race) else { return actor };
+        let countdown = Token::text(format!("waits {own} ms"));
+        if self.running.iter().filter_map(|it| left(it.id)).all(|other| own <= other) {
+            actor.color(Color::Blue).status(countdown.bold())
+        } else {
+            actor.status(countdown)
+        }
+    }
+
+    /// Says what the reader did last, and what has come of it.
+    fn text(&self) -> String {
+        let is_readers = |step: usize| {
+            self.log.interventions().iter().any(|it| it.what == Intervention::TakeOver && it.step < step)
+        };
+        let mut actions = self.log.interventions().iter().rev().take_while(|it| is_readers(it.step));
+        let Some(last) = actions.next() else {
+            let state = match self.leader() {
+                Some(leader) if self.crashed.is_empty() => {
+                    format!("{leader} is their leader. What happens if it crashes?")
+                }
+                _ => self.outcome(0),
+            };
+            return format!("These {} servers keep copies of the same data. {state}", self.size());
+        };
+        let is_restart = |what| matches!(what, Intervention::Restart(_));
+        let action = match last.what {
+            Intervention::Crash(id) if self.crashed.iter().any(|it| it.id == id && it.is_leader()) => {
+                format!("You crashed {id}, the leader.")
+            }
+            Intervention::Crash(id) => format!("You crashed {id}."),
+            Intervention::Restart(id)
+                if actions.next().is_none_or(|it| it.at < last.at || !is_restart(it.what)) =>
+            {
+                format!("You restarted {id}.")
+            }
+            _ => "You restarted the servers.".to_owned(),
+        };
+        format!("{action} {}", self.outcome(last.step))
+    }
+
+    /// Describes the cluster's state, given the step of the reader's last action.
+    fn outcome(&self, since: usize) -> String {
+        let (running, size, majority) = (self.running.len(), self.size(), self.majority());
+        if running == 0 {
+            return "Every server is down, but the data is safe on their disks.".to_owned();
+        }
+        if running < majority {
+            return format!(
+                "Every decision needs {majority} of the {size} servers, so with only {running} running, the cluster waits rather than risk a disagreement."
+            );
+        }
+        let Some(leader) = self.leader() else {
+            return match self.current(|role| matches!(role, Role::Candidate { .. }))[..] {
+                [] => "The servers are waiting to hear from a leader, each for a random time.".to_owned(),
+                [id] => format!("{id} has waited long enough, and asks the others to make it the leader."),
+                _ => format!(
+                    "Several servers ask for votes at once. If none gets {majority}, they will try again."
+                ),
+            };
+        };
+        let is_new =
+            self.log.records()[since..].iter().any(|it| it.action == Some(Action::Fire(leader, ELECTION)));
+        let state = if is_new {
+            format!("The servers voted, and {leader} is the new leader.")
+        } else {
+            format!("The cluster carries on, with {leader} as its leader.")
+        };
+        let next = match running - majority {
+            0 if running < size => " Can it survive one more crash?",
+            _ if is_new => " No one had to step in.",
+            _ => "",
+        };
+        state + next
+    }
+}
