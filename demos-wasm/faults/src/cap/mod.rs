@@ -2,22 +2,23 @@
 //! an error, or reads a stale value (Gilbert and Lynch, “Brewer's Conjecture and the Feasibility of Consistent,
 //! Available, Partition-Tolerant Web Services”, 2002).
 //!
-//! [`node`] implements the protocol, [`answers`] tracks the ghost state, `drawing` draws the scene, and `scenarios`
+//! [`node`] implements the protocol, `ghost` tracks the ghost state, `scene` draws the demo, and `scenarios`
 //! defines the guided runs and missions.
 //!
 //! Not modeled: merging conflicting writes (`crdt`, `version-vectors`), clients that switch servers, and membership
 //! changes.
 
-pub mod answers;
-mod drawing;
-mod episode;
+mod beats;
+mod ghost;
 pub mod node;
-mod requests;
+mod released;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 
-use answers::Answers;
+pub use released::*;
+
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
 use demos_engine::figure::{
     Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values,
@@ -29,6 +30,7 @@ use demos_engine::scene::{Fact, Scene};
 use demos_engine::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
+use ghost::Answers;
 use node::{Alone, Answer, Ask, Command, Message, Node, Rules};
 
 const ANN: NodeId = NodeId::client(0);
@@ -232,19 +234,19 @@ impl Demo for Cap {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(self, moment)
+        scene::draw(self, moment)
     }
 
     fn facts(&self, world: &World<Node>, _: &Answers, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        requests::facts(world, change).into_iter().collect()
+        scene::requests::facts(world, change).into_iter().collect()
     }
 
     fn beats(&self, _: &World<Node>, _: &Answers, _: Action, change: &Change<Node>) -> Vec<Beat> {
-        Vec::from_iter(episode::beat(self, change))
+        Vec::from_iter(beats::beat(self, change))
     }
 
     fn status(&self, moment: &Moment<'_, Self>) -> Option<Beat> {
-        episode::status(self, moment)
+        beats::status(self, moment)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

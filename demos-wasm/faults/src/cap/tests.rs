@@ -1,6 +1,6 @@
 //! Tests the CAP theorem by simulation. Tests shared by all demos are in `tests/every_demo.rs`.
 
-use super::answers::Answers;
+use super::ghost::Answers;
 use super::node::{Alone, Ask, FIRST_PRICE, Node, Rules};
 use super::{ANN, BEN, INVARIANTS, PRICE, SET_12};
 use crate::registered;

@@ -3,19 +3,21 @@
 //! others, “SWIM”, 2002). Chandra and Toueg, “Unreliable Failure Detectors for Reliable Distributed Systems”, 1996,
 //! define the properties that a detector can have.
 //!
-//! [`node`] has the detectors, [`truth`] the ghost state, and `scenarios` the guided runs and missions.
+//! [`node`] has the detectors, `ghost` the ghost state, and `scenarios` the guided runs and missions.
 //!
 //! The phi detector leaves outages out of its history, as Akka does, and every detector ignores a timeout caused by a
 //! local pause, as Cassandra does. Not modeled: SWIM's probe rounds and its dissemination of membership changes.
 
-mod drawing;
-mod episode;
+mod beats;
+mod ghost;
 pub mod node;
+mod released;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
-mod timeline;
-pub mod truth;
+
+pub use released::*;
 
 use demos_engine::explore::{Bounds, Model};
 use demos_engine::figure::{
@@ -29,8 +31,8 @@ use demos_engine::scene::{Fact, Scene};
 use demos_engine::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, TimerId, World};
 use demos_engine::view::diagram::Lane;
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
+use ghost::{Truth, overlooked};
 use node::{Detector, Message, Node, Rules};
-use truth::{Truth, overlooked};
 
 /// The server whose detector the guided runs follow.
 const SHOP: NodeId = NodeId(0);
@@ -194,7 +196,7 @@ impl Demo for FailureDetector {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(self, moment)
+        scene::draw(self, moment)
     }
 
     fn facts(
@@ -204,15 +206,15 @@ impl Demo for FailureDetector {
         _: Action,
         change: &Change<Node>,
     ) -> Vec<Fact> {
-        timeline::facts(world, change)
+        scene::timeline::facts(world, change)
     }
 
     fn beats(&self, world: &World<Node>, _: &Truth, _: Action, change: &Change<Node>) -> Vec<Beat> {
-        Vec::from_iter(episode::beat(self, world, change))
+        Vec::from_iter(beats::beat(self, world, change))
     }
 
     fn status(&self, moment: &Moment<'_, Self>) -> Option<Beat> {
-        Some(episode::status(self, moment))
+        Some(beats::status(self, moment))
     }
 
     fn view(node: &Place<Node>) -> NodeView {

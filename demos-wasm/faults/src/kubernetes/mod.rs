@@ -1,6 +1,6 @@
 //! Kubernetes as a distributed system: an API server that stores all objects, and a controller and kubelets that act on cached copies.
 //!
-//! [`node`] is the protocol, `plan` decides how to scale, [`truth`] is the ghost state, and `scenarios` has the guided runs and missions.
+//! [`node`] is the protocol, `node::plan` decides how to scale, `ghost` is the ghost state, and `scenarios` has the guided runs and missions.
 //! The timing is that of Kubernetes 1.32 and later: a node is unreachable after 50 s without a heartbeat, and its pods are evicted 300 s
 //! after that ([Nodes](https://kubernetes.io/docs/concepts/architecture/nodes/)).
 //!
@@ -13,17 +13,16 @@
 //! - A pod is ready as soon as it runs, and stops without a grace period.
 //! - A restarted kubelet accepts no state older than the last one it knew, which Kubernetes doesn’t guarantee.
 
-mod drawing;
-mod episode;
-mod history;
+mod beats;
+mod ghost;
 pub mod node;
-mod plan;
+mod released;
 mod scenarios;
-#[deprecated(note = "the demo’s scene replaces this chart; use `scene::Timeline` for your own")]
-pub mod strip;
+mod scene;
 #[cfg(test)]
 mod tests;
-pub mod truth;
+
+pub use released::*;
 
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
 use demos_engine::figure::{
@@ -37,8 +36,8 @@ use demos_engine::sim::{Action, Change, CommandId, Node as Place, NodeId, World}
 use demos_engine::view::diagram::Lane;
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
+use ghost::Truth;
 use node::{API, CONTROLLER, Command, Health, MACHINES, Message, Node, Pod, Rules, WANTED_MAX};
-use truth::Truth;
 
 const MORE: CommandId = CommandId::new("more");
 const LESS: CommandId = CommandId::new("less");
@@ -100,7 +99,7 @@ const INVARIANTS: [Invariant<Node, Truth>; 3] = [
         "Convergence",
         "a controller with an up-to-date cache works toward the desired state",
         "Kubernetes, Controllers",
-        |world, _, _| truth::idle(world),
+        |world, _, _| ghost::idle(world),
     ),
 ];
 
@@ -197,7 +196,7 @@ impl Demo for Kubernetes {
         // Liveness is checked only if the `compare` rule is on, because the controller is expected to stall without
         // periodic reconciliation.
         let claim = "exactly the desired number of pods is running and ready";
-        self.rules.compare.then(|| Liveness::new(claim, 30_000, |world, _, _| truth::divergence(world)))
+        self.rules.compare.then(|| Liveness::new(claim, 30_000, |world, _, _| ghost::divergence(world)))
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, _: Action, change: &Change<Node>) {
@@ -217,19 +216,19 @@ impl Demo for Kubernetes {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(moment)
+        scene::draw(moment)
     }
 
     fn facts(&self, world: &World<Node>, truth: &Truth, action: Action, change: &Change<Node>) -> Vec<Fact> {
-        history::facts(world, truth, action, change)
+        scene::history::facts(world, truth, action, change)
     }
 
     fn beats(&self, world: &World<Node>, _: &Truth, _: Action, change: &Change<Node>) -> Vec<Beat> {
-        Vec::from_iter(episode::beat(world, change))
+        Vec::from_iter(beats::beat(world, change))
     }
 
     fn status(&self, moment: &Moment<'_, Self>) -> Option<Beat> {
-        Some(episode::status(moment))
+        Some(beats::status(moment))
     }
 
     fn view(node: &Place<Node>) -> NodeView {

@@ -1,7 +1,7 @@
 //! The guided runs and missions.
 
+use super::ghost::{doubled, idle, running};
 use super::node::{API, CONTROLLER, Health, MACHINES, Objects};
-use super::truth::{doubled, idle, running};
 use super::{FORCE, Kubernetes, LESS, MORE, Options, STATEFUL_SET};
 use demos_engine::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};

@@ -1,7 +1,7 @@
 //! Tests of the Kubernetes guarantees and their conditions. `tests/every_demo.rs` has the tests for all demos.
 
+use super::ghost::running;
 use super::node::{API, CONTROLLER, MACHINES, Message, Node, Objects, Pod, Rules};
-use super::truth::running;
 use super::{FORCE, Kubernetes, LESS, MORE, STATEFUL_SET};
 use crate::registered;
 use demos_engine::conformance::cases;

@@ -2,17 +2,20 @@
 //! network that loses messages (Birrell and Nelson, “Implementing Remote Procedure Calls”, 1984, §3), and its own
 //! retries can keep a slow service overloaded (Bronson and others, “Metastable Failures in Distributed Systems”, 2021).
 //!
-//! [`node`] contains the protocol, [`truth`] the ghost state, and `scenarios` the guided runs and missions.
+//! [`node`] contains the protocol, `ghost` the ghost state, and `scenarios` the guided runs and missions.
 //!
 //! Not modeled: a payment service with more than one machine, and a shop that resumes its pending orders after a crash.
 
-mod drawing;
-mod episode;
+mod beats;
+mod ghost;
 pub mod node;
+mod released;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
-pub mod truth;
+
+pub use released::*;
 
 use demos_engine::explore::{Bounds, Model};
 use demos_engine::figure::{
@@ -26,8 +29,8 @@ use demos_engine::sim::{Action, Change, CommandId, Intervention, Link, Links, No
 use demos_engine::view::diagram::Lane;
 use demos_engine::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
+use ghost::{Truth, paid, shop};
 use node::{BUYER, Buyer, Message, Node, PAYMENT, PRICE, Payment, Purse, Retry, Rules, SHOP, Shop};
-use truth::{Truth, paid, shop};
 
 /// The maximum number of customers to list by name.
 const NAMED_CUSTOMERS_MAX: usize = 5;
@@ -178,7 +181,7 @@ impl Demo for UncertainCall {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(self.rules, moment)
+        scene::draw(self.rules, moment)
     }
 
     fn facts(
@@ -188,15 +191,15 @@ impl Demo for UncertainCall {
         action: Action,
         change: &Change<Node>,
     ) -> Vec<Fact> {
-        drawing::facts(world, action, change)
+        scene::facts(world, action, change)
     }
 
     fn beats(&self, world: &World<Node>, _: &Truth, _: Action, change: &Change<Node>) -> Vec<Beat> {
-        episode::beats(world, change)
+        beats::beats(world, change)
     }
 
     fn status(&self, moment: &Moment<'_, Self>) -> Option<Beat> {
-        episode::status(moment)
+        beats::status(moment)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

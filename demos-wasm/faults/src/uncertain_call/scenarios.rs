@@ -1,7 +1,7 @@
 //! The guided runs and missions.
 
+use super::ghost::{backlog, paid, queue, shop};
 use super::node::{BUYER, Buyer, Message, Node, PAYMENT, PRICE, Retry, SHOP};
-use super::truth::{backlog, paid, queue, shop};
 use super::{NAMED_CUSTOMERS_MAX, OVERLOAD_THRESHOLD, Options, UncertainCall, people};
 use demos_engine::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choice, Choices, Judgement, Mission, MissionStatus, Question, Solution};

@@ -1,7 +1,7 @@
 //! Tests of the protocol's guarantees. The tests shared by all demos are in `tests/every_demo.rs`.
 
+use super::ghost::{Truth, fate, paid, shop};
 use super::node::{Buyer, Message, Node, PAYMENT, Retry, Rules, SHOP, Timer};
-use super::truth::{Truth, fate, paid, shop};
 use crate::registered;
 use demos_engine::figure::{Settings, Value};
 use demos_engine::sim::world::place_of;

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use super::clock::Vector;
+use super::node::clock::Vector;
 use super::node::{Command, Message, Node};
 use demos_engine::sim::{Change, NodeId, World};
 

@@ -4,23 +4,20 @@
 //! "Virtual Time and Global States of Distributed Systems", 1989. The ghost state keeps the true happened-before
 //! relation, and the invariant compares it with the order of the vectors after every event.
 //!
+//! Read `node/clock.rs` for the timestamps and their order, `node` for the protocol, and `ghost` for the invariant. `scene`
+//! is the picture, `beats` narrates free play, and `scenarios` has the guided runs and missions.
+//!
 //! The demo doesn't model compressed vectors or processes that join or leave. The `clocks` editor compares vector
 //! clocks with other kinds of clocks.
 
-mod axis;
-mod clock;
-mod drawing;
-mod episode;
+mod beats;
 mod ghost;
-mod lessons;
 mod node;
-mod relation;
-mod selection;
+mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
-mod worksheet;
 
-use clock::{PROCESSES, Vector};
 use demos_engine::figure::{
     Demo, Info, Invariant, Liveness, MissionOf, Moment, OptionLabel, OptionSpec, ScenarioOf, Values,
 };
@@ -32,6 +29,7 @@ use demos_engine::scene::{Color, Fact, Scene};
 use demos_engine::sim::{self, Action, Change, CommandId, NodeId, World};
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 use ghost::GhostState;
+use node::clock::{PROCESSES, Vector};
 use node::{Command, Message, Node};
 
 const ANN: NodeId = NodeId(0);
@@ -152,27 +150,27 @@ impl Demo for VectorClocks {
     }
 
     fn scenarios() -> &'static [ScenarioOf<Self>] {
-        lessons::RUNS
+        scenarios::RUNS
     }
 
     fn free_play() -> Option<&'static ScenarioOf<Self>> {
-        Some(&lessons::FREE_PLAY)
+        Some(&scenarios::FREE_PLAY)
     }
 
     fn missions() -> &'static [MissionOf<Self>] {
-        lessons::MISSIONS
+        scenarios::MISSIONS
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(moment)
+        scene::draw(moment)
     }
 
     fn beats(&self, _: &World<Node>, ghost: &GhostState, _: Action, change: &Change<Node>) -> Vec<Beat> {
-        episode::beats(ghost, change)
+        beats::beats(ghost, change)
     }
 
     fn status(&self, moment: &Moment<'_, Self>) -> Option<Beat> {
-        episode::status(moment)
+        beats::status(moment)
     }
 
     fn view(node: &sim::Node<Node>) -> NodeView {

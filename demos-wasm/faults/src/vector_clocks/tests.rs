@@ -1,8 +1,8 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::axis::{Axis, Spacing};
-use super::clock::Vector;
+use super::node::clock::Vector;
+use super::scene::axis::{Axis, Spacing};
 use super::{ANN, BEN, CARA, EVERYONE, VectorClocks, WORK, send};
 use demos_engine::conformance::free_play::Trial;
 use demos_engine::figure::{Entry, Figure};

@@ -1,9 +1,9 @@
 //! The beats of free play. An episode's topic is the number of a customer.
 
 use super::UncertainCall;
-use super::drawing::{Event, Stage, events};
+use super::ghost::{paid, queue, shop};
 use super::node::{Buyer, Message, Node, PAYMENT, PRICE, SHOP, Timer};
-use super::truth::{paid, queue, shop};
+use super::scene::{Event, Stage, events};
 use crate::outage::{blocked, stopped};
 use demos_engine::prelude::{Beat, Moment};
 use demos_engine::sim::world::place_of;

@@ -1,7 +1,7 @@
 //! Records heartbeats and suspicions, and draws a timeline of the heartbeats that one server receives from another.
 
-use super::FailureDetector;
-use super::node::{BEAT, Message, Node};
+use crate::failure_detector::FailureDetector;
+use crate::failure_detector::node::{BEAT, Message, Node};
 use demos_engine::figure::Moment;
 use demos_engine::scene::drawing::{
     Align, Color, Drawing, Fate, Icon, Lanes, Line, Point, Rect, Side, Style, Token,
@@ -29,7 +29,7 @@ enum Kind {
     },
 }
 
-pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
+pub(crate) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let after = &world.node(id).process;
     let fact = |peer, kind| Fact::event(id, Event { peer, kind });
@@ -58,7 +58,7 @@ struct Timeline<'a, 'b> {
 }
 
 /// Draws the heartbeats that `peer` sends to `watcher`.
-pub(super) fn draw(
+pub(crate) fn draw(
     drawing: &mut Drawing,
     moment: &Moment<'_, FailureDetector>,
     area: Rect,

@@ -1,9 +1,10 @@
 //! Draws the Kubernetes demo, showing the pods that the API server lists beside the pods that actually run on the
 //! nodes.
 
-use super::history::{self, Event};
+pub(super) mod history;
+
+use super::ghost::{doubled, running};
 use super::node::{API, CONTROLLER, GRACE, Health, MACHINES, Message, Objects, Pod, PodName};
-use super::truth::{doubled, running};
 use super::{FORCE, Kubernetes, LESS, MORE, listed};
 use demos_engine::figure::{Demo, Moment};
 use demos_engine::scene::drawing::{
@@ -11,6 +12,7 @@ use demos_engine::scene::drawing::{
 };
 use demos_engine::scene::{Scene, duration};
 use demos_engine::sim::{NodeId, TimerId};
+use history::Event;
 
 type View<'a> = Moment<'a, Kubernetes>;
 

@@ -1,7 +1,7 @@
 //! The beats of free play. An episode's topic is the ID of a client.
 
 use super::node::{Answer, Ask, Message, Node, beside};
-use super::requests::{Request, is_lost};
+use super::scene::requests::{Request, is_lost};
 use super::{ANN, BEN, Cap};
 use crate::outage::{can_talk, stopped};
 use demos_engine::prelude::{Beat, Moment};

@@ -1,8 +1,9 @@
 //! The beats of free play. An episode's topic is the index of its local event or send event.
 
+use super::VectorClocks;
 use super::ghost::{GhostState, Kind, name};
 use super::node::{Command, Message, Node};
-use super::{VectorClocks, relation};
+use super::scene::relation;
 use crate::outage::{blocked, stopped};
 use demos_engine::prelude::{Beat, Moment};
 use demos_engine::sim::{Change, Intervention};

@@ -2,8 +2,8 @@
 //! request rate with the service's capacity.
 
 use super::{Stage, View, is_awaited, messages, order_button, stages, violation_summary};
+use crate::uncertain_call::ghost::{queue, shop};
 use crate::uncertain_call::node::{BUYER, Message, NEXT_BUYER, PAYMENT, PROCESSING_TIME, SHOP};
-use crate::uncertain_call::truth::{queue, shop};
 use demos_engine::scene::OutageKind;
 use demos_engine::scene::drawing::{
     Actor, Align, Color, Drawing, Icon, Line, MessageStyle, Part, Rect, Side, Silhouette, Style, Token, parts,

@@ -1,14 +1,16 @@
 //! The drawing: a space-time diagram in which each event is shown as its vector timestamp. Time runs to the right, or
 //! downward on a phone.
 
-use super::axis::{Axis, Slot, Spacing};
-use super::clock::{PROCESSES, Vector};
+pub(super) mod axis;
+pub(super) mod relation;
+mod selection;
+mod worksheet;
+
 use super::ghost::{Comparison, GhostState, Kind, name};
 use super::node::Message;
-use super::relation::{self, Relation};
-use super::selection::Selection;
-use super::worksheet::Sheet;
-use super::{ANN, BEN, CARA, COLORS, EVERYONE, VectorClocks, WORK, others, send, worksheet};
+use super::node::clock::{PROCESSES, Vector};
+use super::{ANN, BEN, CARA, COLORS, EVERYONE, VectorClocks, WORK, others, send};
+use axis::{Axis, Slot, Spacing};
 use demos_engine::figure::Moment;
 use demos_engine::order::in_order;
 use demos_engine::scene::Scene;
@@ -17,6 +19,9 @@ use demos_engine::scene::drawing::{
     Token, Transit, Wire,
 };
 use demos_engine::sim::{EventKind, NodeId};
+use relation::Relation;
+use selection::Selection;
+use worksheet::Sheet;
 
 /// The number of lost messages that stay marked. The others keep only their empty slots.
 const LOSSES_MAX: usize = 2;

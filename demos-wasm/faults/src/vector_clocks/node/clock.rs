@@ -6,27 +6,27 @@ use std::fmt;
 use demos_engine::sim::NodeId;
 
 /// The number of processes, which is also the number of entries in a vector.
-pub(super) const PROCESSES: usize = 3;
+pub(crate) const PROCESSES: usize = 3;
 
 /// A vector timestamp, which holds the number of known events for each process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub struct Vector(pub(super) [u64; PROCESSES]);
+pub struct Vector(pub(crate) [u64; PROCESSES]);
 
 impl Vector {
     /// Returns this vector with the entry for `process` incremented.
-    pub(super) fn ticked(mut self, process: NodeId) -> Self {
+    pub(crate) fn ticked(mut self, process: NodeId) -> Self {
         self.0[usize::from(process.0)] += 1;
         self
     }
 
     /// The element-wise maximum of two vectors.
-    pub(super) fn maximum(self, other: Self) -> Self {
+    pub(crate) fn maximum(self, other: Self) -> Self {
         Self(std::array::from_fn(|entry| self.0[entry].max(other.0[entry])))
     }
 
     /// Returns `other` with the entry for `process` taken from `self`. This is a deliberately faulty alternative to the
     /// element-wise maximum.
-    pub(super) fn overwritten(self, mut other: Self, process: NodeId) -> Self {
+    pub(crate) fn overwritten(self, mut other: Self, process: NodeId) -> Self {
         other.0[usize::from(process.0)] = self.0[usize::from(process.0)];
         other
     }

@@ -2,9 +2,9 @@
 
 use std::cmp::Ordering;
 
-use super::clock::{PROCESSES, Vector};
 use super::ghost::{Event, Kind, name};
 use super::node::Message;
+use super::node::clock::{PROCESSES, Vector};
 use super::{ANN, BEN, CARA, EVERYONE, Options, VectorClocks, WORK, compare, send};
 use demos_engine::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choice, Choices, Judgement, Mission, MissionStatus, Question, Solution};

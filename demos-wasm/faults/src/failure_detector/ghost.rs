@@ -9,10 +9,6 @@ use demos_engine::sim::{Action, Change, NodeId, TimerId, World};
 /// The timeouts that are compared, in milliseconds.
 pub const TIMEOUTS: [u64; 5] = [200, 300, 400, 500, 600];
 
-#[doc(hidden)]
-#[deprecated = "renamed to `TIMEOUTS`"]
-pub const PATIENCES: [u64; 5] = TIMEOUTS;
-
 /// The ghost state for the invariants and the guided runs.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Truth {

@@ -5,8 +5,8 @@ mod attempts;
 mod ladder;
 mod load;
 
+use super::ghost::{paid, shop};
 use super::node::{Buyer, Message, Node, PAYMENT, Rules, SHOP};
-use super::truth::{paid, shop};
 use super::{NAMED_CUSTOMERS_MAX, UncertainCall};
 use demos_engine::figure::Moment;
 use demos_engine::scene::drawing::{Color, Drawing, Fate, Icon, MessageStyle, Part, Token};

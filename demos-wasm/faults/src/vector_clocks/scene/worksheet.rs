@@ -2,10 +2,11 @@
 
 use std::cmp::Ordering;
 
-use super::clock::{PROCESSES, Vector};
-use super::ghost::{Comparison, GhostState, Kind, name};
-use super::node::Message;
-use super::{COLORS, EVERYONE, Ticked, VectorClocks, relation};
+use super::relation;
+use crate::vector_clocks::ghost::{Comparison, GhostState, Kind, name};
+use crate::vector_clocks::node::Message;
+use crate::vector_clocks::node::clock::{PROCESSES, Vector};
+use crate::vector_clocks::{COLORS, EVERYONE, Ticked, VectorClocks};
 use demos_engine::figure::Moment;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Line, Part, Style, Token, Transit, parts};
 use demos_engine::sim::Intervention;

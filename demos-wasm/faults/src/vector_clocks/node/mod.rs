@@ -2,10 +2,12 @@
 //!
 //! Acknowledgments and retransmissions belong to the transport. They are not events, and they don't change the clock.
 
+pub(super) mod clock;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use super::clock::Vector;
+use clock::Vector;
 use demos_engine::explain;
 use demos_engine::sim::{Effects, Event, NodeId, Process};
 

@@ -1,8 +1,8 @@
 //! The beats of free play. Every episode ends when the control loop has nothing left to do.
 
 use super::Kubernetes;
+use super::ghost::{divergence, doubled, idle, running};
 use super::node::{API, CONTROLLER, Command, Health, MACHINES, Message, Node, Timer};
-use super::truth::{divergence, doubled, idle, running};
 use crate::outage::can_talk;
 use demos_engine::prelude::{Beat, Moment};
 use demos_engine::sim::world::place_of;

@@ -1,7 +1,7 @@
 //! Records the events that the drawing depends on, and lists recent events for screen readers.
 
-use super::node::{API, CONTROLLER, Command, Message, Node, Objects};
-use super::truth::Truth;
+use crate::kubernetes::ghost::Truth;
+use crate::kubernetes::node::{API, CONTROLLER, Command, Message, Node, Objects};
 use demos_engine::scene::drawing::Drawing;
 use demos_engine::scene::{EventLog, Fact};
 use demos_engine::sim::{Action, Change, Intervention, MessageId, NodeId, World};
@@ -16,7 +16,7 @@ pub(super) enum Event {
     Listed(String),
 }
 
-pub(super) fn facts(world: &World<Node>, truth: &Truth, action: Action, change: &Change<Node>) -> Vec<Fact> {
+pub(crate) fn facts(world: &World<Node>, truth: &Truth, action: Action, change: &Change<Node>) -> Vec<Fact> {
     let events = change.sent.iter().filter(|sent| matches!(sent.message, Message::News(_)));
     let mut facts: Vec<Fact> = events.map(|sent| Fact::event(sent.to, Event::Notified(sent.id))).collect();
     let mut event = label(world, truth, action, change);

@@ -1,8 +1,8 @@
 //! Reconstructs the outcome of each request from the event log.
 
 use super::{Event, Stage, View};
+use crate::uncertain_call::ghost::paid;
 use crate::uncertain_call::node::{Message, RequestId};
-use crate::uncertain_call::truth::paid;
 
 use demos_engine::scene::drawing::{Fate, Transit};
 

@@ -1,7 +1,7 @@
 //! Logs the clients' requests and responses as facts, and reconstructs the requests from the event log for the drawing.
 
-use super::Cap;
-use super::node::{Answer, Ask, Message, Node};
+use crate::cap::Cap;
+use crate::cap::node::{Answer, Ask, Message, Node};
 use demos_engine::figure::Moment;
 use demos_engine::scene::{EventLog, Fact};
 use demos_engine::sim::{Change, NodeId, World};
@@ -15,7 +15,7 @@ enum Event {
     Responded(Answer),
 }
 
-pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Option<Fact> {
+pub(crate) fn facts(world: &World<Node>, change: &Change<Node>) -> Option<Fact> {
     let (id, before) = (change.node?, change.before.as_ref()?);
     let node = &world.node(id).process;
     let Some(ask) = node.asked else {
@@ -34,31 +34,31 @@ pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Option<Fact> 
 }
 
 /// Whether a client can get no reply, because neither the network nor its server still has its request.
-pub(super) fn is_lost(world: &World<Node>, client: NodeId, server: NodeId) -> bool {
+pub(crate) fn is_lost(world: &World<Node>, client: NodeId, server: NodeId) -> bool {
     let pending = world.node(server).process.pending.as_ref().filter(|_| world.is_up(server));
     pending.is_none_or(|it| it.ticket.0 != client)
         && world.flights().iter().all(|it| it.from != client && it.to != client)
 }
 
 /// A client's request and its outcome, reconstructed from the event log.
-pub(super) struct Request {
-    pub(super) client: NodeId,
+pub(crate) struct Request {
+    pub(crate) client: NodeId,
     /// The request's position among the requests of both clients, from 1; 0 for a client's initial read.
     pub(super) number: usize,
     pub(super) ask: Ask,
-    pub(super) answer: Option<Answer>,
+    pub(crate) answer: Option<Answer>,
     /// The request's latency, or its waiting time so far, in milliseconds.
     pub(super) elapsed: u64,
     /// The servers that the client's server had heard from when it responded.
     pub(super) consulted: Option<Vec<NodeId>>,
     pub(super) began: usize,
-    pub(super) ended: Option<usize>,
+    pub(crate) ended: Option<usize>,
     sent_at: u64,
 }
 
 impl Request {
     /// All requests so far, oldest first.
-    pub(super) fn all(log: &EventLog<'_>) -> Vec<Self> {
+    pub(crate) fn all(log: &EventLog<'_>) -> Vec<Self> {
         let (mut requests, mut count) = (Vec::<Self>::new(), 0);
         for fact in log.events::<Event>() {
             let latest = requests.iter_mut().rfind(|request| request.client == fact.node);
@@ -95,7 +95,7 @@ impl Request {
     }
 
     /// Whether the request is a read that returned a price that an acknowledged write had already replaced.
-    pub(super) fn is_stale(&self, all: &[Self]) -> bool {
+    pub(crate) fn is_stale(&self, all: &[Self]) -> bool {
         let Some(Answer::Price(price)) = self.answer else { return false };
         let precedes = |write: &Self, step| write.answer == Some(Answer::Done) && write.ended < Some(step);
         let Some(latest) =

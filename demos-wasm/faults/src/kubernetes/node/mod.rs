@@ -1,12 +1,14 @@
 //! The Kubernetes control loop. The API server stores all objects. Every other node caches the objects and acts to
 //! bring the actual state closer to the desired state.
 
+mod plan;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use super::plan::{self, Step};
 use demos_engine::explain;
 use demos_engine::sim::{Effect, Effects, Event, NodeId, Process};
+use plan::Step;
 
 /// The node that decides where pods run. It combines the controllers and the scheduler.
 pub const CONTROLLER: NodeId = NodeId(0);

@@ -1,6 +1,6 @@
 //! The decisions of the ReplicaSet and StatefulSet controllers: which pod to create or delete next.
 
-use super::node::{Objects, PodName};
+use super::{Objects, PodName};
 
 /// One step toward the desired number of replicas.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 
 use std::cmp::Ordering;
 
-use super::EVERYONE;
-use super::ghost::{GhostState, name};
 use super::worksheet::Sheet;
+use crate::vector_clocks::EVERYONE;
+use crate::vector_clocks::ghost::{GhostState, name};
 use demos_engine::scene::drawing::{Align, Color, Icon, Part, Style, Token, parts};
 
 /// The maximum number of events that a list names.
@@ -88,7 +88,7 @@ fn verdict(ghost: &GhostState, [first, second]: [usize; 2]) -> String {
 }
 
 /// Names the entries in which each of two events is ahead, and the order that follows.
-pub(super) fn comparison(ghost: &GhostState, [first, second]: [usize; 2]) -> [String; 4] {
+pub(crate) fn comparison(ghost: &GhostState, [first, second]: [usize; 2]) -> [String; 4] {
     let [a, b] = [(first, second), (second, first)].map(|(event, other)| {
         let [own, other] = [event, other].map(|it| ghost.events[it].timestamp.0);
         let ahead = EVERYONE.into_iter().filter(|id| own[id.index()] > other[id.index()]);

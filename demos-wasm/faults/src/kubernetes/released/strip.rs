@@ -1,7 +1,7 @@
 //! A timeline of where the payment pods have run. Bars that overlap in time show pods that ran simultaneously.
 
-use super::node::MACHINES;
-use super::truth::Shift;
+use crate::kubernetes::ghost::Shift;
+use crate::kubernetes::node::MACHINES;
 use demos_engine::put;
 use demos_engine::view::Html;
 

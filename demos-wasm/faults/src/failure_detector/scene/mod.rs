@@ -1,8 +1,9 @@
 //! Draws the three servers above a timeline of the heartbeats that one server receives from another.
 
+pub(super) mod timeline;
+
+use super::ghost::TIMEOUTS;
 use super::node::{BEAT, Detector, Message, Node};
-use super::timeline;
-use super::truth::TIMEOUTS;
 use super::{FailureDetector, PAYMENT, SHOP, STOCK};
 use demos_engine::figure::{Demo, Moment};
 use demos_engine::scene::Scene;

@@ -1,7 +1,7 @@
 //! Places events on the time axis. A position depends only on earlier events, so the history can scroll as one piece.
 
-use super::BEN;
-use super::clock::PROCESSES;
+use crate::vector_clocks::BEN;
+use crate::vector_clocks::node::clock::PROCESSES;
 use demos_engine::sim::NodeId;
 
 /// The space between an arrow and a card.
@@ -9,23 +9,23 @@ const CLEARANCE: i64 = 4;
 
 /// The minimum distances between events.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Spacing {
+pub(crate) struct Spacing {
     /// The free space between two events of one process.
-    pub(super) margin: i64,
+    pub(crate) margin: i64,
     /// The distance between the centers of consecutive events, and of the two ends of a message.
-    pub(super) step: i64,
-    pub(super) flight: i64,
+    pub(crate) step: i64,
+    pub(crate) flight: i64,
     /// Whether the middle lane leaves a gap for each arrow that crosses it.
-    pub(super) has_gaps: bool,
+    pub(crate) has_gaps: bool,
 }
 
 /// The place of an event's card.
 #[derive(Clone, Copy)]
-pub(super) struct Slot {
-    pub(super) process: NodeId,
+pub(crate) struct Slot {
+    pub(crate) process: NodeId,
     /// For a receive event, the index of its send event.
-    pub(super) send: Option<usize>,
-    pub(super) center: i64,
+    pub(crate) send: Option<usize>,
+    pub(crate) center: i64,
     /// Half of the card's size, along and across the time axis.
     pub(super) half: i64,
     pub(super) reach: i64,
@@ -45,8 +45,8 @@ impl Slot {
 
 /// The slots of all events, in order, on an axis that starts at 0.
 #[derive(Default)]
-pub(super) struct Axis {
-    pub(super) slots: Vec<Slot>,
+pub(crate) struct Axis {
+    pub(crate) slots: Vec<Slot>,
     spacing: Spacing,
     /// The position of each lane across the axis.
     lanes: [i64; PROCESSES],
@@ -55,7 +55,7 @@ pub(super) struct Axis {
 }
 
 impl Axis {
-    pub(super) fn new(spacing: Spacing, lanes: [i64; PROCESSES]) -> Self {
+    pub(crate) fn new(spacing: Spacing, lanes: [i64; PROCESSES]) -> Self {
         Self { spacing, lanes, ..Self::default() }
     }
 
@@ -65,7 +65,7 @@ impl Axis {
     }
 
     /// Adds an event whose card has this size, along and across the axis.
-    pub(super) fn push(&mut self, process: NodeId, send: Option<usize>, (length, thickness): (i64, i64)) {
+    pub(crate) fn push(&mut self, process: NodeId, send: Option<usize>, (length, thickness): (i64, i64)) {
         let Spacing { margin, step, flight, has_gaps } = self.spacing;
         // A card that could touch those of a neighboring lane has none beside it.
         let is_wide = thickness + CLEARANCE > self.lanes[1] - self.lanes[0];
@@ -118,7 +118,7 @@ impl Axis {
     }
 
     /// The points of the arrow to a receive event, along and across the axis. None is earlier than the one before it.
-    pub(super) fn arrow(&self, slot: &Slot) -> Vec<(i64, i64)> {
+    pub(crate) fn arrow(&self, slot: &Slot) -> Vec<(i64, i64)> {
         let Some(send) = slot.send else { return Vec::new() };
         let source = &self.slots[send];
         let [from, to] = [source, slot].map(|it| self.lanes[it.process.index()]);

@@ -1,8 +1,9 @@
 //! Draws the CAP demo, with Ann and a majority of the servers on the left, and Ben and a minority on the right. An
 //! outline surrounds the servers that each client's latest request has reached.
 
+pub(super) mod requests;
+
 use super::node::{Answer, Ask, Message, Price, beside};
-use super::requests::{Request, is_lost};
 use super::{ANN, BEN, Cap, PRICE, SET_12, SET_15};
 use demos_engine::figure::Moment;
 use demos_engine::scene::Scene;
@@ -11,6 +12,7 @@ use demos_engine::scene::drawing::{
     Wire, parts,
 };
 use demos_engine::sim::{Intervention, NodeId};
+use requests::{Request, is_lost};
 
 /// The time for which a completed request keeps its outline and its messages, in milliseconds.
 const OUTLINE_TIME: u64 = 1_000;

@@ -4,8 +4,8 @@
 use super::attempts::{self, Attempt, Effect};
 use super::{LAMP, View, color, is_awaited, messages, order_button, violation_summary};
 use crate::uncertain_call::NAMED_CUSTOMERS_MAX;
+use crate::uncertain_call::ghost::{paid, shop};
 use crate::uncertain_call::node::{BUYER, Message, Node, PAYMENT, PRICE, RequestId, Rules, SHOP, Timer};
-use crate::uncertain_call::truth::{paid, shop};
 use demos_engine::scene::drawing::{
     Actor, Align, Color, Drawing, Fate, Icon, MessageStyle, Part, Side, Silhouette, Style, Token, Wire, parts,
 };
