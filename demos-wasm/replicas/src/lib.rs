@@ -22,8 +22,8 @@ static LIST: [&dyn Figure; 5] = [
     &Entry::<replication::Replication>::NEW,
     &Entry::<version_vectors::VersionVectors>::NEW,
     &Entry::<quorum::Quorum>::NEW,
-    &Entry::<crdt::figure::Crdt>::NEW,
-    &Entry::<crdt_text::figure::CrdtText>::NEW,
+    &Entry::<crdt::demo::Crdt>::NEW,
+    &Entry::<crdt_text::demo::CrdtText>::NEW,
 ];
 
 /// Returns the demo with this ID.

@@ -1,14 +1,13 @@
 //! The beats of free play: an update, how it is recorded, the merges that spread it, and the value that results.
 
-use super::conflict::Conflict;
-use super::context::{Context, Dot};
-use super::figure::Crdt;
-use super::kind::{Breach, Kind, Replication, Rules, Update};
-use super::meaning::meaning;
-use super::payload::{Payload, Value};
-use super::replica::{Config, Replica};
-use super::safety::{GhostState, value_is_meant};
-use super::words;
+use super::demo::Crdt;
+use super::ghost::conflict::Conflict;
+use super::ghost::meaning::meaning;
+use super::ghost::{GhostState, value_is_meant};
+use super::node::context::{Context, Dot};
+use super::node::kind::{Breach, Kind, Replication, Rules, Update};
+use super::node::payload::{Payload, Value};
+use super::node::{Config, Replica, words};
 use crate::waiting::{self, Network};
 use demos_engine::figure::Moment;
 use demos_engine::prelude::Beat;

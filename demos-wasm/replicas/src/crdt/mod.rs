@@ -15,17 +15,18 @@
 //!
 //! The modules, in reading order:
 //!
-//! - [`context`]: dots, which identify updates, and causal contexts, which are sets of dots.
-//! - [`payload`]: states, merging and values.
-//! - [`kind`]: the types, the effects of updates, and the rules that can be disabled.
-//! - [`broadcast`]: exactly-once causal delivery over an unreliable network.
-//! - [`message`]: messages and their sizes in bytes.
-//! - [`replica`]: the protocol, a [`Process`](demos_engine::sim::Process).
-//! - [`meaning`]: the specification of values without payloads, and the writes that last-writer-wins loses.
-//! - [`safety`]: the invariants that are checked after every step.
-//! - [`counterexample`]: the search for the smallest violation of a law.
-//! - [`words`]: text descriptions.
-//! - [`figure`]: the `crdt` demo, with its `options`, `scenarios`, `missions` and `scene`.
+//! 1. `node/` is the protocol:
+//!    - [`context`]: dots, which identify updates, and causal contexts, which are sets of dots.
+//!    - [`payload`]: states, merging and values.
+//!    - [`kind`]: the types, the effects of updates, and the rules that can be disabled.
+//!    - [`broadcast`]: exactly-once causal delivery over an unreliable network.
+//!    - [`message`]: messages and their sizes in bytes.
+//!    - [`Replica`]: the [`Process`](demos_engine::sim::Process), which explains its steps with [`words`].
+//! 2. `ghost/` has the invariants that are checked after every step:
+//!    - [`meaning`]: the specification of values without payloads, and the writes that last-writer-wins loses.
+//!    - [`counterexample`]: the search for the smallest violation of a law.
+//! 3. `demo` defines the `crdt` demo, with its `options`.
+//! 4. `scene/` is the picture, `beats` narrates free play, and `scenarios/` has the guided runs and missions.
 //!
 //! # Not modeled
 //!
@@ -44,30 +45,20 @@
 //!   2019: BP, not RR).
 
 mod beats;
-pub mod broadcast;
-mod conflict;
-pub mod context;
-pub mod counterexample;
-pub mod figure;
-pub mod kind;
-pub mod meaning;
-pub mod message;
-mod missions;
+pub(crate) mod demo;
+mod ghost;
+pub(crate) mod node;
 mod options;
-pub mod payload;
-mod proof;
-pub mod replica;
-pub mod safety;
+mod released;
 mod scenarios;
 mod scene;
-mod trace;
-pub mod words;
 
 #[cfg(test)]
 mod tests;
 
-pub use context::{Context, Dot};
-pub use kind::{Breach, Kind, Replication, Request, Rules, Update};
-pub use message::Message;
-pub use payload::{Element, Payload, Value};
-pub use replica::{Config, Replica, Reply};
+pub use node::context::{Context, Dot};
+pub use node::kind::{Breach, Kind, Replication, Request, Rules, Update};
+pub use node::message::Message;
+pub use node::payload::{Element, Payload, Value};
+pub use node::{Config, Replica, Reply};
+pub use released::*;

@@ -1,6 +1,6 @@
 //! The options of the demo `crdt`.
 
-use super::kind::{Breach, Kind, Replication, Rules};
+use super::node::kind::{Breach, Kind, Replication, Rules};
 use demos_engine::figure::OptionSpec;
 use demos_engine::options;
 use demos_engine::options::OptionValue;

@@ -1,10 +1,10 @@
 //! The beats of free play: an edit, how it is recorded, the ties that it meets, and the text that results.
 
-use super::document::{Algorithm, Document, Edit};
-use super::figure::CrdtText;
-use super::replica::{Message, Replica};
-use super::tie::Tie;
-use super::words::{describe_edit, quote};
+use super::demo::CrdtText;
+use super::node::document::{Algorithm, Document, Edit};
+use super::node::words::{describe_edit, quote};
+use super::node::{Message, Replica};
+use super::scene::tie::Tie;
 use crate::waiting::{self, Network};
 use demos_engine::figure::Moment;
 use demos_engine::prelude::Beat;

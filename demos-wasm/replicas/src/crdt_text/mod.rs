@@ -11,13 +11,14 @@
 //!
 //! The modules, in reading order:
 //!
-//! - [`document`]: characters, operations and tombstones, in both orders.
-//! - [`fugue`] and [`rga`]: the position of a new character.
-//! - [`replica`]: the protocol, a [`Process`](demos_engine::sim::Process) over [`crate::crdt::broadcast`].
-//! - [`edit`]: the conversion of text box changes to keystrokes, and their encoding in links.
-//! - [`safety`]: the invariants that are checked after every step.
-//! - `scene`, `text_box` and [`tree`]: the picture. [`words`]: text descriptions. `scenarios`: the guided runs. [`figure`]: the
-//!   demo.
+//! 1. `node/` is the protocol:
+//!    - [`document`]: characters, operations and tombstones, in both orders.
+//!    - [`fugue`] and [`rga`]: the position of a new character.
+//!    - [`Replica`]: a [`Process`](demos_engine::sim::Process) over [`crate::crdt::node::broadcast`], which explains its
+//!      steps with [`words`].
+//! 2. `ghost` has the invariants that are checked after every step.
+//! 3. `demo` defines the demo. `requests` converts text box changes to keystrokes, and encodes them for links.
+//! 4. `scene/` is the picture, `beats` narrates free play, and [`scenarios`] has the guided runs and missions.
 //!
 //! # Not modeled
 //!
@@ -34,22 +35,17 @@
 //!   which is all that RGA needs.
 
 mod beats;
-pub mod document;
-pub mod edit;
-pub mod figure;
-pub mod fugue;
-pub mod replica;
-pub mod rga;
-pub mod safety;
+pub(crate) mod demo;
+mod ghost;
+mod node;
+mod released;
+mod requests;
 pub mod scenarios;
 mod scene;
-mod text_box;
-pub mod tie;
-pub mod tree;
-pub mod words;
 
 #[cfg(test)]
 mod tests;
 
-pub use document::{Algorithm, Document, Edit, Element, Insertion, Side};
-pub use replica::{Config, Key, LETTERS_MAX, Message, Replica, Stroke};
+pub use node::document::{Algorithm, Document, Edit, Element, Insertion, Side};
+pub use node::{Config, Key, LETTERS_MAX, Message, Replica, Stroke};
+pub use released::*;

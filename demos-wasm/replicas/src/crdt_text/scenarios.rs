@@ -3,11 +3,11 @@
 //! All runs follow the same sequence, so each is defined by a table: the initial text, the edits made during the
 //! partition, and the narration.
 
-use super::document::Algorithm;
-use super::edit;
-use super::figure::{CrdtText, Options};
-use super::replica::{Key, Replica, Stroke};
-use super::words::quote;
+use super::demo::{CrdtText, Options};
+use super::node::document::Algorithm;
+use super::node::words::quote;
+use super::node::{Key, Replica, Stroke};
+use super::requests;
 use demos_engine::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use demos_engine::sim::{Groups, Intervention, NodeId};
@@ -279,7 +279,7 @@ fn press(typed: &[(NodeId, usize, &str)]) -> Vec<Intervention> {
         let mut at = Some(*at);
         for key in keys.chars() {
             let key = if key == BACKSPACE { Key::Backspace } else { Key::Letter(key) };
-            deeds.push(Intervention::Request(*id, edit::ask(Stroke { at: at.take(), key })));
+            deeds.push(Intervention::Request(*id, requests::ask(Stroke { at: at.take(), key })));
         }
     }
     deeds

@@ -3,7 +3,7 @@
 //! A client has one request at a time, so a beat's topic is its client.
 
 use super::node::{Command, HELPER, Message, Node, OWNERS, Rules};
-use super::operations::{Completed, progress};
+use super::scene::operations::{Completed, progress};
 use super::{ANN, BEN, Quorum};
 use crate::waiting::{self, Network, TIMER, wait_for};
 use demos_engine::figure::Moment;

@@ -1,22 +1,22 @@
 //! A demo of leaderless quorums. Each order's delivery address is stored on three replicas, of which R must respond to
 //! a read and W must acknowledge a write (DeCandia et al., “Dynamo: Amazon's Highly Available Key-value Store”, 2007).
 //!
-//! [`node`] is the protocol, and [`seen`] and [`comparisons`] are the ghost state. `scene` and `trees` draw the demo,
+//! [`node`] is the protocol, and `ghost` is the ghost state. `scene` draws the demo,
 //! and `scenarios` has the guided runs and missions.
 //!
 //! Not modeled: partitioning keys across nodes (§4.2) and siblings (`version-vectors`). The last write wins, as for
 //! some of Dynamo's users (§6), and the client is its own coordinator.
 
 mod beats;
-pub mod comparisons;
+mod ghost;
 pub mod node;
-mod operations;
+mod released;
 mod scenarios;
 mod scene;
-pub mod seen;
 #[cfg(test)]
 mod tests;
-mod trees;
+
+pub use released::*;
 
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
 use demos_engine::figure::{
@@ -28,8 +28,8 @@ use demos_engine::scene::{Color, Fact, Scene};
 use demos_engine::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
+use ghost::Seen;
 use node::{Address, Command, HELPER, Message, Node, OWNERS, Rules};
-use seen::Seen;
 
 const ANN: NodeId = NodeId::client(0);
 const BEN: NodeId = NodeId::client(1);
@@ -249,7 +249,7 @@ impl Demo for Quorum {
     }
 
     fn facts(&self, world: &World<Node>, _: &Seen, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        operations::facts(world, change)
+        scene::operations::facts(world, change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

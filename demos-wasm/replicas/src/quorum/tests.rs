@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::INVARIANTS;
+use super::ghost::Seen;
 use super::node::{Address, Entry, Message, Node, Rules};
-use super::seen::Seen;
 use crate::registered;
 use demos_engine::conformance::cases;
 use demos_engine::lesson::Choice;

@@ -1,17 +1,15 @@
 //! A demo that stores a log of orders on three replicas, in five replication modes: asynchronous, semi-synchronous,
 //! synchronous, multi-leader and leaderless.
 //!
-//! [`node`] is the protocol, and [`Told`] is the ghost state. `drawing` draws the demo, and `scenarios` has the guided
+//! [`node`] is the protocol, and [`Told`] is the ghost state. `scene` draws the demo, and `scenarios` has the guided
 //! runs and missions.
 //!
 //! Not modeled: incremental log replication (`raft-log`) and conflicting writes (`version-vectors`, `crdt`).
 
 mod beats;
-mod drawing;
-mod facts;
 pub mod node;
-mod products;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 
@@ -272,11 +270,11 @@ impl Demo for Replication {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(self.rules.way, moment)
+        scene::draw(self.rules.way, moment)
     }
 
     fn facts(&self, world: &World<Node>, ghost: &Told, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        facts::of(world, ghost, change)
+        scene::facts::of(world, ghost, change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {
@@ -298,7 +296,7 @@ impl Demo for Replication {
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Order(order) => MessageView::data(products::label(order.number))
+            Message::Order(order) => MessageView::data(scene::products::label(order.number))
                 .with_description(format!("place order {}", order.number)),
             Message::Confirmed(order) => MessageView::accept(format!("OK #{}", order.number))
                 .with_description(format!("the acknowledgment for order {}", order.number)),

@@ -1,7 +1,7 @@
 //! The beats of free play: a request, what each server keeps, and whether the servers agree.
 
 use super::ghost::GhostState;
-use super::mechanism::Siblings;
+use super::node::mechanism::Siblings;
 use super::node::{Command, Deed, Message, Node};
 use super::{VersionVectors, commands};
 use crate::waiting::{self, Network};

@@ -1,13 +1,13 @@
 //! Deciding which version of a cart supersedes which, using per-server and per-client version vectors and dotted
 //! version vectors.
 //!
-//! - [`vector`]: version vectors and dots (Parker and others 1983; Preguiça, Baquero, Almeida, Fonte, Gonçalves 2010).
-//! - [`mechanism`]: four ways to distinguish an ancestor from a conflict.
 //! - [`node`]: servers and clients (based on Dynamo: DeCandia and others, SOSP 2007, §4.4).
+//!   - [`vector`]: version vectors and dots (Parker and others 1983; Preguiça, Baquero, Almeida, Fonte, Gonçalves 2010).
+//!   - [`mechanism`]: four ways to distinguish an ancestor from a conflict.
 //! - [`ghost`]: the causal history of every write, and the first violation of each of the three invariants.
-//! - `scenarios` and `missions`: the guided runs and the missions.
-//! - `drawing`: the scene, with its `tokens`, its `traffic` and a `graph` of the versions that `comparison` chooses.
-//!   `notation` formats vectors as text, and `trace` records past versions.
+//! - `scene`: the picture, with its `tokens`, its `traffic` and a `graph` of the versions that `comparison` chooses.
+//! - `beats`: the narration of free play.
+//! - `scenarios`: the guided runs and the missions.
 //!
 //! `Dotted` maintains all invariants under any client or network behavior, as long as no disk loses data. `PerClient`
 //! maintains them if clients retain their context and nothing is pruned. `PerServer` loses updates and orders
@@ -26,21 +26,15 @@
 //!   information in less space, and interval version vectors.
 
 mod beats;
-mod comparison;
-mod drawing;
 pub mod ghost;
-mod graph;
-pub mod mechanism;
-mod missions;
 pub mod node;
-mod notation;
+mod released;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
-mod tokens;
-mod trace;
-mod traffic;
-pub mod vector;
+
+pub use released::*;
 
 use demos_engine::figure::{
     Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values,
@@ -53,7 +47,7 @@ use demos_engine::sim::{Action, Change, CommandId, Node as Place, NodeId, World}
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
 use ghost::{GhostState, Mark};
-use mechanism::{Item, Mechanism, Siblings};
+use node::mechanism::{Item, Mechanism, Siblings};
 use node::{Client, Command, Deed, Message, Node, Server, State};
 
 /// The `version-vectors` demo, in which clients update a shopping cart that is replicated on several servers.
@@ -165,8 +159,8 @@ impl Demo for VersionVectors {
         Options::entries.label("Vector size limit"),
     ];
     const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[Options::mechanism.written("dotted")];
-    const NAMES: &'static [(NodeId, &'static str)] = notation::NAMES;
-    const COLORS: &'static [(NodeId, Color)] = tokens::COLORS;
+    const NAMES: &'static [(NodeId, &'static str)] = scene::notation::NAMES;
+    const COLORS: &'static [(NodeId, Color)] = scene::tokens::COLORS;
     const MAIN_OPTION: Option<&'static str> = Some("mechanism");
     const MAIN_REQUESTS: &'static [&'static str] =
         &["add-milk-S1", "add-bread-S2", "add-bread-S1", "read-S1", "read-S2", "merge-S1"];
@@ -259,7 +253,7 @@ impl Demo for VersionVectors {
     }
 
     fn missions() -> &'static [Mission<Node, GhostState>] {
-        missions::ALL
+        scenarios::missions::ALL
     }
 
     fn narrate(&self, world: &World<Node>, action: Action, change: &Change<Node>) -> String {
@@ -292,7 +286,7 @@ impl Demo for VersionVectors {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        drawing::draw(self, moment)
+        scene::draw(self, moment)
     }
 
     fn view(node: &Place<Node>) -> NodeView {
@@ -314,12 +308,12 @@ impl Demo for VersionVectors {
                 .with_description(siblings.to_string())
                 .durable("versions", carts.len())
                 .durable("merged", union)
-                .durable("context", notation::vector(&siblings.context()))
+                .durable("context", scene::notation::vector(&siblings.context()))
                 .durable("writes", writes);
         for version in &siblings.versions {
-            view = view.with_item(notation::metadata(version), notation::cart(&version.cart));
+            view = view.with_item(scene::notation::metadata(version), scene::notation::cart(&version.cart));
         }
-        view.with_item(notation::vector(&siblings.context()), "context")
+        view.with_item(scene::notation::vector(&siblings.context()), "context")
     }
 
     fn message(message: &Message) -> MessageView {
@@ -329,7 +323,8 @@ impl Demo for VersionVectors {
                 MessageView::new("client-answer", contents(found)).with_description(found.to_string())
             }
             Message::Put(put) => {
-                let (cart, context) = (notation::cart(&put.cart), notation::vector(&put.context));
+                let (cart, context) =
+                    (scene::notation::cart(&put.cart), scene::notation::vector(&put.context));
                 MessageView::data(format!("write {cart}"))
                     .with_description(format!("{}: {cart}, with context {context}", put.write))
             }
@@ -360,7 +355,7 @@ impl VersionVectors {
 /// Returns the label for a message that carries `siblings`: their number if there are several, and otherwise the cart's
 /// contents.
 fn contents(siblings: &Siblings) -> String {
-    if siblings.versions.len() > 1 { siblings.count() } else { notation::cart(&siblings.union()) }
+    if siblings.versions.len() > 1 { siblings.count() } else { scene::notation::cart(&siblings.union()) }
 }
 
 /// Describes a server that lacks an acknowledged write.
@@ -375,7 +370,7 @@ fn missing_write(world: &World<Node>, ghost: &GhostState, _: u64) -> Option<Stri
 
 /// Returns the label of the button that performs an action through `server`.
 fn button(server: NodeId, deed: Deed) -> String {
-    let server = notation::short_name(server);
+    let server = scene::notation::short_name(server);
     match deed {
         Deed::Read => format!("Read from {server}"),
         Deed::Merge => format!("Merge siblings via {server}"),

@@ -2,11 +2,11 @@
 
 use super::state::Picture;
 use super::{DEVICES, View, buffered, fit, show_state, stored};
-use crate::crdt::figure::ELEMENTS;
-use crate::crdt::kind::{Kind, Update};
-use crate::crdt::payload::Element;
-use crate::crdt::trace::Merge;
-use crate::crdt::words;
+use crate::crdt::demo::ELEMENTS;
+use crate::crdt::ghost::trace::Merge;
+use crate::crdt::node::kind::{Kind, Update};
+use crate::crdt::node::payload::Element;
+use crate::crdt::node::words;
 use demos_engine::scene::drawing::{Actor, Align, Drawing, Part, Rect, Token, Wire, parts};
 use demos_engine::scene::duration;
 use demos_engine::sim::NodeId;

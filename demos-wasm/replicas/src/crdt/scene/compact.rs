@@ -1,9 +1,9 @@
 //! The layout for editing four or five devices, whose screens are too small to hold their buttons.
 
 use super::{DEVICES, View, buffered, stored};
-use crate::crdt::figure::ELEMENTS;
-use crate::crdt::kind::{Kind, Update};
-use crate::crdt::words;
+use crate::crdt::demo::ELEMENTS;
+use crate::crdt::node::kind::{Kind, Update};
+use crate::crdt::node::words;
 use demos_engine::scene::drawing::{Actor, Drawing, Part, Rect, Side};
 use demos_engine::sim::NodeId;
 

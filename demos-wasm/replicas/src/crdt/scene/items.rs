@@ -1,6 +1,6 @@
 //! Icons for the items in a cart.
 
-use crate::crdt::payload::Element;
+use crate::crdt::node::payload::Element;
 use demos_engine::scene::drawing::Icon;
 
 /// The items' icons, in the same order as their names in `words`.

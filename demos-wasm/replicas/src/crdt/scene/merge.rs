@@ -3,12 +3,11 @@
 
 use super::fit;
 use super::state::Picture;
-use crate::crdt::context::Context;
-use crate::crdt::kind::{Breach, Effect, Kind, NO_TIE_BREAK, Replication};
-use crate::crdt::payload::{Half, Of, Payload, Slot, Weight};
-use crate::crdt::replica::Config;
-use crate::crdt::trace::{Input, Merge};
-use crate::crdt::words;
+use crate::crdt::ghost::trace::{Input, Merge};
+use crate::crdt::node::context::Context;
+use crate::crdt::node::kind::{Breach, Effect, Kind, NO_TIE_BREAK, Replication};
+use crate::crdt::node::payload::{Half, Of, Payload, Slot, Weight};
+use crate::crdt::node::{Config, words};
 use demos_engine::scene::drawing::{Color, Drawing, Icon, Line, Part, Rect, Style, Token, parts};
 use demos_engine::sim::NodeId;
 use demos_parts::signs;

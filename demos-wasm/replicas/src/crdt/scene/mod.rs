@@ -6,16 +6,16 @@ mod compact;
 mod items;
 mod merge;
 mod outcome;
+pub(super) mod proof;
 mod state;
 
-use super::figure::Crdt;
-use super::kind::Kind;
-use super::message::Message;
-use super::payload::{Half, Payload};
-use super::replica::Config;
-use super::safety::value_is_meant;
-use super::trace::{Merge, has_news};
-use super::words;
+use super::demo::Crdt;
+use super::ghost::trace::{Merge, has_news};
+use super::ghost::value_is_meant;
+use super::node::kind::Kind;
+use super::node::message::Message;
+use super::node::payload::{Half, Payload};
+use super::node::{Config, words};
 use demos_engine::figure::Moment;
 use demos_engine::scene::Scene;
 use demos_engine::scene::drawing::{

@@ -1,9 +1,9 @@
 //! Classifies the outcome of a run so far: convergence, divergence, a wrong value, or a lost write.
 
 use super::{View, stored};
-use crate::crdt::kind::Kind;
-use crate::crdt::replica::Config;
-use crate::crdt::safety::value_is_meant;
+use crate::crdt::ghost::value_is_meant;
+use crate::crdt::node::Config;
+use crate::crdt::node::kind::Kind;
 use demos_engine::scene::Color;
 use demos_engine::sim::NodeId;
 

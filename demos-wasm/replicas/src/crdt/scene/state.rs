@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use super::{fit, items};
-use crate::crdt::context::{Context, Dot};
-use crate::crdt::figure::ELEMENTS;
-use crate::crdt::kind::{Breach, Effect, Kind, Replication, SHARED_TAG, Update};
-use crate::crdt::meaning::Record;
-use crate::crdt::payload::{Element, Half, Of, Payload, Slot, Stamp, Value, Weight};
-use crate::crdt::replica::Config;
-use crate::crdt::words::{self, tag_name};
+use crate::crdt::demo::ELEMENTS;
+use crate::crdt::ghost::meaning::Record;
+use crate::crdt::node::Config;
+use crate::crdt::node::context::{Context, Dot};
+use crate::crdt::node::kind::{Breach, Effect, Kind, Replication, SHARED_TAG, Update};
+use crate::crdt::node::payload::{Element, Half, Of, Payload, Slot, Stamp, Value, Weight};
+use crate::crdt::node::words::{self, tag_name};
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Rect, Style, Token};
 use demos_engine::sim::NodeId;
 

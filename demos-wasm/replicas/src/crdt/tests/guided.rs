@@ -1,7 +1,7 @@
 //! Tests that guided runs match their narration for any network delays, and that the page reports violations.
 
-use super::super::figure::Crdt;
-use super::super::{Breach, Kind, Replication};
+use crate::crdt::demo::Crdt;
+use crate::crdt::{Breach, Kind, Replication};
 use crate::registered;
 use demos_engine::conformance::cases;
 use demos_engine::figure::{Demo, Entry, Figure, OptionKind, Settings, Value};

@@ -2,7 +2,7 @@
 //! clock skew.
 
 use super::{Element, Kind, Rules};
-use crate::crdt::safety::{GhostState, LAWS};
+use crate::crdt::ghost::{GhostState, LAWS};
 use crate::crdt::{Breach, Config, Replica, Replication};
 use demos_engine::conformance::cases;
 use demos_engine::sim::{Action, Change, CommandId, MessageId, NodeId, Rng, StepContext, TimerId, World};

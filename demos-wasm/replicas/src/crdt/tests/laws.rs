@@ -4,7 +4,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 use super::{REPLICAS, ReplicaGroup};
-use crate::crdt::meaning::meaning;
+use crate::crdt::ghost::meaning::meaning;
 use crate::crdt::{Kind, Payload};
 use demos_engine::conformance::cases;
 

@@ -10,10 +10,10 @@ mod picture;
 mod protocol;
 mod violations;
 
-use super::broadcast::Operation;
-use super::context::{Context, Dot};
-use super::kind::Effect;
-use super::meaning::Record;
+use super::ghost::meaning::Record;
+use super::node::broadcast::Operation;
+use super::node::context::{Context, Dot};
+use super::node::kind::Effect;
 use super::{Element, Kind, Payload, Request, Rules, Update};
 use demos_engine::sim::NodeId;
 

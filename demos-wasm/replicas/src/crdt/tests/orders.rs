@@ -1,7 +1,7 @@
 //! Tests every delivery order of up to six updates.
 
 use super::{Kind, Payload, ReplicaGroup};
-use crate::crdt::broadcast::{Broadcast, Log, Promises};
+use crate::crdt::node::broadcast::{Broadcast, Log, Promises};
 use crate::crdt::{Element, Rules};
 use demos_engine::sim::Rng;
 

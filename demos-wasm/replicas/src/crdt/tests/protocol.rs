@@ -1,10 +1,10 @@
 //! Tests how one replica handles an event, and how several replicas interact.
 
-use super::super::message::Message;
-use super::super::safety::{GhostState, LAWS, value_is_meant};
 use super::{Element, Kind, NodeId, Rules, Update};
-use crate::crdt::meaning::lost_writes;
-use crate::crdt::replica::Timer;
+use crate::crdt::ghost::meaning::lost_writes;
+use crate::crdt::ghost::{GhostState, LAWS, value_is_meant};
+use crate::crdt::node::Timer;
+use crate::crdt::node::message::Message;
 use crate::crdt::{Breach, Config, Replica, Replication, Reply, Value};
 use demos_engine::sim::{Action, CommandId, Effect, Event, MessageId, Process, StepContext, TimerId, World};
 

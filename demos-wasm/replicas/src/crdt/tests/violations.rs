@@ -1,7 +1,7 @@
 //! Tests which law is violated when each rule is disabled, and the shortest history that shows the violation.
 
-use super::super::counterexample::{Law, Move, smallest};
 use super::{Element, Kind, Rules, Update};
+use crate::crdt::ghost::counterexample::{Law, Move, smallest};
 use crate::crdt::{Breach, Replication, Value};
 use demos_engine::sim::NodeId;
 

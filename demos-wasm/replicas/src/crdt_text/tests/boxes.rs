@@ -5,9 +5,9 @@ use std::rc::Rc;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-use crate::crdt_text::document::Algorithm;
-use crate::crdt_text::edit::{ask, stroke, typed};
-use crate::crdt_text::replica::{Config, Key, LETTERS_MAX, Replica, Stroke};
+use crate::crdt_text::node::document::Algorithm;
+use crate::crdt_text::node::{Config, Key, LETTERS_MAX, Replica, Stroke};
+use crate::crdt_text::requests::{ask, stroke, typed};
 use demos_engine::sim::{CommandId, Event, NodeId, Process};
 
 fn replica(text: &str) -> Replica {

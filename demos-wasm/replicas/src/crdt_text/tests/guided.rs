@@ -1,7 +1,7 @@
 //! Tests the outcomes of the guided runs with many seeds.
 
-use crate::crdt_text::figure::CrdtText;
-use crate::crdt_text::{Key, Stroke, edit};
+use crate::crdt_text::demo::CrdtText;
+use crate::crdt_text::{Key, Stroke, requests};
 use crate::registered;
 use demos_engine::figure::{Demo, Settings, Value};
 use demos_engine::player::Player;
@@ -114,7 +114,7 @@ fn the_trees_fit_whatever_is_typed() {
     let mut random = Rng::new(1);
     for letter in "WWWWWWWWWW S1 typed 😀 at many positions, mmmm".chars() {
         let at = Some(below(&mut random, 12)).filter(|at| *at < 6);
-        let request = edit::ask(Stroke { at, key: Key::Letter(letter) });
+        let request = requests::ask(Stroke { at, key: Key::Letter(letter) });
         assert!(run.intervene(run.now(), Intervention::Request(NodeId(u8::from(letter > 'm')), request)));
         run.seek(run.position() + below(&mut random, 4));
         assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0], "{}", run.describe());

@@ -6,10 +6,10 @@ use std::rc::Rc;
 use super::oracle::text;
 use super::{Edit, Operation};
 use crate::crdt::{Context, Dot};
-use crate::crdt_text::document::Algorithm;
-use crate::crdt_text::edit::ask;
-use crate::crdt_text::replica::{Config, Key, Message, Replica, Stroke};
-use crate::crdt_text::safety::{GhostState, LAWS};
+use crate::crdt_text::ghost::{GhostState, LAWS};
+use crate::crdt_text::node::document::Algorithm;
+use crate::crdt_text::node::{Config, Key, Message, Replica, Stroke};
+use crate::crdt_text::requests::ask;
 use demos_engine::conformance::cases;
 use demos_engine::sim::{Action, Change, Event, MessageId, NodeId, Process, Rng, TimerId, World};
 

@@ -9,7 +9,7 @@ use diamond_types::list::OpLog;
 
 use super::oracle::typed;
 use super::{Context, Dot, ReplicaGroup, below};
-use crate::crdt_text::document::{Algorithm, Edit, Side};
+use crate::crdt_text::node::document::{Algorithm, Edit, Side};
 use demos_engine::conformance::cases;
 use demos_engine::sim::Rng;
 

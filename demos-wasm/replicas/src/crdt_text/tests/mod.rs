@@ -12,8 +12,8 @@ mod runs;
 mod search;
 mod undo;
 
-use super::document::{Algorithm, Document, Edit};
-use crate::crdt::broadcast::Operation;
+use super::node::document::{Algorithm, Document, Edit};
+use crate::crdt::node::broadcast::Operation;
 use crate::crdt::{Context, Dot};
 use demos_engine::sim::{NodeId, Rng};
 

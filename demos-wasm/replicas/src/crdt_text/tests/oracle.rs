@@ -2,7 +2,7 @@
 //! the papers, and undone or deleted characters are determined from each operation's causal past.
 
 use super::{BOTH, Context, Dot, Operation, ReplicaGroup};
-use crate::crdt_text::document::{Algorithm, Edit, Insertion, Side};
+use crate::crdt_text::node::document::{Algorithm, Edit, Insertion, Side};
 use demos_engine::conformance::cases;
 
 /// A character's ID and insertion.

@@ -1,8 +1,8 @@
 //! Tests every delivery order of up to six operations.
 
 use super::{BOTH, ReplicaGroup};
-use crate::crdt::broadcast::{Broadcast, Log, Operation, Promises};
-use crate::crdt_text::document::{Document, Edit};
+use crate::crdt::node::broadcast::{Broadcast, Log, Operation, Promises};
+use crate::crdt_text::node::document::{Document, Edit};
 use demos_engine::conformance::cases;
 
 /// Visits all permutations of a list, using Heap's algorithm.

@@ -1,7 +1,7 @@
 //! Tests which algorithms keep concurrently typed runs contiguous.
 
 use super::{BOTH, ReplicaGroup, below};
-use crate::crdt_text::document::Algorithm;
+use crate::crdt_text::node::document::Algorithm;
 use demos_engine::conformance::cases;
 use demos_engine::sim::Rng;
 

@@ -10,9 +10,9 @@ use std::rc::Rc;
 
 use super::oracle::text;
 use super::{BOTH, Edit, Operation};
-use crate::crdt_text::document::Algorithm;
-use crate::crdt_text::edit::ask;
-use crate::crdt_text::replica::{Config, Key, Message, Replica, Stroke};
+use crate::crdt_text::node::document::Algorithm;
+use crate::crdt_text::node::{Config, Key, Message, Replica, Stroke};
+use crate::crdt_text::requests::ask;
 use crate::registered;
 use demos_engine::conformance::depth;
 use demos_engine::figure::Settings;

@@ -1,9 +1,9 @@
 //! Tests of what devices display and when missions are complete.
 
-use super::super::VersionVectors;
-use super::super::mechanism::{Item, Mechanism};
-use super::super::node::Deed;
 use super::{C1, C2, S1, Shop, siblings};
+use crate::version_vectors::VersionVectors;
+use crate::version_vectors::node::Deed;
+use crate::version_vectors::node::mechanism::{Item, Mechanism};
 use demos_engine::figure::{Entry, Figure, Settings};
 use demos_engine::sim::{CommandId, Intervention, NodeId};
 

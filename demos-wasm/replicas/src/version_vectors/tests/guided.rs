@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::super::VersionVectors;
 use crate::registered;
+use crate::version_vectors::VersionVectors;
 use demos_engine::conformance::cases;
 use demos_engine::figure::{Demo, Entry, Figure, Settings, Value};
 use demos_engine::run::DemoRun;

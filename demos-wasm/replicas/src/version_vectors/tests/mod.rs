@@ -9,9 +9,9 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 use super::ghost::{GhostState, Mark};
-use super::mechanism::{Item, Mechanism, Siblings};
+use super::node::mechanism::{Item, Mechanism, Siblings};
+use super::node::vector::{Dot, Order, VersionVector};
 use super::node::{Command, Deed, Message, Node, State};
-use super::vector::{Dot, Order, VersionVector};
 use super::{VersionVectors, commands};
 use demos_engine::conformance::cases;
 use demos_engine::figure::Demo;

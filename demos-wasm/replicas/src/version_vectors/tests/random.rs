@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::super::ghost::{GhostState, Mark};
-use super::super::mechanism::{Cart, Item, Mechanism, Put, Siblings, WriteId};
-use super::super::node::{Command, Deed, Node};
-use super::super::vector::Order;
 use super::{siblings, world};
+use crate::version_vectors::ghost::{GhostState, Mark};
+use crate::version_vectors::node::mechanism::{Cart, Item, Mechanism, Put, Siblings, WriteId};
+use crate::version_vectors::node::vector::Order;
+use crate::version_vectors::node::{Command, Deed, Node};
 use demos_engine::conformance::cases;
 use demos_engine::sim::{Action, Change, CommandId, NodeId, Rng, StepContext, TimerId, World};
 

@@ -1,0 +1,85 @@
+//! Finds the conflict that a merge resolved: two concurrent updates that ask for different values.
+
+use super::meaning::Record;
+use crate::crdt::node::context::Context;
+use crate::crdt::node::kind::{Kind, Update};
+use crate::crdt::node::payload::Value;
+use crate::crdt::node::words;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Conflict {
+    /// The update that the merged value reflects.
+    winner: Record,
+    /// The other update. Only an MV-register also keeps it.
+    rival: Record,
+}
+
+/// Whether two updates concern the same item or register. Changes to a counter never conflict.
+fn overlap(one: &Record, other: &Record) -> bool {
+    match (one.request.update, other.request.update) {
+        (Update::Add(a) | Update::Remove(a), Update::Add(b) | Update::Remove(b)) => a == b,
+        pair => matches!(pair, (Update::Write(_), Update::Write(_))),
+    }
+}
+
+/// Whether a set or register has the value that an update asked for.
+fn has_won(record: &Record, value: &Value) -> bool {
+    let Value::Elements(elements) = value else { return false };
+    match record.request.update {
+        Update::Add(element) | Update::Write(element) => elements.contains(&element),
+        Update::Remove(element) => !elements.contains(&element),
+        Update::Increment | Update::Decrement => false,
+    }
+}
+
+impl Conflict {
+    /// The latest conflict between an update that a replica had seen `before` a merge and one that it saw only `after`.
+    pub(crate) fn find(records: &[Record], [before, after]: [&Context; 2], merged: &Value) -> Option<Self> {
+        let seen = || records.iter().rev().filter(|it| after.contains(it.dot));
+        let is_current =
+            |record: &&Record| !seen().any(|it| overlap(it, record) && it.past.contains(record.dot));
+        seen().filter(|it| has_won(it, merged)).filter(is_current).find_map(|winner| {
+            let is_rival = |it: &&Record| {
+                overlap(it, winner)
+                    && it.request.update != winner.request.update
+                    && before.contains(it.dot) != before.contains(winner.dot)
+            };
+            Some(Self { winner: winner.clone(), rival: seen().filter(is_rival).find(is_current)?.clone() })
+        })
+    }
+
+    /// Whether the winner is still reflected in `result`, the value that all updates lead to.
+    pub(crate) fn is_final(&self, result: &Value) -> bool {
+        has_won(&self.winner, result)
+    }
+
+    /// Says which update won, and by which rule.
+    pub(crate) fn describe(&self, kind: Kind) -> String {
+        let Self { winner, rival } = self;
+        let reason =
+            if winner.request.clock == rival.request.clock { "on a tie-break" } else { "by timestamp" };
+        match (kind, winner.request.update, rival.request.update) {
+            (Kind::MvRegister, Update::Write(one), Update::Write(other)) => {
+                format!(
+                    "{} and {} are concurrent: both stay",
+                    words::street(one.min(other)),
+                    words::street(one.max(other))
+                )
+            }
+            (_, Update::Write(won), Update::Write(lost)) => {
+                format!("{} wins {reason}; {} is lost", words::street(won), words::street(lost))
+            }
+            (Kind::OrSet, Update::Add(item), _) => {
+                format!(
+                    "Adding {} wins: the removal never saw {}",
+                    words::item(item),
+                    words::tag_name(winner.dot)
+                )
+            }
+            (Kind::TwoPhaseSet, Update::Remove(item), _) => {
+                format!("Removing {} wins: a removal is final", words::item(item))
+            }
+            (_, update, _) => format!("{}’s “{}” wins {reason}", winner.dot.replica, words::update(update)),
+        }
+    }
+}

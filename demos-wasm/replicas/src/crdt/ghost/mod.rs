@@ -1,0 +1,344 @@
+//! The invariants that are checked after every step, and their ghost state.
+//!
+//! The ghost state tracks which updates each replica has seen, which no single replica knows. A replica that merges a
+//! payload has then seen everything that the sender had seen when sending it. This also holds for delta-intervals,
+//! because they are joined only when all earlier deltas are known (Almeida, Shoker, Baquero 2018, proposition 2).
+
+pub(super) mod conflict;
+pub mod counterexample;
+pub mod meaning;
+pub(super) mod trace;
+
+use super::node::context::{Context, Dot};
+use super::node::kind::{Breach, Replication, Request, Rules};
+use super::node::message::Message;
+use super::node::payload::Payload;
+use super::node::{Replica, Reply, words};
+use demos_engine::figure::Invariant;
+use demos_engine::sim::{Action, Change, MessageId, NodeId, World};
+use meaning::{Record, lost_writes, meaning};
+use trace::{Trace, Updates};
+
+/// Statistics about the messages sent.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub struct Traffic {
+    /// The number of messages, including duplicates.
+    pub messages: u32,
+    /// The number of duplicates that the network created.
+    pub copies: u32,
+    /// The total size in bytes, in the encoding of [`Message::bytes`].
+    pub bytes: u64,
+    /// The total size in bytes if every gossip round had sent the whole state to every peer.
+    pub bytes_as_states: u64,
+}
+
+/// The history of updates and messages that the invariants are checked against. Replicas can't read it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
+pub struct GhostState {
+    /// All applied updates, in order.
+    records: Vec<Record>,
+    /// The updates that each replica has seen. The list grows as replicas are observed.
+    seen: Vec<Context>,
+    /// The operations that arrived before their dependencies, with the receiving replica.
+    early: Vec<(NodeId, Dot)>,
+    /// For each message in flight, the updates that its sender had seen.
+    carried: Vec<(MessageId, Context)>,
+    /// Statistics about the messages sent so far.
+    traffic: Traffic,
+    /// A description of the first update that wasn't inflationary.
+    shrunk: Option<String>,
+    pub(super) trace: Trace,
+}
+
+impl GhostState {
+    /// All applied updates, in order.
+    pub fn records(&self) -> &[Record] {
+        &self.records
+    }
+
+    /// The writes that last-writer-wins has discarded across all replicas, each with whether it had observed the
+    /// winning write.
+    pub fn lost_writes(&self) -> impl Iterator<Item = (&Record, bool)> {
+        let mut seen = Context::default();
+        self.records.iter().for_each(|record| seen.insert(record.dot));
+        lost_writes(&self.records, &seen).into_iter().filter_map(|lost| {
+            let record = self.records.iter().find(|record| record.dot == lost.lost)?;
+            Some((record, lost.was_later))
+        })
+    }
+
+    /// Returns statistics about the messages sent so far.
+    pub fn traffic(&self) -> Traffic {
+        self.traffic
+    }
+
+    /// The updates that a replica has seen. `None` before its first step.
+    pub fn seen(&self, id: NodeId) -> Option<&Context> {
+        self.seen.get(id.index())
+    }
+
+    /// The updates that a message in flight would make visible to its receiver.
+    pub fn carried(&self, message: MessageId) -> Option<&Context> {
+        self.carried.iter().find(|(id, _)| *id == message).map(|(_, seen)| seen)
+    }
+
+    /// Updates the ghost state with the updates and messages of one step. `world` is the state after the step.
+    pub fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
+        self.seen.resize(world.nodes().len(), Context::default());
+        let known = change.node.map(|id| self.seen[id.index()].clone()).unwrap_or_default();
+        let arrived = change.envelope.as_ref().and_then(|envelope| {
+            let place = self.carried.iter().position(|(id, _)| *id == envelope.id)?;
+            Some(self.carried.remove(place).1)
+        });
+        if let (Some(id), Some(before)) = (change.node, &change.before) {
+            let after = &world.node(id).process;
+            self.note_update(id, before, after, change);
+            match (after.config().replication, arrived) {
+                (Replication::Operation, _) => {
+                    if let Some(Message::Operation(operation)) =
+                        change.envelope.as_ref().map(|envelope| &envelope.message)
+                    {
+                        self.early.push((id, operation.dot));
+                        self.note_operations(id, after.config().rules);
+                    }
+                }
+                (Replication::State | Replication::Delta, Some(arrived)) if carries_payload(change) => {
+                    self.seen[id.index()].join(&arrived);
+                }
+                (Replication::State | Replication::Delta, _) => {}
+            }
+        }
+        let after = change.node.map_or(&known, |id| &self.seen[id.index()]);
+        self.trace.observe(world, action, change, &Updates { records: &self.records, before: &known, after });
+        if let Action::Fire(id, _) = action {
+            let round = (world.nodes().len() - 1) * Message::State(payload(world, id).clone()).bytes();
+            self.traffic.bytes_as_states += u64::try_from(round).unwrap_or(u64::MAX);
+        }
+        if let Action::Crash(id) | Action::PowerFailure(id) = action {
+            self.early.retain(|(at, _)| *at != id);
+        }
+        if let Action::Wipe(id) = action {
+            self.seen[id.index()] = Context::default();
+        }
+        for envelope in &change.sent {
+            let seen = match action {
+                Action::Duplicate(original) => self.carried(original).cloned(),
+                _ => self.seen.get(envelope.from.index()).cloned(),
+            };
+            self.carried.push((envelope.id, seen.unwrap_or_default()));
+            self.traffic.messages += 1;
+            self.traffic.copies += u32::from(matches!(action, Action::Duplicate(_)));
+            let bytes = envelope.message.bytes();
+            self.traffic.bytes += u64::try_from(bytes).unwrap_or(u64::MAX);
+        }
+    }
+
+    fn note_update(&mut self, id: NodeId, before: &Replica, after: &Replica, change: &Change<Replica>) {
+        let Some(update) = change.command else { return };
+        if !change.replies.iter().any(|reply| matches!(reply, Reply::Done(_))) {
+            return;
+        }
+        let dot = Dot { replica: id, number: after.updates() };
+        let request = Request { update, clock: after.config().rules.time(before.payload(), change.clock) };
+        let past = self.seen[id.index()].clone();
+        self.seen[id.index()].insert(dot);
+        self.records.push(Record { dot, request, past });
+        if after.config().replication != Replication::Operation && self.shrunk.is_none() {
+            let both = before.payload().joined(after.payload(), after.config().rules);
+            if both != *after.payload() {
+                self.shrunk = Some(format!("an update on {id} erased information from its state"));
+            }
+        }
+    }
+
+    /// The causal context of an update.
+    pub(super) fn past(&self, dot: Dot) -> Option<&Context> {
+        self.records.iter().rfind(|record| record.dot == dot).map(|record| &record.past)
+    }
+
+    /// Marks the operations that have arrived at a replica as seen once their dependencies are seen, or immediately if
+    /// causal delivery is disabled.
+    fn note_operations(&mut self, id: NodeId, rules: Rules) {
+        let seen = |ghost: &Self, dot: Dot| {
+            rules.lacks(Breach::NoCausalOrder)
+                || ghost.past(dot).is_some_and(|past| ghost.seen[id.index()].includes(past))
+        };
+        while let Some(place) = self.early.iter().position(|(at, dot)| *at == id && seen(self, *dot)) {
+            let (_, dot) = self.early.remove(place);
+            self.seen[id.index()].insert(dot);
+        }
+    }
+}
+
+fn carries_payload(change: &Change<Replica>) -> bool {
+    let message = change.envelope.as_ref().map(|envelope| &envelope.message);
+    matches!(message, Some(Message::State(_) | Message::Delta { .. }))
+}
+
+/// Returns the replica that took the last step, unless it has crashed and lost its memory.
+fn alive(world: &World<Replica>, at: Option<NodeId>) -> Option<NodeId> {
+    at.filter(|id| world.node(*id).up)
+}
+
+/// Pairs the replica that took the last step with each other running replica.
+fn pairs(world: &World<Replica>, at: Option<NodeId>) -> Vec<(NodeId, NodeId)> {
+    let Some(at) = alive(world, at) else { return Vec::new() };
+    world.ids().filter(|id| *id != at && world.node(*id).up).map(|id| (at, id)).collect()
+}
+
+fn payload(world: &World<Replica>, id: NodeId) -> &Payload {
+    world.node(id).process.payload()
+}
+
+/// The rules for merging, or `None` if replication is operation-based.
+fn merging(world: &World<Replica>) -> Option<Rules> {
+    let config = world.nodes().first()?.process.config();
+    (config.replication != Replication::Operation).then_some(config.rules)
+}
+
+/// The CRDT laws that are checked as invariants, in the order in which violations are reported.
+pub const LAWS: [Invariant<Replica, GhostState>; 7] = [
+    Invariant::new(
+        "Idempotent merge",
+        "merging a state with itself changes nothing",
+        "RR-7506 §2.2.2",
+        merge_is_idempotent,
+    ),
+    Invariant::new(
+        "Commutative merge",
+        "merging two states gives the same result in either order",
+        "RR-7506 §2.2.2",
+        merge_commutes,
+    ),
+    Invariant::new(
+        "Associative merge",
+        "merging three states gives the same result however they are grouped",
+        "RR-7506 §2.2.2",
+        merge_associates,
+    ),
+    Invariant::new(
+        "Monotonic updates",
+        "an update only adds information to the state",
+        "RR-7506 §2.2.2",
+        updates_inflate,
+    ),
+    Invariant::new(
+        "Commutative operations",
+        "concurrent operations give the same result in either order",
+        "RR-7506 §2.2.3",
+        operations_commute,
+    ),
+    Invariant::new(
+        "Strong eventual consistency",
+        "replicas that have seen the same updates are in the same state",
+        "Shapiro et al., SSS 2011, definition 2",
+        strong_eventual_consistency,
+    ),
+    Invariant::new(
+        "Every update counts once",
+        "a replica’s value matches the type’s specification, given the updates that the replica has seen",
+        "Burckhardt et al., POPL 2014, §3",
+        value_is_meant,
+    ),
+];
+
+/// Strong Eventual Consistency: replicas that have seen the same updates are in the same state (Shapiro et al. 2011, SSS,
+/// definition 2).
+pub fn strong_eventual_consistency(
+    world: &World<Replica>,
+    ghost: &GhostState,
+    at: Option<NodeId>,
+) -> Option<String> {
+    pairs(world, at).into_iter().find_map(|(left, right)| {
+        let alike = ghost.seen(left)? == ghost.seen(right)?;
+        let differ = payload(world, left) != payload(world, right);
+        (alike && differ)
+            .then(|| format!("{left} and {right} have seen the same updates but have different states"))
+    })
+}
+
+/// Checks that merging is commutative.
+pub fn merge_commutes(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
+    let rules = merging(world)?;
+    pairs(world, at).into_iter().find_map(|(left, right)| {
+        let (a, b) = (payload(world, left), payload(world, right));
+        (a.joined(b, rules) != b.joined(a, rules)).then(|| {
+            format!(
+                "the result of merging the states of {left} and {right} depends on the order of the merge"
+            )
+        })
+    })
+}
+
+/// Checks that merging is associative.
+pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
+    let rules = merging(world)?;
+    let others = pairs(world, at);
+    others.iter().zip(others.iter().skip(1)).find_map(|((left, middle), (_, right))| {
+        let (a, b, c) = (payload(world, *left), payload(world, *middle), payload(world, *right));
+        (a.joined(b, rules).joined(c, rules) != a.joined(&b.joined(c, rules), rules)).then(|| {
+            format!(
+                "the result of merging the states of {left}, {middle} and {right} depends on which two are merged first"
+            )
+        })
+    })
+}
+
+/// Checks that merging is idempotent. A violation is reported once it has made the replica's value wrong.
+pub fn merge_is_idempotent(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
+    let (at, rules) = (alive(world, at)?, merging(world)?);
+    let a = payload(world, at);
+    (a.joined(a, rules) != *a && value_is_meant(world, ghost, Some(at)).is_some())
+        .then(|| format!("{at} merged an update that it already had, and counted it again"))
+}
+
+/// Checks that concurrent operations commute: any two that a replica could apply next give the same result in either
+/// order.
+pub fn operations_commute(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
+    let at = alive(world, at)?;
+    let replica = &world.node(at).process;
+    let rules = replica.config().rules;
+    let seen = ghost.seen(at)?;
+    let under_way = world.flights().iter().filter_map(|flight| match &flight.message {
+        Message::Operation(operation) => Some(operation),
+        Message::State(_) | Message::Delta { .. } | Message::Acknowledge(_) | Message::Applied(_) => None,
+    });
+    let next: Vec<_> = under_way
+        .filter(|operation| {
+            !seen.contains(operation.dot) && ghost.past(operation.dot).is_some_and(|past| seen.includes(past))
+        })
+        .collect();
+    let ends = |first, second| {
+        let mut payload = replica.payload().clone();
+        rules.apply(&mut payload, first);
+        rules.apply(&mut payload, second);
+        payload
+    };
+    let differ = next.iter().enumerate().any(|(place, one)| {
+        next[place + 1..]
+            .iter()
+            .any(|other| one.dot != other.dot && ends(&one.body, &other.body) != ends(&other.body, &one.body))
+    });
+    differ
+        .then(|| format!("the state of {at} depends on the order in which two concurrent operations arrive"))
+}
+
+/// Checks that updates are inflationary: a replica's state after an update is at least its state before (Shapiro et al.
+/// 2011, §2.2.2).
+pub fn updates_inflate(world: &World<Replica>, ghost: &GhostState, _: Option<NodeId>) -> Option<String> {
+    // “At least” is defined by the merge. A sum defines no order, because it isn't idempotent.
+    let is_sum = |rules: Rules| {
+        rules.lacks(Breach::SumForMax) && Breach::SumForMax.concerns(rules.kind, Replication::State)
+    };
+    ghost.shrunk.clone().filter(|_| !merging(world).is_some_and(is_sum))
+}
+
+/// Checks that the value matches the specification for the updates seen.
+pub fn value_is_meant(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
+    let at = alive(world, at)?;
+    let replica = &world.node(at).process;
+    let kind = replica.config().rules.kind;
+    let meant = meaning(kind, &ghost.records, ghost.seen(at)?);
+    (replica.value() != meant)
+        .then(|| format!("{at} reads {} but should read {}", replica.reads(), words::value(kind, &meant)))
+}

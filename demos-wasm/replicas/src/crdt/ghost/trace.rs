@@ -1,0 +1,223 @@
+//! The parts of a run's history that the scene shows but no replica stores: the latest merges, duplicate deliveries, and
+//! the messages that carry news.
+
+use std::hash::{Hash, Hasher};
+use std::sync::Arc;
+
+use super::conflict::Conflict;
+use super::meaning::{Record, meaning};
+use crate::crdt::node::Replica;
+use crate::crdt::node::context::{Context, Dot};
+use crate::crdt::node::kind::{Effect, Request};
+use crate::crdt::node::message::Message;
+use crate::crdt::node::payload::Payload;
+use demos_engine::sim::{Action, Change, Envelope, MessageId, NodeId, World};
+
+/// The number of messages with news to remember, which is more than a scene shows.
+const NEWS_MAX: usize = 128;
+/// The number of merges to remember, which is enough for five replicas to learn of each other's updates.
+const MERGES_MAX: usize = 20;
+
+/// All updates, and those that a replica had seen before and after its step.
+pub(super) struct Updates<'a> {
+    pub(crate) records: &'a [Record],
+    pub(crate) before: &'a Context,
+    pub(crate) after: &'a Context,
+}
+
+/// How much a merge has to teach, from least to most.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Significance {
+    /// The replica only caught up.
+    Copy,
+    /// The merge combined concurrent updates.
+    Concurrent,
+    Conflict,
+    /// The result contradicts the type's specification.
+    Wrong,
+}
+
+/// The input that a replica merged into its state.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Input {
+    /// A state or a delta from another replica.
+    State(NodeId, Payload),
+    /// An operation from another replica.
+    Operation(NodeId, Effect),
+    /// A local write that lost to the stored value.
+    LosingWrite(Effect),
+}
+
+/// One merge, with the state before and after it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Merge {
+    pub(crate) replica: NodeId,
+    pub(crate) before: Payload,
+    pub(crate) input: Input,
+    /// The message that delivered the input.
+    pub(crate) cause: Option<MessageId>,
+    pub(crate) after: Payload,
+    /// Whether an identical copy of the message had already been delivered.
+    pub(crate) is_duplicate: bool,
+    /// The updates that the replica had seen afterward.
+    pub(crate) seen: Context,
+    pub(crate) significance: Significance,
+    pub(crate) conflict: Option<Conflict>,
+}
+
+impl Merge {
+    fn new(replica: NodeId, [before, after]: [&Replica; 2], input: Input, updates: &Updates<'_>) -> Self {
+        let (kind, &Updates { records, before: known, after: seen }) = (after.config().rules.kind, updates);
+        let is_right = after.value() == meaning(kind, records, seen);
+        let conflict = Conflict::find(records, [known, seen], &after.value()).filter(|_| is_right);
+        let mut news = records.iter().filter(|it| seen.contains(it.dot) && !known.contains(it.dot));
+        let significance = match conflict {
+            Some(_) => Significance::Conflict,
+            None if !is_right => Significance::Wrong,
+            None if news.any(|it| !it.past.includes(known)) => Significance::Concurrent,
+            None => Significance::Copy,
+        };
+        let (before, after, seen) = (before.payload().clone(), after.payload().clone(), seen.clone());
+        Self { replica, before, input, cause: None, after, is_duplicate: false, seen, significance, conflict }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct Trace {
+    /// The latest merge that changed a replica's state, discarded a write, or received a duplicate. A later update clears it.
+    pub(crate) merge: Option<Arc<Merge>>,
+    /// The merges since the latest update, oldest first, without the duplicates that changed nothing.
+    pub(crate) merges: Vec<Arc<Merge>>,
+    /// The messages in flight that have been duplicated, and their duplicates.
+    copies: Vec<Twin>,
+    /// The latest messages that had something new for their receiver when they were sent.
+    news: Vec<MessageId>,
+}
+
+/// A message in flight that is one of several identical copies. `original` identifies the group of copies.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Twin {
+    id: MessageId,
+    original: MessageId,
+    /// Whether an identical message has been delivered.
+    is_redundant: bool,
+}
+
+/// Hashes nothing. No invariant reads the trace, so it must not distinguish states in an exhaustive search.
+impl Hash for Trace {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+impl Trace {
+    /// Updates the latest merge and the list of duplicates after a step. `world` is the state after that step.
+    pub(super) fn observe(
+        &mut self,
+        world: &World<Replica>,
+        action: Action,
+        change: &Change<Replica>,
+        updates: &Updates<'_>,
+    ) {
+        match (action, &change.envelope, &change.before) {
+            (Action::Duplicate(id), ..) => change.sent.iter().for_each(|copy| self.note_copy(id, copy.id)),
+            (Action::Lose(id), ..) => self.copies.retain(|twin| twin.id != id),
+            (Action::Deliver(_), Some(envelope), Some(before)) => {
+                self.note_delivery(world, envelope, before, updates)
+            }
+            (Action::Request(id, _), _, Some(before)) => {
+                self.note_update(id, before, &world.node(id).process, change, updates)
+            }
+            _ => {}
+        }
+        self.news.extend(
+            change.sent.iter().filter(|envelope| has_news(world, envelope)).map(|envelope| envelope.id),
+        );
+        self.news.drain(..self.news.len().saturating_sub(NEWS_MAX));
+    }
+
+    fn record(&mut self, merge: Merge) {
+        let merge = self.merge.insert(Arc::new(merge));
+        if !merge.is_duplicate || merge.before != merge.after {
+            self.merges.push(merge.clone());
+            self.merges.drain(..self.merges.len().saturating_sub(MERGES_MAX));
+        }
+    }
+
+    pub(crate) fn is_news(&self, message: MessageId) -> bool {
+        self.news.contains(&message)
+    }
+
+    fn note_copy(&mut self, of: MessageId, id: MessageId) {
+        let known = self.copies.iter().find(|twin| twin.id == of).copied();
+        let source = known.unwrap_or(Twin { id: of, original: of, is_redundant: false });
+        self.copies.extend(known.is_none().then_some(source));
+        self.copies.push(Twin { id, ..source });
+    }
+
+    /// Stops tracking a delivered message, and returns whether a copy of it had already arrived.
+    fn take_twin(&mut self, id: MessageId) -> bool {
+        let Some(place) = self.copies.iter().position(|twin| twin.id == id) else { return false };
+        let delivered = self.copies.remove(place);
+        for twin in self.copies.iter_mut().filter(|twin| twin.original == delivered.original) {
+            twin.is_redundant = true;
+        }
+        delivered.is_redundant
+    }
+
+    fn note_delivery(
+        &mut self,
+        world: &World<Replica>,
+        envelope: &Envelope<Message>,
+        before: &Replica,
+        updates: &Updates<'_>,
+    ) {
+        let is_duplicate = self.take_twin(envelope.id);
+        let (replica, after) = (envelope.to, &world.node(envelope.to).process);
+        let input = match &envelope.message {
+            Message::State(payload) | Message::Delta { delta: payload, .. } => {
+                Input::State(envelope.from, payload.clone())
+            }
+            Message::Operation(operation) => Input::Operation(operation.dot.replica, operation.body.clone()),
+            Message::Acknowledge(_) | Message::Applied(_) => return,
+        };
+        let has_changed = before.payload() != after.payload();
+        if has_changed || is_duplicate || before.broadcast().log.applied != after.broadcast().log.applied {
+            let merge = Merge::new(replica, [before, after], input, updates);
+            self.record(Merge { cause: Some(envelope.id), is_duplicate, ..merge });
+        }
+    }
+
+    fn note_update(
+        &mut self,
+        replica: NodeId,
+        before: &Replica,
+        after: &Replica,
+        change: &Change<Replica>,
+        updates: &Updates<'_>,
+    ) {
+        if before.payload() != after.payload() {
+            self.merge = None;
+            self.merges.clear();
+        }
+        let Some(update) = change.command.filter(|_| before.payload() == after.payload()) else { return };
+        let (request, dot) =
+            (Request { update, clock: change.clock }, Dot { replica, number: after.updates() });
+        if let Some(effect @ Effect::Raise(..)) =
+            before.config().rules.prepare(before.payload(), request, dot)
+        {
+            self.record(Merge::new(replica, [before, after], Input::LosingWrite(effect), updates));
+        }
+    }
+}
+
+/// Whether a message has something that its receiver lacks.
+pub(crate) fn has_news(world: &World<Replica>, envelope: &Envelope<Message>) -> bool {
+    let receiver = world.node(envelope.to);
+    let known = &receiver.disk.payload;
+    match &envelope.message {
+        Message::State(state) | Message::Delta { delta: state, .. } => {
+            known.joined(state, receiver.process.config().rules) != *known
+        }
+        Message::Operation(operation) => !receiver.disk.log.applied.contains(operation.dot),
+        Message::Acknowledge(_) | Message::Applied(_) => false,
+    }
+}

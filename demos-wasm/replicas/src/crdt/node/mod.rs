@@ -1,0 +1,354 @@
+//! A replica, which accepts updates, propagates them, and merges the updates of its peers.
+//!
+//! State is written to disk before it is acknowledged to a client or another replica, so a crash loses no acknowledged
+//! data. A crash does lose the buffered deltas and the peers' acknowledgments, and the replica compensates by sending
+//! more.
+
+pub mod broadcast;
+pub mod context;
+pub mod kind;
+pub mod message;
+pub mod payload;
+pub(crate) mod words;
+
+use std::ops::RangeInclusive;
+
+use broadcast::{Broadcast, Log, Operation, Promises};
+use context::Dot;
+use demos_engine::explain;
+use demos_engine::sim::{Effects, Event, NodeId, Process};
+use kind::{Breach, Effect, Kind, Replication, Request, Rules, Update};
+use message::Message;
+use payload::{Payload, Value};
+use words::does;
+
+/// The configuration that all replicas share.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct Config {
+    /// The number of replicas, which is fixed and known to all of them (Shapiro et al. 2011, §3.1.2).
+    pub replicas: u8,
+    /// The data type and its disabled rules.
+    pub rules: Rules,
+    /// The replication mode.
+    pub replication: Replication,
+    /// The interval between gossip rounds, in local milliseconds.
+    pub gossip: RangeInclusive<u64>,
+}
+
+/// The replica's only timer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// Starts a gossip round.
+    Gossip,
+}
+
+/// The reply to a client.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum Reply {
+    /// The update was applied. Holds the new value.
+    Done(Value),
+    /// The update was rejected because the element to remove is absent at this replica.
+    Refused,
+}
+
+/// The state on disk.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
+pub struct Durable {
+    /// The replicated state.
+    pub payload: Payload,
+    /// The number of local updates. A replica that lost this count would reuse dots.
+    pub updates: u32,
+    /// The number of the next delta (the durable counter *c* of algorithm 2). Always 0 unless replication is
+    /// delta-based.
+    pub next_delta: u32,
+    /// The applied operations, and those kept for retransmission. Empty unless replication is operation-based.
+    pub log: Log<Effect>,
+}
+
+/// One replica.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct Replica {
+    id: NodeId,
+    config: Config,
+    payload: Payload,
+    updates: u32,
+    next_delta: u32,
+    /// The latest deltas, each with its number and source, in order and without gaps (*D* of algorithm 2). Lost in a
+    /// crash.
+    deltas: Vec<(u32, NodeId, Payload)>,
+    /// For each peer, the number of the first delta that the peer may lack (*A* of algorithm 2). Lost in a crash.
+    acknowledged: Vec<u32>,
+    broadcast: Broadcast<Effect>,
+}
+
+impl Replica {
+    /// Creates a replica that has seen no updates.
+    pub fn new(id: NodeId, config: Config) -> Self {
+        Self::with(id, config, Durable::default())
+    }
+
+    fn with(id: NodeId, config: Config, disk: Durable) -> Self {
+        let promises = Promises {
+            once: !config.rules.lacks(Breach::NoDeduplication),
+            causal: !config.rules.lacks(Breach::NoCausalOrder),
+        };
+        Self {
+            id,
+            payload: disk.payload,
+            updates: disk.updates,
+            next_delta: disk.next_delta,
+            deltas: Vec::new(),
+            acknowledged: vec![0; usize::from(config.replicas)],
+            broadcast: Broadcast::new(config.replicas, promises, disk.log),
+            config,
+        }
+    }
+
+    /// The shared configuration.
+    pub fn config(&self) -> &Config {
+        &self.config
+    }
+
+    /// The replicated state.
+    pub fn payload(&self) -> &Payload {
+        &self.payload
+    }
+
+    /// The value that a client reads at this replica.
+    pub fn value(&self) -> Value {
+        self.payload.value(self.config.rules.kind)
+    }
+
+    /// The value as text.
+    pub fn reads(&self) -> String {
+        words::reading(self.config.rules.kind, &self.payload)
+    }
+
+    /// The number of local updates.
+    pub fn updates(&self) -> u32 {
+        self.updates
+    }
+
+    /// The broadcast state: operations that are applied, kept for retransmission, or waiting for dependencies.
+    pub fn broadcast(&self) -> &Broadcast<Effect> {
+        &self.broadcast
+    }
+
+    /// The number of deltas buffered for other replicas.
+    pub fn deltas(&self) -> usize {
+        self.deltas.len()
+    }
+
+    fn others(&self) -> impl Iterator<Item = NodeId> + use<> {
+        let me = self.id;
+        NodeId::all(self.config.replicas).filter(move |id| *id != me)
+    }
+
+    fn command(&mut self, update: Update, effects: &mut Effects<Self>) {
+        let request = Request { update, clock: effects.clock() };
+        let dot = Dot { replica: self.id, number: self.updates + 1 };
+        let Some(effect) = self.config.rules.prepare(&self.payload, request, dot) else {
+            explain!(effects, "rejects the removal because the item is not in its cart");
+            effects.reply(Reply::Refused);
+            return;
+        };
+        self.updates = dot.number;
+        match self.config.replication {
+            Replication::State | Replication::Delta => {
+                let delta = self.config.rules.mutate(&mut self.payload, self.id, &effect);
+                self.keep(self.id, delta);
+                effects.persist(self.disk());
+            }
+            Replication::Operation => {
+                self.config.rules.apply(&mut self.payload, &effect);
+                let operation = self.broadcast.announce(dot, effect);
+                effects.persist(self.disk());
+                for other in self.others() {
+                    effects.send(other, Message::Operation(operation.clone()));
+                }
+            }
+        }
+        let kind = self.config.rules.kind;
+        if kind == Kind::TwoPhaseSet && matches!(update, Update::Add(item) if !self.payload.has(item, kind)) {
+            explain!(routine, effects, "{} with no effect, because removals are final", does(update));
+        } else {
+            explain!(routine, effects, "{} and now reads {}", does(update), self.reads());
+        }
+        effects.reply(Reply::Done(self.value()));
+    }
+
+    /// Buffers a delta for sending to all replicas other than its source. Does nothing unless replication is
+    /// delta-based.
+    fn keep(&mut self, from: NodeId, delta: Payload) {
+        if self.config.replication == Replication::Delta {
+            self.deltas.push((self.next_delta, from, delta));
+            self.next_delta += 1;
+        }
+    }
+
+    fn gossip(&self, effects: &mut Effects<Self>) {
+        for other in self.others() {
+            match self.config.replication {
+                Replication::State => effects.send(other, Message::State(self.payload.clone())),
+                Replication::Delta => {
+                    if let Some(message) = self.interval(other) {
+                        effects.send(other, message);
+                    }
+                }
+                Replication::Operation => {
+                    for operation in self.broadcast.missing(other) {
+                        effects.send(other, Message::Operation(operation.clone()));
+                    }
+                }
+            }
+        }
+        match self.config.replication {
+            _ if effects.as_slice().is_empty() => {
+                explain!(routine, effects, "has no unacknowledged updates to send");
+            }
+            Replication::State => explain!(routine, effects, "sends its full state to the other replicas"),
+            Replication::Delta => {
+                explain!(routine, effects, "sends each peer the changes that the peer has not acknowledged");
+            }
+            Replication::Operation => {
+                explain!(routine, effects, "resends the unacknowledged operations");
+            }
+        }
+        effects.set_timer(Timer::Gossip, self.config.gossip.clone());
+    }
+
+    /// The data that another replica may lack: the deltas since its last acknowledgment, or the whole payload if those
+    /// deltas are no longer buffered. Deltas that came from that replica are omitted to avoid *back-propagation* (Enes
+    /// et al. 2019, §IV).
+    ///
+    /// The receiver already has all earlier deltas, so the result is the same as sending the whole payload (the causal
+    /// delta-merging condition, definition 6).
+    pub(super) fn interval(&self, other: NodeId) -> Option<Message> {
+        let start = self.acknowledged[other.index()];
+        if start >= self.next_delta {
+            return None;
+        }
+        let first = self.deltas.first().map_or(self.next_delta, |(number, ..)| *number);
+        let whole = first > start;
+        let mut delta = Payload::default();
+        if whole {
+            delta = self.payload.clone();
+        } else {
+            let lacked = self.deltas.iter().filter(|(number, from, _)| *number >= start && *from != other);
+            lacked.for_each(|(.., one)| delta.join(one, self.config.rules));
+        }
+        Some(Message::Delta { delta, end: self.next_delta, whole })
+    }
+
+    fn receive(&mut self, from: NodeId, message: Message, effects: &mut Effects<Self>) {
+        match message {
+            Message::State(payload) => self.merge(from, &payload, effects),
+            Message::Delta { delta, end, .. } => {
+                self.merge(from, &delta, effects);
+                effects.send(from, Message::Acknowledge(end));
+            }
+            Message::Acknowledge(end) => {
+                explain!(routine, effects, "learns that {from} has all deltas before number {end}");
+                self.acknowledge(from, end);
+            }
+            Message::Operation(operation) => self.operation(from, operation, effects),
+            Message::Applied(applied) => {
+                explain!(routine, effects, "learns that {from} has applied {}", words::context(&applied));
+                if self.broadcast.acknowledge(self.id, from, &applied) {
+                    effects.persist(self.disk());
+                }
+            }
+        }
+    }
+
+    fn merge(&mut self, from: NodeId, other: &Payload, effects: &mut Effects<Self>) {
+        let merged = self.payload.joined(other, self.config.rules);
+        if merged == self.payload {
+            explain!(routine, effects, "merges the state from {from} but learns nothing new");
+        } else {
+            let old = self.value();
+            self.payload = merged;
+            if self.value() == old {
+                explain!(effects, "merges new state from {from} but still reads {}", self.reads());
+            } else {
+                explain!(routine, effects, "merges the state from {from} and now reads {}", self.reads());
+            }
+            // Buffer the received state for forwarding, because it may also be new to this replica's peers.
+            self.keep(from, other.clone());
+            self.acknowledge(from, 0);
+            effects.persist(self.disk());
+        }
+    }
+
+    fn acknowledge(&mut self, from: NodeId, end: u32) {
+        let known = &mut self.acknowledged[from.index()];
+        *known = (*known).max(end);
+        // Count the deltas that came from this peer as acknowledged, because it already has them.
+        for (number, origin, _) in &self.deltas {
+            *known += u32::from(*number == *known && *origin == from);
+        }
+        let everywhere = self.others().map(|other| self.acknowledged[other.index()]).min().unwrap_or(end);
+        self.deltas.retain(|(number, ..)| *number >= everywhere);
+    }
+
+    fn operation(&mut self, from: NodeId, operation: Operation<Effect>, effects: &mut Effects<Self>) {
+        let (name, waiting) = (operation.dot, self.broadcast.early.len());
+        let ready = self.broadcast.receive(operation);
+        for operation in &ready {
+            self.config.rules.apply(&mut self.payload, &operation.body);
+        }
+        let name = || words::dot(name);
+        if !ready.is_empty() {
+            explain!(routine, effects, "applies operation {} and now reads {}", name(), self.reads());
+            effects.persist(self.disk());
+        } else if self.broadcast.early.len() > waiting {
+            explain!(
+                effects,
+                "buffers operation {} because it depends on an operation that has not arrived",
+                name()
+            );
+        } else {
+            explain!(effects, "discards a duplicate of operation {}", name());
+        }
+        effects.send(from, Message::Applied(self.broadcast.log.applied.clone()));
+    }
+}
+
+impl Process for Replica {
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Update;
+    type Reply = Reply;
+    type Disk = Durable;
+
+    const TIMERS: &'static [Timer] = &[Timer::Gossip];
+
+    fn disk(&self) -> Durable {
+        Durable {
+            payload: self.payload.clone(),
+            updates: self.updates,
+            next_delta: self.next_delta,
+            log: self.broadcast.log.clone(),
+        }
+    }
+
+    fn step(&mut self, event: Event<Self>, effects: &mut Effects<Self>) {
+        match event {
+            Event::Start => {
+                if self.payload == Payload::default() {
+                    explain!(routine, effects, "starts with an empty state");
+                } else {
+                    explain!(routine, effects, "restarts from disk and reads {}", self.reads());
+                }
+                effects.set_timer(Timer::Gossip, self.config.gossip.clone());
+            }
+            Event::Timeout(Timer::Gossip) => self.gossip(effects),
+            Event::Command(update) => self.command(update, effects),
+            Event::Receive { from, message } => self.receive(from, message, effects),
+        }
+    }
+
+    fn recover(&self, disk: &Durable) -> Self {
+        Self::with(self.id, self.config.clone(), disk.clone())
+    }
+}

@@ -1,0 +1,267 @@
+//! Text descriptions of states, updates and messages.
+//!
+//! The protocol knows only numbered elements. Readers see a counter as likes, a set as a shopping cart, and a register
+//! as a shipping address.
+
+use super::context::{Context, Dot};
+use super::kind::{Effect, Kind, NO_TIE_BREAK, SHARED_TAG, Update};
+use super::message::Message;
+use super::payload::{Element, Half, Of, Payload, Slot, Value, Weight};
+use crate::crdt::ghost::counterexample::Move;
+use demos_engine::names::{Names, capital};
+use demos_engine::sim::{CommandId, NodeId};
+
+/// The display names of the replicas.
+pub(crate) const NAMES: Names = Names(&[
+    (NodeId(0), "Laptop"),
+    (NodeId(1), "Phone"),
+    (NodeId(2), "Tablet"),
+    (NodeId(3), "Desktop"),
+    (NodeId(4), "Watch"),
+]);
+
+const ITEMS: [&str; 7] = ["milk", "bread", "eggs", "tea", "rice", "jam", "soap"];
+const ADDRESSES: [&str; 3] = ["12 Old Street", "7 New Road", "3 Park Lane"];
+
+/// Returns the letter that represents an element in shared links, starting at `a` for element 1.
+pub fn element(element: Element) -> char {
+    char::from(b'`' + element.0.to_le_bytes()[0] % 27)
+}
+
+/// The display name of a set element, which is an item in the cart.
+pub(crate) fn item(Element(number): Element) -> String {
+    ITEMS
+        .get((number as usize).wrapping_sub(1))
+        .map_or_else(|| format!("item {number}"), |&item| item.to_owned())
+}
+
+/// The display name of a register value, which is a shipping address.
+pub(crate) fn address(Element(number): Element) -> String {
+    let known = ADDRESSES.get((number as usize).wrapping_sub(1));
+    known.map_or_else(|| format!("{number} High Street"), |&address| address.to_owned())
+}
+
+/// The short form of an address.
+pub(crate) fn street(Element(number): Element) -> &'static str {
+    ["Old St", "New Rd", "Park Ln"].get((number as usize).wrapping_sub(1)).copied().unwrap_or("High St")
+}
+
+/// The short name of a tag, such as “L1” for the laptop's first update.
+pub(crate) fn tag_name(tag: Dot) -> String {
+    match tag.replica {
+        SHARED_TAG => "tag".to_owned(),
+        replica => format!("{}{}", NAMES.of(replica).chars().take(1).collect::<String>(), tag.number),
+    }
+}
+
+/// The display name of an element in this data type.
+pub(crate) fn name(kind: Kind, element: Element) -> String {
+    if kind.is_register() { address(element) } else { item(element) }
+}
+
+/// Formats a clock reading in milliseconds as a time of day, such as `10:00:02.060`. Every run starts at 10:00.
+pub(crate) fn time(milliseconds: u64) -> String {
+    let seconds = milliseconds / 1_000;
+    format!(
+        "{}:{:02}:{:02}.{:03}",
+        10 + seconds / 3_600,
+        seconds / 60 % 60,
+        seconds % 60,
+        milliseconds % 1_000
+    )
+}
+
+/// Formats a counter entry. An entry overflows only under the faulty merge that sums entries, which doubles them in
+/// every round.
+pub(crate) fn count(count: u32) -> String {
+    if count == u32::MAX { "overflow".to_owned() } else { count.to_string() }
+}
+
+/// Formats items as a set, such as `{milk, bread}`.
+fn braces(pieces: impl IntoIterator<Item = String>) -> String {
+    format!("{{{}}}", pieces.into_iter().collect::<Vec<_>>().join(", "))
+}
+
+/// Formats a value, such as `3 likes`, `{milk, bread}` or a street address.
+pub fn value(kind: Kind, value: &Value) -> String {
+    match value {
+        Value::Number(1) => "1 like".to_owned(),
+        Value::Number(number) if *number < 0 => format!("−{} likes", number.unsigned_abs()),
+        Value::Number(number) => format!("{number} likes"),
+        Value::Elements(elements) if !kind.is_register() => braces(elements.iter().copied().map(item)),
+        Value::Elements(elements) if elements.is_empty() => "no address".to_owned(),
+        Value::Elements(elements) => elements.iter().copied().map(address).collect::<Vec<_>>().join(" | "),
+    }
+}
+
+/// Formats a state's value, or reports that its counter has overflowed.
+pub(crate) fn reading(kind: Kind, payload: &Payload) -> String {
+    if payload.slots().iter().any(|(_, weight)| *weight == Weight::Count(u32::MAX)) {
+        return "an overflow".to_owned();
+    }
+    value(kind, &payload.value(kind))
+}
+
+/// Formats an update's dot as a tag, such as `S1:2`.
+pub fn dot(dot: Dot) -> String {
+    if dot.replica == SHARED_TAG { format!("shared:{}", dot.number - 1) } else { dot.to_string() }
+}
+
+/// Formats a causal context, such as `{S1:2, S2:1}`. Dots after a gap are listed in parentheses.
+pub fn context(context: &Context) -> String {
+    let covered = context.vector().iter().copied().map(dot);
+    braces(covered.chain(context.cloud().iter().map(|&one| format!("({})", dot(one)))))
+}
+
+fn slot(slot: Slot, weight: Weight) -> String {
+    let (sign, removed) = if slot.half == Half::Removed { ("−", "removed ") } else { ("", "") };
+    match (slot.of, weight) {
+        (Of::Replica(id), Weight::Count(number)) => format!("{id}: {sign}{}", count(number)),
+        (_, Weight::Count(number)) => format!("{sign}{}", count(number)),
+        (Of::Element(one), Weight::Written(stamp, _)) => {
+            format!("{removed}{} at {}", item(one), time(stamp.time))
+        }
+        (_, Weight::Written(stamp, one)) if stamp.dot == NO_TIE_BREAK => {
+            format!("{} at {}", address(one), time(stamp.time))
+        }
+        (_, Weight::Written(stamp, one)) => {
+            format!("{} at {} by {}", address(one), time(stamp.time), stamp.dot.replica)
+        }
+        (Of::Element(one), Weight::Present) => format!("{removed}{}", item(one)),
+        (Of::Object | Of::Replica(_), Weight::Present) => String::new(),
+    }
+}
+
+/// Formats the entries of a state. A tagged element is named only if `kind` is given, because an element can be an item
+/// or an address.
+pub(crate) fn entries(kind: Option<Kind>, payload: &Payload) -> Vec<String> {
+    let slots = payload.slots().iter().map(|&(name, weight)| slot(name, weight));
+    let tags = payload.dots().iter().map(|&(tag, one)| match kind {
+        Some(kind) => format!("{} with tag {}", name(kind, one), dot(tag)),
+        None => format!("tag {}", dot(tag)),
+    });
+    let seen = Some(payload.context()).filter(|seen| !seen.is_empty());
+    slots.chain(tags).chain(seen.map(|seen| format!("seen {}", context(seen)))).collect()
+}
+
+/// Formats each entry of a state: counts, elements with their timestamps, tags, and the causal context.
+pub fn parts(payload: &Payload) -> Vec<String> {
+    entries(None, payload)
+}
+
+/// Formats a state as a set of entries, such as `{S1: 2, S2: 1}`.
+pub fn payload(payload: &Payload) -> String {
+    braces(parts(payload))
+}
+
+/// Formats a state as a set of entries, using `kind` to name its tagged elements.
+pub(crate) fn state(kind: Kind, payload: &Payload) -> String {
+    braces(entries(Some(kind), payload))
+}
+
+/// The label of an update's button.
+pub fn update(update: Update) -> String {
+    capital(match update {
+        Update::Increment => "like".to_owned(),
+        Update::Decrement => "unlike".to_owned(),
+        Update::Add(one) => format!("add {}", item(one)),
+        Update::Remove(one) => format!("remove {}", item(one)),
+        Update::Write(one) => format!("write {}", address(one)),
+    })
+}
+
+/// Returns the command ID that represents an update in shared links, such as `add-a`.
+pub fn command(update: Update) -> CommandId {
+    let (verb, one) = match update {
+        Update::Increment => return CommandId::new("more"),
+        Update::Decrement => return CommandId::new("less"),
+        Update::Add(one) => ("add", one),
+        Update::Remove(one) => ("remove", one),
+        Update::Write(one) => ("write", one),
+    };
+    CommandId::new(&format!("{verb}-{}", element(one)))
+}
+
+/// Describes an update as a verb phrase, such as “adds a like”.
+pub fn does(update: Update) -> String {
+    match update {
+        Update::Increment => "adds a like".to_owned(),
+        Update::Decrement => "removes a like".to_owned(),
+        Update::Add(one) => format!("adds {}", item(one)),
+        Update::Remove(one) => format!("removes {}", item(one)),
+        Update::Write(one) => format!("writes {}", address(one)),
+    }
+}
+
+/// Describes an operation's effect on its receiver.
+pub(crate) fn effect(effect: &Effect) -> String {
+    let tags = |dots: &[Dot]| dots.iter().copied().map(dot).collect::<Vec<_>>().join(", ");
+    match effect {
+        Effect::Count(Half::Added) => "+1".to_owned(),
+        Effect::Count(Half::Removed) => "−1".to_owned(),
+        Effect::Raise(name, weight) => slot(*name, *weight),
+        Effect::Replace { put: Some((tag, _)), out } if out.is_empty() => format!("add tag {}", dot(*tag)),
+        Effect::Replace { put: Some((tag, _)), out } => {
+            format!("replace tag {} with {}", tags(out), dot(*tag))
+        }
+        Effect::Replace { put: None, out } => format!("remove tag {}", tags(out)),
+        Effect::Empty(Slot { of: Of::Element(one), .. }) => format!("delete {}", item(*one)),
+        Effect::Empty(_) => "delete".to_owned(),
+    }
+}
+
+/// A short label for an operation.
+pub(crate) fn operation_label(operation: &Effect) -> String {
+    match operation {
+        Effect::Raise(slot, weight) => {
+            summary(&Payload { slots: vec![(*slot, *weight)], ..Payload::default() })
+        }
+        Effect::Replace { put: Some((tag, _)), .. } => format!("add tag {}", dot(*tag)),
+        Effect::Replace { out, .. } if out.len() > 1 => format!("remove {} tags", out.len()),
+        _ => effect(operation),
+    }
+}
+
+/// Describes one step of a counterexample.
+pub fn moved(what: Move) -> String {
+    match what {
+        Move::Update(id, update) => format!("{id} {}", does(update)),
+        Move::Merge { into, from } => format!("{into} merges the state of {from}"),
+        Move::Deliver { dot: name, to } => format!("{to} applies operation {}", dot(name)),
+    }
+}
+
+/// Describes the contents and the size of a message.
+pub fn message(message: &Message) -> String {
+    let contents = match message {
+        Message::State(all) if parts(all).is_empty() => "the empty state".to_owned(),
+        Message::State(all) => format!("the state {}", payload(all)),
+        Message::Delta { delta, whole: false, .. } => format!("the delta {}", payload(delta)),
+        Message::Delta { delta, .. } => format!("the full state {}", payload(delta)),
+        Message::Acknowledge(end) => format!("an acknowledgment of all deltas before number {end}"),
+        Message::Operation(operation) => format!("the operation “{}”", effect(&operation.body)),
+        Message::Applied(applied) => format!("an acknowledgment of {}", context(applied)),
+    };
+    format!("{contents} ({} bytes)", message.bytes())
+}
+
+/// A short label for the payload of a state or a delta.
+pub(crate) fn summary(payload: &Payload) -> String {
+    match (payload.slots(), payload.dots()) {
+        ([], []) if payload.context().is_empty() => "empty".to_owned(),
+        ([], []) => "no tags".to_owned(),
+        ([], [(tag, _)]) => format!("tag {}", dot(*tag)),
+        ([], tags) => format!("{} tags", tags.len()),
+        ([(_, Weight::Count(_)), ..], _) => reading(Kind::PnCounter, payload),
+        ([(Slot { of: Of::Element(one), half }, _)], _) => {
+            format!("{}{}", if *half == Half::Removed { "−" } else { "" }, item(*one))
+        }
+        ([(_, Weight::Written(_, one))], _) => address(*one),
+        (slots, _) => format!("{} entries", slots.len()),
+    }
+}
+
+/// A replica's name for use in a sentence, such as “the laptop”.
+pub(crate) fn device(id: NodeId) -> String {
+    format!("the {}", NAMES.of(id).to_lowercase())
+}

@@ -1,0 +1,285 @@
+//! The invariants that are checked after every step, and their ghost state.
+//!
+//! The ghost state observes keystrokes, visible text and messages. It therefore knows which operations have reached
+//! each replica and where each character was typed, without trusting the replicas or the contents of operations.
+
+use super::node::document::{Edit, Element, find};
+use super::node::{Key, Message, Replica, Stroke};
+use crate::crdt::{Context, Dot};
+use demos_engine::figure::{Invariant, InvariantInfo};
+use demos_engine::sim::{Action, Change, Envelope, NodeId, World};
+
+/// The ghost state's record of a broadcast operation.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+struct Announced {
+    dot: Dot,
+    /// The key that produced the operation.
+    key: Key,
+    /// The operations that had already reached the author's replica.
+    past: Context,
+    edit: Edit,
+    /// The *left origin*, which is the preceding character at the time of typing. `None` at the start of the text, or
+    /// if the operation isn't an insertion.
+    left: Option<Dot>,
+    /// The *right origin*, which is the following character and may be a tombstone.
+    right: Option<Dot>,
+}
+
+/// The history of operations and deliveries that the invariants are checked against. Replicas can't read it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
+pub struct GhostState {
+    announced: Vec<Announced>,
+    /// For each replica, the operations that it should have applied: its own, and those that have arrived along with
+    /// all their dependencies.
+    reached: Vec<Context>,
+    /// For each replica, the operations in `reached`, plus those that arrived before their dependencies and are
+    /// buffered in memory.
+    heard: Vec<Context>,
+    /// The first replica that changed the relative order of existing characters, if any.
+    reordered: Option<NodeId>,
+    /// Whether the last step changed a document or should have changed one. No other step can violate an invariant.
+    changed: bool,
+}
+
+fn elements(replica: &Replica) -> &[Element] {
+    replica.document().elements(replica.config().algorithm)
+}
+
+impl GhostState {
+    /// Updates the ghost state with the operation that a step broadcast or delivered. `world` is the state after the
+    /// step.
+    pub fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
+        self.changed = false;
+        self.reached.resize(world.nodes().len(), Context::default());
+        self.heard.resize(world.nodes().len(), Context::default());
+        let (Some(id), Some(before)) = (change.node, &change.before) else { return };
+        if !world.node(id).up {
+            if action == Action::Wipe(id) {
+                self.reached[id.index()] = Context::default();
+            }
+            self.heard[id.index()] = self.reached[id.index()].clone();
+            return;
+        }
+        let after = &world.node(id).process;
+        let is_new = match &change.envelope {
+            Some(Envelope { message: Message::Operation(operation), .. }) => {
+                self.note_arrival(id, operation.dot)
+            }
+            Some(Envelope { message: Message::Applied(_), .. }) => false,
+            None => change
+                .command
+                .is_some_and(|Stroke { key, .. }| self.note_announcement(id, key, after, change)),
+        };
+        self.changed = is_new || before.document() != after.document();
+        if self.changed && self.reordered.is_none() && !keeps_order(elements(before), elements(after)) {
+            self.reordered = Some(id);
+        }
+    }
+
+    /// Records the operation that a keystroke broadcast. Returns whether there was one.
+    fn note_announcement(&mut self, id: NodeId, key: Key, after: &Replica, change: &Change<Replica>) -> bool {
+        let sent = change.sent.first().map(|envelope| &envelope.message);
+        let Some(Message::Operation(operation)) = sent else { return false };
+        let (dot, edit, past) = (operation.dot, operation.body, self.reached[id.index()].clone());
+        let place = find(elements(after), dot);
+        let at = |place: Option<usize>| Some(elements(after).get(place?)?.id);
+        let (left, right) = (at(place.and_then(|it| it.checked_sub(1))), at(place.map(|it| it + 1)));
+        self.announced.push(Announced { dot, key, past, edit, left, right });
+        self.reached[id.index()].insert(dot);
+        self.heard[id.index()].insert(dot);
+        true
+    }
+
+    /// Records that an operation arrived at a replica. Returns whether that operation, or any operation waiting for it,
+    /// became ready to apply.
+    fn note_arrival(&mut self, id: NodeId, dot: Dot) -> bool {
+        self.heard[id.index()].insert(dot);
+        let mut is_new = false;
+        while let Some(ready) = self.ready(id) {
+            self.reached[id.index()].insert(ready);
+            is_new = true;
+        }
+        is_new
+    }
+
+    /// Returns a buffered operation whose dependencies have all reached the replica, if there is one.
+    fn ready(&self, id: NodeId) -> Option<Dot> {
+        let reached = &self.reached[id.index()];
+        let mut waiting = self.heard[id.index()].dots().filter(|dot| !reached.contains(*dot));
+        waiting.find(|dot| self.of(*dot).is_some_and(|announced| reached.includes(&announced.past)))
+    }
+
+    /// Returns the number of operations that all replicas have broadcast so far.
+    pub fn operations(&self) -> usize {
+        self.announced.len()
+    }
+
+    /// Describes a place in a replica's text where concurrently typed words are interleaved, if there is one.
+    pub fn shuffled(&self, replica: &Replica) -> Option<String> {
+        find_interleaving(elements(replica), self, false)
+            .or_else(|| find_interleaving(elements(replica), self, true))
+    }
+
+    /// Whether concurrently typed words are interleaved in this order of characters.
+    pub(super) fn is_interleaved(&self, elements: &[Element]) -> bool {
+        [true, false]
+            .into_iter()
+            .any(|is_backwards| find_interleaving(elements, self, is_backwards).is_some())
+    }
+
+    /// Whether the operations from index `operations` onward come from several replicas, none of which had seen the
+    /// others' operations.
+    pub fn worked_apart(&self, operations: usize) -> bool {
+        let since = self.announced.get(operations..).unwrap_or_default();
+        let is_own = |one: &Announced, other: &Announced| one.dot.replica == other.dot.replica;
+        let knows_none =
+            |one: &Announced| since.iter().all(|other| is_own(one, other) || !one.past.contains(other.dot));
+        since.iter().any(|one| !is_own(one, &since[0])) && since.iter().all(knows_none)
+    }
+
+    fn of(&self, dot: Dot) -> Option<&Announced> {
+        self.announced.iter().find(|announced| announced.dot == dot)
+    }
+
+    /// Whether the author of operation `who` had seen operation `whom`. Every operation has seen itself.
+    fn knows(&self, who: Dot, whom: Dot) -> bool {
+        who == whom || self.of(who).is_some_and(|announced| announced.past.contains(whom))
+    }
+}
+
+/// Whether the characters common to both lists are in the same order.
+fn keeps_order(one: &[Element], other: &[Element]) -> bool {
+    let mut places = one.iter().filter_map(|element| find(other, element.id));
+    let mut last = None;
+    places.all(|place| {
+        let is_later = last.is_none_or(|last| place > last);
+        last = Some(place);
+        is_later
+    })
+}
+
+/// Returns the replica that took the last step, if that step changed its document or should have changed it.
+fn changed<'a>(world: &'a World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<&'a Replica> {
+    let at = at.filter(|_| ghost.changed)?;
+    Some(&world.node(at).process)
+}
+
+/// The first running replica, other than `at`, that satisfies a predicate.
+fn find_other_replica(
+    world: &World<Replica>,
+    at: Option<NodeId>,
+    is_so: impl Fn(NodeId, &Replica) -> bool,
+) -> Option<NodeId> {
+    world.ids().find(|id| Some(*id) != at && world.node(*id).up && is_so(*id, &world.node(*id).process))
+}
+
+/// The invariants of collaborative text editing, which are checked after every step.
+pub const LAWS: &[Invariant<Replica, GhostState>] = &[
+    Invariant {
+        info: InvariantInfo {
+            name: "Convergence",
+            meaning: "replicas that have received the same operations show the same text",
+            source: "Shapiro et al., SSS 2011, definition 2",
+        },
+        broken: converges,
+    },
+    Invariant {
+        info: InvariantInfo {
+            name: "Completeness",
+            meaning: "the text contains exactly the characters that were typed and not deleted, ignoring undone operations",
+            source: "Attiya et al., PODC 2016, the strong list specification; Yu, Elvinger, Ignat, OPODIS 2019",
+        },
+        broken: nothing_lost,
+    },
+    Invariant {
+        info: InvariantInfo {
+            name: "List order",
+            meaning: "any two characters keep the same relative order on every replica",
+            source: "Attiya et al., PODC 2016, the strong list specification",
+        },
+        broken: one_order,
+    },
+    Invariant {
+        info: InvariantInfo {
+            name: "Forward non-interleaving",
+            meaning: "text typed from left to right is never split by a concurrent insertion",
+            source: "after Weidner and Kleppmann 2023",
+        },
+        broken: forwards,
+    },
+    Invariant {
+        info: InvariantInfo {
+            name: "Backward non-interleaving",
+            meaning: "text typed from right to left at one position is never split by a concurrent insertion",
+            source: "after Weidner and Kleppmann 2023",
+        },
+        broken: backwards,
+    },
+];
+
+fn converges(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
+    let (here, reached) = (changed(world, ghost, at)?, &ghost.reached[at?.index()]);
+    let other = find_other_replica(world, at, |id, there| {
+        *reached == ghost.reached[id.index()] && here.document() != there.document()
+    })?;
+    Some(format!("{} and {other} have received the same operations but have different documents", at?))
+}
+
+fn nothing_lost(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
+    let (here, reached) = (changed(world, ghost, at)?, &ghost.reached[at?.index()]);
+    let known = || ghost.announced.iter().filter(|announced| reached.contains(announced.dot));
+    // Editors undo only their own edits, so an operation's undos and redos alternate.
+    let is_undo = |edit: Edit, of: Dot| matches!(edit, Edit::Undo { operation, .. } if operation == of);
+    let is_in_force = |of: Dot| known().filter(|it| is_undo(it.edit, of)).count().is_multiple_of(2);
+    let deletions = |id: Dot| known().filter(move |it| it.edit == Edit::Delete(id));
+    let is_deleted = |id: Dot| !is_in_force(id) || deletions(id).any(|it| is_in_force(it.dot));
+    let typed = || known().filter(|it| matches!(it.key, Key::Letter(_)));
+    let is_there = |it: &Announced| {
+        let element = find(elements(here), it.dot).map(|place| elements(here)[place]);
+        element.is_some_and(|element| {
+            Key::Letter(element.inserted.letter) == it.key && element.is_deleted == is_deleted(it.dot)
+        })
+    };
+    (elements(here).len() != typed().count() || !typed().all(is_there))
+        .then(|| format!("the text that {} sees does not match what was typed", here.id()))
+}
+
+fn one_order(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
+    if let Some(id) = ghost.reordered {
+        return Some(format!("{id} reordered existing characters"));
+    }
+    let here = changed(world, ghost, at)?;
+    let other = find_other_replica(world, at, |_, there| !keeps_order(elements(here), elements(there)))?;
+    Some(format!("{} and {other} have characters in different orders", at?))
+}
+
+fn forwards(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
+    find_interleaving(elements(changed(world, ghost, at)?), ghost, false)
+}
+
+fn backwards(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
+    find_interleaving(elements(changed(world, ghost, at)?), ghost, true)
+}
+
+/// Finds two characters that were typed next to each other but are now separated by a character whose author had seen
+/// neither, and describes the interleaving.
+fn find_interleaving(elements: &[Element], ghost: &GhostState, is_backwards: bool) -> Option<String> {
+    for (place, element) in elements.iter().enumerate() {
+        let typed = ghost.of(element.id)?;
+        let beside = if is_backwards { typed.right } else { typed.left };
+        let Some(beside) = beside.and_then(|beside| find(elements, beside)) else { continue };
+        if is_backwards && ghost.of(elements[beside].id)?.left != typed.left {
+            continue;
+        }
+        let (first, last) = (&elements[place.min(beside)], &elements[place.max(beside)]);
+        let between = &elements[place.min(beside) + 1..place.max(beside)];
+        let is_stranger = |it: &&Element| !ghost.knows(it.id, first.id) && !ghost.knows(it.id, last.id);
+        if let Some(stranger) = between.iter().find(is_stranger) {
+            let [stranger, first, last] = [stranger, first, last].map(|it| it.inserted.letter);
+            return Some(format!(
+                "the concurrently typed “{stranger}” appears between “{first}” and “{last}”"
+            ));
+        }
+    }
+    None
+}

@@ -1,0 +1,51 @@
+//! Descriptions of texts and operations.
+
+use super::document::{Document, Edit};
+use crate::crdt::Dot;
+use demos_engine::names::Names;
+use demos_engine::sim::NodeId;
+
+/// The display names of the editors.
+pub(crate) const NAMES: Names = Names(&[(NodeId(0), "Ann"), (NodeId(1), "Ben"), (NodeId(2), "Cara")]);
+
+/// Returns the visible glyph for a character: `·` for a space, `↵` for a newline, and otherwise the character itself.
+pub(crate) fn glyph(letter: char) -> char {
+    match letter {
+        ' ' => '·',
+        '\n' => '↵',
+        letter => letter,
+    }
+}
+
+/// Formats a text on one line, keeping only its last `most` characters.
+pub(crate) fn quote(text: &str, most: usize) -> String {
+    let left_out = text.chars().count().saturating_sub(most);
+    let ellipsis = if left_out > 0 { "…" } else { "" };
+    let line = text.chars().skip(left_out).map(|letter| if letter == '\n' { '↵' } else { letter });
+    let line: String = ellipsis.chars().chain(line).collect();
+    // Insert a Unicode word joiner into any typed node ID, such as “S1”, so that it isn't replaced with an editor's
+    // display name.
+    NAMES
+        .0
+        .iter()
+        .fold(line, |line, (id, _)| line.replace(&id.to_string(), &format!("S\u{2060}{}", id.number())))
+}
+
+/// Returns “undo” for an odd undo length, and “redo” for an even one.
+pub(crate) fn undo(length: u32) -> &'static str {
+    if length.is_multiple_of(2) { "redo" } else { "undo" }
+}
+
+/// Describes an operation from its author's point of view, such as “undoes the deletion of “a””.
+pub(crate) fn describe_edit(edit: &Edit, document: &Document) -> String {
+    let name = |operation: Dot| match document.character(operation) {
+        Some(it) if it.id == operation => format!("“{}”", glyph(it.inserted.letter)),
+        Some(it) => format!("the deletion of “{}”", glyph(it.inserted.letter)),
+        None => format!("operation {operation}"),
+    };
+    match *edit {
+        Edit::Insert(insertion) => format!("types “{}”", glyph(insertion.letter)),
+        Edit::Delete(id) => format!("deletes {}", name(id)),
+        Edit::Undo { operation, length } => format!("{}es {}", undo(length), name(operation)),
+    }
+}

@@ -1,0 +1,86 @@
+//! Converts changes in a text box to keystrokes, and encodes keystrokes as numbers.
+//!
+//! The page knows only the box's current text and caret position. Typing, pasting, cutting, undoing and composing are
+//! all inferred by comparing the text with its previous value, and are expressed as a sequence of keystrokes.
+
+use super::node::{Key, LETTERS_MAX, Replica, Stroke};
+use demos_engine::sim::CommandId;
+
+/// The number of bits in a request that encode the key. The remaining bits encode the position.
+const KEY_BITS: u32 = 21;
+/// The ASCII code that encodes Backspace. The constants below encode Delete, redo (Ctrl-Y) and undo (Ctrl-Z).
+const BACKSPACE: u32 = 8;
+const DELETE: u32 = 127;
+const REDO: u32 = 25;
+const UNDO: u32 = 26;
+
+/// Encodes a keystroke. The low bits hold the key's code, and the high bits hold the position plus one, or 0 if the
+/// caret isn't moved. Consecutive keystrokes are therefore small numbers, which keeps links short.
+pub fn ask(stroke: Stroke) -> CommandId {
+    let key = match stroke.key {
+        Key::Backspace => BACKSPACE,
+        Key::Delete => DELETE,
+        Key::Undo => UNDO,
+        Key::Redo => REDO,
+        Key::Letter(letter) => u32::from(letter),
+    };
+    let place = stroke.at.and_then(|at| u32::try_from(at + 1).ok()).unwrap_or(0);
+    CommandId::new(&(place << KEY_BITS | key).to_string())
+}
+
+/// Decodes a keystroke, or returns `None` if the number isn't a key. The default request types the `number`-th letter
+/// of the alphabet.
+pub fn stroke(ask: CommandId, number: u32) -> Option<Stroke> {
+    let ask = if ask == CommandId::USUAL { 0 } else { ask.as_str().parse::<u32>().ok()? };
+    let at = (ask >> KEY_BITS).checked_sub(1).and_then(|at| usize::try_from(at).ok());
+    let key = match ask & ((1 << KEY_BITS) - 1) {
+        0 => Key::Letter(char::from(b'a' + u8::try_from(number.wrapping_sub(1) % 26).unwrap_or(0))),
+        BACKSPACE => Key::Backspace,
+        DELETE => Key::Delete,
+        UNDO => Key::Undo,
+        REDO => Key::Redo,
+        code => Key::Letter(char::from_u32(code).filter(|&letter| letter >= ' ' || letter == '\n')?),
+    };
+    Some(Stroke { at, key })
+}
+
+/// Returns the keystrokes that change a replica's text to `value` and leave the caret after `caret` characters, and
+/// whether the document has room for all of the new characters.
+///
+/// A paste, or an edit with `is_new` set, starts a new gesture (a unit of undo), so its first keystroke has a position
+/// even if the caret is already there.
+pub fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) -> (Vec<CommandId>, bool) {
+    let old: Vec<char> = replica.text().chars().collect();
+    let new: Vec<char> = value.chars().collect();
+    let shorter = old.len().min(new.len());
+    let tail = |most: usize| {
+        let is_same = |back: &usize| old[old.len() - 1 - back] == new[new.len() - 1 - back];
+        (0..most.min(shorter)).take_while(is_same).count()
+    };
+    // The text after the caret is unchanged, which determines which of several identical characters was typed or
+    // deleted.
+    let room_before = shorter - tail(new.len().saturating_sub(caret));
+    let prefix = (0..room_before).take_while(|place| old[*place] == new[*place]).count();
+    let suffix = tail(shorter - prefix);
+
+    let room = LETTERS_MAX.saturating_sub(replica.document().elements(replica.config().algorithm).len());
+    let (deleted, inserted) = (old.len() - suffix - prefix, new.len() - suffix - prefix);
+    let mut asks = Vec::new();
+    let begins = !old.is_empty() && (is_new || inserted > 1);
+    let mut at = Some(prefix).filter(|at| begins || *at != replica.caret());
+    // If the caret is at the end of the range, delete backward as a held Backspace would. Otherwise, delete forward.
+    let (start, key) = match replica.caret() {
+        here if deleted > 0 && here == prefix + deleted => (Some(here).filter(|_| begins), Key::Backspace),
+        _ => (at, Key::Delete),
+    };
+    for step in 0..deleted {
+        asks.push(ask(Stroke { at: start.filter(|_| step == 0), key }));
+        at = None;
+    }
+    for &letter in &new[prefix..prefix + inserted.min(room)] {
+        // Replace tabs and other control characters, which browsers render inconsistently.
+        let letter = if letter >= ' ' || letter == '\n' { letter } else { ' ' };
+        asks.push(ask(Stroke { at: at.take(), key: Key::Letter(letter) }));
+    }
+    (asks, inserted <= room)
+}

@@ -1,0 +1,104 @@
+//! Ghost state that follows each Merkle tree comparison from its first message to its last.
+
+use std::collections::BTreeMap;
+
+use crate::quorum::node::{Entry, Message, Node, Part};
+use demos_engine::sim::{Action, Change, MessageId, NodeId, World};
+
+/// The parts of two Merkle trees that were compared.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct Trees {
+    /// The replica that started the comparison, and its peer.
+    pub servers: [NodeId; 2],
+    /// The key ranges that were compared at each level of the trees, from the root down, with each replica's hash of
+    /// each range.
+    pub levels: Vec<Vec<(Part, [u64; 2])>>,
+}
+
+/// A comparison in progress. It has one message in flight at a time.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+struct Round {
+    message: MessageId,
+    trees: Trees,
+    /// The newest entries that either replica had when the comparison began. Both replicas must have these entries when
+    /// it ends.
+    owed: BTreeMap<u16, Entry>,
+    is_drawn: bool,
+}
+
+/// Tracks the Merkle tree comparisons between replicas. A comparison is no longer tracked if one of its messages is
+/// lost or a disk is wiped while it runs, because it then guarantees nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
+pub struct Comparisons {
+    rounds: Vec<Round>,
+    /// The latest comparison that found a difference.
+    pub drawn: Option<Trees>,
+    /// Whether the comparison in `drawn` has ended and another has begun.
+    pub is_past: bool,
+    /// The violation message if a completed comparison left a replica out of date.
+    pub unequal: Option<String>,
+}
+
+impl Comparisons {
+    /// Updates the comparisons after a simulation step. `world` is the state after the step.
+    pub fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
+        if let Some(place) = self.rounds.iter().position(|round| action == Action::Deliver(round.message)) {
+            let round = self.rounds.remove(place);
+            self.follow(round, world, change);
+        }
+        self.rounds.retain(|round| {
+            world.flight(round.message).is_some() && !round.trees.servers.map(Action::Wipe).contains(&action)
+        });
+        // Ignore a message that no node sent, because it is only a duplicate made by the network.
+        let first = change.sent.iter().find(|sent| matches!(sent.message, Message::Compare(0, _)));
+        let Some(first) = first.filter(|_| change.node.is_some()) else { return };
+        let (servers, mut owed) = ([first.from, first.to], BTreeMap::new());
+        for (&order, &entry) in servers.iter().flat_map(|id| &world.node(*id).disk.entries) {
+            if owed.get(&order) < Some(&entry) {
+                owed.insert(order, entry);
+            }
+        }
+        self.is_past = !self.is_drawing();
+        self.rounds.push(Round {
+            message: first.id,
+            trees: Trees { servers, levels: Vec::new() },
+            owed,
+            is_drawn: false,
+        });
+    }
+
+    fn is_drawing(&self) -> bool {
+        self.rounds.iter().any(|round| round.is_drawn)
+    }
+
+    fn follow(&mut self, mut round: Round, world: &World<Node>, change: &Change<Node>) {
+        let Some(envelope) = &change.envelope else { return };
+        let servers = round.trees.servers;
+        if let Message::Compare(_, sums) = &envelope.message {
+            let receiver = &world.node(envelope.to).process;
+            let both =
+                |part, sum| servers.map(|id| if id == envelope.from { sum } else { receiver.checksum(part) });
+            round.trees.levels.push(sums.iter().map(|&(part, sum)| (part, both(part, sum))).collect());
+            round.is_drawn |= round.trees.levels.len() == 1 && !change.sent.is_empty() && !self.is_drawing();
+        } else {
+            // If two comparisons are concurrent, draw the comparison that reaches the leaves.
+            self.rounds.iter_mut().for_each(|other| other.is_drawn = false);
+            round.is_drawn = true;
+        }
+        if round.is_drawn {
+            (self.drawn, self.is_past) = (Some(round.trees.clone()), false);
+        }
+        if let Some(next) = change.sent.first() {
+            return self.rounds.push(Round { message: next.id, ..round });
+        }
+        for (order, entry) in &round.owed {
+            if let Some(behind) =
+                servers.iter().find(|id| world.node(**id).disk.entries.get(order) < Some(entry))
+            {
+                let why =
+                    format!("{behind} still lacks a write to order {order} after a complete comparison");
+                self.unequal.get_or_insert(why);
+            }
+        }
+    }
+}

@@ -1,0 +1,138 @@
+//! The ghost state: the clients’ reads and writes, and the replicas in each quorum.
+
+pub mod comparisons;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::node::{Address, Entry, Node};
+use comparisons::Comparisons;
+use demos_engine::check::just_in_time::{Verdict, verdict_on};
+use demos_engine::check::linearizability::{History, Key, Kind, Outcome, Value};
+use demos_engine::sim::{Change, NodeId, World};
+
+/// An acknowledged write and its quorum.
+type Done = (Entry, BTreeSet<NodeId>);
+
+/// The history of all operations, and the first violation of each invariant.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
+pub struct Seen {
+    history: History,
+    /// For each client, its latest operation in the history, and the latest write to the same order that was
+    /// acknowledged before the operation began.
+    latest: BTreeMap<NodeId, (usize, Option<Done>)>,
+    /// The latest acknowledged write to each order.
+    done: BTreeMap<u16, Done>,
+    /// The newest version of each order that each client has read.
+    newest: BTreeMap<(NodeId, u16), Entry>,
+    /// The violation message if a read quorum did not overlap an earlier write quorum.
+    pub apart: Option<String>,
+    /// The violation message if a client read an older version than it had read before.
+    pub older: Option<String>,
+    /// The violation message if the history is not linearizable.
+    pub wrong: Option<String>,
+    /// Whether too many operations are pending to decide linearizability.
+    pub is_undecided: bool,
+    /// The Merkle tree comparisons.
+    pub comparisons: Comparisons,
+}
+
+fn value(address: Address) -> Value {
+    Value(u32::from(address == Address::Office))
+}
+
+fn names(servers: &BTreeSet<NodeId>) -> String {
+    servers.iter().map(NodeId::to_string).collect::<Vec<_>>().join(" and ")
+}
+
+impl Seen {
+    /// Returns the orders whose latest acknowledged write is no longer on any disk.
+    pub fn lost(&self, world: &World<Node>) -> Vec<u16> {
+        let is_lost = |order: u16, entry: Entry| {
+            world
+                .servers()
+                .all(|id| world.node(id).disk.entries.get(&order).is_none_or(|known| *known < entry))
+        };
+        let lost = self.done.iter().filter(|(order, (entry, _))| is_lost(**order, *entry));
+        lost.map(|(order, _)| *order).collect()
+    }
+
+    /// Returns the address in the newest version of `order` that `customer` has read, or `Address::Home` if that client
+    /// hasn't read the order.
+    pub fn newest(&self, customer: NodeId, order: u16) -> Address {
+        self.newest.get(&(customer, order)).map_or(Address::Home, |entry| entry.address)
+    }
+
+    /// Updates the ghost state after a simulation step. `world` is the state after the step.
+    pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
+        let (Some(id), Some(before)) = (change.node, &change.before) else { return };
+        let node = &world.node(id).process;
+        if let Some(operation) = node.operation.as_ref().filter(|_| node.disk.asked != before.disk.asked) {
+            let command = operation.command;
+            let kind = command.change.map_or(Kind::Read, |address| Kind::Write(value(address)));
+            let number = self.history.invoke(id.0.into(), Key(command.order.into()), kind);
+            self.latest.insert(id, (number, self.done.get(&command.order).cloned()));
+        }
+        for reply in &change.replies {
+            let Some((operation, owed)) = self.latest.get(&id).cloned() else { continue };
+            let (order, entry) = (reply.command.order, reply.entry);
+            if reply.command.change.is_some() {
+                self.history.complete(operation, Outcome::Done);
+                if self.done.get(&order).is_none_or(|(known, _)| *known < entry) {
+                    self.done.insert(order, (entry, reply.servers.clone()));
+                }
+            } else {
+                self.history.complete(operation, Outcome::Saw(value(entry.address)));
+                self.note_read(
+                    id,
+                    order,
+                    entry,
+                    owed.filter(|(_, servers)| servers.is_disjoint(&reply.servers)),
+                    &reply.servers,
+                );
+            }
+            self.judge(id, order);
+        }
+    }
+
+    fn note_read(
+        &mut self,
+        id: NodeId,
+        order: u16,
+        entry: Entry,
+        missed: Option<Done>,
+        servers: &BTreeSet<NodeId>,
+    ) {
+        if let Some((_, stored)) = missed {
+            let why = || {
+                format!(
+                    "{id} read from {}, but the write was acknowledged by {}",
+                    names(servers),
+                    names(&stored)
+                )
+            };
+            self.apart.get_or_insert_with(why);
+        }
+        let newest = self.newest.entry((id, order)).or_insert(entry);
+        if entry < *newest {
+            let why = format!(
+                "{id} read “{}” for order {order}, and then the older value “{}”",
+                newest.address.word(),
+                entry.address.word()
+            );
+            self.older.get_or_insert(why);
+        }
+        *newest = entry.max(*newest);
+    }
+
+    fn judge(&mut self, id: NodeId, order: u16) {
+        if self.wrong.is_some() {
+            return;
+        }
+        let verdict = verdict_on(&self.history, Key(order.into()));
+        self.is_undecided = verdict == Verdict::Undecided;
+        if verdict == Verdict::NotLinearizable {
+            let why = || format!("{id} read a stale address for order {order}");
+            self.wrong = Some(self.older.clone().unwrap_or_else(why));
+        }
+    }
+}

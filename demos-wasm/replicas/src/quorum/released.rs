@@ -1,0 +1,8 @@
+//! Keeps the paths of earlier releases working. The demo itself doesn't use them.
+
+pub use super::ghost::comparisons;
+
+/// The released items of `ghost`.
+pub mod seen {
+    pub use crate::quorum::ghost::Seen;
+}

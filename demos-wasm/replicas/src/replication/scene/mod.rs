@@ -1,0 +1,527 @@
+//! Draws the three replicas, each with a slot per order, and the two clients with their latest orders.
+
+pub(super) mod facts;
+pub(super) mod products;
+mod traffic;
+
+use std::collections::BTreeSet;
+
+use super::node::{Message, Order, Way, near, told};
+use super::{ANN, BEN, ORDER, READ_ORDERS, Replication, holders, tail};
+use demos_engine::figure::Moment;
+use demos_engine::scene::drawing::{
+    Actor, Align, Color, Drawing, Icon, Line, Part, Point, Side, Silhouette, Style, Token, Transit, Wire,
+    parts,
+};
+use demos_engine::scene::{Logged, Scene};
+use demos_engine::sim::{Action, Intervention, NodeId, TimerId};
+use facts::{Event, Kind};
+
+/// The number of slots per replica. If there are more orders, the first slot counts those that a replica stores but doesn't show.
+const SLOTS: usize = 6;
+/// The number of orders in a row. If there are more, they are drawn without their icons.
+const ROW: usize = 3;
+
+/// The simulation's state at one instant, with the orders to draw.
+struct View<'a, 'b> {
+    moment: &'b Moment<'a, Replication>,
+    way: Way,
+    leaders: Vec<NodeId>,
+    lost: Vec<Order>,
+    /// The acknowledged orders to highlight as missing, because they are lost, unavailable, or unknown to a new leader.
+    missing: Vec<Order>,
+    /// The step in focus.
+    event: Option<usize>,
+    /// The orders to show. Every replica has a slot for each of them, which is empty if the replica lacks the order.
+    slots: BTreeSet<Order>,
+    has_omissions: bool,
+}
+
+pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
+    let world = moment.world;
+    let lost = moment.ghost.lost(world);
+    let stored: BTreeSet<Order> =
+        world.servers().flat_map(|id| world.node(id).disk.orders()).copied().collect();
+    let mut missing = if lost.is_empty() { moment.ghost.unavailable(world) } else { lost.clone() };
+    // A candidate alone doesn't replace a leader. That takes a newer leader, or a majority in a later epoch.
+    let node = |id| &world.node(id).process;
+    let is_leading = |id| world.is_up(id) && node(id).copies.is_some();
+    let is_replaced = |id| {
+        let later: Vec<NodeId> = world.servers().filter(|it| node(*it).epoch() > node(id).epoch()).collect();
+        later.len() > 1 || later.into_iter().any(is_leading)
+    };
+    let leaders = world.servers().filter(|id| is_leading(*id) && !is_replaced(*id)).collect();
+    let event = moment.log.focus();
+    let mut view = View {
+        moment,
+        way,
+        leaders,
+        lost,
+        missing: Vec::new(),
+        event,
+        slots: BTreeSet::new(),
+        has_omissions: false,
+    };
+    if let Some(id) = view.new_leader().filter(|_| missing.is_empty()) {
+        missing.extend(moment.ghost.confirmed.iter().filter(|order| !view.log(id).contains(order)));
+    }
+    // Show the missing orders first, then those on the clients' cards or just stored, and then the latest ones.
+    let shown =
+        if stored.iter().chain(&missing).collect::<BTreeSet<_>>().len() > SLOTS { SLOTS - 1 } else { SLOTS };
+    view.has_omissions = shown < SLOTS;
+    let added = view.events(Kind::Stored).filter(|it| Some(it.step) == event).flat_map(|it| &it.event.orders);
+    let on_cards = [ANN, BEN].map(|id| view.acknowledged(id).filter(|it| stored.contains(it)));
+    for order in
+        missing.iter().chain(on_cards.into_iter().flatten()).chain(added.rev()).chain(stored.iter().rev())
+    {
+        if view.slots.len() < shown {
+            view.slots.insert(*order);
+        }
+    }
+    view.missing = missing;
+
+    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(30, 116);
+    view.layout(&mut drawing);
+    view.wires(&mut drawing);
+    view.explain_numbers(&mut drawing);
+    view.missing_copies(&mut drawing);
+    view.messages(&mut drawing);
+    view.lost.first().inspect(|_| drawing.require("outcome"));
+    drawing.into()
+}
+
+/// Returns the card that represents an order at a replica or a client.
+fn card(drawing: &Drawing, order: Order) -> Token {
+    let picture = Token::icon(products::icon(order.number)).scaled(drawing.pick(125, 115));
+    let face = Token::column([picture, Token::text(format!("#{}", order.number)).bold()]).gap(0);
+    face.framed().color(drawing.color_of(order.by)).key(products::label(order.number))
+}
+
+fn color(order: Order) -> Color {
+    if order.by == ANN { Color::Gold } else { Color::Blue }
+}
+
+/// Returns an order's number, in the color of its client.
+fn chip(order: Order) -> Token {
+    Token::chip(format!("#{}", order.number)).color(color(order)).key(products::label(order.number))
+}
+
+/// Names up to two orders, and counts more.
+fn summary(orders: &[Order]) -> String {
+    if matches!(orders.len(), 1 | 2) { tail(orders) } else { format!("{} orders", orders.len()) }
+}
+
+impl<'a> View<'a, '_> {
+    fn log(&self, id: NodeId) -> &'a [Order] {
+        self.moment.world.node(id).disk.orders()
+    }
+
+    fn events(&self, kind: Kind) -> impl DoubleEndedIterator<Item = Logged<'a, Event>> + use<'a> {
+        self.moment.log.events::<Event>().filter(move |it| it.event.kind == kind)
+    }
+
+    fn latest(&self, kind: Kind, node: NodeId) -> Option<Logged<'a, Event>> {
+        self.events(kind).rfind(|it| it.node == node)
+    }
+
+    /// The events of this kind that concern `order`.
+    fn about(
+        &self,
+        kind: Kind,
+        order: Order,
+    ) -> impl DoubleEndedIterator<Item = Logged<'a, Event>> + use<'a> {
+        self.events(kind).filter(move |it| it.event.orders.contains(&order))
+    }
+
+    fn cause(&self, logged: Logged<'a, Event>) -> Option<Transit<'a, Message>> {
+        self.moment.message(logged.event.cause?)
+    }
+
+    /// The event in focus, if it is of this kind and happened at `node`.
+    fn just(&self, kind: Kind, node: NodeId) -> Option<Logged<'a, Event>> {
+        self.latest(kind, node).filter(|it| Some(it.step) == self.event)
+    }
+
+    /// Returns a running client's unacknowledged orders, each with the number of times that the client has sent it.
+    fn pending(&self, client: NodeId) -> Vec<(Order, u8)> {
+        let node = self.moment.world.node(client);
+        let open = node.process.customer.iter().filter(|_| node.up).flat_map(|it| &it.open);
+        open.map(|(order, (_, attempts))| (*order, *attempts)).collect()
+    }
+
+    /// The order whose acknowledgment a client has just received, or else its newest acknowledged order.
+    fn acknowledged(&self, client: NodeId) -> Option<&'a Order> {
+        let own = self.events(Kind::Acknowledged).filter(|it| it.node == client);
+        own.max_by_key(|it| (Some(it.step) == self.event, it.event.orders.first()))?.event.orders.first()
+    }
+
+    /// The client and the step of the latest request, if that is a read.
+    fn requested_read(&self) -> Option<(NodeId, usize)> {
+        let mut actions = self.moment.log.interventions().iter().rev();
+        let request = actions.find(|it| matches!(it.what, Intervention::Request(..)))?;
+        let Intervention::Request(client, READ_ORDERS) = request.what else { return None };
+        Some((client, self.latest(Kind::ReadSent, client)?.step))
+    }
+
+    /// Returns an acknowledged order of this client that was missing from the client's latest read, and that the
+    /// replica still lacks.
+    fn missed(&self, client: NodeId) -> Option<Order> {
+        let (sent, returned) = (self.latest(Kind::ReadSent, client)?, self.read_response(client)?);
+        let is_missed =
+            |order: &Order| !returned.event.orders.contains(order) && !self.log(near(client)).contains(order);
+        sent.event.orders.iter().copied().find(is_missed)
+    }
+
+    fn is_new_leader(&self, id: NodeId) -> bool {
+        self.way.has_leader()
+            && self.leaders == [id]
+            && self.events(Kind::Promoted).any(|fact| fact.node != id)
+    }
+
+    fn new_leader(&self) -> Option<NodeId> {
+        self.leaders.first().copied().filter(|id| self.is_new_leader(*id))
+    }
+
+    fn role(&self, id: NodeId) -> &'static str {
+        let node = self.moment.world.node(id);
+        match self.way {
+            Way::Leaderless => "peer",
+            _ if self.is_new_leader(id) => "new leader",
+            _ if self.leaders.contains(&id) => "leader",
+            _ if node.up && node.process.copies.is_some() => "stale leader",
+            _ if node.up && node.process.is_candidate() => {
+                let has_leader = self.leaders.iter().any(|it| self.moment.log.is_connected(*it, id));
+                if has_leader { "timed out" } else { "taking over" }
+            }
+            _ if node.up && self.missing.is_empty() || self.latest(Kind::Promoted, id).is_none() => {
+                "follower"
+            }
+            _ if node.up && !self.moment.log.outages(id).is_empty() => "restarted",
+            _ => "old leader",
+        }
+    }
+
+    fn layout(&self, drawing: &mut Drawing) {
+        let [first, second, third] = [0, 1, 2].map(|id| self.replica(drawing, NodeId(id)));
+        let [ann, ben] = [ANN, BEN].map(|id| self.client(drawing, id));
+        let outcome = self.outcome();
+        let (has_outcome, source) = (outcome.is_some(), outcome.as_ref().and_then(|it| it.2));
+        let outcome = outcome.map(|(words, color, _)| {
+            let headline = Part::headline(Token::text(words).color(color)).named("outcome");
+            let Some(id) = source else { return headline };
+            let read = self.events(Kind::ReadReturned).rfind(|it| near(it.node) == id);
+            let is_past = read.is_some_and(|it| it.event.orders != self.log(id));
+            let origin = format!("from {id}{}", if is_past { ", earlier" } else { "" });
+            let lines = parts![headline, Token::text(origin).bold().color(color)];
+            if drawing.pick(true, false) { Part::column(lines).gap(0) } else { Part::row(lines).gap(6) }
+        });
+        let (outcome, gap) = (Part::from(outcome).min_size((0, 28)), || Part::space().grow(1));
+        // A margin leaves room for a wall around a replica's caption.
+        let margin_height = drawing.pick((drawing.bounds().height - 420) / 2, 10);
+        let margin = || Part::space().min_size((0, margin_height));
+        let [ben_buttons, ann_buttons] = [BEN, ANN].map(|id| {
+            let buttons = [(ORDER, "Order"), (READ_ORDERS, "Read")];
+            Part::row(
+                buttons.into_iter().filter_map(|(request, label)| self.moment.button(id, request, label)),
+            )
+            .gap(0)
+        });
+        // In free play, the timer is as tall as the outcome that replaces it, so that the replicas stay in place.
+        let timer = Part::from(self.copy_timer()).min_size((0, drawing.quiet(28).unwrap_or(24)));
+        drawing.arrange(if drawing.pick(true, false) {
+            let clients = [(ben, ben_buttons), (ann, ann_buttons)].map(|(client, buttons)| {
+                Part::column([Part::row(client.into_iter().rev()).min_size((0, 116)), buttons]).gap(0)
+            });
+            let clients = Part::column(clients).evenly();
+            // The last of the steps to a loss goes beside the new leader's empty slot.
+            let is_beside = self.explained_loss().is_some() && !self.lost.is_empty();
+            let [above, beside] = if is_beside { [gap(), outcome] } else { [outcome, gap()] };
+            // The result of a read goes beside the replica that served it.
+            let timer = timer.align(Align::Center, Align::End);
+            let [above, below] = match source {
+                Some(id) if id == near(BEN) => [above.align(Align::End, Align::Start), timer],
+                Some(_) => [gap(), above.align(Align::End, Align::End)],
+                None => [above, timer],
+            };
+            let middle = Part::column([above.grow(1), first, below.grow(1)]);
+
+            let followers = Part::column([second, beside.grow(1), third]).grow(1);
+            let followers = Part::column([margin(), followers, margin()]).gap(0);
+            // Free play reserves room for the longest outcome.
+            let width = drawing.quiet(340).unwrap_or(210);
+            Part::row([clients, gap(), middle.min_size((width, 0)), gap(), followers])
+        } else {
+            let clients = Part::row(ben.into_iter().chain([gap()]).chain(ann.into_iter().rev()));
+            let followers = Part::row([second, gap(), third]);
+            let [above, below] = match source {
+                Some(id) => {
+                    let side = if id == near(BEN) { Align::Start } else { Align::End };
+                    [Part::space().min_size((0, 24)), outcome.align(side, Align::Center)]
+                }
+                None => [Part::space().min_size((0, 40)), if has_outcome { outcome } else { timer }],
+            };
+            let buttons = Part::row([ben_buttons, gap(), ann_buttons]);
+            Part::column([
+                buttons,
+                clients.min_size((0, 76)),
+                above.grow(1),
+                first,
+                gap().min_size((0, 60)),
+                followers,
+                margin(),
+                below,
+            ])
+            .gap(0)
+        });
+    }
+
+    /// Reads and orders share one sequence of numbers, and a gap in it would look like a lost order.
+    fn explain_numbers(&self, drawing: &mut Drawing) {
+        let requests = self.moment.log.records().iter().filter_map(|record| match record.action {
+            Some(Action::Request(_, request)) => Some(request),
+            _ => None,
+        });
+        let Some((first, last)) =
+            self.slots.iter().map(|it| it.number).min().zip(self.slots.iter().map(|it| it.number).max())
+        else {
+            return;
+        };
+        let start = if self.has_omissions { first } else { 1 };
+        let reads =
+            (1..=last).zip(requests).filter(|(number, request)| *number >= start && *request == READ_ORDERS);
+        let note = match reads.map(|(number, _)| number).collect::<Vec<_>>()[..] {
+            [] => return,
+            [number] => format!("request #{number} was a read"),
+            [one, other] => format!("requests #{one}, #{other} were reads"),
+            _ => "skipped numbers were reads".to_owned(),
+        };
+        let bounds = drawing.bounds();
+        let [bottom, top] = [bounds.bottom(), drawing.pick(30, 88)].map(|y| Point { y, ..bounds.center() });
+        // On a phone, the second place is between the clients' links.
+        let folded = drawing.pick(note.clone(), note.replacen(" w", "\nw", 1));
+        [(note, bottom), (folded, top)].into_iter().find_map(|(text, at)| {
+            drawing.label(Token::note(text).min_size(if at == bottom { 240 } else { 0 }, 0), at, Side::Above)
+        });
+    }
+
+    fn replica(&self, drawing: &mut Drawing, id: NodeId) -> Part {
+        let is_leader = self.way != Way::Leaderless && self.leaders.contains(&id);
+        let side = if id.0 == drawing.pick(1, 0) { Side::Above } else { Side::Below };
+        let role = self.role(id);
+        let mut actor = Actor::of(id, Silhouette::Store)
+            .size(drawing.pick((204, 140), (132, 92)))
+            .caption(side)
+            .status(if matches!(role, "follower" | "peer") {
+                Token::note(role)
+            } else {
+                Token::text(role).bold()
+            });
+        if is_leader {
+            actor = actor.color(Color::Teal).filled(true);
+        }
+        if is_leader || role == "stale leader" {
+            actor = actor.icon(Icon::CROWN);
+        }
+        drawing.describe(format!("{id} ({role}) has {}", told(self.log(id))));
+        let scale = drawing.pick(if self.slots.len() < ROW { 130 } else { 108 }, 100);
+        let slot = |order: &Order| {
+            let slot = Part::from(self.slot(drawing, id, *order, scale));
+            // A missing order keeps its color on a crashed replica, which may have the only copy.
+            let is_only_copy =
+                self.missing.contains(order) && self.log(id).contains(order) && !self.moment.world.is_up(id);
+            if is_only_copy { slot.annotation() } else { slot }
+        };
+        let omitted = match Vec::from_iter(self.log(id).iter().filter(|it| !self.slots.contains(it)))[..] {
+            [] => None,
+            [only] => Some(chip(*only)),
+            ref all => Some(Token::chip(format!("+{}", all.len())).color(Color::Gray)),
+        };
+        let others = self.has_omissions.then(|| Part::from(omitted.map(|it| it.scaled(scale))));
+        let slots: Vec<Part> = others.into_iter().chain(self.slots.iter().map(slot)).collect();
+        let gap = if scale > 108 { 12 } else { 5 };
+        actor.holding(
+            Part::grid(slots.chunks(ROW).map(|row| Part::row(row.to_vec()).gap(gap))).gap(gap.max(6)),
+        )
+    }
+
+    /// Returns the card for an order at a replica, or an empty slot if the replica lacks the order.
+    fn slot(&self, drawing: &Drawing, id: NodeId, order: Order, scale: i64) -> Token {
+        let card = if self.slots.len() > ROW { chip(order) } else { card(drawing, order) }.scaled(scale);
+        if self.log(id).contains(&order) {
+            return card
+                .highlighted(self.just(Kind::Stored, id).is_some_and(|it| it.event.orders.contains(&order)));
+        }
+        if self.about(Kind::Overwritten, order).any(|it| it.node == id) {
+            return card.style(Style::Dashed).struck();
+        }
+        let (width, height) = drawing.size_of(&card);
+        let is_harmful = self.missing.contains(&order) && self.leaders.contains(&id);
+        let gap = if is_harmful {
+            Token::chip(format!("#{}?", order.number)).min_size(width, height).color(Color::Red)
+        } else {
+            Token::block(width, height).color(Color::Gray)
+        };
+        gap.style(Style::Dashed).highlighted(is_harmful).key(format!("gap {}", order.number))
+    }
+
+    /// A client with its unacknowledged orders, or else the order that was acknowledged last.
+    fn client(&self, drawing: &mut Drawing, id: NodeId) -> [Part; 2] {
+        let actor =
+            Actor::of(id, Silhouette::Person).size(drawing.pick((68, 74), (42, 44))).caption(Side::Above);
+        // Free play reserves room for two pending orders side by side.
+        let width = drawing.quiet(drawing.pick(108, 64)).unwrap_or(64);
+        let place = |card: Option<Token>| Part::from(card).held_by(id).min_size((width, 0));
+        let pending = self.pending(id);
+        let (order, state) = match (pending.last(), self.acknowledged(id)) {
+            (Some((order, _)), _) => (*order, "not acknowledged yet"),
+            (None, Some(order)) if self.lost.contains(order) => (*order, "acknowledged but lost"),
+            (None, Some(order)) => (*order, "acknowledged"),
+            (None, None) => return parts![actor, place(None)],
+        };
+        drawing.describe(format!("{id}’s order {} is {state}", order.number));
+        let card = card(drawing, order).scaled(drawing.pick(130, 100));
+        let Some((_, attempts)) = pending.first() else {
+            return parts![actor, place(Some(card.with_badge(Icon::CHECK, Color::Green)))];
+        };
+        let mut lines = vec![card.style(Style::Dashed)];
+        if pending.len() > 1 {
+            let shown = if pending.len() > 4 { 3 } else { pending.len() };
+            let (older, latest) = pending.split_at(pending.len() - shown);
+            let more = older.first().map(|_| Token::note(format!("+{}", older.len())));
+            let chips = Vec::from_iter(latest.iter().map(|it| chip(it.0).style(Style::Dashed)).chain(more));
+            lines = chips.chunks(2).map(|row| Token::row(row.to_vec()).gap(5)).collect();
+        }
+        let state = if *attempts > 1 { "retrying" } else { "waiting" };
+        lines.push(Token::note(state).bold());
+        parts![actor, place(Some(Token::column(lines).key(products::label(order.number))))]
+    }
+
+    /// Declares every link. A guided run shows those to the leader.
+    fn wires(&self, drawing: &mut Drawing) {
+        let is_follower = |id| self.way.has_leader() && !self.leaders.contains(&id);
+        for (a, b) in [(0, 1), (0, 2), (1, 2)].map(|(a, b)| (NodeId(a), NodeId(b))) {
+            let is_idle = is_follower(a) && is_follower(b);
+            drawing.wire(Wire::new(a, b).quiet(is_idle || !self.missing.is_empty()));
+        }
+        for client in [ANN, BEN] {
+            for id in self.moment.world.servers() {
+                let is_used = id == if self.way == Way::SeveralLeaders { near(client) } else { NodeId(0) };
+                drawing.wire(Wire::new(client, id).quiet(!is_used));
+            }
+        }
+    }
+
+    /// The missing order that the current note explains in steps: its acknowledgment, the copy that never arrived, and the
+    /// overwrite. A note is current until the next action.
+    fn explained_loss(&self) -> Option<Order> {
+        let (log, order) =
+            (self.moment.log, self.missing.first().filter(|it| self.slots.last() == Some(it))?);
+        let mut since_action = log.records().iter().skip(log.interventions().last()?.step);
+        since_action.any(|record| record.note.is_some()).then_some(*order)
+    }
+
+    /// The message that caused the latest event of this kind for the explained loss.
+    fn step_to_loss(&self, kind: Kind) -> Option<Transit<'a, Message>> {
+        self.about(kind, self.explained_loss()?).rev().find_map(|it| self.cause(it))
+    }
+
+    /// Draws the copies of the explained order that never arrived.
+    fn missing_copies(&self, drawing: &mut Drawing) {
+        let Some((order, acknowledgment)) = self.explained_loss().zip(self.step_to_loss(Kind::Acknowledged))
+        else {
+            return;
+        };
+        let overwrite = self.step_to_loss(Kind::Overwritten);
+        let is_in_flight = |id: NodeId| {
+            let mut flights = self.moment.world.flights().iter().filter(|flight| flight.to == id);
+            flights.any(|flight| matches!(&flight.message, Message::Copy(_, log, _) if log.contains(&order)))
+        };
+        let has_room =
+            |id: &NodeId| !is_in_flight(*id) && overwrite.as_ref().is_none_or(|transit| transit.from != *id);
+        let from = acknowledgment.from;
+        let is_lacking = |id: &NodeId| self.about(Kind::Stored, order).all(|it| it.node != *id);
+        let lacking = self.moment.world.servers().filter(is_lacking).filter(has_room);
+        for (index, id) in lacking.filter(|id| self.moment.log.is_connected(from, *id)).enumerate() {
+            let line = Line::connector().color(Color::Red).dashed().ending(Token::badge(Icon::CROSS));
+            let label = Token::text(drawing.pick("2. not copied", "2. not\ncopied")).bold();
+            drawing.connect(from, id, if index == 0 { line.label(label) } else { line });
+        }
+    }
+
+    /// The time until an asynchronous leader sends an order that no follower has yet.
+    fn copy_timer(&self) -> Option<Token> {
+        let (Way::Asynchronous, &[leader]) = (self.way, &self.leaders[..]) else { return None };
+        let order =
+            self.log(leader).last().filter(|order| holders(self.moment.world, **order).count() == 1)?;
+        let is_sent = self
+            .moment
+            .world
+            .flights()
+            .iter()
+            .any(|flight| matches!(&flight.message, Message::Copy(_, log, _) if log.contains(order)));
+        let (left, total) =
+            self.moment.log.countdown(leader, TimerId(0)).filter(|_| !is_sent && self.missing.is_empty())?;
+        Some(
+            Token::row([Token::gauge(left, total, ""), Token::text("time until the next copy")])
+                .color(Color::Teal),
+        )
+    }
+
+    /// Returns the response to a client's latest read.
+    fn read_response(&self, client: NodeId) -> Option<Logged<'a, Event>> {
+        let sent = self.latest(Kind::ReadSent, client)?;
+        self.latest(Kind::ReadReturned, client).filter(|fact| fact.step > sent.step)
+    }
+
+    /// Returns the text and color of the headline, which reports the most serious outcome so far. For a read, also
+    /// returns the replica that served it.
+    fn outcome(&self) -> Option<(String, Color, Option<NodeId>)> {
+        let (world, ghost) = (self.moment.world, self.moment.ghost);
+        let missing = summary(&self.missing).replace(" #", " and #");
+        if !self.lost.is_empty() {
+            return Some((
+                format!("{missing} {} lost", if self.lost.len() > 1 { "are" } else { "is" }),
+                Color::Red,
+                None,
+            ));
+        }
+        if let Some(read) = self.events(Kind::ReadReturned).rfind(|it| {
+            self.latest(Kind::ReadReturned, it.node).is_some_and(|latest| latest.step == it.step)
+                && self.missed(it.node).is_some()
+        }) {
+            return Some(("Stale read".to_owned(), Color::Red, Some(near(read.node))));
+        }
+        if !ghost.unavailable(world).is_empty() {
+            return Some((format!("{missing} unavailable"), Color::Ink, None));
+        }
+        if !self.missing.is_empty() {
+            let name = self.new_leader().map_or("Leader".to_owned(), |id| id.to_string());
+            return Some((format!("{name} lacks {missing}"), Color::Ink, None));
+        }
+        let reader = [ANN, BEN].into_iter().find(|id| self.just(Kind::ReadReturned, *id).is_some());
+        let requested = || self.read_response(self.requested_read()?.0);
+        if let Some(read) = reader.and_then(|id| self.latest(Kind::ReadReturned, id)).or_else(requested) {
+            let orders =
+                if read.event.orders.is_empty() { "nothing".to_owned() } else { summary(&read.event.orders) };
+            return Some((format!("{} read {orders}", read.node), Color::Ink, Some(near(read.node))));
+        }
+        let pending = [ANN, BEN].map(|id| self.pending(id)).concat();
+        let is_unreachable = |id| {
+            !world.is_up(id)
+                || self.leaders.iter().any(|it| !self.moment.log.is_connected(*it, id) && *it != id)
+        };
+        let is_blocked = self.way == Way::Synchronous && world.servers().any(is_unreachable);
+        if let [(order, attempts)] = pending[..]
+            && (attempts > 1 || is_blocked)
+        {
+            return Some((
+                format!("#{}: {} of 3 copies", order.number, holders(world, order).count()),
+                Color::Ink,
+                None,
+            ));
+        }
+        self.new_leader()
+            .filter(|_| !ghost.confirmed.is_empty())
+            .map(|_| ("Nothing lost".to_owned(), Color::Green, None))
+    }
+}

@@ -1,0 +1,222 @@
+//! Ghost state: the true causal history of each write. Nodes have no access to this state, and their vectors are
+//! checked against it.
+//!
+//! A write's *causal history* consists of the writes that its client had read at the time, and the causal histories of
+//! those writes (Preguiça and others 2010). With per-client entries, it also includes the client's own earlier writes.
+
+pub(super) mod trace;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::node::mechanism::{Item, Mechanism, Siblings, Version, WriteId};
+use super::node::vector::Order;
+use super::node::{Command, Deed, Message, Node, State};
+use demos_engine::sim::{Action, Change, NodeId, World};
+use trace::{Edit, Trace};
+
+/// The ghost state's identifier for a write. Nodes pass it along with the cart but can't read it, so no versioning
+/// mechanism can depend on it. It remains unique even if a client loses its write counter.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Mark(u32);
+
+impl Mark {
+    /// Creates the identifier for a write from the sequence number of the request that caused the write.
+    pub fn new(request: u32) -> Self {
+        Self(request)
+    }
+}
+
+/// A set of writes.
+type Writes = BTreeSet<Mark>;
+
+/// The true identity and causal history of a write.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub(super) struct Write {
+    /// The write's client and its true sequence number for that client.
+    name: WriteId,
+    /// The write's causal history, including the write itself.
+    history: Writes,
+}
+
+/// The causal history of every write, and the first violation of each invariant.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
+pub struct GhostState {
+    pub(super) writes: BTreeMap<Mark, Write>,
+    /// For each client, the writes in the causal history of the cart that it currently holds.
+    seen: BTreeMap<NodeId, Writes>,
+    /// The writes that were acknowledged to a client as stored.
+    pub(super) stored: Writes,
+    /// A description of the first lost update: a version was dropped although no remaining version had seen it.
+    pub lost: Option<String>,
+    /// A description of the first false conflict: a version was retained alongside a later version that had seen it.
+    pub kept: Option<String>,
+    /// A description of the first case in which the order of two vectors differed from the causal order of their
+    /// writes.
+    pub misordered: Option<String>,
+    pub(super) trace: Trace,
+}
+
+impl GhostState {
+    /// Returns whether `other` is in the causal history of `write`. Every write is in its own history.
+    pub(super) fn has_seen(&self, write: Mark, other: Mark) -> bool {
+        self.writes.get(&write).is_some_and(|write| write.history.contains(&other))
+    }
+
+    /// Returns whether a removed `item` has reappeared: the union of the siblings contains it, although every addition
+    /// of it in their causal history is followed by a removal.
+    pub(super) fn is_resurrected(&self, siblings: &Siblings, item: Item) -> bool {
+        let is_known =
+            |edit: &&Edit| siblings.versions.iter().any(|version| self.has_seen(version.mark, edit.mark));
+        let removals: Vec<&Edit> = self.trace.removals(item).filter(is_known).collect();
+        let is_removed =
+            |addition: &Edit| removals.iter().any(|removal| self.has_seen(removal.mark, addition.mark));
+        !removals.is_empty()
+            && siblings.union().0.contains(&item)
+            && self.trace.additions(item).filter(is_known).all(is_removed)
+    }
+
+    /// Returns the true causal order of two writes.
+    fn order(&self, left: Mark, right: Mark) -> Order {
+        Order::of(self.has_seen(right, left), self.has_seen(left, right))
+    }
+
+    pub(super) fn name(&self, write: Mark) -> String {
+        self.writes.get(&write).map_or_else(String::new, |write| write.name.to_string())
+    }
+
+    /// Updates the causal histories after a simulation step and records any invariant violation.
+    pub fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
+        let (Some(id), Some(before)) = (change.node, &change.before) else { return };
+        let message = change.envelope.as_ref().map(|envelope| &envelope.message);
+        match (action, &world.node(id).process.state, message) {
+            (Action::Wipe(_), ..) => {
+                self.seen.remove(&id);
+            }
+            (Action::Request(..), ..) => {
+                if let Some(command) = change.command {
+                    self.record_command(id, command, before.mechanism);
+                }
+            }
+            (Action::Deliver(_), State::Client(_), Some(Message::Got(read))) => {
+                let read = read.versions.iter().filter_map(|version| self.writes.get(&version.mark));
+                let seen = self.seen.entry(id).or_default();
+                if !before.mechanism.is_counted_by_clients() {
+                    seen.clear();
+                }
+                seen.extend(read.flat_map(|write| &write.history));
+            }
+            // Check only message deliveries, because data lost from a disk is not the vectors' fault.
+            (Action::Deliver(_), State::Server(server), Some(message)) => {
+                let had = before.state.siblings().versions.iter();
+                let told: &[Version] = match message {
+                    Message::Sync(theirs) => &theirs.versions,
+                    _ => &[],
+                };
+                let mut owed: Vec<Mark> = had.clone().chain(told).map(|version| version.mark).collect();
+                if let Message::Put(put) = message
+                    && change.sent.iter().any(|sent| matches!(sent.message, Message::Stored(_)))
+                {
+                    self.stored.insert(put.mark);
+                    owed.push(put.mark);
+                }
+                let has = &server.siblings.versions;
+                if before.state.siblings() != &server.siblings {
+                    self.record_versions(id, before.state.siblings(), has);
+                }
+                self.check_lost_updates(id, &owed, has);
+                self.check_false_conflicts(id, has);
+                self.check_order(world, had.chain(told).chain(has));
+            }
+            _ => {}
+        }
+    }
+
+    fn record_command(
+        &mut self,
+        client: NodeId,
+        Command { deed, mark, server }: Command,
+        mechanism: Mechanism,
+    ) {
+        if !matches!(deed, Deed::Read | Deed::Prune) {
+            self.trace.edits.push(Edit { client, server, mark, action: deed });
+        }
+        let seen = self.seen.entry(client).or_default();
+        let mut history = match deed {
+            Deed::Read | Deed::Prune => return,
+            Deed::Forget => return seen.clear(),
+            Deed::AddBlindly(_) if mechanism.is_counted_by_clients() => Writes::new(),
+            // A blind write replaces the cart that the client had read, so the client loses that causal history.
+            Deed::AddBlindly(_) => {
+                seen.clear();
+                Writes::new()
+            }
+            Deed::Add(_) | Deed::Remove(_) | Deed::Merge => seen.clone(),
+        };
+        history.insert(mark);
+        if mechanism.is_counted_by_clients() {
+            seen.insert(mark);
+        }
+        let earlier = self.writes.values().filter(|write| write.name.client == client);
+        let number = earlier.map(|write| write.name.number).max().unwrap_or(0) + 1;
+        self.writes.insert(mark, Write { name: WriteId { client, number }, history });
+    }
+
+    /// Records a server's new versions and the updates that it has just lost.
+    fn record_versions(&mut self, server: NodeId, before: &Siblings, after: &[Version]) {
+        self.trace.store(server, after);
+        // The drawing shows the last loss, and a violation names the first version.
+        for old in before.versions.iter().rev() {
+            if !after.iter().any(|kept| self.has_seen(kept.mark, old.mark)) {
+                self.trace.lose(server, old);
+            }
+        }
+    }
+
+    /// Records a lost update if a write in `owed` is not in the causal history of any version that the server still
+    /// has.
+    fn check_lost_updates(&mut self, id: NodeId, owed: &[Mark], has: &[Version]) {
+        let is_lost = |write: &&Mark| !has.iter().any(|kept| self.has_seen(kept.mark, **write));
+        if let (None, Some(&lost)) = (&self.lost, owed.iter().filter(is_lost).min()) {
+            let instead = has.first().map_or("stored nothing in its place".to_owned(), |kept| {
+                format!("kept {}, whose writer had not seen the discarded version", self.name(kept.mark))
+            });
+            self.lost = Some(format!("{id} discarded {} and {instead}", self.name(lost)));
+        }
+    }
+
+    /// Records a false conflict if one of the server's versions is in the causal history of another.
+    fn check_false_conflicts(&mut self, id: NodeId, has: &[Version]) {
+        for (old, new) in has.iter().flat_map(|old| has.iter().map(move |new| (old.mark, new.mark))) {
+            if self.kept.is_none() && self.order(old, new) == Order::Before {
+                let (old, new) = (self.name(old), self.name(new));
+                self.kept = Some(format!("{id} keeps {old} as a sibling of {new}, which supersedes it"));
+            }
+        }
+    }
+
+    /// Compares each version in `here` with every version on any server, and records the first pair whose vectors
+    /// contradict their true causal order.
+    fn check_order<'a>(&mut self, world: &World<Node>, here: impl Iterator<Item = &'a Version>) {
+        for version in here {
+            for node in world.servers().map(|server| &world.node(server).process) {
+                if self.misordered.is_some() || !node.mechanism.compares_versions() {
+                    return;
+                }
+                for other in &node.state.siblings().versions {
+                    let truth = self.order(version.mark, other.mark);
+                    let said = node.mechanism.compare(version, other);
+                    if said != truth {
+                        let (left, right) = (self.name(version.mark), self.name(other.mark));
+                        // Two writes by one device can be concurrent, so say what that means.
+                        let truth = match truth {
+                            Order::Concurrent => "neither was based on a read of the other".to_owned(),
+                            _ => format!("in fact the former {truth} the latter"),
+                        };
+                        self.misordered =
+                            Some(format!("according to the vectors, {left} {said} {right}, but {truth}"));
+                    }
+                }
+            }
+        }
+    }
+}

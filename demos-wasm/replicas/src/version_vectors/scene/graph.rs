@@ -1,0 +1,448 @@
+//! Draws the versions below the servers: two with their vectors face to face, or all siblings if there are more, and
+//! the outcome below them.
+
+use std::collections::BTreeSet;
+
+use super::comparison::{self, Comparison, Outcome};
+use super::tokens::{Counter, Tokens, color};
+use super::{View, notation, siblings};
+use crate::version_vectors::node::Deed;
+use crate::version_vectors::node::mechanism::{Cart, Item, Siblings, Version};
+use crate::version_vectors::node::vector::VersionVector;
+use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Line, Part, Rect, Style, Token, parts};
+use demos_engine::sim::NodeId;
+
+/// Draws the graph. `returned` is a removed item that a device shows again.
+pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>, returned: Option<Item>) {
+    let (pending, area) = (comparison::pending(moment), drawing.area("graph").unwrap_or_default());
+    let comparison = match comparison::choose(moment, tokens.mechanism, &pending) {
+        None => return only_version(drawing, area, tokens, None),
+        Some(Comparison { first: None, second, outcome: Outcome::Replaced }) => {
+            return only_version(drawing, area, tokens, Some(second));
+        }
+        Some(comparison) => comparison,
+    };
+    let counters =
+        [comparison.first, Some(comparison.second)].map(|version| match (version, comparison.outcome) {
+            (Some(version), _) if pending.contains(version) => Vec::new(),
+            // Siblings that share one vector can be compared only with those of another server.
+            (Some(version), Outcome::Unsynced(_)) if !tokens.mechanism.compares_versions() => {
+                let shared = comparison::holder(moment, version).map(|id| &siblings(moment, id).shared);
+                shared.map(|shared| tokens.counters(shared, None)).unwrap_or_default()
+            }
+            _ => own_counters(tokens, version),
+        });
+    let graph = Graph { tokens, moment, comparison, counters, pending: &pending, returned };
+    match graph.comparison.outcome {
+        Outcome::Kept(server, all) if all.versions.len() > 2 => {
+            let title = Token::text(format!("{server} has {}", all.count())).bold().color(color(server));
+            graph.all_siblings(drawing, area, title, all);
+        }
+        _ => graph.pair(drawing, area),
+    }
+}
+
+/// Draws the cart as one large card, while the history has nothing to compare.
+fn only_version(drawing: &mut Drawing, area: Rect, tokens: &Tokens<'_>, version: Option<&Version>) {
+    let (cart, counters) = (cart_of(version), own_counters(tokens, version));
+    let name = (cart.0.len() < 2).then(|| Token::text(notation::cart(&cart)).bold().color(Color::Ink));
+    let contents = Token::row([tokens.cart(&cart).scaled(120)].into_iter().chain(name));
+    let entries = (!counters.is_empty()).then(|| Token::row(counters.iter().map(|it| it.token(true))));
+    let lines = || [contents.clone()].into_iter().chain(entries.clone());
+    let cards = [(Token::row(lines()), 190), (Token::row(lines()), 150), (Token::column(lines()), 110)];
+    let cards =
+        cards.map(|(card, scale)| card.gap(6).framed().scaled(scale).color(Color::Gray).key("origin"));
+    let title = drawing.quiet(Token::note("stored on every server"));
+    let card = drawing.first_fit(area, cards.map(|card| Part::column(parts![title.clone(), card]).gap(4)));
+    drawing.arrange_in(area, card);
+}
+
+/// Returns the entries of a version's own vector, if it has one. `None` stands for the initial empty cart.
+fn own_counters(tokens: &Tokens<'_>, version: Option<&Version>) -> Vec<Counter> {
+    match version {
+        _ if !tokens.mechanism.compares_versions() => Vec::new(),
+        Some(version) => tokens.counters(&version.past, version.dot),
+        None => tokens.counters(&VersionVector::default(), None),
+    }
+}
+
+fn cart_of(version: Option<&Version>) -> Cart {
+    version.map(|version| version.cart.clone()).unwrap_or_default()
+}
+
+struct Graph<'a> {
+    tokens: &'a Tokens<'a>,
+    moment: &'a View<'a>,
+    comparison: Comparison<'a>,
+    /// The entries of each version's vector. A version that has no vector has no entries.
+    counters: [Vec<Counter>; 2],
+    pending: &'a [Version],
+    returned: Option<Item>,
+}
+
+impl Graph<'_> {
+    fn version(&self, side: usize) -> Option<&Version> {
+        [self.comparison.first, Some(self.comparison.second)][side]
+    }
+
+    /// Returns the first version if the second does not descend from it.
+    fn rival(&self) -> Option<&Version> {
+        let Comparison { first, second, .. } = self.comparison;
+        first.filter(|first| !comparison::descends(self.tokens.ghost, second, first))
+    }
+
+    /// Whether an entry of one side's vector counts a write that the other side lacks.
+    fn leads(&self, side: usize, entry: usize) -> bool {
+        let [own, other] = [side, 1 - side].map(|side| self.counters[side].get(entry));
+        own.zip(other).is_some_and(|(own, other)| !other.includes(*own))
+    }
+
+    /// Draws a card for every sibling, with as much detail as fits.
+    fn all_siblings(&self, drawing: &mut Drawing, area: Rect, title: Token, all: &Siblings) {
+        let (tokens, result) = (self.tokens, self.result(drawing));
+        let counters: Vec<Vec<Counter>> =
+            all.versions.iter().map(|it| own_counters(tokens, Some(it))).collect();
+        let separator = drawing.pick(" ", "\n");
+        let layout = |(scale, has_names, has_vectors): (i64, bool, bool)| {
+            let cards = all.versions.iter().zip(&counters).map(|(version, counters)| {
+                let entries: Vec<Token> = counters
+                    .iter()
+                    .filter(|it| has_vectors && !it.is_zero())
+                    .map(|it| it.token(true))
+                    .collect();
+                let vector = (!entries.is_empty()).then(|| Token::row(entries).gap(3));
+                let name =
+                    has_names.then(|| Token::note(version.write.to_string().replacen(' ', separator, 1)));
+                let cart = tokens.cart(&version.cart).scaled(scale);
+                let card =
+                    Token::column(drawing.quiet(name).flatten().into_iter().chain([cart]).chain(vector));
+                let card = card
+                    .framed()
+                    .color(color(version.write.client))
+                    .key(format!("version {}", version.write));
+                tokens.among(all, version, card)
+            });
+            let is_false = self.rival().is_none();
+            let note = if is_false {
+                Some(Token::note("red: replaced by a later version, but still kept"))
+            } else {
+                dot_note(counters.iter().flatten().filter(|_| has_names))
+            };
+            Part::column(parts![title.clone(), Part::wrap(cards), note, result.clone()]).gap(4)
+        };
+        // The labels of faults go below the servers.
+        let margin = drawing.pick(0, 8);
+        let area = Rect::new(area.x, area.y + margin, area.width, area.height - margin);
+        let layouts = [
+            (220, true, true),
+            (150, true, true),
+            (100, true, true),
+            (80, false, true),
+            (120, false, false),
+            (80, false, false),
+        ]
+        .map(layout);
+        let count = Part::column(parts![title.clone().scaled(130), result.clone()]);
+        drawing.arrange_in(area, drawing.first_fit(area, layouts).unwrap_or(count));
+        all.versions
+            .iter()
+            .filter(|_| all.versions.len() <= 6)
+            .for_each(|it| drawing.require(format!("version {}", it.write)));
+    }
+
+    /// Draws the two versions face to face, with the edits that made them above and the outcome below.
+    fn pair(&self, drawing: &mut Drawing, area: Rect) {
+        let ghost = self.tokens.ghost;
+        let is_common = |old: &&Version| {
+            [0, 1].iter().filter_map(|it| self.version(*it)).all(|new| ghost.has_seen(new.mark, old.mark))
+        };
+        let ancestor = if self.rival().is_some() {
+            ghost.trace.versions().rfind(is_common)
+        } else {
+            self.comparison.first
+        };
+        let column = |side: usize| {
+            let caption = match self.version(side).filter(|_| side == 1 || self.rival().is_some()) {
+                Some(version) => self.edits(ancestor, version),
+                None => Token::note("before"),
+            };
+            // Only the narration of single steps refers to a version by the name of its write.
+            let name =
+                self.version(side).map(|it| Token::text(it.write.to_string()).color(color(it.write.client)));
+            let lines: Vec<Token> =
+                name.and_then(|it| drawing.quiet(it)).into_iter().chain([caption]).collect();
+            let caption = drawing.pick(Token::row(lines.clone()).gap(10), Token::column(lines).gap(0));
+            let named = |token: Token, name: &str| Part::from(token).named(format!("{name} {side}"));
+            Part::column([named(caption, "edit"), named(self.card(drawing, side), "card")])
+                .gap(4)
+                .align(Align::Center, Align::End)
+        };
+        let signs = Part::from(self.signs(drawing))
+            .padding(0, drawing.pick(8, 8))
+            .min_size((drawing.pick(56, 24), 0));
+        let cards =
+            Part::row([column(0), signs.align(Align::Center, Align::End), column(1)]).gap(drawing.pick(8, 2));
+        let is_merged = matches!(self.comparison.outcome, Outcome::Merged(_));
+        let note =
+            dot_note(self.counters.iter().flatten()).filter(|_| !is_merged).map(|it| it.min_size(0, 26));
+        let result = self.result(drawing).min_size((0, drawing.pick(50, 40)));
+        let rows = parts![Part::space().grow(2), cards, Part::from(note).grow(2), result];
+        drawing.arrange_in(area, Part::column(rows).gap(0));
+        self.arrows(drawing);
+        let [a, b] = [0, 1].map(|side| notation::cart(&cart_of(self.version(side))));
+        let entries = self.counters[0].iter().zip(&self.counters[1]).enumerate();
+        let relations: Vec<String> = entries
+            .map(|(entry, (a, b))| {
+                format!("{} {} {}", a.dot.unwrap_or(a.count), self.sign(entry), b.dot.unwrap_or(b.count))
+            })
+            .collect();
+        if !relations.is_empty() {
+            drawing.describe(format!("Comparing “{a}” with “{b}”: {}", relations.join(" and ")));
+        }
+        if self.rival().is_some() {
+            drawing.describe(format!(
+                "“{a}” and “{b}” both branched from “{}”",
+                notation::cart(&cart_of(ancestor))
+            ));
+        }
+    }
+
+    /// The height of each entry of a vector.
+    fn pitch(&self, drawing: &Drawing) -> i64 {
+        drawing.pick(104, 92) / i64::try_from(self.tokens.actors.len()).unwrap_or(1)
+    }
+
+    /// A version as a large card whose entries face the other version.
+    fn card(&self, drawing: &Drawing, side: usize) -> Token {
+        let (version, is_roomy) = (self.version(side), self.tokens.actors.len() == 2);
+        let mirrored = |mut parts: Vec<Token>| {
+            parts.rotate_left(side);
+            Token::row(parts)
+        };
+        let entry = |(entry, counter): (usize, &Counter)| {
+            let (leads, is_short) =
+                (self.leads(side, entry), !counter.actor.is_client() && counter.dot.is_none());
+            let scale = if is_roomy && is_short { drawing.pick(155, 135) } else { 94 };
+            let is_ahead = leads && !self.leads(1 - side, entry);
+            let label = drawing.pick(is_ahead && is_short, false).then(|| Token::text("ahead").bold());
+            let chip = counter.styled(true, if leads { Style::Solid } else { Style::Outline }).scaled(scale);
+            let parts = label.into_iter().chain([chip]).collect();
+            mirrored(parts).gap(8).color(color(counter.actor)).min_size(0, self.pitch(drawing))
+        };
+        let cart = self.tokens.large_cart(&cart_of(version), drawing.pick(180, 110));
+        let mut parts = vec![cart.min_size(drawing.pick(116, 46), 0)];
+        if !self.counters[side].is_empty() {
+            let entries = Token::column(self.counters[side].iter().enumerate().map(entry)).gap(0);
+            parts.push(
+                entries.align_parts([Align::End, Align::Start][side]).min_size(drawing.pick(144, 80), 0),
+            );
+        }
+        let card = mirrored(parts).framed().min_size(drawing.pick(296, 152), drawing.pick(120, 104));
+        let card = card.color(version.map_or(Color::Gray, |it| color(it.write.client)));
+        let card = match (self.comparison.outcome, side) {
+            _ if version.is_some_and(|it| self.pending.contains(it)) => card.style(Style::Dashed),
+            (Outcome::Lost, 0) => card.color(Color::Red).with_badge(Icon::CROSS, Color::Red),
+            (Outcome::Replaced, 0) | (Outcome::Merged(_), _) => card.faded(true),
+            _ => card,
+        };
+        card.key(version.map_or("origin".to_owned(), |it| format!("version {}", it.write)))
+    }
+
+    fn sign(&self, entry: usize) -> &'static str {
+        match [0, 1].map(|side| self.leads(side, entry)) {
+            [false, false] => "=",
+            [true, false] => ">",
+            [false, true] => "<",
+            [true, true] => "≠",
+        }
+    }
+
+    /// The relation between each two entries that face each other.
+    fn signs(&self, drawing: &Drawing) -> Token {
+        let scale = if self.tokens.actors.len() == 2 { drawing.pick(250, 200) } else { 125 };
+        let signs =
+            self.counters[0].iter().take(self.counters[1].len()).enumerate().map(|(entry, counter)| {
+                let tone = if self.sign(entry) == "=" { Color::Gray } else { color(counter.actor) };
+                Token::text(self.sign(entry))
+                    .bold()
+                    .scaled(scale)
+                    .color(tone)
+                    .min_size(0, self.pitch(drawing))
+            });
+        Token::column(signs).gap(0)
+    }
+
+    /// Names the edit that created `new`, and its server. If several edits lead from the other card to `new`, counts them.
+    fn edits(&self, old: Option<&Version>, new: &Version) -> Token {
+        let ghost = self.tokens.ghost;
+        let mut edits = ghost.trace.edits.iter().rev().filter(|edit| {
+            ghost.has_seen(new.mark, edit.mark) && old.is_none_or(|old| !ghost.has_seen(old.mark, edit.mark))
+        });
+        let added = new.cart.0.difference(&cart_of(old).0).count();
+        let text = match (
+            edits.next().map(|edit| edit.action),
+            if self.rival().is_some() { 0 } else { edits.count() },
+        ) {
+            // The cart also has the items of earlier writes that never arrived.
+            (_, 0) if self.rival().is_none() && added > 1 => format!("add {added} items"),
+            (Some(Deed::Add(item) | Deed::AddBlindly(item)), 0) => format!("add {item}"),
+            (Some(Deed::Remove(item)), 0) => format!("remove {item}"),
+            (_, 0) => "merge".to_owned(),
+            (_, others) => format!("{} edits", others + 1),
+        };
+        let via = ghost.trace.edit(new.mark).map(|edit| format!("via {}", notation::short_name(edit.server)));
+        let note = if self.pending.contains(new) { Some("in flight".to_owned()) } else { via };
+        Token::row(
+            [Token::text(text).bold().color(color(new.write.client))]
+                .into_iter()
+                .chain(note.map(Token::note)),
+        )
+    }
+
+    /// Draws an arrow from an ancestor to its descendant, or from each server to the version that it accepted and still
+    /// stores. The versions that a server has kept or
+    /// merged lead to the outcome.
+    fn arrows(&self, drawing: &mut Drawing) {
+        let arrow = |color| Line::connector().color(color).arrow();
+        let server = |side| Some(self.tokens.ghost.trace.edit(self.version(side)?.mark)?.server);
+        let captions = drawing.area("edit 0").zip(drawing.area("edit 1"));
+        if let Some((before, edit)) =
+            captions.filter(|(before, edit)| self.rival().is_none() && edit.x - before.right() > 30)
+        {
+            let (y, tone) = (before.center().y, color(self.comparison.second.write.client));
+            drawing.line(Line::new((before.right() + 8, y), (edit.x - 8, y)).color(tone).arrow());
+        }
+        for (side, version) in [0, 1].into_iter().filter_map(|side| Some((side, self.version(side)?))) {
+            let is_above = |id: &NodeId| {
+                self.moment.world.servers().count() == 2
+                    && id.index() == side
+                    && self.moment.world.is_up(*id)
+                    && siblings(self.moment, *id).has(version.write)
+            };
+            if let Some(server) = server(side).filter(|_| self.rival().is_some()).filter(is_above) {
+                drawing.connect(server, format!("edit {side}"), arrow(color(version.write.client)));
+            }
+            let is_joined = matches!(self.comparison.outcome, Outcome::Kept(..) | Outcome::Merged(_));
+            let ends = drawing.area(format!("card {side}")).zip(drawing.area("result")).zip(self.verdict());
+            if let Some(((card, result), (_, tone))) = ends.filter(|_| is_joined) {
+                let (x, edge) = [
+                    ((card.x + 70).min(result.x - 30), result.x - 5),
+                    ((card.right() - 70).max(result.right() + 30), result.right() + 5),
+                ][side];
+                let y = result.center().y;
+                drawing.line(Line::new((x, card.bottom() + 4), (x, y)).then((edge, y)).color(tone).arrow());
+            }
+        }
+    }
+
+    /// Explains what the two cards can't: a merge of more versions, or one that also changed an item.
+    fn merge_label(&self, merged: &Version) -> String {
+        if let count @ 3.. = comparison::parents(self.tokens.ghost, merged).len() {
+            return format!("merged, with {} more", count - 2);
+        }
+        let both = [0, 1].into_iter().flat_map(|side| cart_of(self.version(side)).0).collect();
+        let removed = BTreeSet::difference(&both, &merged.cart.0).map(|item| format!(", {item} removed"));
+        let added = merged.cart.0.difference(&both).map(|item| format!(", {item} added"));
+        format!("merged{}", removed.chain(added).next().unwrap_or_default())
+    }
+
+    /// The items of the first version that no other stored version has. A server that still stores it will discard it too.
+    fn missing(&self) -> Cart {
+        let first = self.comparison.first;
+        let stored = self.moment.world.servers().flat_map(|id| &siblings(self.moment, id).versions);
+        let others = stored.filter(|it| Some(it.mark) != first.map(|first| first.mark));
+        Cart(others.fold(cart_of(first).0, |items, it| &items - &it.cart.0))
+    }
+
+    /// Returns the verdict on the two versions, if there is one yet, and its color.
+    fn verdict(&self) -> Option<(String, Color)> {
+        let is_ahead = |side| (0..self.tokens.actors.len()).any(|entry| self.leads(side, entry));
+        let fixed = |text: &str, color| Some((text.to_owned(), color));
+        let ahead = |server| Some((format!("{server} is ahead"), Color::Ink));
+        match (self.comparison.outcome, self.returned) {
+            (Outcome::Lost, _) if self.missing().0.is_empty() => {
+                fixed("overwritten: the writer hadn’t read it", Color::Red)
+            }
+            (Outcome::Lost, _) => fixed("lost update", Color::Red),
+            (Outcome::Kept(_, all), _) if self.rival().is_none() => {
+                fixed(&format!("false conflict: {} kept", all.versions.len()), Color::Red)
+            }
+            (_, Some(item)) => fixed(&format!("removed {item} is back"), Color::Red),
+            (Outcome::Pending, _) => None,
+            (Outcome::Kept(_, all), _) if all.versions.len() > 2 => {
+                fixed("concurrent: keep all", Color::Green)
+            }
+            (Outcome::Kept(server, all), _)
+                if self.moment.world.servers().any(|id| siblings(self.moment, id) != all) =>
+            {
+                fixed(&format!("concurrent: {} keeps both", notation::short_name(server)), Color::Green)
+            }
+            (Outcome::Kept(..), _) => fixed("concurrent: keep both", Color::Green),
+            (Outcome::Merged(merged), _) => Some((self.merge_label(merged), Color::Green)),
+            (Outcome::Replaced, _) => fixed("replaced", Color::Ink),
+            (Outcome::Unsynced(server), _) => match [0, 1].map(is_ahead) {
+                [true, true] => fixed("concurrent: neither wins", Color::Ink),
+                [true, false] => ahead(comparison::holder(self.moment, self.comparison.first?)?),
+                [false, true] => ahead(server),
+                [false, false] => ahead(server).filter(|_| self.rival().is_none()),
+            },
+        }
+    }
+
+    /// The verdict. If a server has acted on it, a box also shows what remains or what was lost.
+    fn result(&self, drawing: &mut Drawing) -> Part {
+        let Some((text, tone)) = self.verdict() else { return Part::space() };
+        let tokens = self.tokens;
+        let item = |item| {
+            if self.returned == Some(item) { tokens.item(item).color(Color::Red) } else { tokens.item(item) }
+        };
+        let picture = match self.comparison.outcome {
+            Outcome::Kept(_, all) if all.shared.is_empty() => {
+                Token::row(all.union().0.into_iter().map(item)).scaled(130)
+            }
+            Outcome::Kept(_, all) => {
+                Token::row(tokens.counters(&all.shared, None).iter().map(|it| it.token(true)))
+            }
+            Outcome::Lost if self.missing().0.is_empty() => Token::text(""),
+            Outcome::Lost => {
+                let cart = tokens.cart(&self.missing()).color(Color::Red).struck();
+                // The line through the cart extends beyond it.
+                Token::row([Token::text(""), cart, Token::text("")]).gap(5)
+            }
+            Outcome::Merged(merged) => {
+                let entries = own_counters(tokens, Some(merged)).into_iter().filter(|it| !it.is_zero());
+                Token::row(
+                    [tokens.cart(&merged.cart).scaled(130)]
+                        .into_iter()
+                        .chain(entries.map(|it| it.token(true))),
+                )
+            }
+            Outcome::Pending | Outcome::Unsynced(_) | Outcome::Replaced => {
+                return Part::headline(Token::text(text).color(tone));
+            }
+        };
+        drawing.describe(&text);
+        let label = Token::text(&text).bold().scaled(drawing.pick(140, 105));
+        let short = Token::text(text.replace(", ", ",\n").replace(": ", ":\n")).bold();
+        let boxes = [
+            Token::row([picture.clone(), label.clone(), Token::text("")]).gap(7),
+            Token::row([picture.clone(), short]),
+            Token::column([picture.scaled(80), label.clone()]).gap(0),
+            label,
+        ]
+        .map(|it| it.framed().color(tone).key("result"));
+        Part::from(drawing.first_fit(Rect::new(0, 0, drawing.pick(560, 266), 60), boxes)).named("result")
+    }
+}
+
+/// Explains the first dot among `counters`.
+fn dot_note<'a>(mut counters: impl Iterator<Item = &'a Counter>) -> Option<Token> {
+    counters.find_map(|counter| {
+        let (name, dot) = (notation::short_name(counter.actor), counter.dot?);
+        let seen = match counter.count {
+            0 => "was written without seeing".to_owned(),
+            count => format!("saw {name}:{count}, but not"),
+        };
+        Some(Token::note(format!("{name}:{dot} {seen} {name}:{}", dot - 1)))
+    })
+}

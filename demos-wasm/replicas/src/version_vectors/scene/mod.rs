@@ -1,0 +1,215 @@
+//! The drawing: the devices and servers with their current carts, above a comparison of the cart's versions.
+
+mod comparison;
+mod graph;
+pub(super) mod notation;
+pub(super) mod tokens;
+mod traffic;
+
+use super::ghost::trace::Edit;
+use super::node::mechanism::{Item, Mechanism, Siblings};
+use super::node::{Deed, Message};
+use super::{VersionVectors, request};
+use demos_engine::figure::Moment;
+use demos_engine::order::in_order;
+use demos_engine::scene::Scene;
+use demos_engine::scene::drawing::{Actor, Align, Color, Drawing, Part, Side, Silhouette, Token, Wire};
+use demos_engine::sim::NodeId;
+use tokens::Tokens;
+
+pub(super) type View<'a> = Moment<'a, VersionVectors>;
+
+pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
+    let is_counted = |id: &NodeId| id.is_client() == demo.mechanism.is_counted_by_clients();
+    let actors = moment.world.ids().filter(is_counted).collect();
+    let tokens = Tokens { ghost: moment.ghost, mechanism: demo.mechanism, actors };
+    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(80, 120);
+    let nearest = |device| nearest(moment, device);
+    let devices = in_order(moment.world.ids().filter(|id| id.is_client()), |id| nearest(*id).0);
+    let servers: Vec<NodeId> = moment.world.servers().collect();
+    let network = network(&drawing, moment, &devices, &servers);
+    drawing.arrange(Part::column([network, Part::space().named("graph").grow(1)]).gap(0));
+    for &server in &servers {
+        show_versions(&mut drawing, &tokens, server, siblings(moment, server));
+        for &device in &devices {
+            drawing.wire(Wire::new(device, server).quiet(nearest(device) != server));
+        }
+        for &other in &servers[..server.index()] {
+            drawing.wire(Wire::new(other, server).quiet(server.0 - other.0 > 1));
+        }
+    }
+    devices.iter().for_each(|&id| show_cart(&mut drawing, &tokens, id, siblings(moment, id)));
+    let returned = devices.iter().find_map(|&id| resurrected(&tokens, siblings(moment, id)));
+    graph::draw(&mut drawing, &tokens, moment, returned);
+    traffic::draw(&mut drawing, &tokens, moment);
+    drawing.into()
+}
+
+/// The server that a device reads from.
+fn nearest(moment: &View<'_>, device: NodeId) -> NodeId {
+    NodeId((device.number() - 1) % moment.world.roster().servers)
+}
+
+/// A device's buttons. It adds its own item through its nearest server and reads from that server. With more
+/// room, it can also add the item through another server, and merge. Its menu has the other requests.
+fn buttons(drawing: &Drawing, moment: &View<'_>, device: NodeId) -> Option<Part> {
+    let (item, own) =
+        ([Item::Milk, Item::Bread, Item::Eggs][usize::from(device.number() - 1)], nearest(moment, device));
+    let is_pair = moment.world.roster().clients == 2;
+    let other = drawing.pick(true, is_pair).then_some(NodeId(u8::from(own.0 == 0)));
+    let add = |server| (Deed::Add(item), server, format!("+{item}\nvia {}", notation::short_name(server)));
+    let merge = is_pair.then(|| (Deed::Merge, own, "Merge".to_owned()));
+    let additions = in_order([own].into_iter().chain(other), |id| id.0).into_iter().map(add);
+    let requests = additions.chain([(Deed::Read, own, "Read".to_owned())]).chain(merge);
+    let buttons: Option<Vec<Part>> =
+        requests.map(|(deed, server, label)| moment.button(device, request(deed, server), &label)).collect();
+    let (buttons, is_row) = (buttons?, is_pair && moment.world.roster().servers == 2);
+    Some(
+        Part::column(
+            buttons
+                .chunks(drawing.pick(if is_row { 2 } else { 4 }, 2))
+                .map(|row| Part::row(row.to_vec()).gap(0)),
+        )
+        .gap(0),
+    )
+}
+
+/// The devices above the servers, or all of them in one row if there is room.
+fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[NodeId]) -> Part {
+    let is_row = drawing.pick(devices.len() + servers.len() == 4, false);
+    let holder = |actor: Actor, id: NodeId| actor.holding(Part::space().named(format!("inside {id}")));
+    let device = |id: &NodeId| {
+        let (silhouette, large, small) = match id.number() {
+            1 => (Silhouette::Phone, (60, 88), (44, 62)),
+            2 => (Silhouette::Laptop, (96, 80), (74, 56)),
+            _ => (Silhouette::Tablet, (68, 68), (50, 52)),
+        };
+        let inward = if devices.last() == Some(id) { Side::Left } else { Side::Right };
+        let (size, side) = if is_row { (large, Side::Below) } else { (small, inward) };
+        let actor = Actor::of(*id, silhouette).size(size).caption(side);
+        let status = has_stale_read(moment, *id).then_some("outdated cart");
+        // Three devices share the width of a phone.
+        let separator = drawing.pick(" ", if devices.len() > 2 { "\n" } else { " " });
+        let status = status.map(|words| Token::note(words.replacen(' ', separator, 1)));
+        let part = holder(status.into_iter().fold(actor, Actor::status), *id);
+        if devices.len() == 2 || drawing.quiet(()).is_none() {
+            return part;
+        }
+        // Without room reserved for each status, the middle device would move when one appears.
+        let outward = if inward == Side::Left { Align::End } else { Align::Start };
+        part.min_size((size.0 + drawing.pick(120, 60), 0)).align(outward, Align::Center)
+    };
+    let size = match servers.len() {
+        2 => drawing.pick((150, if is_row { 100 } else { 84 }), (116, 70)),
+        3 => drawing.pick((156, 84), (90, 70)),
+        _ => drawing.pick((140, 84), (70, 70)),
+    };
+    let server = |id: &NodeId| holder(Actor::of(*id, Silhouette::Store).size(size), *id);
+    let spread = |parts: Vec<Part>| {
+        let spaced = parts.into_iter().flat_map(|part| [Part::space().grow(1), part]);
+        Part::row(spaced.skip(1)).gap(0)
+    };
+    let buttons: Vec<Part> = devices.iter().filter_map(|id| buttons(drawing, moment, *id)).collect();
+    // The height that the buttons leave over goes to the wires.
+    let spare = if buttons.is_empty() { 0 } else { drawing.pick(16, 18) };
+    let buttons = spread(buttons);
+    let (devices, servers): (Vec<Part>, Vec<Part>) =
+        (devices.iter().map(device).collect(), servers.iter().map(server).collect());
+    if is_row {
+        let gap = || Part::space().grow(1);
+        let [phone, laptop] = [0, 1].map(|index| devices[index].clone().min_size((96, 0)));
+        let row = [phone, gap(), spread(servers).min_size((490, 0)), gap(), laptop];
+        return Part::column([Part::row(row).gap(0).min_size((0, 178)), buttons]).gap(0);
+    }
+    let margin = drawing.pick(120, if devices.len() == 2 { 18 } else { 0 });
+    let devices = spread(devices).padding(margin, 3);
+    let rows = [
+        buttons.padding(drawing.pick(40, 0), 0),
+        devices,
+        Part::space().min_size((0, drawing.pick(30, 58) + spare)),
+        spread(servers).padding(drawing.pick(60, 0), 0),
+    ];
+    Part::column(rows).gap(0).align(Align::Center, Align::Start)
+}
+
+/// Whether a read has taken the item that a running device last added off its screen, although a server has
+/// stored that write or it is in flight.
+fn has_stale_read(moment: &View<'_>, device: NodeId) -> bool {
+    let edit = moment.ghost.trace.edits.iter().rfind(|edit| edit.client == device);
+    let Some(&Edit { action: Deed::Add(item), mark, .. }) = edit else { return false };
+    let has_edit = |id| siblings(moment, id).versions.iter().any(|it| moment.ghost.has_seen(it.mark, mark));
+    let is_missing = !has_edit(device) && !siblings(moment, device).union().0.contains(&item);
+    moment.world.is_up(device)
+        && is_missing
+        && (moment.world.servers().any(has_edit)
+            || moment
+                .world
+                .flights()
+                .iter()
+                .any(|it| matches!(&it.message, Message::Put(put) if put.mark == mark)))
+}
+
+pub(super) fn siblings<'a>(moment: &View<'a>, node: NodeId) -> &'a Siblings {
+    moment.world.node(node).disk.siblings()
+}
+
+/// Draws inside a node the first list of tokens that fits, or else the number of things that it has.
+fn fill(drawing: &mut Drawing, node: NodeId, lists: [Vec<Token>; 4], count: String) {
+    let area = drawing.area(format!("inside {node}")).unwrap_or_default();
+    let lists = lists.into_iter().map(|tokens| Part::wrap(tokens).gap(4));
+    let fitting = drawing.first_fit(area, lists).unwrap_or_else(|| Token::text(count).bold().into());
+    drawing.arrange_in(area, fitting.held_by(node));
+}
+
+/// Draws a small card for each of a server's versions.
+fn show_versions(drawing: &mut Drawing, tokens: &Tokens<'_>, id: NodeId, stored: &Siblings) {
+    let cards = |scale: i64| {
+        let card = |version| tokens.among(stored, version, tokens.version(version)).scaled(scale);
+        let mut cards: Vec<Token> = stored.versions.iter().map(card).collect();
+        if cards.is_empty() {
+            cards.push(tokens.cart(&stored.union()).scaled(scale));
+        } else if tokens.mechanism == Mechanism::PerObject && scale > 70 {
+            let named = tokens.counters(&stored.shared, None).into_iter().filter(|it| !it.is_zero());
+            let named = Token::row(named.map(|it| it.token(true).scaled(85))).gap(2);
+            cards.push(named.key("shared"));
+        }
+        cards
+    };
+    let sizes = [drawing.pick(125, 100), 100, 80, 65];
+    fill(drawing, id, sizes.map(cards), format!("{} carts", stored.versions.len()));
+    let versions = stored.versions.iter().map(notation::version).collect::<Vec<_>>().join(" and ");
+    let colon = if versions.is_empty() { "" } else { ": " };
+    drawing.describe(format!("{id} has {}{colon}{versions}", stored.count()));
+    if let Some(lost) = tokens.ghost.trace.lost(id).next_back() {
+        drawing.describe(format!("{id} lost {}", notation::version(lost)));
+    }
+}
+
+/// An item that a device shows although it was removed.
+fn resurrected(tokens: &Tokens<'_>, view: &Siblings) -> Option<Item> {
+    view.union().0.iter().copied().find(|item| tokens.ghost.is_resurrected(view, *item))
+}
+
+/// Draws the items on a device's screen, followed by the one that it has just removed.
+fn show_cart(drawing: &mut Drawing, tokens: &Tokens<'_>, id: NodeId, view: &Siblings) {
+    let cart = view.union();
+    let removed = match tokens.ghost.trace.edits.iter().rfind(|edit| edit.client == id).map(|it| it.action) {
+        Some(Deed::Remove(item)) if !cart.0.contains(&item) => Some(item),
+        _ => None,
+    };
+    let items = |scale| {
+        let picture = |item| {
+            let icon = match tokens.item(item).scaled(scale) {
+                icon if tokens.ghost.is_resurrected(view, item) => icon.color(Color::Red).highlighted(true),
+                icon if removed == Some(item) => icon.struck().faded(true),
+                icon => icon,
+            };
+            icon.key(item.to_string())
+        };
+        let items: Vec<Token> = cart.0.iter().copied().chain(removed).map(picture).collect();
+        if items.is_empty() { vec![tokens.cart(&cart).scaled(scale)] } else { items }
+    };
+    fill(drawing, id, [140, 110, 80, 58].map(items), cart.0.len().to_string());
+    let remark = resurrected(tokens, view).map(|item| format!(", and the removed {item} is back"));
+    drawing.describe(format!("{id} shows “{}”{}", notation::cart(&cart), remark.unwrap_or_default()));
+}

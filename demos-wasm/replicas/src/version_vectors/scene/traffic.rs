@@ -1,0 +1,80 @@
+//! Describes the messages.
+
+use super::tokens::Tokens;
+use super::{View, siblings};
+use crate::version_vectors::node::Message;
+use crate::version_vectors::node::mechanism::Siblings;
+use demos_engine::scene::drawing::{Color, Drawing, Fate, Icon, MessageStyle, Style, Token, Transit};
+
+type Sent<'a> = Transit<'a, Message>;
+
+/// A guided run shows the messages that matter while they are in flight. When there are none, it shows the latest
+/// delivery that mattered, and each device's last write.
+pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>) {
+    let is_quiet = !moment.messages().any(|it| it.ended_step.is_none() && matters(moment, &it));
+    let is_important = |it: &Sent<'_>| {
+        it.fate == Fate::Delivered && it.ended_step.is_some_and(|step| moment.log.is_important(step))
+    };
+    let latest = moment.messages().find(is_important).map(|it| it.id);
+    let has_lost_request = moment.messages().any(|it| it.fate == Fate::Lost && it.from.is_client());
+    let is_last_write = |write: &Sent<'_>| {
+        let mut own = moment.messages().filter(|it| [it.from, it.to].contains(&write.from));
+        let last = own.find(|it| !matches!(it.message, Message::Stored(_)));
+        is_important(write)
+            && write.from.number() == write.to.number()
+            && last.is_some_and(|it| it.id == write.id)
+    };
+    drawing.messages(moment.messages(), 0, |it| match (it.fate, it.message) {
+        // The server shows the cart of a write, so an arrow is enough.
+        (Fate::Delivered, Message::Put(_)) if is_quiet && is_last_write(it) => {
+            MessageStyle::routine().in_focus(true)
+        }
+        (Fate::Delivered, Message::Put(_)) => style(tokens, moment, it).in_focus(false),
+        (Fate::Delivered, _) => style(tokens, moment, it).in_focus(is_quiet && latest == Some(it.id)),
+        // A lost sync would cover a lost request, which matters more.
+        (Fate::Lost, _) if has_lost_request && !it.from.is_client() => {
+            style(tokens, moment, it).in_focus(false)
+        }
+        _ if it.is_delayed || matters(moment, it) => style(tokens, moment, it),
+        _ => style(tokens, moment, it).in_focus(false),
+    });
+}
+
+/// Whether a message changes something, or is a read other than those with which every run starts.
+fn matters(moment: &View<'_>, transit: &Sent<'_>) -> bool {
+    match transit.message {
+        Message::Put(_) | Message::Overtaken(_) => true,
+        Message::Get => transit.sent_at.0 > 0,
+        Message::Got(sent) | Message::Sync(sent) => {
+            let has_mattered = transit.fate == Fate::Delivered
+                && transit.ended_step.is_some_and(|step| moment.log.is_important(step));
+            has_mattered
+                || sent.versions.iter().any(|version| !siblings(moment, transit.to).has(version.write))
+        }
+        Message::Stored(_) => false,
+    }
+}
+
+fn style(tokens: &Tokens<'_>, moment: &View<'_>, transit: &Sent<'_>) -> MessageStyle {
+    let bundle = |siblings: &Siblings| match siblings.versions.as_slice() {
+        [] => tokens.cart(&siblings.union()).framed(),
+        [only] => tokens.version(only),
+        [a, b] if a.cart.0.len() + b.cart.0.len() <= 3 => Token::row([a, b].map(|it| tokens.version(it))),
+        all => Token::chip(format!("{} versions", all.len())),
+    };
+    MessageStyle::payload(match transit.message {
+        Message::Put(put) => {
+            let has_context =
+                !put.context.is_empty() && tokens.actors.len() == 2 && transit.fate != Fate::Lost;
+            let context = has_context.then(|| tokens.vector(&put.context));
+            let card = Token::column([tokens.cart(&put.cart)].into_iter().chain(context)).framed();
+            card.key(put.write.to_string()).message_label("write")
+        }
+        Message::Get => Token::chip("read").style(Style::Outline),
+        Message::Got(read) => bundle(read).message_label("read"),
+        Message::Sync(all) if matters(moment, transit) => bundle(all).message_label("sync"),
+        Message::Sync(_) => return MessageStyle::routine(),
+        Message::Overtaken(_) => Token::badge(Icon::CROSS).color(Color::Red).message_label("rejected"),
+        Message::Stored(_) => return MessageStyle::reply(Token::badge(Icon::CHECK).color(Color::Green)),
+    })
+}
