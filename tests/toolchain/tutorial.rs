@@ -17,13 +17,13 @@ pub(crate) fn follow(site: &Project) {
     files().iter().for_each(|(path, code)| write(path, code));
 
     // The tutorial runs `hunt` before the guided runs are written, so start with its placeholder version of
-    // `lessons.rs`.
-    write("src/lessons.rs", &blocks("```rust\n").pop().map(|(first, rest)| first + "\n" + &rest).unwrap());
+    // `scenarios.rs`.
+    write("src/scenarios.rs", &blocks("```rust\n").pop().map(|(first, rest)| first + "\n" + &rest).unwrap());
     site.cargo(CRATE, &["run", "--", "hunt", "--seeds", "200"], 0);
     let found = site.cargo(CRATE, &["run", "--", "hunt", "--off", "wait-for-decision"], 1);
     assert_eq!(found, blocks("```text")[0].1);
 
-    write("src/lessons.rs", &files()["src/lessons.rs"]);
+    write("src/scenarios.rs", &files()["src/scenarios.rs"]);
     site.cargo(CRATE, &["test"], 0);
 
     let fence = |settings: &str| format!("```demo\nid = \"two-phase-commit\"\n{settings}\n```\n\n");

@@ -1,9 +1,9 @@
 //! Two-phase commit: an order must change the payment and stock databases, or neither.
 
-mod episode;
-mod lessons;
+mod beats;
+mod ghost;
 mod node;
-mod properties;
+mod scenarios;
 mod scene;
 
 use demos_engine::prelude::*;
@@ -70,23 +70,23 @@ impl Demo for TwoPhaseCommitDemo {
     }
 
     fn invariants() -> &'static [Invariant<Node, ()>] {
-        &[properties::ATOMICITY]
+        &[ghost::ATOMICITY]
     }
 
     fn liveness(&self) -> Option<Liveness<Node, ()>> {
-        Some(properties::termination())
+        Some(ghost::termination())
     }
 
     fn scenarios() -> &'static [ScenarioOf<Self>] {
-        lessons::SCENARIOS
+        scenarios::SCENARIOS
     }
 
     fn free_play() -> Option<&'static ScenarioOf<Self>> {
-        Some(&lessons::FREE_PLAY)
+        Some(&scenarios::FREE_PLAY)
     }
 
     fn missions() -> &'static [MissionOf<Self>] {
-        lessons::MISSIONS
+        scenarios::MISSIONS
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
@@ -101,11 +101,11 @@ impl Demo for TwoPhaseCommitDemo {
     }
 
     fn beats(&self, world: &World<Node>, (): &(), _: Action, change: &Change<Node>) -> Vec<Beat> {
-        episode::beat(world, change).into_iter().collect()
+        beats::beat(world, change).into_iter().collect()
     }
 
     fn status(&self, moment: &Moment<'_, Self>) -> Option<Beat> {
-        Some(episode::status(moment))
+        Some(beats::status(moment))
     }
 
     fn view(node: &demos_engine::sim::Node<Node>) -> NodeView {
