@@ -1,7 +1,9 @@
 //! The ghost state, which no node can see: the full history of changes, and the first anomaly of each kind.
 
-use super::node::{DESKS, Message, Node, PRICE, SHOP, STORE, Server, Shop, key_of, price};
-use demos_engine::sim::{Change, NodeId, World};
+use super::RAISE;
+use super::node::{DESKS, Message, Node, PRICE, Rules, SHOP, STORE, Server, Shop, key_of, price};
+use demos_engine::figure::{Invariant, Liveness};
+use demos_engine::sim::{Change, Intervention, NodeId, World};
 use demos_parts::store::{Revision, Version};
 
 /// The ghost state of the etcd demo: every change to the store, and the first occurrence of each anomaly.
@@ -103,4 +105,50 @@ impl Truth {
             self.missed.get_or_insert(version.revision);
         }
     }
+}
+
+pub(super) const INVARIANTS: [Invariant<Node, Truth>; 3] = [
+    Invariant::new(
+        "Reliable watches",
+        "a watcher receives every event in order, or an error",
+        "etcd, API guarantees",
+        |_, truth, _| {
+            truth.missed.map(|revision| format!("the shop skipped revision {revision} without an error"))
+        },
+    ),
+    Invariant::new(
+        "No lost updates",
+        "every price increase is based on the latest price",
+        "etcd, API guarantees",
+        |_, truth, _| {
+            let (desk, price) = truth.undone?;
+            Some(format!("{desk} wrote €{price} based on a stale read, so an increase was lost"))
+        },
+    ),
+    Invariant::new(
+        "Lease expiry",
+        "a client’s key is deleted when its lease expires",
+        "etcd, API guarantees",
+        |world, _, _| {
+            let server = world.node(STORE).process.server()?;
+            let is_left = |desk: &NodeId| {
+                !server.leases.contains_key(desk) && server.store.get(&key_of(*desk)).is_some()
+            };
+            DESKS
+                .into_iter()
+                .find(is_left)
+                .map(|desk| format!("{desk}’s lease has expired, but its key still exists"))
+        },
+    ),
+];
+
+/// The progress that the protocol must make once faults stop.
+pub(super) fn liveness(rules: Rules) -> Option<Liveness<Node, Truth>> {
+    let claim =
+        "writes succeed, the watcher catches up, and a client has a key if and only if it is registered";
+    let liveness = Liveness::new(claim, 4_000, |world, _, since| unrecovered(world, since))
+        .since(|world, _| revision(world))
+        .after(|_| vec![Intervention::Request(DESKS[0], RAISE)]);
+    // Check liveness only if `attach` is on. Otherwise, a key is expected to outlive its client.
+    rules.attach.then_some(liveness)
 }

@@ -33,13 +33,11 @@ use demos_engine::lesson::{FaultTool, Mission, Pace};
 use demos_engine::options;
 use demos_engine::prelude::Beat;
 use demos_engine::scene::{Color, Fact, Scene};
-use demos_engine::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
+use demos_engine::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use demos_engine::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 use demos_parts::store::{Store, Version};
 use ghost::Truth;
-use node::{
-    Command, DESKS, Desk, Message, Node, PRICE, Raise, Rules, SHOP, STORE, Server, Shop, key_of, price,
-};
+use node::{Command, DESKS, Desk, Message, Node, PRICE, Raise, Rules, SHOP, STORE, Server, Shop, price};
 
 /// The initial price.
 const FIRST_PRICE: u32 = 10;
@@ -62,41 +60,6 @@ options! {
 pub struct Etcd {
     rules: Rules,
 }
-
-const INVARIANTS: [Invariant<Node, Truth>; 3] = [
-    Invariant::new(
-        "Reliable watches",
-        "a watcher receives every event in order, or an error",
-        "etcd, API guarantees",
-        |_, truth, _| {
-            truth.missed.map(|revision| format!("the shop skipped revision {revision} without an error"))
-        },
-    ),
-    Invariant::new(
-        "No lost updates",
-        "every price increase is based on the latest price",
-        "etcd, API guarantees",
-        |_, truth, _| {
-            let (desk, price) = truth.undone?;
-            Some(format!("{desk} wrote €{price} based on a stale read, so an increase was lost"))
-        },
-    ),
-    Invariant::new(
-        "Lease expiry",
-        "a client’s key is deleted when its lease expires",
-        "etcd, API guarantees",
-        |world, _, _| {
-            let server = world.node(STORE).process.server()?;
-            let is_left = |desk: &NodeId| {
-                !server.leases.contains_key(desk) && server.store.get(&key_of(*desk)).is_some()
-            };
-            DESKS
-                .into_iter()
-                .find(is_left)
-                .map(|desk| format!("{desk}’s lease has expired, but its key still exists"))
-        },
-    ),
-];
 
 impl Demo for Etcd {
     type Process = Node;
@@ -186,17 +149,11 @@ impl Demo for Etcd {
     }
 
     fn invariants() -> &'static [Invariant<Node, Truth>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
-        let claim =
-            "writes succeed, the watcher catches up, and a client has a key if and only if it is registered";
-        let liveness = Liveness::new(claim, 4_000, |world, _, since| ghost::unrecovered(world, since))
-            .since(|world, _| ghost::revision(world))
-            .after(|_| vec![Intervention::Request(DESKS[0], RAISE)]);
-        // Check liveness only if `attach` is on. Otherwise, a key is expected to outlive its client.
-        self.rules.attach.then_some(liveness)
+        ghost::liveness(self.rules)
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, _: Action, change: &Change<Node>) {

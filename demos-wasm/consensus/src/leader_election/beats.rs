@@ -1,7 +1,8 @@
 //! The beats of free play.
 
+use super::LeaderElection;
+use super::ghost::{believers, describe_leaders};
 use super::node::{Algorithm, Message, Node, Role, holder};
-use super::{LeaderElection, believers, describe_leaders};
 use crate::beats::{Step, is_active, obstacle};
 use demos_engine::figure::Moment;
 use demos_engine::prelude::Beat;

@@ -1,22 +1,25 @@
 //! Three ways to elect a leader: the bully algorithm (Garcia-Molina, “Elections in a Distributed Computing System”,
 //! 1982), the ring algorithm (Chang and Roberts, 1979), and a lease in a [store](demos_parts::store).
 //!
-//! [`node`] has the algorithms, and `scenarios` has the guided runs and missions. Every server that believes it is the
-//! leader counts as one, even if it is mistaken.
+//! [`node`] has the algorithms, `ghost` the invariants, and `scenarios` the guided runs and missions. Every server that
+//! believes it is the leader counts as one, even if it is mistaken.
 //!
 //! Not modeled: repairing the ring after a crash, and a replicated store.
 
 mod beats;
+mod ghost;
 pub mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
 
+pub use ghost::Reigns;
+
 use crate::beats::Step;
 use demos_engine::explore::{Bounds, Model};
 use demos_engine::figure::{
-    Demo, Info, Invariant, InvariantInfo, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values,
+    Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values,
 };
 use demos_engine::lesson::FaultTool;
 use demos_engine::lesson::{Mission, Pace};
@@ -41,104 +44,6 @@ pub struct LeaderElection {
     servers: u8,
     algorithm: Algorithm,
 }
-
-/// The ghost state: the history of leadership, which no server can see.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Reigns {
-    /// The leader of the current epoch. The epoch ends when that server steps down or its lease expires at the store.
-    /// This is tracked independently of epoch numbers and the store's records.
-    owner: Option<NodeId>,
-    /// The first two servers that were leaders in the same epoch.
-    shared: Option<(NodeId, NodeId)>,
-    /// The largest set of servers that acted as leader at the same time.
-    most: Vec<NodeId>,
-    /// The number of failed election attempts since there was last a leader.
-    in_vain: u32,
-}
-
-/// Returns the servers that currently believe they are the leader.
-fn believers(world: &World<Node>) -> Vec<NodeId> {
-    let believes = |&id: &NodeId| world.is_up(id) && world.node(id).process.role == Role::Leads;
-    world.ids().filter(believes).collect()
-}
-
-/// Returns the leader, if there is exactly one and every running server follows it.
-fn agreed_leader(world: &World<Node>) -> Option<NodeId> {
-    let &[leader] = &believers(world)[..] else { return None };
-    let mut servers = world.nodes().iter().filter(|node| node.up && node.process.role != Role::Stores);
-    servers.all(|node| node.process.leader == Some(leader)).then_some(leader)
-}
-
-/// Describes the current leaders, such as `S1 acts as leader` or `S1 and S3 act as leaders`.
-fn describe_leaders(believers: &[NodeId]) -> String {
-    match believers {
-        [] => "No server acts as leader".to_owned(),
-        [one] => format!("{one} acts as leader"),
-        [rest @ .., last] => {
-            let rest: Vec<String> = rest.iter().map(NodeId::to_string).collect();
-            format!("{} and {last} act as leaders", rest.join(", "))
-        }
-    }
-}
-
-impl Reigns {
-    fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
-        let (Some(id), Some(before)) = (change.node, &change.before) else { return };
-        let (now, believers) = (&world.node(id).process, believers(world));
-        if !believers.is_empty() {
-            self.in_vain = 0;
-        } else if matches!(action, Action::Fire(..)) && now.role != Role::Stores {
-            self.in_vain += 1;
-        }
-        if now.role == Role::Stores && matches!(action, Action::Fire(..)) {
-            self.owner = None;
-        }
-        for grant in change.sent.iter().filter(|sent| matches!(sent.message, Message::Granted(..))) {
-            self.appoint(grant.to, &believers);
-        }
-        if !believers.contains(&id) || (before.role, before.lease) == (now.role, now.lease) {
-            return;
-        }
-        if now.algorithm != Algorithm::Lease {
-            self.appoint(id, &believers);
-        }
-        if believers.len() > self.most.len() {
-            self.most = believers;
-        }
-    }
-
-    fn appoint(&mut self, next: NodeId, believers: &[NodeId]) {
-        if let Some(owner) =
-            self.owner.replace(next).filter(|owner| *owner != next && believers.contains(owner))
-        {
-            self.shared.get_or_insert((owner, next));
-        }
-    }
-}
-
-const INVARIANTS: [Invariant<Node, Reigns>; 2] = [
-    Invariant {
-        info: InvariantInfo {
-            name: "Leader uniqueness",
-            meaning: "at most one server acts as leader at a time",
-            source: "Garcia-Molina 1982, Assertion 1",
-        },
-        broken: |world, _, _| {
-            Some(believers(world)).filter(|all| all.len() > 1).map(|all| describe_leaders(&all))
-        },
-    },
-    Invariant {
-        info: InvariantInfo {
-            name: "One leader per epoch",
-            meaning: "no new leader is chosen until the previous one steps down or its lease expires in the store",
-            source: "Burrows 2006, §2.4",
-        },
-        broken: |_, reigns, _| {
-            let (first, second) = reigns.shared?;
-            Some(format!("{second} became leader before {first}’s epoch had ended"))
-        },
-    },
-];
 
 impl Demo for LeaderElection {
     type Process = Node;
@@ -197,15 +102,11 @@ impl Demo for LeaderElection {
     }
 
     fn invariants() -> &'static [Invariant<Node, Reigns>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Reigns>> {
-        Some(Liveness::new("all servers follow the same leader", 3_000, |world, _, _| {
-            agreed_leader(world)
-                .is_none()
-                .then(|| format!("the servers disagree. {}", describe_leaders(&believers(world))))
-        }))
+        Some(ghost::liveness())
     }
 
     fn observe(reigns: &mut Reigns, world: &World<Node>, action: Action, change: &Change<Node>) {

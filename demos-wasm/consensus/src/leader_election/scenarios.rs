@@ -1,8 +1,9 @@
 //! The guided runs and missions of the leader election demo. The narration adapts to the simulation's state, so each
 //! run works with every algorithm.
 
+use super::ghost::{agreed_leader, believers, describe_leaders};
 use super::node::Algorithm;
-use super::{LeaderElection, Options, agreed_leader, believers, describe_leaders};
+use super::{LeaderElection, Options};
 use demos_engine::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use demos_engine::sim::{Groups, Intervention, Links, NodeId, Record};

@@ -59,36 +59,6 @@ pub struct Lock {
     rules: Rules,
 }
 
-const INVARIANTS: [Invariant<Node, Truth>; 3] = [
-    Invariant::new(
-        "Token monotonicity",
-        "each grant of the lock has a higher token than all earlier grants",
-        "Burrows 2006, §2.4",
-        |_, truth, _| {
-            let (token, highest) = truth.granted.late?;
-            Some(format!("token {token} was granted after token {highest}"))
-        },
-    ),
-    Invariant::new(
-        "Write order",
-        "Storage accepts writes in the order in which their clients held the lock",
-        "Kleppmann 2016",
-        |_, truth, _| {
-            let evidence = "a write from an earlier lock holder was accepted after one from a later holder";
-            truth.written.late.map(|_| evidence.to_owned())
-        },
-    ),
-    Invariant::new(
-        "Durability of orders",
-        "a saved order is never overwritten",
-        "Kleppmann 2016",
-        |_, truth, _| {
-            let (order, by) = truth.lost?;
-            Some(format!("{by} overwrote an order from {}", order.till))
-        },
-    ),
-];
-
 /// The faults that a random search injects to delay a client until its lease expires.
 const DELAYS: &[Fault] = &[Fault::Freeze, Fault::Freeze, Fault::Freeze, Fault::Cut, Fault::Heal];
 
@@ -162,28 +132,11 @@ impl Demo for Lock {
     }
 
     fn invariants() -> &'static [Invariant<Node, Truth>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
-        let liveness = Liveness::new(
-            "every client saves a new order",
-            5_000,
-            |world: &World<Node>, _: &Truth, revision| {
-                let Node::File(_, file) = &world.node(FILE).process else { return None };
-                let has_saved = |client| {
-                    file.orders
-                        .iter()
-                        .any(|order| order.till == client && u64::from(order.token.0) > revision)
-                };
-                let starved = world.ids().find(|&id| id > FILE && !has_saved(id))?;
-                Some(format!("{starved} has not saved an order"))
-            },
-        );
-        Some(liveness.since(|world, _| match &world.node(LOCK).process {
-            Node::Lock(_, store) => store.revision().0.into(),
-            Node::File(..) | Node::Till(..) => 0,
-        }))
+        Some(ghost::liveness())
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, _: Action, change: &Change<Node>) {

@@ -3,8 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::node::{Ballot, Command, Node, Value, name};
-use demos_engine::sim::{Change, NodeId, World};
+use super::node::{Ballot, Command, Node, Rules, Value, name};
+use super::request;
+use demos_engine::figure::{Invariant, Liveness};
+use demos_engine::sim::{Change, Intervention, NodeId, World};
 
 /// The history of proposals, promises, and votes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
@@ -80,4 +82,35 @@ impl Votes {
             name(*value)
         ))
     }
+}
+
+pub(super) const INVARIANTS: [Invariant<Node, Votes>; 3] = [
+    Invariant::new("Agreement", "only a single value is chosen", "Lamport 2001, §2.1", |_, votes, _| {
+        votes.two_values()
+    }),
+    Invariant::new("Validity", "only a proposed value is chosen", "Lamport 2001, §2.1", |_, votes, _| {
+        votes.invented()
+    }),
+    Invariant::new(
+        "Adherence to promises",
+        "an acceptor never accepts a ballot lower than one that it has promised",
+        "Lamport 2001, §2.2, P1a",
+        |_, votes, _| votes.violation_message(),
+    ),
+];
+
+/// The progress that the protocol must make once faults stop.
+pub(super) fn liveness(rules: Rules) -> Option<Liveness<Node, Votes>> {
+    let claim = "every proposal completes and every server learns the chosen value";
+    let propose = |_: &World<Node>| vec![Intervention::Request(NodeId(0), request('a'))];
+    rules.backoff.then(|| Liveness::new(claim, 10_000, unfinished).after(propose))
+}
+
+/// Describes a server that is still proposing, or that has not learned the result.
+fn unfinished(world: &World<Node>, _: &Votes, _: u64) -> Option<String> {
+    world.servers().find_map(|id| match &world.node(id).process {
+        node if node.requested().is_some() => Some(format!("{id} is still retrying its proposal")),
+        node if node.chosen.is_none() => Some(format!("{id} has not learned a chosen value")),
+        _ => None,
+    })
 }

@@ -26,7 +26,7 @@ use demos_engine::figure::{
 use demos_engine::lesson::Mission;
 use demos_engine::prelude::Beat;
 use demos_engine::scene::{Fact, Scene};
-use demos_engine::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
+use demos_engine::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, World};
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
 use ghost::Votes;
@@ -76,33 +76,9 @@ pub struct Paxos {
     rules: Rules,
 }
 
-const INVARIANTS: [Invariant<Node, Votes>; 3] = [
-    Invariant::new("Agreement", "only a single value is chosen", "Lamport 2001, §2.1", |_, votes, _| {
-        votes.two_values()
-    }),
-    Invariant::new("Validity", "only a proposed value is chosen", "Lamport 2001, §2.1", |_, votes, _| {
-        votes.invented()
-    }),
-    Invariant::new(
-        "Adherence to promises",
-        "an acceptor never accepts a ballot lower than one that it has promised",
-        "Lamport 2001, §2.2, P1a",
-        |_, votes, _| votes.violation_message(),
-    ),
-];
-
 /// Returns the ID of the command that asks a server to propose `value`.
 fn request(value: Value) -> CommandId {
     CommandId::new(&value.to_string())
-}
-
-/// Describes a server that is still proposing, or that has not learned the result.
-fn unfinished(world: &World<Node>, _: &Votes, _: u64) -> Option<String> {
-    world.servers().find_map(|id| match &world.node(id).process {
-        node if node.requested().is_some() => Some(format!("{id} is still retrying its proposal")),
-        node if node.chosen.is_none() => Some(format!("{id} has not learned a chosen value")),
-        _ => None,
-    })
 }
 
 impl Demo for Paxos {
@@ -176,15 +152,13 @@ impl Demo for Paxos {
     }
 
     fn invariants() -> &'static [Invariant<Node, Votes>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     /// Returns the liveness property, or `None` if the retry delay is fixed. With a fixed delay, competing proposers
     /// can preempt each other forever, which is the livelock of §2.4.
     fn liveness(&self) -> Option<Liveness<Node, Votes>> {
-        let claim = "every proposal completes and every server learns the chosen value";
-        let propose = |_: &World<Node>| vec![Intervention::Request(NodeId(0), request('a'))];
-        self.rules.backoff.then(|| Liveness::new(claim, 10_000, unfinished).after(propose))
+        ghost::liveness(self.rules)
     }
 
     fn observe(votes: &mut Votes, world: &World<Node>, _: Action, change: &Change<Node>) {

@@ -65,50 +65,6 @@ pub struct ZooKeeper {
     tills: usize,
 }
 
-const INVARIANTS: [Invariant<Node, Truth>; 3] = [
-    Invariant::new(
-        "No thundering herd",
-        "deleting a znode wakes at most one client",
-        "Hunt and others 2010, §2.4",
-        |_, truth, _| {
-            (truth.most > 1)
-                .then(|| format!("{} clients were woken at once, but only one can get the lock", truth.most))
-        },
-    ),
-    Invariant::new(
-        "One znode per session",
-        "no session has two znodes in the queue, even if it retries a request",
-        "ZooKeeper 3.8, Recipes: “Recoverable Errors and the GUID”",
-        |world, _, _| {
-            let queue = world.node(SERVER).process.server()?.tree.children(QUEUE);
-            let is_second = |place: usize| {
-                let lease = queue[place].lease;
-                lease.is_some() && queue[..place].iter().any(|other| other.lease == lease)
-            };
-            let second = queue[(0..queue.len()).find(|place| is_second(*place))?];
-            Some(format!("{} owns a second znode, {}", second.value.as_ref()?, znode(&second.key)))
-        },
-    ),
-    Invariant::new(
-        "Expiry of ephemeral znodes",
-        "a client’s znode is deleted when its session expires",
-        "Hunt and others 2010, §2.1",
-        |world, _, _| {
-            let server = world.node(SERVER).process.server()?;
-            let owners: Vec<String> = server.clients.values().map(|client| client.id.to_string()).collect();
-            let queue = server.tree.children(QUEUE);
-            let left = queue
-                .into_iter()
-                .find(|place| place.value.as_ref().is_some_and(|owner| !owners.contains(owner)))?;
-            Some(format!(
-                "{}’s session has expired, but {} is still in the queue",
-                left.value.as_ref()?,
-                znode(&left.key)
-            ))
-        },
-    ),
-];
-
 impl Demo for ZooKeeper {
     type Process = Node;
     type GhostState = Truth;
@@ -186,21 +142,11 @@ impl Demo for ZooKeeper {
     }
 
     fn invariants() -> &'static [Invariant<Node, Truth>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
-        // Allow time for abandoned sessions to expire, and then for each client to hold the lock twice, for at most 1.5
-        // s each time.
-        let within = 3_000 * (self.tills as u64 + 1);
-        let liveness =
-            Liveness::new("every client acquires the lock", within, |world, truth: &Truth, first| {
-                truth.starved(world, first)
-            });
-        // Check liveness only if both rules are enabled, because otherwise an abandoned znode is expected to block the
-        // queue.
-        (self.rules.once && self.rules.ephemeral)
-            .then(|| liveness.since(|world, _| ghost::next_number(world)))
+        ghost::liveness(self.rules, self.tills as u64)
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, _: Action, change: &Change<Node>) {

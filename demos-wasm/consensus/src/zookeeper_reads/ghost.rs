@@ -1,8 +1,10 @@
 //! Ghost state for the invariants. It records which writes had been committed when the shop made each request, which no
 //! node can observe.
 
-use super::node::{LEADER, Message, Node, OFFICE, Phase, SHOP, Shop, Zxid};
-use demos_engine::sim::{Change, World};
+use super::RAISE;
+use super::node::{FOLLOWER, LEADER, Message, Node, OFFICE, Phase, Rules, SHOP, Shop, Zxid};
+use demos_engine::figure::{Invariant, Liveness};
+use demos_engine::sim::{Change, Intervention, World};
 
 /// The ghost state, which compares the shop's reads with the writes that preceded them.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
@@ -79,4 +81,41 @@ impl Truth {
             self.skipped.get_or_insert(last + 1);
         }
     }
+}
+
+pub(super) const INVARIANTS: [Invariant<Node, Truth>; 2] = [
+    Invariant::new(
+        "Transaction order",
+        "every server applies the same transactions in zxid order",
+        "Hunt and others 2010, §2.3",
+        |world, _, _| {
+            let [leader, follower] = [LEADER, FOLLOWER].map(|id| world.node(id).process.server());
+            let (leader, follower) = (&leader?.log, &follower?.log);
+            let place = (0..follower.len()).find(|&place| leader.get(place) != follower.get(place))?;
+            Some(format!(
+                "the follower has €{} as transaction {}, but the leader has no such transaction",
+                follower[place],
+                place + 1
+            ))
+        },
+    ),
+    Invariant::new(
+        "Freshness after a sync",
+        "a read after a sync reflects every write that was committed before the sync",
+        "Hunt and others 2010, §2.3",
+        |_, truth, _| {
+            let (read, there) = truth.after_sync.filter(|(read, there)| read < there)?;
+            Some(format!(
+                "the shop’s read was at transaction {read}, although transaction {there} was committed before the shop called sync"
+            ))
+        },
+    ),
+];
+
+/// The progress that the protocol must make once faults stop.
+pub(super) fn liveness(rules: Rules) -> Option<Liveness<Node, Truth>> {
+    // Issue one more write during the liveness check, to verify that the shop's watch still works.
+    let liveness = Liveness::new("the shop shows the latest price", 30_000, |world, _, _| lag(world))
+        .after(|_| vec![Intervention::Request(OFFICE, RAISE)]);
+    rules.order.then_some(liveness)
 }

@@ -31,7 +31,7 @@ use demos_engine::figure::{
 use demos_engine::lesson::{Mission, Pace};
 use demos_engine::prelude::Beat;
 use demos_engine::scene::{Color, Fact, Scene};
-use demos_engine::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
+use demos_engine::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use demos_engine::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
 use ghost::Truth;
@@ -66,35 +66,6 @@ options! {
 pub struct ZooKeeperReads {
     rules: Rules,
 }
-
-const INVARIANTS: [Invariant<Node, Truth>; 2] = [
-    Invariant::new(
-        "Transaction order",
-        "every server applies the same transactions in zxid order",
-        "Hunt and others 2010, §2.3",
-        |world, _, _| {
-            let [leader, follower] = [LEADER, FOLLOWER].map(|id| world.node(id).process.server());
-            let (leader, follower) = (&leader?.log, &follower?.log);
-            let place = (0..follower.len()).find(|&place| leader.get(place) != follower.get(place))?;
-            Some(format!(
-                "the follower has €{} as transaction {}, but the leader has no such transaction",
-                follower[place],
-                place + 1
-            ))
-        },
-    ),
-    Invariant::new(
-        "Freshness after a sync",
-        "a read after a sync reflects every write that was committed before the sync",
-        "Hunt and others 2010, §2.3",
-        |_, truth, _| {
-            let (read, there) = truth.after_sync.filter(|(read, there)| read < there)?;
-            Some(format!(
-                "the shop’s read was at transaction {read}, although transaction {there} was committed before the shop called sync"
-            ))
-        },
-    ),
-];
 
 impl Demo for ZooKeeperReads {
     type Process = Node;
@@ -170,15 +141,11 @@ impl Demo for ZooKeeperReads {
     }
 
     fn invariants() -> &'static [Invariant<Node, Truth>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
-        // Issue one more write during the liveness check, to verify that the shop's watch still works.
-        let liveness =
-            Liveness::new("the shop shows the latest price", 30_000, |world, _, _| ghost::lag(world))
-                .after(|_| vec![Intervention::Request(OFFICE, RAISE)]);
-        self.rules.order.then_some(liveness)
+        ghost::liveness(self.rules)
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, _: Action, change: &Change<Node>) {

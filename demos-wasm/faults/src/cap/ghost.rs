@@ -3,9 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::node::{Answer, Ask, Command, FIRST_PRICE, Node, Price};
+use super::{ANN, BEN, SET_12};
 use demos_engine::check::just_in_time::{Verdict, verdict_on};
 use demos_engine::check::linearizability::{History, Key, Kind, Outcome, Value};
-use demos_engine::sim::{Change, NodeId, World};
+use demos_engine::figure::{Invariant, Liveness};
+use demos_engine::sim::{Change, Intervention, NodeId, World};
 
 /// The key of the price in the history. The demo has no other keys.
 const PRICE: Key = Key(0);
@@ -131,4 +133,34 @@ impl Answers {
             }
         }
     }
+}
+
+pub(super) const INVARIANTS: [Invariant<Node, Answers>; 3] = [
+    Invariant::new(
+        "Linearizability",
+        "reads and writes behave as if there were a single copy of the price",
+        "Gilbert and Lynch 2002, §2.1",
+        |_, answers, _| answers.wrong.clone(),
+    ),
+    Invariant::new(
+        "Availability",
+        "every request that reaches a running server gets a result, even during a partition",
+        "Gilbert and Lynch 2002, §2.2",
+        |_, answers, _| answers.unanswered.clone(),
+    ),
+    Invariant::new(
+        "Validity",
+        "a server returns only prices that it has received",
+        "Gilbert and Lynch 2002, §3.1",
+        |_, answers, _| answers.guessed.clone(),
+    ),
+];
+
+/// The progress that the protocol must make once faults stop.
+pub(super) fn liveness() -> Liveness<Node, Answers> {
+    let liveness = Liveness::new("every request succeeds", 2_000, |world: &World<Node>, _, _| {
+        let has_failed = |id: &NodeId| matches!(world.node(*id).process.told, None | Some(Answer::Refused));
+        [ANN, BEN].into_iter().find(has_failed).map(|client| format!("{client}’s request has not succeeded"))
+    });
+    liveness.after(|_| vec![Intervention::Request(ANN, SET_12), Intervention::Request(BEN, super::PRICE)])
 }

@@ -27,7 +27,7 @@ use demos_engine::lesson::{Mission, Pace};
 use demos_engine::prelude::Beat;
 use demos_engine::scene::drawing::Color;
 use demos_engine::scene::{Fact, Scene};
-use demos_engine::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
+use demos_engine::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, World};
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
 use ghost::Answers;
@@ -65,27 +65,6 @@ options! {
         majority: bool = OptionSpec::rule("majority", "consult a majority of servers before responding"),
     }
 }
-
-const INVARIANTS: [Invariant<Node, Answers>; 3] = [
-    Invariant::new(
-        "Linearizability",
-        "reads and writes behave as if there were a single copy of the price",
-        "Gilbert and Lynch 2002, §2.1",
-        |_, answers, _| answers.wrong.clone(),
-    ),
-    Invariant::new(
-        "Availability",
-        "every request that reaches a running server gets a result, even during a partition",
-        "Gilbert and Lynch 2002, §2.2",
-        |_, answers, _| answers.unanswered.clone(),
-    ),
-    Invariant::new(
-        "Validity",
-        "a server returns only prices that it has received",
-        "Gilbert and Lynch 2002, §3.1",
-        |_, answers, _| answers.guessed.clone(),
-    ),
-];
 
 impl Demo for Cap {
     type Process = Node;
@@ -197,7 +176,7 @@ impl Demo for Cap {
     }
 
     fn invariants() -> &'static [Invariant<Node, Answers>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     fn undecided(answers: &Answers) -> Option<(usize, String)> {
@@ -205,15 +184,7 @@ impl Demo for Cap {
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Answers>> {
-        let liveness = Liveness::new("every request succeeds", 2_000, |world: &World<Node>, _, _| {
-            let has_failed =
-                |id: &NodeId| matches!(world.node(*id).process.told, None | Some(Answer::Refused));
-            [ANN, BEN]
-                .into_iter()
-                .find(has_failed)
-                .map(|client| format!("{client}’s request has not succeeded"))
-        });
-        Some(liveness.after(|_| vec![Intervention::Request(ANN, SET_12), Intervention::Request(BEN, PRICE)]))
+        Some(ghost::liveness())
     }
 
     fn observe(answers: &mut Answers, world: &World<Node>, action: Action, change: &Change<Node>) {

@@ -1,8 +1,8 @@
 //! Tests the CAP theorem by simulation. Tests shared by all demos are in `tests/every_demo.rs`.
 
-use super::ghost::Answers;
+use super::ghost::{Answers, INVARIANTS};
 use super::node::{Alone, Ask, FIRST_PRICE, Node, Rules};
-use super::{ANN, BEN, INVARIANTS, PRICE, SET_12};
+use super::{ANN, BEN, PRICE, SET_12};
 use crate::registered;
 use demos_engine::explore::{RunLength, find_stall};
 use demos_engine::figure::Settings;

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::node::{Message, Node};
+use demos_engine::figure::{Invariant, Liveness};
 use demos_engine::sim::{Action, Change, NodeId, TimerId, World};
 
 /// The timeouts that are compared, in milliseconds.
@@ -97,4 +98,50 @@ pub fn overlooked(world: &World<Node>) -> Option<(NodeId, NodeId)> {
     };
     let pairs = world.servers().flat_map(|watcher| world.servers().map(move |dead| (watcher, dead)));
     pairs.into_iter().find(is_overlooked)
+}
+
+pub(super) const INVARIANTS: [Invariant<Node, Truth>; 2] = [
+    Invariant::new(
+        "Completeness",
+        "every running server eventually suspects a crashed server",
+        "Chandra and Toueg 1996, §2",
+        |world, _, _| {
+            let (watcher, dead) = overlooked(world)?;
+            Some(format!("{watcher} will never detect that {dead} has crashed"))
+        },
+    ),
+    Invariant::new(
+        "Recovery from false suspicion",
+        "a suspicion is cleared when a message from the suspected server arrives",
+        "Chandra and Toueg 1996, §2",
+        |_, truth, _| {
+            let (watcher, heard) = truth.unforgiven?;
+            Some(format!("{watcher} has heard from {heard} but still suspects it"))
+        },
+    ),
+];
+
+/// The progress that the protocol must make once faults stop.
+pub(super) fn liveness() -> Liveness<Node, Truth> {
+    let liveness = Liveness::new(
+        "every server hears from and trusts every other server again",
+        3_000,
+        |world: &World<Node>, _: &Truth, since| {
+            let mut pairs =
+                world.servers().flat_map(|watcher| world.servers().map(move |peer| (watcher, peer)));
+            let (watcher, peer) = pairs.find(|&(watcher, peer)| {
+                let node = &world.node(watcher).process;
+                let is_still_suspected =
+                    node.suspects().any(|id| id == peer) && world.node(watcher).is_armed(TimerId(peer.0));
+                watcher != peer && (node.heard_at(peer) <= since || is_still_suspected)
+            })?;
+            Some(format!(
+                "{watcher} either has not heard from {peer} or suspects it despite a recent heartbeat"
+            ))
+        },
+    );
+    liveness.since(|world, _| {
+        let heard = |watcher| world.servers().map(move |peer| world.node(watcher).process.heard_at(peer));
+        world.servers().flat_map(heard).max().unwrap_or(0)
+    })
 }

@@ -28,10 +28,10 @@ use demos_engine::options;
 use demos_engine::prelude::Beat;
 use demos_engine::scene::drawing::Color;
 use demos_engine::scene::{Fact, Scene};
-use demos_engine::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, TimerId, World};
+use demos_engine::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, World};
 use demos_engine::view::diagram::Lane;
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
-use ghost::{Truth, overlooked};
+use ghost::Truth;
 use node::{Detector, Message, Node, Rules};
 
 /// The server whose detector the guided runs follow.
@@ -62,27 +62,6 @@ pub struct FailureDetector {
     slow: u8,
     has_curtain: bool,
 }
-
-const INVARIANTS: [Invariant<Node, Truth>; 2] = [
-    Invariant::new(
-        "Completeness",
-        "every running server eventually suspects a crashed server",
-        "Chandra and Toueg 1996, §2",
-        |world, _, _| {
-            let (watcher, dead) = overlooked(world)?;
-            Some(format!("{watcher} will never detect that {dead} has crashed"))
-        },
-    ),
-    Invariant::new(
-        "Recovery from false suspicion",
-        "a suspicion is cleared when a message from the suspected server arrives",
-        "Chandra and Toueg 1996, §2",
-        |_, truth, _| {
-            let (watcher, heard) = truth.unforgiven?;
-            Some(format!("{watcher} has heard from {heard} but still suspects it"))
-        },
-    ),
-];
 
 impl Demo for FailureDetector {
     type Process = Node;
@@ -151,32 +130,12 @@ impl Demo for FailureDetector {
     }
 
     fn invariants() -> &'static [Invariant<Node, Truth>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     /// The liveness property: no false alarm is permanent. Slow messages can cause a temporary false alarm at any time.
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
-        let liveness = Liveness::new(
-            "every server hears from and trusts every other server again",
-            3_000,
-            |world: &World<Node>, _: &Truth, since| {
-                let mut pairs =
-                    world.servers().flat_map(|watcher| world.servers().map(move |peer| (watcher, peer)));
-                let (watcher, peer) = pairs.find(|&(watcher, peer)| {
-                    let node = &world.node(watcher).process;
-                    let is_still_suspected =
-                        node.suspects().any(|id| id == peer) && world.node(watcher).is_armed(TimerId(peer.0));
-                    watcher != peer && (node.heard_at(peer) <= since || is_still_suspected)
-                })?;
-                Some(format!(
-                    "{watcher} either has not heard from {peer} or suspects it despite a recent heartbeat"
-                ))
-            },
-        );
-        Some(liveness.since(|world, _| {
-            let heard = |watcher| world.servers().map(move |peer| world.node(watcher).process.heard_at(peer));
-            world.servers().flat_map(heard).max().unwrap_or(0)
-        }))
+        Some(ghost::liveness())
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, action: Action, change: &Change<Node>) {

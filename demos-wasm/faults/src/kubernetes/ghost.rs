@@ -2,7 +2,8 @@
 
 use std::hash::{Hash, Hasher};
 
-use super::node::{API, CONTROLLER, Command, MACHINES, Message, Node, Pod, PodName, Revision};
+use super::node::{API, CONTROLLER, Command, MACHINES, Message, Node, Pod, PodName, Revision, Rules};
+use demos_engine::figure::{Invariant, Liveness};
 use demos_engine::sim::{Change, NodeId, World};
 
 /// An interval in which a machine ran a pod. Times are in milliseconds and are taken from the nodes' local clocks.
@@ -139,4 +140,36 @@ impl Truth {
             self.unwanted.get_or_insert(name);
         }
     }
+}
+
+pub(super) const INVARIANTS: [Invariant<Node, Truth>; 3] = [
+    Invariant::new(
+        "Unique pod identity",
+        "no two nodes run a pod with the same name, unless that pod was force-deleted",
+        "Kubernetes, Force Delete StatefulSet Pods",
+        |_, truth, _| truth.doubled.map(|name| format!("{name} ran on two nodes at the same time")),
+    ),
+    Invariant::new(
+        "No lost updates",
+        "every update to a pod is based on its latest version",
+        "Kubernetes, API Conventions, Concurrency Control",
+        |_, truth, _| {
+            let (id, name) = truth.lost?;
+            Some(format!("{id} overwrote a change to {name} that it had not seen"))
+        },
+    ),
+    Invariant::new(
+        "Convergence",
+        "a controller with an up-to-date cache works toward the desired state",
+        "Kubernetes, Controllers",
+        |world, _, _| idle(world),
+    ),
+];
+
+/// The progress that the protocol must make once faults stop.
+pub(super) fn liveness(rules: Rules) -> Option<Liveness<Node, Truth>> {
+    // Liveness is checked only if the `compare` rule is on, because the controller is expected to stall without
+    // periodic reconciliation.
+    let claim = "exactly the desired number of pods is running and ready";
+    rules.compare.then(|| Liveness::new(claim, 30_000, |world, _, _| divergence(world)))
 }

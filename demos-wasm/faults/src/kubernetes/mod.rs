@@ -79,30 +79,6 @@ pub struct Kubernetes {
     rules: Rules,
 }
 
-const INVARIANTS: [Invariant<Node, Truth>; 3] = [
-    Invariant::new(
-        "Unique pod identity",
-        "no two nodes run a pod with the same name, unless that pod was force-deleted",
-        "Kubernetes, Force Delete StatefulSet Pods",
-        |_, truth, _| truth.doubled.map(|name| format!("{name} ran on two nodes at the same time")),
-    ),
-    Invariant::new(
-        "No lost updates",
-        "every update to a pod is based on its latest version",
-        "Kubernetes, API Conventions, Concurrency Control",
-        |_, truth, _| {
-            let (id, name) = truth.lost?;
-            Some(format!("{id} overwrote a change to {name} that it had not seen"))
-        },
-    ),
-    Invariant::new(
-        "Convergence",
-        "a controller with an up-to-date cache works toward the desired state",
-        "Kubernetes, Controllers",
-        |world, _, _| ghost::idle(world),
-    ),
-];
-
 impl Demo for Kubernetes {
     type Process = Node;
     type GhostState = Truth;
@@ -189,14 +165,11 @@ impl Demo for Kubernetes {
     }
 
     fn invariants() -> &'static [Invariant<Node, Truth>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
-        // Liveness is checked only if the `compare` rule is on, because the controller is expected to stall without
-        // periodic reconciliation.
-        let claim = "exactly the desired number of pods is running and ready";
-        self.rules.compare.then(|| Liveness::new(claim, 30_000, |world, _, _| ghost::divergence(world)))
+        ghost::liveness(self.rules)
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, _: Action, change: &Change<Node>) {

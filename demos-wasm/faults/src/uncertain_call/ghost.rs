@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::node::{Buyer, Disk, Message, Node, PAYMENT, RequestId, SHOP, Shop};
-use demos_engine::sim::{Action, Change, World};
+use super::node::{Buyer, Disk, Message, Node, PAYMENT, PRICE, RequestId, Rules, SHOP, Shop};
+use demos_engine::figure::{Invariant, Liveness};
+use demos_engine::sim::{Action, Change, CommandId, Intervention, World};
 
 /// The facts about past payments that are needed by the invariants and guided runs but are not stored on any node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
@@ -118,4 +119,41 @@ pub fn fate(world: &World<Node>, truth: &Truth, buyer: Buyer) -> &'static str {
         Fate::RequestInFlight => "unpaid: request in flight",
         Fate::RequestLost => "unpaid: request lost",
     }
+}
+
+pub(super) const INVARIANTS: [Invariant<Node, Truth>; 2] = [
+    Invariant::new(
+        "At-most-once payment",
+        "no customer is charged twice for one order",
+        "Birrell and Nelson 1984, §3",
+        |world, _, _| {
+            let (buyer, lamps) = paid(world).find(|(_, lamps)| *lamps > 1)?;
+            Some(format!("{buyer} was charged €{} for a €{PRICE} lamp", lamps * PRICE))
+        },
+    ),
+    Invariant::new(
+        "Durability of payments",
+        "every confirmed order has a charge in the ledger",
+        "Birrell and Nelson 1984, §3",
+        |world, truth, _| {
+            let buyer = truth.thanked().find(|buyer| paid(world).all(|(other, _)| other != *buyer))?;
+            Some(format!("{buyer}’s order was confirmed, but the ledger has no charge for it"))
+        },
+    ),
+];
+
+/// The progress that the protocol must make once faults stop.
+pub(super) fn liveness(rules: Rules) -> Liveness<Node, Truth> {
+    // Allow enough time for a retry storm to end once customers stop arriving. Each customer takes 40 ms to arrive
+    // and causes at most 48 ms of work.
+    let drained = 2_000 + 90 * u64::from(rules.buyers);
+    let liveness =
+        Liveness::new("a new order is paid and confirmed", 2 * drained, |world, truth: &Truth, before| {
+            let newest = shop(world)?.orders().checked_sub(1).filter(|newest| u64::from(*newest) >= before);
+            let is_confirmed = truth.thanked().any(|buyer| Some(buyer.0) == newest);
+            (!is_confirmed).then(|| "the newest order has not been confirmed".to_owned())
+        });
+    liveness
+        .since(|world, _| shop(world).map_or(0, |shop| shop.orders().into()))
+        .after(|_| vec![Intervention::Request(SHOP, CommandId::USUAL)])
 }

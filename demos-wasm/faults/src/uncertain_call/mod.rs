@@ -25,11 +25,11 @@ use demos_engine::lesson::Mission;
 use demos_engine::prelude::Beat;
 use demos_engine::scene::drawing::Color;
 use demos_engine::scene::{Fact, Scene};
-use demos_engine::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
+use demos_engine::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, World};
 use demos_engine::view::diagram::Lane;
 use demos_engine::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
-use ghost::{Truth, paid, shop};
+use ghost::Truth;
 use node::{BUYER, Buyer, Message, Node, PAYMENT, PRICE, Payment, Purse, Retry, Rules, SHOP, Shop};
 
 /// The maximum number of customers to list by name.
@@ -63,27 +63,6 @@ choices! {
 pub struct UncertainCall {
     rules: Rules,
 }
-
-const INVARIANTS: [Invariant<Node, Truth>; 2] = [
-    Invariant::new(
-        "At-most-once payment",
-        "no customer is charged twice for one order",
-        "Birrell and Nelson 1984, §3",
-        |world, _, _| {
-            let (buyer, lamps) = paid(world).find(|(_, lamps)| *lamps > 1)?;
-            Some(format!("{buyer} was charged €{} for a €{PRICE} lamp", lamps * PRICE))
-        },
-    ),
-    Invariant::new(
-        "Durability of payments",
-        "every confirmed order has a charge in the ledger",
-        "Birrell and Nelson 1984, §3",
-        |world, truth, _| {
-            let buyer = truth.thanked().find(|buyer| paid(world).all(|(other, _)| other != *buyer))?;
-            Some(format!("{buyer}’s order was confirmed, but the ledger has no charge for it"))
-        },
-    ),
-];
 
 impl Demo for UncertainCall {
     type Process = Node;
@@ -140,28 +119,11 @@ impl Demo for UncertainCall {
     }
 
     fn invariants() -> &'static [Invariant<Node, Truth>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
-        // Allow enough time for a retry storm to end once customers stop arriving. Each customer takes 40 ms to arrive
-        // and causes at most 48 ms of work.
-        let drained = 2_000 + 90 * u64::from(self.rules.buyers);
-        let liveness = Liveness::new(
-            "a new order is paid and confirmed",
-            2 * drained,
-            |world, truth: &Truth, before| {
-                let newest =
-                    shop(world)?.orders().checked_sub(1).filter(|newest| u64::from(*newest) >= before);
-                let is_confirmed = truth.thanked().any(|buyer| Some(buyer.0) == newest);
-                (!is_confirmed).then(|| "the newest order has not been confirmed".to_owned())
-            },
-        );
-        Some(
-            liveness
-                .since(|world, _| shop(world).map_or(0, |shop| shop.orders().into()))
-                .after(|_| vec![Intervention::Request(SHOP, CommandId::USUAL)]),
-        )
+        Some(ghost::liveness(self.rules))
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, action: Action, change: &Change<Node>) {

@@ -4,6 +4,7 @@ use std::cmp::Ordering;
 
 use super::node::clock::Vector;
 use super::node::{Command, Message, Node};
+use demos_engine::figure::{Invariant, Liveness};
 use demos_engine::sim::{Change, NodeId, World};
 
 /// The kind of an event.
@@ -157,4 +158,17 @@ impl GhostState {
             (!is_merged).then(|| format!("{to} has not merged {} from {}", event.timestamp, event.process))
         })
     }
+}
+
+pub(super) const INVARIANTS: &[Invariant<Node, GhostState>] = &[Invariant::new(
+    "Vectors match causality",
+    "one event’s vector is less than another’s if and only if the first event happened before the second",
+    "Mattern 1989, theorem 10",
+    |_, ghost, _| ghost.violation(),
+)];
+
+/// The progress that the protocol must make once faults stop.
+pub(super) fn liveness() -> Liveness<Node, GhostState> {
+    let claim = "every message has been merged into its receiver’s clock";
+    Liveness::new(claim, 1_000, |world, ghost: &GhostState, _| ghost.unmerged_message(world))
 }

@@ -51,13 +51,6 @@ options! {
     }
 }
 
-const INVARIANTS: &[Invariant<Node, GhostState>] = &[Invariant::new(
-    "Vectors match causality",
-    "one event’s vector is less than another’s if and only if the first event happened before the second",
-    "Mattern 1989, theorem 10",
-    |_, ghost, _| ghost.violation(),
-)];
-
 /// Marks the step of an event in the event log.
 #[derive(PartialEq, Eq)]
 struct Ticked;
@@ -133,12 +126,11 @@ impl Demo for VectorClocks {
     }
 
     fn invariants() -> &'static [Invariant<Node, GhostState>] {
-        INVARIANTS
+        ghost::INVARIANTS
     }
 
     fn liveness(&self) -> Option<Liveness<Node, GhostState>> {
-        let claim = "every message has been merged into its receiver’s clock";
-        Some(Liveness::new(claim, 1_000, |world, ghost: &GhostState, _| ghost.unmerged_message(world)))
+        Some(ghost::liveness())
     }
 
     fn observe(ghost: &mut GhostState, world: &World<Node>, _: Action, change: &Change<Node>) {

@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use super::ghost::counterexample::Counterexample;
-use super::ghost::{GhostState, LAWS, value_is_meant};
+use super::ghost::{self, GhostState, LAWS, value_is_meant};
 use super::node::kind::{Breach, Replication, Rules};
 use super::node::message::Message;
 use super::node::payload::Element;
@@ -213,17 +213,7 @@ impl Demo for Crdt {
     }
 
     fn liveness(&self) -> Option<Liveness<Replica, GhostState>> {
-        let Config { rules, replication, .. } = self.config;
-        let is_unsound = |&breach: &Breach| rules.lacks(breach) && breach.concerns(rules.kind, replication);
-        // Allow two gossip rounds: one to deliver every update, and one more in case the last fault cut a round short.
-        let within = 2 * self.config.gossip.end() + 1_000;
-        (!Breach::ALL.iter().any(is_unsound)).then(|| {
-            Liveness::new(
-                "every replica receives every update, and all replicas converge",
-                within,
-                divergence,
-            )
-        })
+        ghost::liveness(&self.config)
     }
 
     /// The scene doesn't use the facts that are recorded by default.
@@ -343,16 +333,4 @@ impl Demo for Crdt {
     }
 
     demos_parts::forward_old_names!(asks, bench, HOLDINGS);
-}
-
-/// Describes a replica that lacks an update or differs from the first replica.
-fn divergence(world: &World<Replica>, ghost: &GhostState, _: u64) -> Option<String> {
-    let state = |id| world.node(id).process.payload();
-    world.ids().find_map(|id| {
-        let seen = ghost.seen(id)?;
-        match ghost.records().iter().find(|record| !seen.contains(record.dot)) {
-            Some(missing) => Some(format!("{id} lacks update {}", missing.dot)),
-            None => (state(id) != state(NodeId(0))).then(|| format!("{id} differs from S1")),
-        }
-    })
 }

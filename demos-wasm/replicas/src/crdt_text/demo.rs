@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::ghost::{GhostState, LAWS};
+use super::ghost::{self, GhostState, LAWS};
 use super::node::document::{Algorithm, Edit, Insertion};
 use super::node::{Config, Key, Message, Replica, Stroke, words};
 use super::scene::{self, text_box, tree};
@@ -142,11 +142,7 @@ impl Demo for CrdtText {
     }
 
     fn liveness(&self) -> Option<Liveness<Replica, GhostState>> {
-        let unmet = |world: &World<Replica>, ghost: &GhostState, _| {
-            let behind = world.ids().find(|&id| world.node(id).process.count() < ghost.operations())?;
-            Some(format!("{behind} has not applied all {} operations", ghost.operations()))
-        };
-        Some(Liveness::new("every editor applies every operation", 3 * self.config.gossip.end(), unmet))
+        Some(ghost::liveness(&self.config))
     }
 
     /// The scene doesn't use the facts that are recorded by default.

@@ -4,9 +4,9 @@
 //! each replica and where each character was typed, without trusting the replicas or the contents of operations.
 
 use super::node::document::{Edit, Element, find};
-use super::node::{Key, Message, Replica, Stroke};
+use super::node::{Config, Key, Message, Replica, Stroke};
 use crate::crdt::{Context, Dot};
-use demos_engine::figure::{Invariant, InvariantInfo};
+use demos_engine::figure::{Invariant, InvariantInfo, Liveness};
 use demos_engine::sim::{Action, Change, Envelope, NodeId, World};
 
 /// The ghost state's record of a broadcast operation.
@@ -282,4 +282,13 @@ fn find_interleaving(elements: &[Element], ghost: &GhostState, is_backwards: boo
         }
     }
     None
+}
+
+/// The progress that the protocol must make once faults stop.
+pub(super) fn liveness(config: &Config) -> Liveness<Replica, GhostState> {
+    let unmet = |world: &World<Replica>, ghost: &GhostState, _| {
+        let behind = world.ids().find(|&id| world.node(id).process.count() < ghost.operations())?;
+        Some(format!("{behind} has not applied all {} operations", ghost.operations()))
+    };
+    Liveness::new("every editor applies every operation", 3 * config.gossip.end(), unmet)
 }

@@ -25,7 +25,7 @@ use demos_engine::figure::{
 use demos_engine::lesson::Mission;
 use demos_engine::prelude::Beat;
 use demos_engine::scene::{Color, Fact, Scene};
-use demos_engine::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
+use demos_engine::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 use demos_engine::{choices, options};
 use ghost::Seen;
@@ -91,40 +91,6 @@ options! {
             "when to show the Merkle trees: never (hidden), always (below), or only during a comparison (instead)",
         ),
     }
-}
-
-const INVARIANTS: [Invariant<Node, Seen>; 3] = [
-    Invariant::new(
-        "Quorum overlap",
-        "every read quorum includes a replica that acknowledged the latest write",
-        "DeCandia et al. 2007, §4.5",
-        |_, seen, _| seen.apart.clone(),
-    ),
-    Invariant::new(
-        "Linearizability",
-        "reads and writes behave as if there were a single copy of the data",
-        "Herlihy and Wing 1990, §2",
-        |_, seen, _| seen.wrong.clone(),
-    ),
-    Invariant::new(
-        "Convergence",
-        "after a complete comparison, both replicas have every write that either one had beforehand",
-        "DeCandia et al. 2007, §4.7",
-        |_, seen, _| seen.comparisons.unequal.clone(),
-    ),
-];
-
-/// Describes the liveness condition that is still unmet, if any.
-fn unmet(world: &World<Node>, _: &Seen, _: u64) -> Option<String> {
-    let node = |id| &world.node(id).process;
-    if let Some(client) = [ANN, BEN].into_iter().find(|&id| node(id).told.is_none()) {
-        return Some(format!("{client} is still waiting for a quorum"));
-    }
-    if !node(HELPER).disk.hints.is_empty() {
-        return Some(format!("{HELPER} still holds a hinted write"));
-    }
-    let diverged = OWNERS.into_iter().find(|&id| node(id).disk.entries != node(OWNERS[0]).disk.entries);
-    diverged.map(|id| format!("{id} and {} have different data", OWNERS[0]))
 }
 
 impl Demo for Quorum {
@@ -202,7 +168,7 @@ impl Demo for Quorum {
     }
 
     fn invariants() -> &'static [Invariant<Node, Seen>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     fn undecided(seen: &Seen) -> Option<(usize, String)> {
@@ -210,13 +176,7 @@ impl Demo for Quorum {
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Seen>> {
-        let requests = |_: &World<Node>| {
-            vec![Intervention::Request(ANN, OFFICE), Intervention::Request(BEN, READ_ADDRESS)]
-        };
-        Some(
-            Liveness::new("reads and writes complete, and the replicas converge", 8_000, unmet)
-                .after(requests),
-        )
+        Some(ghost::liveness())
     }
 
     fn observe(seen: &mut Seen, world: &World<Node>, action: Action, change: &Change<Node>) {

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::INVARIANTS;
-use super::ghost::Seen;
+use super::ghost::{INVARIANTS, Seen};
 use super::node::{Address, Entry, Message, Node, Rules};
 use crate::registered;
 use demos_engine::conformance::cases;

@@ -2,9 +2,10 @@
 //!
 //! A beat's topic is the number of its request.
 
+use super::ghost::holders;
 use super::node::{Command, Message, Node, Order, Reply, Rules, Way, near, told};
 use super::scene::facts::{Event, Kind};
-use super::{ANN, BEN, READ_ORDERS, Replication, holders};
+use super::{ANN, BEN, READ_ORDERS, Replication};
 use crate::waiting::{self, Network, TIMER, wait_for};
 use demos_engine::figure::Moment;
 use demos_engine::prelude::Beat;

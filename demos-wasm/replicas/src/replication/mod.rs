@@ -1,19 +1,20 @@
 //! A demo that stores a log of orders on three replicas, in five replication modes: asynchronous, semi-synchronous,
 //! synchronous, multi-leader and leaderless.
 //!
-//! [`node`] is the protocol, and [`Told`] is the ghost state. `scene` draws the demo, and `scenarios` has the guided
+//! [`node`] is the protocol, and `ghost` is the ghost state. `scene` draws the demo, and `scenarios` has the guided
 //! runs and missions.
 //!
 //! Not modeled: incremental log replication (`raft-log`) and conflicting writes (`version-vectors`, `crdt`).
 
 mod beats;
+mod ghost;
 pub mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
 
-use std::collections::{BTreeMap, BTreeSet};
+pub use ghost::Told;
 
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
 use demos_engine::figure::{
@@ -23,7 +24,7 @@ use demos_engine::lesson::{Mission, Pace};
 use demos_engine::options;
 use demos_engine::prelude::Beat;
 use demos_engine::scene::{Color, Fact, Scene};
-use demos_engine::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
+use demos_engine::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, World};
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 use node::{Command, Customer, Message, Node, Order, Reply, Rules, Way, told};
 
@@ -45,113 +46,6 @@ options! {
 #[derive(Debug, Clone)]
 pub struct Replication {
     rules: Rules,
-}
-
-/// The ghost state: the responses that clients received.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Told {
-    /// The orders that were acknowledged to their clients.
-    confirmed: BTreeSet<Order>,
-    /// The orders that each pending read must return: the client's own orders that were acknowledged before the read
-    /// began.
-    owed: BTreeMap<NodeId, Vec<Order>>,
-    /// The first violation of read-your-writes.
-    missing: Option<String>,
-}
-
-/// Returns the running replicas that accept orders. In the single-leader modes, only the leader of the latest epoch
-/// counts.
-fn leaders(world: &World<Node>) -> Vec<NodeId> {
-    let server = |id: &NodeId| &world.node(*id).process;
-    let latest = world.servers().map(|id| server(&id).epoch()).max();
-    let leads = |id: &NodeId| {
-        let is_latest = !server(id).rules.way.has_leader() || Some(server(id).epoch()) == latest;
-        world.is_up(*id) && server(id).copies.is_some() && is_latest
-    };
-    world.servers().filter(leads).collect()
-}
-
-/// Returns the replicas that have `order` on disk, whether or not they are running.
-fn holders(world: &World<Node>, order: Order) -> impl Iterator<Item = NodeId> {
-    world.servers().filter(move |&id| world.node(id).disk.orders().contains(&order))
-}
-
-impl Told {
-    /// Returns the acknowledged orders that no running replica has.
-    fn unavailable(&self, world: &World<Node>) -> Vec<Order> {
-        let is_unavailable = |order: &Order| !holders(world, *order).any(|id| world.is_up(id));
-        self.confirmed.iter().copied().filter(is_unavailable).collect()
-    }
-
-    /// Returns the acknowledged orders that are on no disk, or only on crashed replicas whose logs a new single leader
-    /// will overwrite.
-    fn lost(&self, world: &World<Node>) -> Vec<Order> {
-        let will_overwrite = world.node(ANN).process.rules.way.has_leader() && !leaders(world).is_empty();
-        let mut lost = self.unavailable(world);
-        lost.retain(|&order| will_overwrite || holders(world, order).next().is_none());
-        lost
-    }
-
-    fn observe(&mut self, change: &Change<Node>) {
-        let Some(id) = change.node else { return };
-        if let Some(Command::Look(_)) = change.command {
-            let own = self.confirmed.iter().filter(|order| order.by == id);
-            self.owed.insert(id, own.copied().collect());
-        }
-        for reply in &change.replies {
-            match reply {
-                Reply::Confirmed(order) => {
-                    self.confirmed.insert(*order);
-                }
-                Reply::Orders(seen) => {
-                    let owed = self.owed.remove(&id).unwrap_or_default();
-                    let missing: Vec<Order> =
-                        owed.into_iter().filter(|order| !seen.contains(order)).collect();
-                    if self.missing.is_none() && !missing.is_empty() {
-                        let missing = told(&missing);
-                        self.missing = Some(format!(
-                            "{id}’s read missed {missing}, which had already been acknowledged"
-                        ));
-                    }
-                }
-            }
-        }
-    }
-}
-
-const INVARIANTS: [Invariant<Node, Told>; 2] = [
-    Invariant::new(
-        "Durability",
-        "an acknowledged order is never lost",
-        "Liskov and Cowling 2012, §8.1",
-        |world, ghost, _| {
-            let lost = ghost.lost(world);
-            (!lost.is_empty())
-                .then(|| format!("the replicas acknowledged {} and then lost the data", told(&lost)))
-        },
-    ),
-    Invariant::new(
-        "Read your writes",
-        "a client’s read returns all of its own acknowledged orders",
-        "Terry et al. 1994, §3.1",
-        |_, ghost, _| ghost.missing.clone(),
-    ),
-];
-
-/// Describes the liveness condition that is still unmet, if any. `before` is the number of orders that had been
-/// acknowledged when the faults stopped.
-fn unmet(world: &World<Node>, ghost: &Told, before: u64) -> Option<String> {
-    let is_waiting =
-        |id: &NodeId| world.node(*id).process.customer.as_ref().is_some_and(|client| !client.open.is_empty());
-    if let Some(client) = world.ids().find(is_waiting) {
-        return Some(format!("{client} is still waiting for an acknowledgment"));
-    }
-    if ghost.confirmed.len() as u64 <= before {
-        return Some("no new order was acknowledged".to_owned());
-    }
-    let orders = |id| world.node(id).disk.orders().iter().collect::<BTreeSet<_>>();
-    let diverged = world.servers().find(|&id| orders(id) != orders(NodeId(0)));
-    diverged.map(|id| format!("{id} and S1 have different orders"))
 }
 
 impl Demo for Replication {
@@ -235,14 +129,11 @@ impl Demo for Replication {
     }
 
     fn invariants() -> &'static [Invariant<Node, Told>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Told>> {
-        let liveness = Liveness::new("new orders are acknowledged and reach every replica", 5_000, unmet)
-            .since(|_, ghost| ghost.confirmed.len() as u64)
-            .after(|_| vec![Intervention::Request(ANN, ORDER), Intervention::Request(BEN, ORDER)]);
-        Some(liveness)
+        Some(ghost::liveness())
     }
 
     fn observe(ghost: &mut Told, _: &World<Node>, _: Action, change: &Change<Node>) {

@@ -1,7 +1,8 @@
 //! Guided runs and missions. The narration is computed from the run, because readers can change the replication mode.
 
+use super::ghost::leaders;
 use super::node::{Message, Order, Reply, Way, near, told};
-use super::{ANN, BEN, ORDER, Options, READ_ORDERS, Replication, leaders};
+use super::{ANN, BEN, ORDER, Options, READ_ORDERS, Replication};
 use demos_engine::figure::{Cue, MissionOf, NowOf, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use demos_engine::sim::{EventKind, Intervention, Links, NodeId, Record};

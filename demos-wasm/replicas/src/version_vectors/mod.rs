@@ -87,27 +87,6 @@ options! {
     }
 }
 
-const INVARIANTS: [Invariant<Node, GhostState>; 3] = [
-    Invariant::new(
-        "No lost updates",
-        "a version is discarded only if the writer of a surviving version had seen it",
-        "DeCandia et al., SOSP 2007, §4.4",
-        |_, ghost, _| ghost.lost.clone(),
-    ),
-    Invariant::new(
-        "No false conflicts",
-        "a version is never kept as a sibling of one that supersedes it",
-        "Preguiça et al., arXiv:1011.5808, 2010",
-        |_, ghost, _| ghost.kept.clone(),
-    ),
-    Invariant::new(
-        "Vectors match causality",
-        "one version dominates another if and only if its writer had seen the other version",
-        "Parker et al., IEEE TSE SE-9(3), 1983",
-        |_, ghost, _| ghost.misordered.clone(),
-    ),
-];
-
 /// The cart actions in button order, each with the name that identifies it in shared links.
 const CART_ACTIONS: [(&str, Deed); 13] = [
     ("add-milk", Deed::Add(Item::Milk)),
@@ -214,19 +193,11 @@ impl Demo for VersionVectors {
     }
 
     fn invariants() -> &'static [Invariant<Node, GhostState>] {
-        &INVARIANTS
+        &ghost::INVARIANTS
     }
 
     fn liveness(&self) -> Option<Liveness<Node, GhostState>> {
-        // Only dotted version vectors are checked for liveness, because the other mechanisms lose writes or diverge by
-        // design.
-        (self.mechanism == Mechanism::Dotted).then(|| {
-            Liveness::new(
-                "every server has every acknowledged write, or one that supersedes it",
-                2_000,
-                missing_write,
-            )
-        })
+        ghost::liveness(self.mechanism)
     }
 
     /// The scene doesn't use the facts that are recorded by default.
@@ -356,16 +327,6 @@ impl VersionVectors {
 /// contents.
 fn contents(siblings: &Siblings) -> String {
     if siblings.versions.len() > 1 { siblings.count() } else { scene::notation::cart(&siblings.union()) }
-}
-
-/// Describes a server that lacks an acknowledged write.
-fn missing_write(world: &World<Node>, ghost: &GhostState, _: u64) -> Option<String> {
-    world.servers().find_map(|server| {
-        let versions = &world.node(server).process.state.siblings().versions;
-        let is_missing =
-            |write: &&Mark| !versions.iter().any(|version| ghost.has_seen(version.mark, **write));
-        ghost.stored.iter().find(is_missing).map(|write| format!("{server} lacks {}", ghost.name(*write)))
-    })
 }
 
 /// Returns the label of the button that performs an action through `server`.

@@ -1,7 +1,8 @@
 //! Records the changes of leadership, and draws them as a timeline with the faults and timeouts that caused them.
 
+use crate::leader_election::LeaderElection;
+use crate::leader_election::ghost::believers;
 use crate::leader_election::node::{Node, Role, holder};
-use crate::leader_election::{LeaderElection, believers};
 use demos_engine::figure::Moment;
 use demos_engine::order::in_order;
 use demos_engine::scene::drawing::{Color, Drawing, Icon, Rect, Side, Style, Token};

@@ -2,8 +2,9 @@
 
 pub(super) mod history;
 
+use super::LeaderElection;
+use super::ghost::{believers, describe_leaders};
 use super::node::{Algorithm, Message, Role, holder};
-use super::{LeaderElection, believers, describe_leaders};
 use demos_engine::figure::Moment;
 use demos_engine::scene::Scene;
 use demos_engine::scene::drawing::{

@@ -13,8 +13,8 @@ use super::node::context::{Context, Dot};
 use super::node::kind::{Breach, Replication, Request, Rules};
 use super::node::message::Message;
 use super::node::payload::Payload;
-use super::node::{Replica, Reply, words};
-use demos_engine::figure::Invariant;
+use super::node::{Config, Replica, Reply, words};
+use demos_engine::figure::{Invariant, Liveness};
 use demos_engine::sim::{Action, Change, MessageId, NodeId, World};
 use meaning::{Record, lost_writes, meaning};
 use trace::{Trace, Updates};
@@ -341,4 +341,27 @@ pub fn value_is_meant(world: &World<Replica>, ghost: &GhostState, at: Option<Nod
     let meant = meaning(kind, &ghost.records, ghost.seen(at)?);
     (replica.value() != meant)
         .then(|| format!("{at} reads {} but should read {}", replica.reads(), words::value(kind, &meant)))
+}
+
+/// The progress that the protocol must make once faults stop.
+pub(super) fn liveness(config: &Config) -> Option<Liveness<Replica, GhostState>> {
+    let Config { rules, replication, .. } = *config;
+    let is_unsound = |&breach: &Breach| rules.lacks(breach) && breach.concerns(rules.kind, replication);
+    // Allow two gossip rounds: one to deliver every update, and one more in case the last fault cut a round short.
+    let within = 2 * config.gossip.end() + 1_000;
+    (!Breach::ALL.iter().any(is_unsound)).then(|| {
+        Liveness::new("every replica receives every update, and all replicas converge", within, divergence)
+    })
+}
+
+/// Describes a replica that lacks an update or differs from the first replica.
+fn divergence(world: &World<Replica>, ghost: &GhostState, _: u64) -> Option<String> {
+    let state = |id| world.node(id).process.payload();
+    world.ids().find_map(|id| {
+        let seen = ghost.seen(id)?;
+        match ghost.records().iter().find(|record| !seen.contains(record.dot)) {
+            Some(missing) => Some(format!("{id} lacks update {}", missing.dot)),
+            None => (state(id) != state(NodeId(0))).then(|| format!("{id} differs from S1")),
+        }
+    })
 }

@@ -4,11 +4,13 @@ pub mod comparisons;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::node::{Address, Entry, Node};
+use super::node::{Address, Entry, HELPER, Node, OWNERS};
+use super::{ANN, BEN, OFFICE, READ_ADDRESS};
 use comparisons::Comparisons;
 use demos_engine::check::just_in_time::{Verdict, verdict_on};
 use demos_engine::check::linearizability::{History, Key, Kind, Outcome, Value};
-use demos_engine::sim::{Change, NodeId, World};
+use demos_engine::figure::{Invariant, Liveness};
+use demos_engine::sim::{Change, Intervention, NodeId, World};
 
 /// An acknowledged write and its quorum.
 type Done = (Entry, BTreeSet<NodeId>);
@@ -135,4 +137,45 @@ impl Seen {
             self.wrong = Some(self.older.clone().unwrap_or_else(why));
         }
     }
+}
+
+pub(super) const INVARIANTS: [Invariant<Node, Seen>; 3] = [
+    Invariant::new(
+        "Quorum overlap",
+        "every read quorum includes a replica that acknowledged the latest write",
+        "DeCandia et al. 2007, §4.5",
+        |_, seen, _| seen.apart.clone(),
+    ),
+    Invariant::new(
+        "Linearizability",
+        "reads and writes behave as if there were a single copy of the data",
+        "Herlihy and Wing 1990, §2",
+        |_, seen, _| seen.wrong.clone(),
+    ),
+    Invariant::new(
+        "Convergence",
+        "after a complete comparison, both replicas have every write that either one had beforehand",
+        "DeCandia et al. 2007, §4.7",
+        |_, seen, _| seen.comparisons.unequal.clone(),
+    ),
+];
+
+/// The progress that the protocol must make once faults stop.
+pub(super) fn liveness() -> Liveness<Node, Seen> {
+    let requests =
+        |_: &World<Node>| vec![Intervention::Request(ANN, OFFICE), Intervention::Request(BEN, READ_ADDRESS)];
+    Liveness::new("reads and writes complete, and the replicas converge", 8_000, unmet).after(requests)
+}
+
+/// Describes the liveness condition that is still unmet, if any.
+fn unmet(world: &World<Node>, _: &Seen, _: u64) -> Option<String> {
+    let node = |id| &world.node(id).process;
+    if let Some(client) = [ANN, BEN].into_iter().find(|&id| node(id).told.is_none()) {
+        return Some(format!("{client} is still waiting for a quorum"));
+    }
+    if !node(HELPER).disk.hints.is_empty() {
+        return Some(format!("{HELPER} still holds a hinted write"));
+    }
+    let diverged = OWNERS.into_iter().find(|&id| node(id).disk.entries != node(OWNERS[0]).disk.entries);
+    diverged.map(|id| format!("{id} and {} have different data", OWNERS[0]))
 }

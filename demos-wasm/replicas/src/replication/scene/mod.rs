@@ -6,8 +6,9 @@ mod traffic;
 
 use std::collections::BTreeSet;
 
+use super::ghost::holders;
 use super::node::{Message, Order, Way, near, told};
-use super::{ANN, BEN, ORDER, READ_ORDERS, Replication, holders, tail};
+use super::{ANN, BEN, ORDER, READ_ORDERS, Replication, tail};
 use demos_engine::figure::Moment;
 use demos_engine::scene::drawing::{
     Actor, Align, Color, Drawing, Icon, Line, Part, Point, Side, Silhouette, Style, Token, Transit, Wire,

@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::node::mechanism::{Item, Mechanism, Siblings, Version, WriteId};
 use super::node::vector::Order;
 use super::node::{Command, Deed, Message, Node, State};
+use demos_engine::figure::{Invariant, Liveness};
 use demos_engine::sim::{Action, Change, NodeId, World};
 use trace::{Edit, Trace};
 
@@ -219,4 +220,48 @@ impl GhostState {
             }
         }
     }
+}
+
+pub(super) const INVARIANTS: [Invariant<Node, GhostState>; 3] = [
+    Invariant::new(
+        "No lost updates",
+        "a version is discarded only if the writer of a surviving version had seen it",
+        "DeCandia et al., SOSP 2007, §4.4",
+        |_, ghost, _| ghost.lost.clone(),
+    ),
+    Invariant::new(
+        "No false conflicts",
+        "a version is never kept as a sibling of one that supersedes it",
+        "Preguiça et al., arXiv:1011.5808, 2010",
+        |_, ghost, _| ghost.kept.clone(),
+    ),
+    Invariant::new(
+        "Vectors match causality",
+        "one version dominates another if and only if its writer had seen the other version",
+        "Parker et al., IEEE TSE SE-9(3), 1983",
+        |_, ghost, _| ghost.misordered.clone(),
+    ),
+];
+
+/// The progress that the protocol must make once faults stop.
+pub(super) fn liveness(mechanism: Mechanism) -> Option<Liveness<Node, GhostState>> {
+    // Only dotted version vectors are checked for liveness, because the other mechanisms lose writes or diverge by
+    // design.
+    (mechanism == Mechanism::Dotted).then(|| {
+        Liveness::new(
+            "every server has every acknowledged write, or one that supersedes it",
+            2_000,
+            missing_write,
+        )
+    })
+}
+
+/// Describes a server that lacks an acknowledged write.
+fn missing_write(world: &World<Node>, ghost: &GhostState, _: u64) -> Option<String> {
+    world.servers().find_map(|server| {
+        let versions = &world.node(server).process.state.siblings().versions;
+        let is_missing =
+            |write: &&Mark| !versions.iter().any(|version| ghost.has_seen(version.mark, **write));
+        ghost.stored.iter().find(is_missing).map(|write| format!("{server} lacks {}", ghost.name(*write)))
+    })
 }
