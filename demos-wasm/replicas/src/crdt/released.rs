@@ -25,9 +25,10 @@ pub mod safety {
     pub type Witness = GhostState;
 }
 
-/// The released items of `node::words`.
+/// The released items of `node::words` and `scene::proof`.
 pub mod words {
     pub use crate::crdt::node::words::{
-        command, context, does, dot, element, message, moved, parts, payload, update, value,
+        command, context, does, dot, element, message, parts, payload, update, value,
     };
+    pub use crate::crdt::scene::proof::moved;
 }

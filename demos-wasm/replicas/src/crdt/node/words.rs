@@ -7,7 +7,6 @@ use super::context::{Context, Dot};
 use super::kind::{Effect, Kind, NO_TIE_BREAK, SHARED_TAG, Update};
 use super::message::Message;
 use super::payload::{Element, Half, Of, Payload, Slot, Value, Weight};
-use crate::crdt::ghost::counterexample::Move;
 use demos_engine::names::{Names, capital};
 use demos_engine::sim::{CommandId, NodeId};
 
@@ -219,15 +218,6 @@ pub(crate) fn operation_label(operation: &Effect) -> String {
         Effect::Replace { put: Some((tag, _)), .. } => format!("add tag {}", dot(*tag)),
         Effect::Replace { out, .. } if out.len() > 1 => format!("remove {} tags", out.len()),
         _ => effect(operation),
-    }
-}
-
-/// Describes one step of a counterexample.
-pub fn moved(what: Move) -> String {
-    match what {
-        Move::Update(id, update) => format!("{id} {}", does(update)),
-        Move::Merge { into, from } => format!("{into} merges the state of {from}"),
-        Move::Deliver { dot: name, to } => format!("{to} applies operation {}", dot(name)),
     }
 }
 

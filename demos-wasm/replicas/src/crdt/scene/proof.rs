@@ -1,6 +1,6 @@
 //! Shows the law that a disabled rule violates, and the smallest history that violates it.
 
-use crate::crdt::ghost::counterexample::{Counterexample, Law, smallest};
+use crate::crdt::ghost::counterexample::{Counterexample, Law, Move, smallest};
 use crate::crdt::node::kind::{Breach, Replication, Rules};
 use crate::crdt::node::words;
 use demos_engine::put;
@@ -28,6 +28,15 @@ fn sides(law: Law) -> (&'static str, [&'static str; 2]) {
     }
 }
 
+/// Describes one step of a counterexample.
+pub fn moved(what: Move) -> String {
+    match what {
+        Move::Update(id, update) => format!("{id} {}", words::does(update)),
+        Move::Merge { into, from } => format!("{into} merges the state of {from}"),
+        Move::Deliver { dot: name, to } => format!("{to} applies operation {}", words::dot(name)),
+    }
+}
+
 /// Renders a counterexample.
 pub(crate) fn write(rules: Rules, found: &Counterexample, html: &mut Html) {
     let (name, sides) = sides(found.law);
@@ -37,7 +46,7 @@ pub(crate) fn write(rules: Rules, found: &Counterexample, html: &mut Html) {
         name
     );
     for step in &found.history {
-        put!(html, "<li>{}</li>", words::NAMES.put(words::moved(*step)));
+        put!(html, "<li>{}</li>", words::NAMES.put(moved(*step)));
     }
     put!(html, "</ol><ul>");
     let is_new = !matches!(found.law, Law::Convergent | Law::Meant);

@@ -6,6 +6,8 @@
 
 pub(super) mod trace;
 
+pub use super::node::mark::Mark;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::node::mechanism::{Item, Mechanism, Siblings, Version, WriteId};
@@ -14,18 +16,6 @@ use super::node::{Command, Deed, Message, Node, State};
 use demos_engine::figure::{Invariant, Liveness};
 use demos_engine::sim::{Action, Change, NodeId, World};
 use trace::{Edit, Trace};
-
-/// The ghost state's identifier for a write. Nodes pass it along with the cart but can't read it, so no versioning
-/// mechanism can depend on it. It remains unique even if a client loses its write counter.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Mark(u32);
-
-impl Mark {
-    /// Creates the identifier for a write from the sequence number of the request that caused the write.
-    pub fn new(request: u32) -> Self {
-        Self(request)
-    }
-}
 
 /// A set of writes.
 type Writes = BTreeSet<Mark>;

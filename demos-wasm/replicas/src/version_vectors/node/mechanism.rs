@@ -21,8 +21,8 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
+use super::mark::Mark;
 use super::vector::{Dot, Order, VersionVector};
-use crate::version_vectors::ghost::Mark;
 use demos_engine::sim::NodeId;
 
 /// An item that can be added to a cart.

@@ -5,14 +5,15 @@
 //! (anti-entropy), which makes up for lost or delayed messages. A client remembers what it has read and sends that
 //! context with its writes.
 
+pub(super) mod mark;
 pub(super) mod mechanism;
 pub(super) mod vector;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::ghost::Mark;
 use demos_engine::explain;
 use demos_engine::sim::{Effects, Event, NodeId, Process};
+use mark::Mark;
 use mechanism::{Cart, Item, Mechanism, Put, Siblings, Version, WriteId};
 use vector::VersionVector;
 
