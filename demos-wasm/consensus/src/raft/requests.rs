@@ -148,7 +148,8 @@ mod tests {
         ] {
             assert_eq!(command(reconfigure(change), 1), Some(Command::Reconfigure(change)));
         }
-        let (x, y) = (X, Y);
+        let x = X;
+        let y = Y;
         for (ask, operation) in [
             (WRITE, Operation::write(x, Value(7))),
             (READ, Operation::read(x)),

@@ -24,7 +24,8 @@ pub(super) fn beats(ghost: &GhostState, change: &Change<Node>) -> Vec<Beat> {
         };
         return Vec::from_iter(ghost.send_of(number).map(copy));
     };
-    let (index, vector) = (ghost.events.len() - 1, event.timestamp);
+    let index = ghost.events.len() - 1;
+    let vector = event.timestamp;
     let tick = match ghost.corrections()[index] {
         Some(correct) => format!("Event {} is {vector}, but should be {correct}", name(index)),
         None => format!("{id} adds 1, so event {} is {vector}", name(index)),
@@ -70,7 +71,8 @@ pub(super) fn status(moment: &Moment<'_, VectorClocks>) -> Option<Beat> {
 
 /// What the message of a send event is waiting for. `None` if it was received, or if a wiped disk has lost it for good.
 fn wait(moment: &Moment<'_, VectorClocks>, send: usize) -> Option<String> {
-    let (event, to) = (moment.ghost.events[send], moment.ghost.awaited_by(send)?);
+    let event = moment.ghost.events[send];
+    let to = moment.ghost.awaited_by(send)?;
     let (from, vector, Kind::Send(_, number)) = (event.process, event.timestamp, event.kind) else {
         return None;
     };

@@ -77,7 +77,8 @@ impl GhostState {
             (_, Some(Message::Data(number, _))) => self.send_of(number).map_or(Kind::Local, Kind::Receive),
             _ => Kind::Local,
         };
-        let (previous, timestamp) = (self.latest(process), world.node(process).process.disk.clock);
+        let previous = self.latest(process);
+        let timestamp = world.node(process).process.disk.clock;
         self.events.push(Event { process, kind, previous, before: before.disk.clock, timestamp });
         self.comparison = None;
         self.misordered = self.misordered.or_else(|| self.contradiction(self.events.len() - 1));
@@ -130,7 +131,8 @@ impl GhostState {
     /// Finds the most recent earlier event whose timestamp is ordered incorrectly relative to that of `event`, and
     /// returns both indices.
     fn contradiction(&self, event: usize) -> Option<[usize; 2]> {
-        let (past, timestamp) = (self.past(event), self.events[event].timestamp);
+        let past = self.past(event);
+        let timestamp = self.events[event].timestamp;
         let is_wrong = |&earlier: &usize| {
             self.events[earlier].timestamp.partial_cmp(&timestamp) != past[earlier].then_some(Ordering::Less)
         };

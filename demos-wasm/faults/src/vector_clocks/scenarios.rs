@@ -49,8 +49,11 @@ const fn pause(say: fn(&Now<'_>) -> String) -> CueOf<VectorClocks> {
 fn merge(now: &Now<'_>) -> String {
     let Some(event) = now.ghost.events.last() else { return String::new() };
     let Kind::Receive(send) = event.kind else { return String::new() };
-    let (id, own, received) = (event.process, event.before, now.ghost.events[send].timestamp);
-    let (result, pronoun) = (event.timestamp, if id == BEN { "his" } else { "her" });
+    let id = event.process;
+    let own = event.before;
+    let received = now.ghost.events[send].timestamp;
+    let result = event.timestamp;
+    let pronoun = if id == BEN { "his" } else { "her" };
     if now.world.node(id).process.takes_maximum {
         let maximum = own.maximum(received);
         format!(
@@ -121,7 +124,9 @@ fn compared(now: &Now<'_>) -> Option<[(String, Vector); 2]> {
 /// Returns a sentence that explains how the two compared vectors differ at index `entry`.
 fn entry(now: &Now<'_>, entry: usize) -> String {
     let Some([(a, first), (b, second)]) = compared(now) else { return String::new() };
-    let (id, first, second) = (EVERYONE[entry], first.0[entry], second.0[entry]);
+    let id = EVERYONE[entry];
+    let first = first.0[entry];
+    let second = second.0[entry];
     match first.cmp(&second) {
         Ordering::Equal => {
             format!("{id}’s entry is {first} in both vectors, so neither event is ahead there.")

@@ -80,7 +80,8 @@ fn places(trial: &Trial) -> BTreeMap<String, (i64, i64)> {
 
 #[test]
 fn an_event_appears_in_its_slot_and_the_history_scrolls_as_one_piece() {
-    let (mut trial, mut shifts) = (Trial::new(DEMO, "", 0).unwrap(), Vec::new());
+    let mut trial = Trial::new(DEMO, "", 0).unwrap();
+    let mut shifts = Vec::new();
     for (from, to) in [(1, 2), (2, 3), (3, 1), (1, 3), (3, 2), (2, 1)].repeat(3) {
         let before = places(&trial);
         trial.act(&format!("request:{from}:send-S{to}"));
@@ -109,7 +110,9 @@ fn arrows_go_forward_in_time_and_miss_the_cards_of_the_middle_lane() {
     let middle: Vec<_> = axis.slots.iter().filter(|slot| slot.process == BEN).collect();
     for slot in &axis.slots {
         for ends in axis.arrow(slot).windows(2) {
-            let ((x, y), dx, dy) = (ends[0], ends[1].0 - ends[0].0, ends[1].1 - ends[0].1);
+            let (x, y) = ends[0];
+            let dx = ends[1].0 - ends[0].0;
+            let dy = ends[1].1 - ends[0].1;
             assert!(dx >= 0, "{ends:?}");
             for (x, y) in (0..=40).map(|step| (x + dx * step / 40, y + dy * step / 40)) {
                 assert!(
@@ -123,7 +126,8 @@ fn arrows_go_forward_in_time_and_miss_the_cards_of_the_middle_lane() {
 
 #[test]
 fn the_panel_names_the_events_of_a_merge() {
-    let (run, mut html) = (guided("scenario=merge"), demos_engine::view::Html::new());
+    let run = guided("scenario=merge");
+    let mut html = demos_engine::view::Html::new();
     run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
     let count = |name| html.as_str().matches(&format!(">{name}</text>")).count();
     assert_eq!(['d', 'e', 'f', 'g'].map(count), [1, 2, 2, 2]);

@@ -65,7 +65,8 @@ fn effect(id: NodeId, update: Update, before: &Replica, after: &Replica) -> Opti
 fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -> Option<String> {
     let cause = change.envelope.as_ref()?.id;
     let merge = ghost.trace.merge.as_ref().filter(|it| it.cause == Some(cause))?;
-    let (id, records) = (merge.replica, ghost.records());
+    let id = merge.replica;
+    let records = ghost.records();
     let kind = world.node(id).process.config().rules.kind;
     let mut all = Context::default();
     records.iter().for_each(|record| all.insert(record.dot));
@@ -117,7 +118,8 @@ fn will_update(moment: &Moment<'_, Crdt>, from: NodeId, to: NodeId) -> bool {
 }
 
 pub(super) fn status(kind: Kind, moment: &Moment<'_, Crdt>) -> Beat {
-    let (world, ghost) = (moment.world, moment.ghost);
+    let world = moment.world;
+    let ghost = moment.ghost;
     let state = |id| &world.node(id).disk.payload;
     if let Some(id) = world.ids().find(|id| value_is_meant(world, ghost, Some(*id)).is_some()) {
         return Beat::outcome(format!("{id} has {}, which is wrong", value(kind, state(id))));

@@ -272,9 +272,11 @@ impl Demo for Crdt {
 
     fn view(node: &Node<Replica>) -> NodeView {
         // Show the state on disk, which is current because a replica persists its state before sending it.
-        let (process, disk) = (&node.process, &node.disk);
+        let process = &node.process;
+        let disk = &node.disk;
         let kind = process.config().rules.kind;
-        let (reads, payload) = (words::reading(kind, &disk.payload), words::state(kind, &disk.payload));
+        let reads = words::reading(kind, &disk.payload);
+        let payload = words::state(kind, &disk.payload);
         let is_short = letters(&reads) <= INSIDE_MAX;
         let view = NodeView::new(NodeStyle::Plain, if is_short { "" } else { &reads })
             .inside(if is_short { &reads } else { "" })

@@ -60,7 +60,8 @@ fn arrival(before: &Replica, after: &Replica, author: &Replica) -> Option<String
 }
 
 pub(super) fn status(algorithm: Algorithm, moment: &Moment<'_, CrdtText>) -> Beat {
-    let (world, replica) = (moment.world, |id| &moment.world.node(id).process);
+    let world = moment.world;
+    let replica = |id| &moment.world.node(id).process;
     let has_news =
         |from, to| replica(from).broadcast().missing(to).any(|it| !replica(to).applied().contains(it.dot));
     if let Some(wait) = Network::of(moment).sync_wait(&has_news) {
@@ -70,7 +71,8 @@ pub(super) fn status(algorithm: Algorithm, moment: &Moment<'_, CrdtText>) -> Bea
     if world.ids().any(|id| replica(id).text() != first.text()) {
         return Beat::outcome("The texts differ, and nothing is left to send");
     }
-    let (editors, text) = (waiting::all(world.nodes().len(), "editors"), quote(&first.text(), QUOTE_MAX));
+    let editors = waiting::all(world.nodes().len(), "editors");
+    let text = quote(&first.text(), QUOTE_MAX);
     let visible = Vec::from_iter(first.document().visible(algorithm).copied());
     waiting::harmless_fault(&moment.log).unwrap_or_else(|| {
         Beat::outcome(if text.is_empty() {

@@ -80,10 +80,13 @@ impl GhostState {
     fn note_announcement(&mut self, id: NodeId, key: Key, after: &Replica, change: &Change<Replica>) -> bool {
         let sent = change.sent.first().map(|envelope| &envelope.message);
         let Some(Message::Operation(operation)) = sent else { return false };
-        let (dot, edit, past) = (operation.dot, operation.body, self.reached[id.index()].clone());
+        let dot = operation.dot;
+        let edit = operation.body;
+        let past = self.reached[id.index()].clone();
         let place = find(elements(after), dot);
         let at = |place: Option<usize>| Some(elements(after).get(place?)?.id);
-        let (left, right) = (at(place.and_then(|it| it.checked_sub(1))), at(place.map(|it| it + 1)));
+        let left = at(place.and_then(|it| it.checked_sub(1)));
+        let right = at(place.map(|it| it + 1));
         self.announced.push(Announced { dot, key, past, edit, left, right });
         self.reached[id.index()].insert(dot);
         self.heard[id.index()].insert(dot);
@@ -218,7 +221,8 @@ pub const LAWS: &[Invariant<Replica, GhostState>] = &[
 ];
 
 fn converges(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
-    let (here, reached) = (changed(world, ghost, at)?, &ghost.reached[at?.index()]);
+    let here = changed(world, ghost, at)?;
+    let reached = &ghost.reached[at?.index()];
     let other = find_other_replica(world, at, |id, there| {
         *reached == ghost.reached[id.index()] && here.document() != there.document()
     })?;
@@ -226,7 +230,8 @@ fn converges(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> 
 }
 
 fn nothing_lost(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
-    let (here, reached) = (changed(world, ghost, at)?, &ghost.reached[at?.index()]);
+    let here = changed(world, ghost, at)?;
+    let reached = &ghost.reached[at?.index()];
     let known = || ghost.announced.iter().filter(|announced| reached.contains(announced.dot));
     // Editors undo only their own edits, so an operation's undos and redos alternate.
     let is_undo = |edit: Edit, of: Dot| matches!(edit, Edit::Undo { operation, .. } if operation == of);
@@ -271,7 +276,8 @@ fn find_interleaving(elements: &[Element], ghost: &GhostState, is_backwards: boo
         if is_backwards && ghost.of(elements[beside].id)?.left != typed.left {
             continue;
         }
-        let (first, last) = (&elements[place.min(beside)], &elements[place.max(beside)]);
+        let first = &elements[place.min(beside)];
+        let last = &elements[place.max(beside)];
         let between = &elements[place.min(beside) + 1..place.max(beside)];
         let is_stranger = |it: &&Element| !ghost.knows(it.id, first.id) && !ghost.knows(it.id, last.id);
         if let Some(stranger) = between.iter().find(is_stranger) {

@@ -64,7 +64,8 @@ pub fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) -> (Vec
     let suffix = tail(shorter - prefix);
 
     let room = LETTERS_MAX.saturating_sub(replica.document().elements(replica.config().algorithm).len());
-    let (deleted, inserted) = (old.len() - suffix - prefix, new.len() - suffix - prefix);
+    let deleted = old.len() - suffix - prefix;
+    let inserted = new.len() - suffix - prefix;
     let mut asks = Vec::new();
     let begins = !old.is_empty() && (is_new || inserted > 1);
     let mut at = Some(prefix).filter(|at| begins || *at != replica.caret());

@@ -261,7 +261,8 @@ const MEET: &str = "Both editors go back online and send their unacknowledged op
 
 /// Describes the text that each of the first two editors currently shows.
 fn shown(now: &NowOf<'_, CrdtText>) -> String {
-    let (first, second) = (replica(now, S1).text(), replica(now, S2).text());
+    let first = replica(now, S1).text();
+    let second = replica(now, S2).text();
     if first == second {
         return format!("Both editors show “{}”.", quote(&first, 40));
     }

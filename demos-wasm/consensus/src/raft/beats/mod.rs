@@ -93,9 +93,11 @@ fn name(server: &Server, index: LogIndex, entry: &Entry) -> String {
 }
 
 fn client(step: &Step<'_, Member>, before: &Client, after: &Client, change: &Change<Member>) -> Option<Beat> {
-    let (id, operation) = (step.id, after.requests.pending().or(before.requests.pending())?);
-    let (topic, key, label) =
-        (Topic::Request(id, after.requests.serial()), key_name(operation.key), operation_label(operation));
+    let id = step.id;
+    let operation = after.requests.pending().or(before.requests.pending())?;
+    let topic = Topic::Request(id, after.requests.serial());
+    let key = key_name(operation.key);
+    let label = operation_label(operation);
     if let Some(Reply::Ended { outcome, .. }) = change.replies.first() {
         let text = match outcome {
             Outcome::Done => format!("{id} gets OK for {label}"),
@@ -123,14 +125,16 @@ fn request(
     after: &Server,
     change: &Change<Member>,
 ) -> Option<Beat> {
-    let (id, last) = (step.id, after.log().last_index());
+    let id = step.id;
+    let last = after.log().last_index();
     if change.command == Some(Command::TakeSnapshot) {
         return Some(Beat::outcome(format!(
             "{id}’s snapshot covers {}",
             count(after.log().base_index().0 as usize)
         )));
     }
-    let (earlier, leader) = (before.leader()?, after.leader()?);
+    let earlier = before.leader()?;
+    let leader = after.leader()?;
     if let Some(entry) = after.log().get(last).filter(|_| last > before.log().last_index()) {
         return Some(
             Topic::of(last, entry)
@@ -168,7 +172,8 @@ fn commits(before: &Server, after: &Server, change: &Change<Member>, beats: &mut
     for index in (before.commit_index.0 + 1..=after.commit_index.0).rev().map(LogIndex).filter(|_| is_leader)
     {
         let Some(entry) = before.log().get(index).filter(|it| it.payload != Payload::NoOp) else { continue };
-        let (topic, name) = (Topic::of(index, entry), name(before, index, entry));
+        let topic = Topic::of(index, entry);
+        let name = name(before, index, entry);
         let known = confirmed_by(before, |it| it.match_index >= index);
         let copies = change.envelope.as_ref().map_or(known, |it| known.with(it.from)).and(electors).count();
         beats.push(topic.beat(if before.configuration.is_joint() {
@@ -185,7 +190,9 @@ fn commits(before: &Server, after: &Server, change: &Change<Member>, beats: &mut
 }
 
 fn election(world: &World<Member>, step: &Step<'_, Member>, before: &Server, after: &Server) -> Option<Beat> {
-    let (id, term, electors) = (step.id, after.term(), after.configuration.electors());
+    let id = step.id;
+    let term = after.term();
+    let electors = after.configuration.electors();
     let is_campaign = step.is_timeout && step.sent.is_some();
     let text = match (&before.role, &after.role) {
         (Role::Leader(_), Role::Leader(_)) => return None,
@@ -239,7 +246,9 @@ fn defers_to_lease(step: &Step<'_, Member>, after: &Server) -> bool {
 
 /// A follower's discarding of conflicting entries, or its catching up on committed ones.
 fn repair(step: &Step<'_, Member>, before: &Server, after: &Server, ghost: &GhostState) -> Option<Beat> {
-    let (id, erased, last) = (step.id, ghost.erased(), before.log().last_index());
+    let id = step.id;
+    let erased = ghost.erased();
+    let last = before.log().last_index();
     if let [entry, others @ ..] = &erased.entries[..] {
         let what =
             if others.is_empty() { name(before, erased.first, entry) } else { count(erased.entries.len()) };

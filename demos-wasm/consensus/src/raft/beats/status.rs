@@ -61,7 +61,9 @@ impl<'a> Cluster<'a> {
     /// What a client's pending request is waiting for. If the server can't answer it, that is the client's timeout.
     fn client_wait(&self, client: &Client) -> Option<Beat> {
         client.requests.pending().filter(|_| self.is_active(client.id))?;
-        let (id, to, server) = (client.id, client.leader, self.server(client.leader)?);
+        let id = client.id;
+        let to = client.leader;
+        let server = self.server(client.leader)?;
         let is_own = |index: &LogIndex| {
             let payload = server.log().get(*index).map(|it| it.payload);
             matches!(payload, Some(Payload::Request(it)) if it.client == id && client.requests.waits_for(it.serial))
@@ -191,7 +193,8 @@ impl<'a> Cluster<'a> {
 
     /// What a leader with a majority has yet to finish.
     fn leader_wait(&self, leader: &Server) -> Option<Beat> {
-        let (id, last) = (leader.id, leader.log().last_index());
+        let id = leader.id;
+        let last = leader.log().last_index();
         if let Some(successor) = leader.known_leader() {
             return Some(Beat::waiting(format!("Waiting for {successor} to take over")));
         }
@@ -224,7 +227,8 @@ impl<'a> Cluster<'a> {
             return Some(wait);
         }
         let state = if is_new { format!("leads term {}", leader.term()) } else { "still leads".to_owned() };
-        let (reach, all) = (self.reach(leader).count(), leader.configuration.electors().count());
+        let reach = self.reach(leader).count();
+        let all = leader.configuration.electors().count();
         Some(Beat::outcome(format!("{} {state}, with {reach} of {all} servers", leader.id)))
     }
 }

@@ -18,7 +18,8 @@ pub(in crate::raft) fn property(
     link: &Link,
     can_reconfigure: bool,
 ) -> Option<Liveness<Member, GhostState>> {
-    let (shortest, longest) = (*config.election_timeout.start(), *config.election_timeout.end());
+    let shortest = *config.election_timeout.start();
+    let longest = *config.election_timeout.end();
     let round_trip = 2 * link.latency.end();
     // Equal or nearly equal timeouts cause repeated split votes (§5.2).
     let breaks_ties = longest - shortest >= 3 * round_trip;

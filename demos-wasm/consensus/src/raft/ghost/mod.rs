@@ -160,7 +160,8 @@ impl Hash for Erased {
 impl Erased {
     /// Collects the entries that are in the log of `earlier` but in neither the log nor the snapshot of `later`.
     fn between(earlier: &Server, later: &Server) -> Self {
-        let (old, new) = (earlier.log(), later.log());
+        let old = earlier.log();
+        let new = later.log();
         let mut first = old.base_index().max(new.base_index()).next();
         while old.get(first).is_some() && old.get(first) == new.get(first) {
             first = first.next();
@@ -266,7 +267,8 @@ impl GhostState {
 
     /// Records a new leader. Returns whether the server became the leader in this step.
     fn record_leader(&mut self, before: &Server, after: &Server) -> bool {
-        let (id, term) = (after.id, after.term());
+        let id = after.id;
+        let term = after.term();
         if !after.is_leader() || (before.is_leader() && before.term() == term) {
             return false;
         }
@@ -352,7 +354,8 @@ impl GhostState {
                 continue;
             }
             let leads = server.is_leader() && world.is_up(server.id);
-            let (last_term, last_index) = (server.log().last_term(), server.log().last_index());
+            let last_term = server.log().last_term();
+            let last_index = server.log().last_index();
             let mut agreeing = Servers::NONE;
             for &other in &all {
                 let agrees = if leads {
@@ -490,7 +493,8 @@ mod tests {
 
     #[test]
     fn majorities_of_three_and_of_five_can_be_disjoint() {
-        let (three, five) = (Servers::first(3), Servers::first(5));
+        let three = Servers::first(3);
+        let five = Servers::first(5);
         let of = Configuration::of;
         assert!(can_be_disjoint((of(three), three), (of(five), five)));
         assert!(!can_be_disjoint((of(three), three), (of(Servers::first(4)), Servers::first(4))));

@@ -75,7 +75,8 @@ impl Server {
         explain!(routine, out, "requests pre-votes and stays in term {term}");
         self.role = Role::PreCandidate { votes: Servers::only(self.id) };
         self.reset_election_timer(out);
-        let (last_log_index, last_log_term) = (self.log().last_index(), self.log().last_term());
+        let last_log_index = self.log().last_index();
+        let last_log_term = self.log().last_term();
         self.send_to_electors(&Message::RequestPreVote { term, last_log_index, last_log_term }, out);
         self.count_votes(out);
     }
@@ -94,7 +95,8 @@ impl Server {
         self.role = Role::Candidate { votes: Servers::only(self.id) };
         self.leader_is_fresh = false;
         self.reset_election_timer(out);
-        let (last_log_index, last_log_term) = (self.log().last_index(), self.log().last_term());
+        let last_log_index = self.log().last_index();
+        let last_log_term = self.log().last_term();
         self.send_to_electors(
             &Message::RequestVote { term, last_log_index, last_log_term, is_transfer },
             out,
@@ -335,7 +337,8 @@ impl Server {
 
     /// Sends `TimeoutNow` to `follower` if it is the target of a leadership transfer and its log has caught up.
     pub(super) fn transfer_when_ready(&mut self, follower: NodeId, out: &mut Out) {
-        let (last_index, term) = (self.log().last_index(), self.term());
+        let last_index = self.log().last_index();
+        let term = self.term();
         if let Some(leader) = self.leader_mut()
             && leader.transferee == Some(follower)
             && leader.progress[follower.index()].match_index == last_index

@@ -39,7 +39,9 @@ impl Server {
 
     pub(super) fn replicate_to(&self, peer: NodeId, out: &mut Out) {
         let Some(leader) = self.leader() else { return };
-        let (term, round, log) = (self.term(), leader.round, self.log());
+        let term = self.term();
+        let round = leader.round;
+        let log = self.log();
         let prev_log_index = leader.progress[peer.index()].next_index.previous();
         let message = match (log.after(prev_log_index), log.snapshot()) {
             (None, Some(snapshot)) => Message::InstallSnapshot { term, snapshot: snapshot.clone(), round },
@@ -119,7 +121,8 @@ impl Server {
     /// Checks and stores a leader's entries (figure 2, "AppendEntries RPC", receiver implementation, steps 2 to 5).
     fn accept_entries(&mut self, from: NodeId, sent: &Entries, out: &mut Out) -> Agreement {
         let Entries { prev_log_index, prev_log_term, ref entries, leader_commit, .. } = *sent;
-        let (last_index, base) = (self.log().last_index(), self.log().base_index());
+        let last_index = self.log().last_index();
+        let base = self.log().base_index();
         let found = self.log().term_at(prev_log_index);
         // A snapshot covers only committed entries, which match every leader's log.
         let follows_on = prev_log_index < base || found == Some(prev_log_term);

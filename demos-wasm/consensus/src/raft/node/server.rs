@@ -349,7 +349,8 @@ impl Server {
     pub(super) fn log_changed(&mut self, out: &mut Out) {
         let before = self.configuration;
         self.look_up_configuration();
-        let (now, index) = (self.configuration, self.configuration_index);
+        let now = self.configuration;
+        let index = self.configuration_index;
         if now != before {
             explain!(routine, out, "switches to the configuration at index {index}: {now}");
         }

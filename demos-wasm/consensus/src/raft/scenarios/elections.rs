@@ -74,7 +74,8 @@ pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
             when: |now| leader(now).is_some(),
             act: nothing,
             say: |now| {
-                let (winner, servers) = (leader_or_first(now), ids(now).count());
+                let winner = leader_or_first(now);
+                let servers = ids(now).count();
                 format!(
                     "{winner} has received {} of {servers} votes, including its own. That is a majority, so \
                      it becomes the leader without waiting for the rest.{}",
@@ -305,7 +306,8 @@ pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
             "It steps down, and a new election follows",
         ]),
         judge: |now, _, _| {
-            let (lonely, first) = (isolated(now), first_leader(now));
+            let lonely = isolated(now);
+            let first = first_leader(now);
             let term = now.ghost.leaders().first().map_or(Term(0), |led| led.term);
             if now.ghost.leaders().len() < 2 {
                 Judgement::answer(
@@ -357,8 +359,10 @@ pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
             },
             act: |_| vec![Intervention::Heal],
             say: |now| {
-                let (lonely, leader) = (isolated(now), first_leader(now));
-                let (its_term, term) = (server(now, lonely).term(), server(now, leader).term());
+                let lonely = isolated(now);
+                let leader = first_leader(now);
+                let its_term = server(now, lonely).term();
+                let term = server(now, leader).term();
                 if its_term > term {
                     format!(
                         "{lonely} has started one election after another and reached term {its_term}. \

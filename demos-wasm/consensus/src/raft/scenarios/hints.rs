@@ -46,7 +46,8 @@ pub(super) fn retried_write(now: &NowOf<'_, Raft>, links: &Links) -> String {
         let waiting = clients(now).into_iter().find(|&id| waits(now, id));
         return waiting.map_or(START_A_WRITE.to_owned(), await_the_commit);
     };
-    let (id, key) = (committed[position].client, committed[position].operation.key);
+    let id = committed[position].client;
+    let key = committed[position].operation.key;
     let is_overwritten = committed[position..]
         .iter()
         .any(|it| it.client != id && it.operation.key == key && matches!(it.operation.kind, Kind::Write(_)));

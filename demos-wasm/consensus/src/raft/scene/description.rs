@@ -34,7 +34,8 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
         }
     }
     for group in &cluster.groups {
-        let (title, voters) = (format!("{} configuration", group.name), group.voters);
+        let title = format!("{} configuration", group.name);
+        let voters = group.voters;
         let size = format!("{} of {}", group.majority(), voters.count());
         drawing.describe(format!("The {} is {voters}, with a majority of {size}", title.trim_start()));
     }

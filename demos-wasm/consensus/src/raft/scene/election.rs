@@ -159,7 +159,8 @@ impl<'a> Election<'a> {
     /// A server's election timer as on the ring, or else the reason why it isn't running.
     pub(super) fn timer(&self, server: &Server, scale: i64) -> Part {
         let cluster = self.cluster;
-        let (own, is_up) = (ring::color(cluster, server), cluster.world.is_up(server.id));
+        let own = ring::color(cluster, server);
+        let is_up = cluster.world.is_up(server.id);
         let token = match ring::timer(cluster, server).filter(|_| is_up) {
             _ if self.first.is_some_and(|it| it.id == server.id) => {
                 Token::badge(Icon::CLOCK).color(tokens::term_color(cluster, server.term()))
@@ -216,7 +217,8 @@ impl<'a> Election<'a> {
 
     /// The vote that the candidate has received from a server, the rival that got it, or the server's refusal.
     fn ballot(&self, tally: &Tally<'_>, server: &Server, scale: i64) -> Option<Token> {
-        let (cluster, candidate) = (self.cluster, tally.server);
+        let cluster = self.cluster;
+        let candidate = tally.server;
         let is_split = cluster.is_split();
         if tally.members.has(server.id) && !is_split {
             let is_binding = tally.kind == Kind::Votes;

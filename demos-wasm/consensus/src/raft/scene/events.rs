@@ -95,7 +95,8 @@ fn election(before: &Server, after: &Server, change: &Change<Member>) -> [Option
 }
 
 fn replication(before: &Server, after: &Server, change: &Change<Member>) -> [Option<Event>; 4] {
-    let (last, index) = (after.log().last_index(), after.commit_index);
+    let last = after.log().last_index();
+    let index = after.commit_index;
     let is_no_op = after.log().get(last).is_some_and(|entry| entry.payload == Payload::NoOp);
     let is_snapshot =
         change.envelope.as_ref().is_some_and(|it| matches!(it.message, Message::InstallSnapshot { .. }));

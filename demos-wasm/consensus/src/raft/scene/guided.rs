@@ -65,7 +65,8 @@ fn is_news(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) 
     let (Some(sender), Some(receiver)) = (cluster.server(transit.from), cluster.server(transit.to)) else {
         return true;
     };
-    let (term, log) = (transit.message.term(), receiver.log());
+    let term = transit.message.term();
+    let log = receiver.log();
     let is_running = |candidate: &Server, voter| match tally {
         _ if members::is_contest(cluster) => candidate.term() == term && members::can_vote(voter, candidate),
         _ if candidate.is_leader() || cluster.is_split() && cluster.running().count() > 3 => false,
@@ -130,7 +131,8 @@ fn is_counted(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_
 
 /// Whether a delivery or a loss explains the current state. A message to a crashed server needs no mark.
 fn explains_state(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) -> bool {
-    let (world, is_lost) = (cluster.world, transit.fate == Fate::Lost);
+    let world = cluster.world;
+    let is_lost = transit.fate == Fate::Lost;
     let client = [transit.from, transit.to].into_iter().find_map(|id| world.node(id).process.client());
     match (transit.message, client) {
         _ if !world.is_up(transit.from) || !world.is_up(transit.to) => false,

@@ -61,9 +61,11 @@ impl Headline {
         if Tally::joint_commit(cluster).is_some() {
             return Some(Self::new("old+new", "committed by both majorities", Color::Green));
         }
-        let (log, base) = (server.log(), server.log().base_index());
+        let log = server.log();
+        let base = server.log().base_index();
         let position = log.entries().iter().rposition(|it| it.payload != Payload::NoOp)?;
-        let (index, entry) = (base.plus(position + 1), &log.entries()[position]);
+        let index = base.plus(position + 1);
+        let entry = &log.entries()[position];
         let (detail, color) = match (cluster.is_committed(index, entry), server.configuration.is_joint()) {
             (true, _) => ("committed", Color::Green),
             (false, true) => ("needs both majorities", Color::Ink),
@@ -73,8 +75,10 @@ impl Headline {
     }
 
     fn count(cluster: &Cluster<'_>, tally: &Tally<'_>) -> Option<Self> {
-        let (server, id) = (tally.server, tally.server.id);
-        let (mut unit, last) = (tally.unit().to_owned(), server.log().last_index());
+        let server = tally.server;
+        let id = tally.server.id;
+        let mut unit = tally.unit().to_owned();
+        let last = server.log().last_index();
         // Naming the entry keeps its count from looking like the result of a later request.
         let entry = server.log().get(last).filter(|_| cluster.focus != Focus::Terms);
         let entry = match entry {
@@ -162,7 +166,8 @@ impl Headline {
     }
 
     fn lines(&self) -> impl Iterator<Item = Token> {
-        let (unit, detail) = (Token::text(&self.unit), Token::text(&self.detail).bold());
+        let unit = Token::text(&self.unit);
+        let detail = Token::text(&self.detail).bold();
         let unit = if self.detail.is_empty() { unit.bold() } else { unit };
         let lines = [(&self.unit, unit), (&self.detail, detail)].into_iter();
         lines.filter(|(text, _)| !text.is_empty()).map(|(_, line)| line.color(self.color).scaled(105))

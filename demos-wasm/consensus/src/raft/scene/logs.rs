@@ -132,7 +132,8 @@ pub(in crate::raft) fn is_retry(
 /// Whether the entry that is committed at `index` is a compare-and-swap that found another value, and changed nothing.
 pub(super) fn is_failed_swap(cluster: &Cluster<'_>, index: LogIndex) -> bool {
     let deduplicate = cluster.servers().any(|it| it.config.rules.session_deduplication);
-    let (mut store, committed) = (Rc::default(), cluster.ghost.committed().get(..index.0 as usize));
+    let mut store = Rc::default();
+    let committed = cluster.ghost.committed().get(..index.0 as usize);
     let outcome = committed.into_iter().flatten().fold(None, |_, it| match &it.entry.payload {
         Payload::Request(request) => Store::apply(&mut store, request, deduplicate),
         _ => None,
@@ -165,7 +166,8 @@ fn width(columns: &[Column]) -> i64 {
 impl Table<'_> {
     /// Returns the table above its legend, with the headline beside or below it, and the names of the logs' columns.
     fn part(mut self, panel_width: i64) -> (Part, Vec<String>) {
-        let (drawing, cluster) = (self.drawing, self.cluster);
+        let drawing = self.drawing;
+        let cluster = self.cluster;
         let [heading, row, legend, footer] = heights(drawing, cluster);
         let word = if cluster.last_index().0 > 1 { "index" } else { "" };
         let names = self.column("name", Token::note(word).min_size(drawing.pick(34, 26), 0), |server| {
@@ -237,7 +239,8 @@ impl Table<'_> {
         // Beside the bands of voters, older entries would only compete with the change.
         let oldest = if cluster.focus == Focus::Membership { counted.saturating_sub(1).max(1) } else { 1 };
         let wanted = essential().chain([last]).chain((oldest..counted).rev()).chain((counted..last).rev());
-        let (mut shown, mut used) = (Vec::<(u32, Column)>::new(), 0);
+        let mut shown = Vec::<(u32, Column)>::new();
+        let mut used = 0;
         for index in wanted.filter(|index| *index > compacted) {
             if used <= room && shown.iter().all(|(other, _)| *other != index) {
                 let column = self.entries(LogIndex(index));
@@ -245,9 +248,11 @@ impl Table<'_> {
                 shown.push((index, column));
             }
         }
-        let (mut unfolded, mut is_detailed) = (compacted + 1, true);
+        let mut unfolded = compacted + 1;
+        let mut is_detailed = true;
         loop {
-            let (mut columns, mut next) = (Vec::new(), 1);
+            let mut columns = Vec::new();
+            let mut next = 1;
             for (index, column) in in_order(shown.clone(), |(index, _)| u64::from(*index)) {
                 columns.extend(self.gap(next, index - 1, unfolded, is_detailed).into_iter().chain([column]));
                 next = index + 1;
@@ -322,8 +327,10 @@ impl Table<'_> {
         let cluster = self.cluster;
         let range = |from: u32, to: u32| if from == to { from.to_string() } else { format!("{from}–{to}") };
         self.column(&format!("{first}…"), Token::note(range(first, last)), |server| {
-            let (log, end) = (server.log(), server.log().last_index().min(LogIndex(last)));
-            let (is_hollow, known) = (is_unaware(cluster, server, end), server.commit_index.0);
+            let log = server.log();
+            let end = server.log().last_index().min(LogIndex(last));
+            let is_hollow = is_unaware(cluster, server, end);
+            let known = server.commit_index.0;
             let text = match end.0 {
                 0 if first == 1 => return Some(Token::note("empty")),
                 end if end < first => return None,
@@ -392,7 +399,8 @@ pub(super) fn legend_items(drawing: &Drawing, cluster: &Cluster<'_>, tally: Opti
         Token::row([block.color(color).style(style), Token::note(words)]).gap(6)
     };
     let tentative = cluster.servers().find_map(|server| {
-        let (index, log) = (server.log().last_index(), server.log());
+        let index = server.log().last_index();
+        let log = server.log();
         let is_counted = tally.is_some_and(|it| it.kind == TallyKind::Acknowledgments && !it.has_succeeded);
         let entry = log.get(index).filter(|entry| !is_counted && !cluster.is_committed(index, entry))?;
         Some(sample(tokens::term_color(cluster, entry.term), tokens::tentative(cluster), "not committed"))

@@ -38,7 +38,8 @@ pub(super) fn height(drawing: &Drawing) -> i64 {
 
 /// The bands below the names of their voters. The voters of both are in the middle, so that each band is one box.
 pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>, width: i64) -> Part {
-    let (groups, (title, verdict)) = (&cluster.groups, drawing.pick((64, 100), (48, 100)));
+    let groups = &cluster.groups;
+    let (title, verdict) = drawing.pick((64, 100), (48, 100));
     let voters = cluster.world.servers().filter(|id| groups.iter().any(|it| it.voters.has(*id)));
     let has = |group: Option<&Group>, id| group.is_some_and(|it| it.voters.has(id));
     let order = in_order(voters, |id| (!has(groups.first(), *id), has(groups.last(), *id)));
@@ -76,7 +77,8 @@ impl Band<'_> {
 
     /// A voter's slot, which is a plain dot if nothing is being counted.
     fn slot(&self, id: NodeId, scale: i64) -> Option<Token> {
-        let (cluster, color) = (self.cluster, self.group.color);
+        let cluster = self.cluster;
+        let color = self.group.color;
         let voter = cluster.server(id).filter(|_| self.group.voters.has(id))?;
         let Some(counted) = self.counted() else {
             return Some(Token::icon(Icon::DOT).color(color).scaled(scale / 2));
@@ -107,7 +109,9 @@ impl Band<'_> {
 
     /// What the count means for the decision.
     fn outcome(&self) -> (String, Color) {
-        let (group, needed, leader) = (self.group, self.group.majority(), self.cluster.leader());
+        let group = self.group;
+        let needed = self.group.majority();
+        let leader = self.cluster.leader();
         let is_unused = || !self.cluster.running().any(|it| group.voters.has(it.id) && group.is_used_by(it));
         let is_replaced = leader.map_or_else(is_unused, |it| !group.is_used_by(it));
         let words = match (self.counted(), self.tally.filter(|it| it.kind == Kind::Votes)) {

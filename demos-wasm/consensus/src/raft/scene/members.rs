@@ -44,7 +44,8 @@ pub(super) fn groups(cluster: &Cluster<'_>) -> Vec<Group> {
     let latest = candidates.chain(cluster.leader().or_else(newest)).max_by_key(|it| it.configuration_index);
     let Some(server) = latest else { return Vec::new() };
     let group = |name: &str, voters, color| Group { name: name.to_owned(), voters, disjoint: None, color };
-    let (configuration, new) = (server.configuration, server.configuration.voters);
+    let configuration = server.configuration;
+    let new = server.configuration.voters;
     let mut changes = cluster.events().take_while(|it| cluster.is_recent(it.at));
     let is_current = changes.any(|it| matches!(it.event, Event::Configured(_)))
         || cluster.ghost.committed().len() < server.configuration_index.0 as usize

@@ -111,7 +111,8 @@ impl<'a> Cluster<'a> {
         origin: &'a dyn Fn(MessageId) -> Option<Origin>,
         focus: Focus,
     ) -> Self {
-        let (is_free, term_colors) = (drawing.quiet(()).is_some(), tokens::term_colors(self.world, self.log));
+        let is_free = drawing.quiet(()).is_some();
+        let term_colors = tokens::term_colors(self.world, self.log);
         let mut cluster = Self { origin, focus, is_free, term_colors, ..self };
         if focus == Focus::Membership {
             cluster.groups = members::groups(&cluster);

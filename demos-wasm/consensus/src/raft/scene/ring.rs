@@ -86,7 +86,8 @@ fn is_waiting(cluster: &Cluster<'_>) -> bool {
 /// The color of a server and its timer. A follower has the color of its configuration in a membership scene, and otherwise
 /// that of its term. Beside the votes, the follower that will time out first has the color of the next term.
 pub(super) fn color(cluster: &Cluster<'_>, server: &Server) -> Color {
-    let (own, color) = (timer(cluster, server), role_color(cluster, server));
+    let own = timer(cluster, server);
+    let color = role_color(cluster, server);
     match cluster.focus {
         _ if color != Color::Ink || members::is_deciding(cluster, server) => color,
         Focus::Membership if is_outsider(cluster, server) => Color::Gray,
@@ -129,7 +130,8 @@ fn server(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, disc: i64) 
         lines.extend(drawing.pick(Some(Token::note("election timer")), None));
     }
     // One line fits above or below the ring. A taller caption would lie beside the server, on its links.
-    let (place, count) = (server.id.index(), cluster.world.nodes().len());
+    let place = server.id.index();
+    let count = cluster.world.nodes().len();
     if lines.len() > 1 && (place == 0 || (2 * place).abs_diff(count) <= drawing.pick(1, 0)) {
         lines = vec![Token::row(lines).gap(6)];
     } else if cluster.focus == Focus::Membership && cluster.is_free {
@@ -188,7 +190,8 @@ fn configuration(cluster: &Cluster<'_>, server: &Server) -> Option<&'static str>
 /// Adds the network links, and marks a crashed leader until its successor is established. A link is quiet unless a
 /// waiting client, a leader, or the leading candidate uses it. In a small cluster of followers, none is quiet.
 pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
-    let (world, tally) = (cluster.world, Tally::focal(cluster));
+    let world = cluster.world;
+    let tally = Tally::focal(cluster);
     let is_idle = cluster.size() <= 5
         && cluster.focus == Focus::Elections
         && (is_waiting(cluster) || cluster.is_split());

@@ -132,7 +132,9 @@ impl Cluster<'_> {
 
     /// Describes the cluster's state, given the step of the reader's last action.
     fn outcome(&self, since: usize) -> String {
-        let (running, size, majority) = (self.running.len(), self.size(), self.majority());
+        let running = self.running.len();
+        let size = self.size();
+        let majority = self.majority();
         if running == 0 {
             return "Every server is down, but the data is safe on their disks.".to_owned();
         }

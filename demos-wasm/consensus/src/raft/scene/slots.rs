@@ -39,8 +39,8 @@ fn heights(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
 
 /// The smallest size of the panel. In the other direction, it fills the drawing.
 pub(super) fn size(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
-    let ([heading, .., headline], (row, legend)) =
-        (logs::heights(drawing, cluster), heights(drawing, cluster));
+    let [heading, .., headline] = logs::heights(drawing, cluster);
+    let (row, legend) = heights(drawing, cluster);
     let width = match cluster.focus {
         Focus::Elections => 430,
         Focus::Clients | Focus::Terms => 404,
@@ -94,7 +94,8 @@ fn spans(last: u32, wanted: &[u32], limit: usize) -> Vec<Span> {
 /// Chooses the columns. Violations and the places where logs diverge come before the latest entries.
 fn columns(cluster: &Cluster<'_>, limit: usize) -> Vec<Span> {
     let mut wanted: Vec<u32> = cluster.violations().map(|(_, index)| index.0).collect();
-    let (last, forks) = (wanted.iter().fold(cluster.last_index().0.max(1), |a, b| a.max(*b)), forks(cluster));
+    let last = wanted.iter().fold(cluster.last_index().0.max(1), |a, b| a.max(*b));
+    let forks = forks(cluster);
     wanted.extend(super::tally::Tally::focal(cluster).map(|it| it.server.log().last_index().0));
     wanted.extend(forks.iter().filter(|index| is_conflict(cluster, **index)));
     wanted.push(last);
@@ -150,7 +151,8 @@ fn greatest_number(cluster: &Cluster<'_>) -> u32 {
 impl<'a> Table<'a> {
     fn part(drawing: &'a Drawing, cluster: &'a Cluster<'a>, width: i64) -> Part {
         let election = (cluster.focus == Focus::Elections).then(|| Election::new(drawing, cluster));
-        let ((row, legend), (name, aside)) = (heights(drawing, cluster), drawing.pick((28, 44), (20, 35)));
+        let (row, legend) = heights(drawing, cluster);
+        let (name, aside) = drawing.pick((28, 44), (20, 35));
         let state = if cluster.focus == Focus::Clients { drawing.pick(52, 42) } else { 0 };
         let room = width - name - state - if election.is_some() { 2 * aside } else { 0 };
         let slots = SLOTS * 2 / i64::from(greatest_number(cluster).max(10).ilog10() + 1);
@@ -161,7 +163,8 @@ impl<'a> Table<'a> {
             name.faded(!cluster.world.is_up(server.id)).into()
         })];
         if let Some(election) = &election {
-            let (scale, (color, style)) = (drawing.pick(row * 3, 105), election.votes_frame());
+            let scale = drawing.pick(row * 3, 105);
+            let (color, style) = election.votes_frame();
             let votes = table.column(Token::note("vote"), aside - 4, &|it| election.vote(it, scale));
             parts.push(table.column(Token::note("timer"), aside, &|it| election.timer(it, scale)));
             parts.extend([votes.framed(color, style).padding(0, 0), Part::space().min_size((4, 0))]);
@@ -215,7 +218,8 @@ impl<'a> Table<'a> {
 
     /// The column for a span of indexes. Its heading is red if the logs conflict in it, even if it is folded.
     fn entries(&self, span: &Span) -> Part {
-        let (size, index) = (self.chip_size(), (span.start() == span.end()).then_some(*span.start()));
+        let size = self.chip_size();
+        let index = (span.start() == span.end()).then_some(*span.start());
         let is_red = span.clone().any(|it| is_conflict(self.cluster, it));
         let heading =
             Token::note(index.map_or(if is_red { "…" } else { "" }.to_owned(), |it| it.to_string()));
@@ -234,7 +238,9 @@ impl<'a> Table<'a> {
 
     /// A server's entry, or one chip for the entries in a folded span, which is gray if they are from several terms.
     fn entry(&self, server: &Server, span: &Span) -> Option<Token> {
-        let (cluster, log, first) = (self.cluster, server.log(), LogIndex(*span.start()));
+        let cluster = self.cluster;
+        let log = server.log();
+        let first = LogIndex(*span.start());
         let index = Some(log.last_index().min(LogIndex(*span.end()))).filter(|it| *it >= first)?;
         let Some(entry) = log.get(index) else {
             return Some(Token::chip("s").color(Color::Gray).key(format!("snapshot {first}")));

@@ -130,7 +130,8 @@ impl<'a> Tally<'a> {
             let is_reading = tally.is_some_and(|it| it.kind == Kind::Confirmations);
             let is_polling = matches!(server.role, Role::PreCandidate { .. });
             let is_serving = cluster.view != View::Votes && cluster.is_healthy_leader(server);
-            let (term, count) = (server.term().0 + u32::from(is_polling), tally.map(|it| it.members.count()));
+            let term = server.term().0 + u32::from(is_polling);
+            let count = tally.map(|it| it.members.count());
             let rank = (is_reading, is_serving, term, server.is_leader(), !is_polling, count);
             (is_reading || !server.is_leader() || !cluster.is_deposed(server)).then_some((rank, tally))
         });

@@ -31,7 +31,8 @@ pub(super) fn term_color(cluster: &Cluster<'_>, term: Term) -> Color {
 /// that added entries, so that neighboring and conflicting entries look different.
 pub(super) fn term_colors(world: &World<Member>, log: EventLog<'_>) -> Vec<Color> {
     let mut palette = [Color::Blue, Color::Gold, Color::Purple, Color::Pink].into_iter().cycle();
-    let (mut colors, mut taken) = (vec![Color::Gray], [Color::Gray; 2]);
+    let mut colors = vec![Color::Gray];
+    let mut taken = [Color::Gray; 2];
     let mut assign = |term: Term, taken: [Color; 2]| {
         while colors.len() <= term.0 as usize {
             colors.extend(palette.find(|it| !taken.contains(it)));

@@ -16,14 +16,16 @@ pub(super) fn draw<'a>(
     messages: impl Iterator<Item = Sent<'a>>,
 ) {
     let messages: Vec<Sent<'a>> = messages.collect();
-    let (focus, is_narrow) = (guided::focus(cluster, &messages), drawing.pick(false, true));
+    let focus = guided::focus(cluster, &messages);
+    let is_narrow = drawing.pick(false, true);
     drawing.messages(messages, 0, |transit| {
         style(cluster, transit, is_narrow).in_focus(focus.contains(&transit.id))
     });
 }
 
 fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageStyle {
-    let (term, scale) = (transit.message.term(), if is_narrow { 105 } else { 120 });
+    let term = transit.message.term();
+    let scale = if is_narrow { 105 } else { 120 };
     let color = tokens::term_color(cluster, term);
     let candidate = |id| cluster.server(id).filter(|_| cluster.focus == Focus::Membership);
     let side = |id| candidate(id).map_or(color, |it| tokens::candidate_color(cluster, it));
@@ -110,7 +112,8 @@ fn is_resent(cluster: &Cluster<'_>, step: usize) -> bool {
 
 /// A retransmission has no value on it, unlike a new write. It is only a dot unless it lets its receiver catch up.
 fn resent(cluster: &Cluster<'_>, transit: &Sent<'_>, sent: &Entries) -> MessageStyle {
-    let (index, last) = (sent.prev_log_index.plus(sent.entries.len()), sent.entries.last());
+    let index = sent.prev_log_index.plus(sent.entries.len());
+    let last = sent.entries.last();
     let is_underway = cluster.world.flights().iter().any(|it| {
         it.to == transit.to
             && it.id < transit.id
@@ -129,7 +132,9 @@ fn resent(cluster: &Cluster<'_>, transit: &Sent<'_>, sent: &Entries) -> MessageS
 
 /// The last entry of an `AppendEntries` request, with a count if others precede it. `None` for a heartbeat.
 fn entries(cluster: &Cluster<'_>, from: NodeId, sent: &Entries, is_narrow: bool) -> Option<Token> {
-    let (sender, last, length) = (cluster.server(from)?, sent.entries.last()?, sent.entries.len());
+    let sender = cluster.server(from)?;
+    let last = sent.entries.last()?;
+    let length = sent.entries.len();
     let index = sent.prev_log_index.plus(length);
     let label = tokens::entry_label(sender, index, last);
     let is_crowded = cluster.world.nodes().len() > if is_narrow { 6 } else { 8 };

@@ -90,7 +90,8 @@ pub(in crate::raft) fn lane(node: &Node<Member>) -> Lane {
         }
         Member::Client(_) => (NodeStyle::Client, String::new()),
         Member::Server(server) => {
-            let ((style, name), term) = (role(server), server.term());
+            let (style, name) = role(server);
+            let term = server.term();
             let is_follower = matches!(server.role, Role::Follower { .. });
             (style, if is_follower { format!("term {term}") } else { format!("{name}, term {term}") })
         }

@@ -41,7 +41,8 @@ fn a_retry_reuses_its_serial_number_and_a_new_request_does_not() {
 
 #[test]
 fn a_member_is_a_server_or_a_client() {
-    let (client, server) = (client(), server(Config::new(3), &[], 0));
+    let client = client();
+    let server = server(Config::new(3), &[], 0);
     assert!(client.client().is_some() && client.server().is_none());
     assert!(server.server().is_some() && server.client().is_none());
 }

@@ -210,7 +210,8 @@ fn a_timeout_now_from_an_older_term_is_ignored() {
 
 /// Returns the responses that can reveal term 2 to a server that still follows the leader of term 1.
 fn messages_from_a_later_term() -> Vec<Message> {
-    let (term, round) = (Term(2), Round(1));
+    let term = Term(2);
+    let round = Round(1);
     let agreement = Agreement::Conflicts { term: None, first_index: LogIndex(1) };
     vec![
         Message::Vote { term, granted: false },
@@ -267,6 +268,7 @@ fn a_deposed_leader_notifies_its_local_client() {
     let asked = step(&mut member, Event::Command(Command::Operate(Operation::write(X, Value(5)))));
     assert_eq!(replies(&asked), []);
     let deposed = receive(&mut member, S3, Message::Vote { term: Term(9), granted: false });
-    let (index, outcome) = (LogIndex(2), demos_engine::check::linearizability::Outcome::Unknown);
+    let index = LogIndex(2);
+    let outcome = demos_engine::check::linearizability::Outcome::Unknown;
     assert_eq!(replies(&deposed), [Reply::Done { index, outcome }], "and nobody for the entry of term 1");
 }

@@ -326,7 +326,8 @@ fn log_blocks_show_their_content_and_commit_status() {
         vec![("no-op".to_owned(), Value::Flag(true)), ("change".to_owned(), Value::Text("joint".to_owned()))];
     let settings = Settings { options, scenario: Some("joint".to_owned()), ..Settings::default() };
     let mut run = Registered::<RaftMembership>::NEW.open(&settings).unwrap();
-    let (mut seen, mut judged) = (Vec::new(), 0);
+    let mut seen = Vec::new();
+    let mut judged = 0;
     while run.position() < 400 && run.forward() {
         let mut html = Html::new();
         run.state(&mut html);

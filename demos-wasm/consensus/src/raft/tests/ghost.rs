@@ -76,7 +76,8 @@ fn observe(ghost: &mut GhostState, servers: &[Server], place: usize, before: Ser
 
 /// Creates the servers for `config`, in their initial term and with empty logs.
 fn blank(config: Config) -> Vec<Server> {
-    let (count, config) = (config.servers, Rc::new(config));
+    let count = config.servers;
+    let config = Rc::new(config);
     NodeId::all(count).map(|id| Server::new(id, config.clone())).collect()
 }
 

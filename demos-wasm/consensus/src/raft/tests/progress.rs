@@ -35,7 +35,8 @@ impl<S: Subject> Run<S> {
         let theirs: Vec<(&'static str, i64)> = theirs.copied().collect();
         let values = Values::resolve(S::OPTIONS, &theirs, &given).unwrap();
         let demo = RaftDemo::<S>::new(&values);
-        let (roster, links) = (demo.world().roster(), demo.links());
+        let roster = demo.world().roster();
+        let links = demo.links();
         let scheduler = Scheduler::new(roster, links, seed);
         Self { stage: DemoCluster::new(demo, values, scenario, None), scheduler, rng: Rng::new(!seed) }
     }
@@ -78,7 +79,8 @@ impl<S: Subject> Run<S> {
     }
 
     fn inject_fault(&mut self, at: u64) {
-        let (one, other) = (self.random_node(), self.random_node());
+        let one = self.random_node();
+        let other = self.random_node();
         let groups = Groups(u32::try_from(self.rng.bits() & 0x5555_5555).unwrap());
         let what = match self.below(12) {
             0 => Intervention::Crash(one),

@@ -95,7 +95,11 @@ fn nothing_breaks_when_an_adversary_controls_connectivity() {
 #[test]
 #[ignore = "a million walks: cargo test --profile bench -p demos-consensus --lib -- --ignored --nocapture a_million"]
 fn a_million_walks_break_nothing() {
-    let (mut tally, mut leaders, mut committed, mut answers, mut undecided) = (Tally::default(), 0, 0, 0, 0);
+    let mut tally = Tally::default();
+    let mut leaders = 0;
+    let mut committed = 0;
+    let mut answers = 0;
+    let mut undecided = 0;
     for seed in 0..1_000_000_u64 {
         let voters = [3, 4, 5, 7][usize::try_from(seed % 4).unwrap()];
         let transition =
@@ -123,8 +127,12 @@ fn a_million_walks_break_nothing() {
 /// Checks that walks make progress, because an idle walk would be trivially safe.
 #[test]
 fn walks_elect_commit_change_read_and_install() {
-    let (mut leaders, mut committed, mut configurations, mut ended, mut installed, mut joint) =
-        (0, 0, 0, 0, 0, 0);
+    let mut leaders = 0;
+    let mut committed = 0;
+    let mut configurations = 0;
+    let mut ended = 0;
+    let mut installed = 0;
+    let mut joint = 0;
     for seed in 0..200 {
         let transition = if seed % 2 == 0 { Transition::SingleServer } else { Transition::JointConsensus };
         let mut walk = Walk::new(config(5, transition, seed / 2), 2, seed);

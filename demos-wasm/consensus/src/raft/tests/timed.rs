@@ -105,7 +105,8 @@ impl Timed {
                 None
             }
             5 => {
-                let (leader, target) = (self.walk.leader(), self.walk.server());
+                let leader = self.walk.leader();
+                let target = self.walk.server();
                 self.ask(leader, Command::Transfer(target))
             }
             6 => {
@@ -188,7 +189,9 @@ fn leases_hold_while_drift_is_within_the_bound() {
 #[test]
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn timed_runs_elect_leaders_hold_leases_and_serve_reads() {
-    let (mut leaders, mut answers, mut leases) = (0, 0, 0);
+    let mut leaders = 0;
+    let mut answers = 0;
+    let mut leases = 0;
     for seed in 0..50 {
         let mut timed = Timed::new(config(Rules::ALL, seed), seed, 0);
         for until in 1..=8 {

@@ -333,7 +333,8 @@ fn figure_7_a_to_f_are_repaired() {
 /// because S5 could still win an election and overwrite it.
 #[test]
 fn an_old_entry_on_a_majority_is_not_committed() {
-    let (s4, s5) = (NodeId(3), NodeId(4));
+    let s4 = NodeId(3);
+    let s5 = NodeId(4);
     let mut stage = Stage::new(Config::new(5), 0);
     stage.say("(a) S1 leads term 1 and gets its entry to S2 only.");
     stage.fire(S1, Timer::Election);

@@ -392,15 +392,18 @@ impl Walk {
                 self.ask(client, Command::Operate(operation))
             }
             12 => {
-                let (id, operation) = (self.leader(), self.operation());
+                let id = self.leader();
+                let operation = self.operation();
                 self.ask(id, Command::Operate(operation))
             }
             13 => {
-                let (id, change) = (self.leader(), self.reconfiguration());
+                let id = self.leader();
+                let change = self.reconfiguration();
                 self.ask(id, Command::Reconfigure(change))
             }
             14 => {
-                let (id, target) = (self.leader(), self.server());
+                let id = self.leader();
+                let target = self.server();
                 self.ask(id, Command::Transfer(target))
             }
             15 => {

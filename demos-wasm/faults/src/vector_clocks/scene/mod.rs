@@ -88,7 +88,8 @@ fn selecting(selection: Selection, token: Token, label: String) -> Token {
 
 impl Diagram<'_> {
     fn layout(&mut self) {
-        let (drawing, moment) = (&self.drawing, self.moment);
+        let drawing = &self.drawing;
+        let moment = self.moment;
         let person = |id| {
             Actor::of(id, Silhouette::Person)
                 .size(drawing.pick((40, 44), (30, 32)))
@@ -141,15 +142,18 @@ impl Diagram<'_> {
         let back = i64::try_from(self.selection.page).unwrap_or(0) * self.span() / 2;
         self.offset = (end - self.span() - back).max(0);
         // The area leaves out the ends of the lanes, which stay in place.
-        let (lanes, side) = (self.lanes(), self.drawing.pick(4, 24));
-        let (from, to) = (self.point(2, lanes.y - side), self.point(lanes.width - 6, lanes.bottom() + side));
+        let lanes = self.lanes();
+        let side = self.drawing.pick(4, 24);
+        let from = self.point(2, lanes.y - side);
+        let to = self.point(lanes.width - 6, lanes.bottom() + side);
         let area = Rect::new(from.x, from.y, to.x - from.x, to.y - from.y);
         self.drawing.scroll_area(area, self.at((0, 0)));
     }
 
     /// Places every event, and then the receive event of each undelivered message, in the order of their arrivals.
     fn place(&self, spacing: Spacing) -> Axis {
-        let (ghost, mut axis) = (self.ghost, Axis::new(spacing, EVERYONE.map(|id| self.across(id))));
+        let ghost = self.ghost;
+        let mut axis = Axis::new(spacing, EVERYONE.map(|id| self.across(id)));
         for (index, event) in ghost.events.iter().enumerate() {
             let send = if let Kind::Receive(send) = event.kind { Some(send) } else { None };
             axis.push(event.process, send, self.size(&self.event_card(index)));
@@ -166,7 +170,8 @@ impl Diagram<'_> {
 
     /// The time at which the message of a send event will be received, if that is known.
     fn arrival(&self, send: usize) -> Option<u64> {
-        let (world, scheduler) = (self.moment.world, self.moment.log.scheduler());
+        let world = self.moment.world;
+        let scheduler = self.moment.log.scheduler();
         let Kind::Send(to, number) = self.ghost.events[send].kind else { return None };
         let copies = world.flights().iter().filter(|flight| {
             matches!(flight.message, Message::Data(other, _) if other == number)
@@ -188,7 +193,8 @@ impl Diagram<'_> {
 
     /// Counts the events before and after those that are shown, and adds a hint. Selecting a count scrolls toward them.
     fn notes(&mut self, shown: &[usize]) {
-        let (all, Selection { page, .. }) = (self.ghost.events.len(), self.selection);
+        let all = self.ghost.events.len();
+        let Selection { page, .. } = self.selection;
         let earlier = self.axis.slots[..all].iter().filter(|slot| slot.start() < self.offset).count();
         let later = all - earlier - shown.len();
         if self.is_compact && all > 1 && self.drawing.pick(true, shown.len() == all) {
@@ -250,7 +256,8 @@ impl Diagram<'_> {
 
     /// Draws a card whose center is at `x` on the axis.
     fn put_card(&mut self, process: NodeId, x: i64, token: Token, name: String) {
-        let ((width, height), center) = (self.drawing.size_of(&token), self.at((x, self.across(process))));
+        let (width, height) = self.drawing.size_of(&token);
+        let center = self.at((x, self.across(process)));
         let x = center.x.min(self.drawing.bounds().width - width / 2 - 2).max(width / 2 + 2);
         let area = Rect::around(Point { x, ..center }, width, height);
         self.drawing.arrange_in(area, Part::from(token).held_by(process).named(name));
@@ -260,7 +267,8 @@ impl Diagram<'_> {
     fn cards(&self, process: NodeId) -> Vec<(i64, Token, String)> {
         let clock = self.vector(self.moment.world.node(process).disk.clock);
         let clock = self.frame(clock).color(Color::Gray).key("clock");
-        let (length, mut cards) = (self.size(&clock).0, Vec::new());
+        let length = self.size(&clock).0;
+        let mut cards = Vec::new();
         let mut has_clock = self.selection.page == 0;
         for (index, slot) in self.axis.slots.iter().enumerate().filter(|(index, _)| self.is_shown(*index)) {
             let mut taken =
@@ -284,9 +292,12 @@ impl Diagram<'_> {
     }
 
     fn lane(&mut self, process: NodeId) {
-        let (clock, color) = (self.moment.world.node(process).disk.clock, self.drawing.color_of(process));
+        let clock = self.moment.world.node(process).disk.clock;
+        let color = self.drawing.color_of(process);
         self.drawing.describe(format!("{process}’s clock is {clock}"));
-        let (y, mut start, end) = (self.across(process), 0, self.lanes().width - 4);
+        let y = self.across(process);
+        let mut start = 0;
+        let end = self.lanes().width - 4;
         for (x, token, name) in self.cards(process) {
             // One line would show through faded cards.
             if self.comparison.is_some() || !self.moment.world.is_up(process) {
@@ -301,7 +312,8 @@ impl Diagram<'_> {
             self.drawing.put(Token::note("time").align(Align::End), self.point(end, (y - 56).max(10)));
         }
         let reach = (self.across(BEN) - self.across(ANN)) / 2;
-        let (from, to) = (self.point(-self.lanes().x, y - reach), self.point(end, y + reach));
+        let from = self.point(-self.lanes().x, y - reach);
+        let to = self.point(end, y + reach);
         self.drawing.drag_area(
             Rect::new(from.x, from.y, to.x - from.x, to.y - from.y),
             process,
@@ -339,7 +351,8 @@ impl Diagram<'_> {
     }
 
     fn styled_card(&self, event: usize) -> Token {
-        let (card, timestamp) = (self.event_card(event).key(name(event)), self.ghost.events[event].timestamp);
+        let card = self.event_card(event).key(name(event));
+        let timestamp = self.ghost.events[event].timestamp;
         let card = match (self.selected, self.comparison) {
             (Some(selected), _) => match Relation::of(self.ghost, event, selected) {
                 Some(relation) => relation.mark(card),
@@ -406,7 +419,8 @@ impl Diagram<'_> {
     /// Draws each message from its send event. Acknowledgments are not events, so they take the wires between the actors.
     fn messages(&mut self) {
         let ack = Token::badge(Icon::CHECK).color(Color::Gray).scaled(70).message_label("ack");
-        let (mut shown, mut losses) = (Vec::new(), 0);
+        let mut shown = Vec::new();
+        let mut losses = 0;
         for transit in self.moment.messages() {
             let Message::Data(number, timestamp) = *transit.message else {
                 self.drawing.messages([transit], 0, |_| MessageStyle::reply(ack.clone()).in_focus(false));
@@ -437,7 +451,8 @@ impl Diagram<'_> {
         let Some(slot) = self.axis.slots[send..].iter().find(|slot| slot.send == Some(send)) else {
             return [self.point(0, self.across(transit.from)), self.point(0, self.across(transit.to))];
         };
-        let (arrow, lane) = (self.axis.arrow(slot), self.across(transit.to));
+        let arrow = self.axis.arrow(slot);
+        let lane = self.across(transit.to);
         let end = match transit.fate {
             Fate::InFlight(_) if self.ghost.is_received(send) => (self.axis.length() + 10, lane),
             Fate::InFlight(_) | Fate::Delivered if self.is_compact => (slot.center, lane),

@@ -73,9 +73,11 @@ pub(super) fn sentence(ghost: &GhostState, selected: usize) -> String {
 
 /// States the true order of two events, and whether it follows from their vectors.
 fn verdict(ghost: &GhostState, [first, second]: [usize; 2]) -> String {
-    let (a, b) = (name(first), name(second));
+    let a = name(first);
+    let b = name(second);
     let order = ghost.events[first].timestamp.partial_cmp(&ghost.events[second].timestamp);
-    let (earlier, later) = (first.min(second), first.max(second));
+    let earlier = first.min(second);
+    let later = first.max(second);
     let is_ordered = ghost.past(later)[earlier];
     match order {
         _ if is_ordered && order != Some(first.cmp(&second)) => {

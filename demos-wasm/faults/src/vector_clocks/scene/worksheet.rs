@@ -57,9 +57,12 @@ pub(super) fn annotate(drawing: &mut Drawing, sheet: Sheet, moment: &Moment<'_, 
         return drawing.describe(format!("Event {a} has the vector {first}, and event {b} has {second}"));
     }
     let Some(event) = ghost.events.last() else { return };
-    let (id, own, mut above) = (event.process, event.process.index(), "had");
+    let id = event.process;
+    let own = event.process.index();
+    let mut above = "had";
     if let Kind::Receive(send) = event.kind {
-        let (received, before) = (ghost.events[send].timestamp, event.before);
+        let received = ghost.events[send].timestamp;
+        let before = event.before;
         drawing.describe(format!("{id} merged {received} into {before}, which gave {}", event.timestamp));
         let rule = if moment.world.node(id).process.takes_maximum { "max" } else { "copy" };
         // A flat panel has no room for the arrow, and names the last row “+1” instead.
@@ -123,8 +126,10 @@ impl Sheet {
     /// The clock before the latest event, the merge if it was a receipt, and the clock after it.
     fn latest_event(self, ghost: &GhostState, takes_maximum: bool, is_past: bool) -> Part {
         let index = ghost.events.len() - 1;
-        let (event, pick) = (ghost.events[index], |wide, narrow| self.pick(wide, narrow));
-        let (id, own) = (event.process, event.before);
+        let event = ghost.events[index];
+        let pick = |wide, narrow| self.pick(wide, narrow);
+        let id = event.process;
+        let own = event.before;
         let (verbs, mut rows) = if let Kind::Receive(send) = event.kind {
             let got = ghost.events[send].timestamp;
             let merged = if takes_maximum { own.maximum(got) } else { own.overwritten(got, id) };
@@ -150,7 +155,8 @@ impl Sheet {
                 cell.highlighted(entry == id.index())
             }),
         );
-        let (verb, when) = (verbs[usize::from(is_past)], is_past.then(|| Token::note("earlier").scaled(87)));
+        let verb = verbs[usize::from(is_past)];
+        let when = is_past.then(|| Token::note("earlier").scaled(87));
         let title = Token::text(format!("{id} {verb}")).bold().color(COLORS[id.index()]);
         let is_copy = !takes_maximum && matches!(event.kind, Kind::Receive(_));
         let rule = is_copy.then(|| Token::note(format!("copies all entries\nexcept {id}’s")).scaled(87));
@@ -162,8 +168,10 @@ impl Sheet {
         let heading = |name: &str| Token::text(name).bold().scaled(self.pick(130, 110));
         let header = Part::row(parts![Part::space(), heading(&a), Part::space(), heading(&b)]).gap(14);
         let rows = EVERYONE.map(|id| {
-            let (entry, is_compared) = (id.index(), id.index() < comparison.entries);
-            let (left, right) = (first.0[entry], second.0[entry]);
+            let entry = id.index();
+            let is_compared = id.index() < comparison.entries;
+            let left = first.0[entry];
+            let right = second.0[entry];
             let cell = |count, other| self.cell(entry, count).highlighted(is_compared && count > other);
             let sign = if is_compared {
                 Token::icon(signs::horizontal(Some(left.cmp(&right))))

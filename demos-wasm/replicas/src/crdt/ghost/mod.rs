@@ -261,7 +261,8 @@ pub fn strong_eventual_consistency(
 pub fn merge_commutes(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
     let rules = merging(world)?;
     pairs(world, at).into_iter().find_map(|(left, right)| {
-        let (a, b) = (payload(world, left), payload(world, right));
+        let a = payload(world, left);
+        let b = payload(world, right);
         (a.joined(b, rules) != b.joined(a, rules)).then(|| {
             format!(
                 "the result of merging the states of {left} and {right} depends on the order of the merge"
@@ -275,7 +276,9 @@ pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeI
     let rules = merging(world)?;
     let others = pairs(world, at);
     others.iter().zip(others.iter().skip(1)).find_map(|((left, middle), (_, right))| {
-        let (a, b, c) = (payload(world, *left), payload(world, *middle), payload(world, *right));
+        let a = payload(world, *left);
+        let b = payload(world, *middle);
+        let c = payload(world, *right);
         (a.joined(b, rules).joined(c, rules) != a.joined(&b.joined(c, rules), rules)).then(|| {
             format!(
                 "the result of merging the states of {left}, {middle} and {right} depends on which two are merged first"
@@ -286,7 +289,8 @@ pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeI
 
 /// Checks that merging is idempotent. A violation is reported once it has made the replica's value wrong.
 pub fn merge_is_idempotent(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
-    let (at, rules) = (alive(world, at)?, merging(world)?);
+    let at = alive(world, at)?;
+    let rules = merging(world)?;
     let a = payload(world, at);
     (a.joined(a, rules) != *a && value_is_meant(world, ghost, Some(at)).is_some())
         .then(|| format!("{at} merged an update that it already had, and counted it again"))

@@ -67,7 +67,8 @@ pub(crate) struct Merge {
 
 impl Merge {
     fn new(replica: NodeId, [before, after]: [&Replica; 2], input: Input, updates: &Updates<'_>) -> Self {
-        let (kind, &Updates { records, before: known, after: seen }) = (after.config().rules.kind, updates);
+        let kind = after.config().rules.kind;
+        let &Updates { records, before: known, after: seen } = updates;
         let is_right = after.value() == meaning(kind, records, seen);
         let conflict = Conflict::find(records, [known, seen], &after.value()).filter(|_| is_right);
         let mut news = records.iter().filter(|it| seen.contains(it.dot) && !known.contains(it.dot));
@@ -77,7 +78,9 @@ impl Merge {
             None if news.any(|it| !it.past.includes(known)) => Significance::Concurrent,
             None => Significance::Copy,
         };
-        let (before, after, seen) = (before.payload().clone(), after.payload().clone(), seen.clone());
+        let before = before.payload().clone();
+        let after = after.payload().clone();
+        let seen = seen.clone();
         Self { replica, before, input, cause: None, after, is_duplicate: false, seen, significance, conflict }
     }
 }
@@ -171,7 +174,8 @@ impl Trace {
         updates: &Updates<'_>,
     ) {
         let is_duplicate = self.take_twin(envelope.id);
-        let (replica, after) = (envelope.to, &world.node(envelope.to).process);
+        let replica = envelope.to;
+        let after = &world.node(envelope.to).process;
         let input = match &envelope.message {
             Message::State(payload) | Message::Delta { delta: payload, .. } => {
                 Input::State(envelope.from, payload.clone())
@@ -199,8 +203,8 @@ impl Trace {
             self.merges.clear();
         }
         let Some(update) = change.command.filter(|_| before.payload() == after.payload()) else { return };
-        let (request, dot) =
-            (Request { update, clock: change.clock }, Dot { replica, number: after.updates() });
+        let request = Request { update, clock: change.clock };
+        let dot = Dot { replica, number: after.updates() };
         if let Some(effect @ Effect::Raise(..)) =
             before.config().rules.prepare(before.payload(), request, dot)
         {

@@ -292,7 +292,8 @@ impl Replica {
     }
 
     fn operation(&mut self, from: NodeId, operation: Operation<Effect>, effects: &mut Effects<Self>) {
-        let (name, waiting) = (operation.dot, self.broadcast.early.len());
+        let name = operation.dot;
+        let waiting = self.broadcast.early.len();
         let ready = self.broadcast.receive(operation);
         for operation in &ready {
             self.config.rules.apply(&mut self.payload, &operation.body);

@@ -61,7 +61,8 @@ pub(crate) const ALL: &[MissionOf<Crdt>] = &[
         standing: |now, _, _| {
             match now.ghost.lost_writes().find(|(_, was_later)| *was_later) {
             Some((write, _)) => {
-                let (who, what) = (write.dot.replica, words::does(write.request.update));
+                let who = write.dot.replica;
+                let what = words::does(write.request.update);
                 let device = words::device(who);
                 let because = format!(
                     "After seeing the current address, {device} {what}, but the new write has a lower timestamp and is discarded."

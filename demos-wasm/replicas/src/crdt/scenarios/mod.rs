@@ -308,7 +308,8 @@ const DUPLICATES: ScenarioOf<Crdt> = Scenario {
             when: |now| agreed(now, usize::from(now.world.roster().servers)),
             act: nothing,
             say: |now| {
-                let (traffic, updates) = (now.ghost.traffic(), now.ghost.records().len());
+                let traffic = now.ghost.traffic();
+                let updates = now.ghost.records().len();
                 format!(
                     "{}. To sync {updates} updates, the replicas sent {} messages, and the network duplicated {}.",
                     all_read(now),

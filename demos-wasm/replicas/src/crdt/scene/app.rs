@@ -62,7 +62,8 @@ pub(super) fn layout(
         drawing.arrange_in(area, caption);
     }
     wires(drawing, is_pair);
-    let (bounds, height) = (drawing.bounds(), drawing.pick(156, 128));
+    let bounds = drawing.bounds();
+    let height = drawing.pick(156, 128);
     drawing.arrange_in(Rect::new(244, 340, 116, 60), headline);
     let panel = Rect::new(4, bounds.height - height - drawing.pick(10, 2), bounds.width - 8, height);
     drawing.arrange_in(panel, Part::space().named("panel").fill());
@@ -70,7 +71,8 @@ pub(super) fn layout(
 
 /// A device's name, above its buffered operations or else the error of its clock.
 fn name(drawing: &Drawing, moment: &View<'_>, id: NodeId) -> Token {
-    let (clock, now) = (moment.log.clock(id), moment.log.now());
+    let clock = moment.log.clock(id);
+    let now = moment.log.now();
     let skew = (clock != now)
         .then(|| format!("clock\n{}{}", if clock > now { '+' } else { '−' }, duration(clock.abs_diff(now))));
     let status =
@@ -128,7 +130,8 @@ pub(super) fn show(
     if drawing.area(format!("screen {id}")).is_some() {
         return show_state(drawing, picture, moment, id, merge);
     }
-    let (kind, state) = (picture.config.rules.kind, stored(moment, id));
+    let kind = picture.config.rules.kind;
+    let state = stored(moment, id);
     for item in ELEMENTS {
         let cell = drawing.area(format!("{id} {}", item.0)).unwrap_or_default().grown(-2);
         let is_new = merge.is_some_and(|merge| state.has(item, kind) && !merge.before.has(item, kind));

@@ -12,7 +12,8 @@ pub(super) fn layout(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, headl
     let has_fifth = moment.world.nodes().len() > 4;
     let (left, right) =
         if has_fifth { drawing.pick((100, 330), (62, 226)) } else { drawing.pick((120, 410), (84, 276)) };
-    let ((top, bottom), height) = (drawing.pick((136, 334), (112, 300)), drawing.pick(470, 412));
+    let (top, bottom) = drawing.pick((136, 334), (112, 300));
+    let height = drawing.pick(470, 412);
     for id in moment.world.ids() {
         let buttons = buttons(moment, kind, id);
         let (actor, area, buttons) = if id.0 == 4 {
@@ -20,7 +21,8 @@ pub(super) fn layout(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, headl
             let area = drawing.pick(Rect::new(530, 232, 216, 44), Rect::new(298, 140, 62, 132));
             (actor.size(drawing.pick((92, 84), (80, 60))), area, Part::flow(buttons))
         } else {
-            let (is_left, width) = (matches!(id.0, 0 | 3), drawing.pick(216, 174));
+            let is_left = matches!(id.0, 0 | 3);
+            let width = drawing.pick(216, 174);
             let (y, side, edge) =
                 if id.0 < 2 { (top, Side::Above, 0) } else { (bottom, Side::Below, height - 44) };
             let x = if is_left { left } else { right };

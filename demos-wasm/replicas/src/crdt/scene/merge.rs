@@ -21,8 +21,10 @@ pub(super) fn draw(
     is_past: bool,
     headline: Option<Part>,
 ) {
-    let (config, area) = (picture.config, drawing.area("panel").unwrap_or_default());
-    let ((lines, is_broken), color) = (rule(picture, merge), drawing.color_of(merge.replica));
+    let config = picture.config;
+    let area = drawing.area("panel").unwrap_or_default();
+    let (lines, is_broken) = rule(picture, merge);
+    let color = drawing.color_of(merge.replica);
     let rule = lines.replace('\n', " ");
     let verb = if matches!(merge.input, Input::LosingWrite(_)) { "wrote" } else { "merged" };
     let name = if is_past {
@@ -89,7 +91,8 @@ fn pair(
     (merge, received): (&Merge, &Payload),
     id: NodeId,
 ) -> Token {
-    let (of, color) = (Of::Replica(id), Color::nth(id.index()));
+    let of = Of::Replica(id);
+    let color = Color::nth(id.index());
     let [had, got] = [&merge.before, received].map(|state| state.count(Slot { half: Half::Added, of }));
     drawing.describe(format!("For {id}’s likes, the merge compared {had} with {got}"));
     let stack = |state: &Payload, is_kept: bool| {
@@ -175,7 +178,8 @@ fn cards(
 
 /// Draws a card with each replica's latest update. With a `headline`, the cards are directly below their devices.
 pub(super) fn own_updates(drawing: &mut Drawing, picture: Picture<'_>, headline: Option<Part>) {
-    let (area, count) = (drawing.area("panel").unwrap_or_default(), picture.config.replicas);
+    let area = drawing.area("panel").unwrap_or_default();
+    let count = picture.config.replicas;
     let card = Rect::new(0, 0, (area.width / i64::from(count) - 8).min(160), drawing.pick(84, 72));
     let mut cards = Vec::new();
     for id in NodeId::all(count) {
@@ -231,7 +235,8 @@ fn is_tie(merge: &Merge) -> bool {
 
 /// The name of the active merge rule, on up to two lines, and whether that rule is faulty.
 fn rule(picture: Picture<'_>, merge: &Merge) -> (&'static str, bool) {
-    let (config, rules) = (picture.config, picture.config.rules);
+    let config = picture.config;
+    let rules = picture.config.rules;
     let by_operations = config.replication == Replication::Operation;
     match rules.kind {
         _ if is_repeat(config, merge) => ("already in\nthe set", false),

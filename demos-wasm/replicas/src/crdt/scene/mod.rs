@@ -34,7 +34,8 @@ const DOWN: Icon = Icon::stroked("becomes", "M12 3v17M6 14l6 6 6-6");
 
 pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
     let switches = app::switches(moment);
-    let (has_apps, has_buttons) = (switches.is_some(), moment.online_switch(NodeId(0)).is_some());
+    let has_apps = switches.is_some();
+    let has_buttons = moment.online_switch(NodeId(0)).is_some();
     let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(app::ROOM.0, app::ROOM.1);
     let counts = moment.world.ids().map(|id| stored(moment, id)).flat_map(|state| {
         state.slots().iter().filter(|it| it.0.half == Half::Added).map(|it| state.count(it.0))
@@ -59,7 +60,8 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
         .map(|id| (stored(moment, id), moment.ghost.seen(id), screen(&drawing, id).grown(-3)));
     let on_screens = picture.shared_by(&drawing, screens);
     for id in moment.world.ids() {
-        let (picture, state) = (on_screens.seen_by(moment.ghost.seen(id)), stored(moment, id));
+        let picture = on_screens.seen_by(moment.ghost.seen(id));
+        let state = stored(moment, id);
         let merge =
             shown.filter(|(it, is_past)| it.replica == id && it.after == *state && !is_past).map(|it| it.0);
         if has_apps {
@@ -92,8 +94,10 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
 /// Places the devices, the headline, and an area for the panel.
 fn layout(drawing: &mut Drawing, moment: &View<'_>, headline: Part) {
     let devices: Vec<Part> = moment.world.ids().map(|id| device(drawing, moment, id)).collect();
-    let (count, mut devices) = (devices.len(), devices.into_iter());
-    let (panel, gap) = (Part::space().named("panel"), || Part::space().grow(1));
+    let count = devices.len();
+    let mut devices = devices.into_iter();
+    let panel = Part::space().named("panel");
+    let gap = || Part::space().grow(1);
     if count > 3 {
         let ring = Part::ring(devices, if count == 4 { -45 } else { -72 }).padding(0, drawing.pick(44, 26));
         let panel =
@@ -244,7 +248,8 @@ fn explains_merges(moment: &View<'_>) -> bool {
 /// The merge that the panel shows in free play, and whether it precedes the reader's last action. It is the first of
 /// the most significant ones since that action, so that a plain copy never displaces a conflict.
 fn significant_merge<'a>(moment: &View<'a>) -> Option<(&'a Merge, bool)> {
-    let (trace, action) = (&moment.ghost.trace, moment.log.interventions().last()?);
+    let trace = &moment.ghost.trace;
+    let action = moment.log.interventions().last()?;
     let is_past = |merge: &Merge| match merge.cause {
         Some(cause) => moment.message(cause).and_then(|it| it.ended_step) < Some(action.step),
         None => !matches!(action.what, Intervention::Request(..)) || trace.merge.as_deref() != Some(merge),
@@ -262,7 +267,8 @@ fn has_duplicated(moment: &View<'_>) -> bool {
 /// The merge that the panel shows in a guided run. A duplicate that changed nothing displaces the merge before it only
 /// if it is the step in focus, or the last action made it.
 fn latest_merge<'a>(moment: &View<'a>) -> Option<&'a Merge> {
-    let (trace, log) = (&moment.ghost.trace, moment.log);
+    let trace = &moment.ghost.trace;
+    let log = moment.log;
     let is_current = log.focus().is_some_and(|step| step + 1 == log.records().len());
     if has_duplicated(moment) || is_current {
         trace.merge.as_deref()
@@ -276,7 +282,8 @@ fn is_past(moment: &View<'_>, merge: &Merge) -> bool {
     // A duplicate is routine, so it stays current until a later step has the focus.
     let arrival = moment.messages().find(|it| Some(it.id) == merge.cause).and_then(|it| it.ended_step);
     moment.log.focus().is_some_and(|step| {
-        let (focus, is_older) = (&moment.log.records()[step], merge.is_duplicate && Some(step) <= arrival);
+        let focus = &moment.log.records()[step];
+        let is_older = merge.is_duplicate && Some(step) <= arrival;
         let can_merge = matches!(focus.happening, EventKind::Arrival(_) | EventKind::Request);
         focus.note.is_none() && !is_older && !(can_merge && focus.node == Some(merge.replica))
     })
@@ -298,7 +305,8 @@ fn show_state(
     id: NodeId,
     merge: Option<&Merge>,
 ) {
-    let (kind, state) = (picture.config.rules.kind, stored(moment, id));
+    let kind = picture.config.rules.kind;
+    let state = stored(moment, id);
     let screen = screen(drawing, id);
     let before = merge.map(|merge| &merge.before).filter(|before| *before != state);
     let mut alternatives: Vec<Token> = picture.states(state, before).collect();
@@ -336,7 +344,8 @@ fn show_state(
 
 /// A small token that shows the state, delta, or operation in a message.
 fn payload(drawing: &Drawing, picture: Picture<'_>, transit: &Transit<'_, Message>) -> Token {
-    let (picture, area) = (picture.small(), Rect::new(0, 0, drawing.pick(96, 72), drawing.pick(66, 54)));
+    let picture = picture.small();
+    let area = Rect::new(0, 0, drawing.pick(96, 72), drawing.pick(66, 54));
     let card = |name, state: &Payload| {
         let contents = fit(drawing, picture.states(state, None).map(Token::framed), area, 70);
         contents.unwrap_or_else(|| Token::chip(name)).key(words::payload(state))

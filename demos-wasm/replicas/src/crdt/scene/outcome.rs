@@ -17,7 +17,9 @@ pub(super) struct Outcome {
 /// Returns the outcome so far. The loss of the latest write is reported immediately; otherwise, the result is `None`
 /// until there are updates and every replica has seen them all.
 pub(super) fn of(config: &Config, moment: &View<'_>) -> Option<Outcome> {
-    let (world, ghost, kind) = (moment.world, moment.ghost, config.rules.kind);
+    let world = moment.world;
+    let ghost = moment.ghost;
+    let kind = config.rules.kind;
     let harm = |label, sentence| Some(Outcome { label, color: Color::Red, sentence });
     if kind == Kind::LwwRegister
         && ghost.lost_writes().any(|(write, was_later)| was_later && Some(write) == ghost.records().last())

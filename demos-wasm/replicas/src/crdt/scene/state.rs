@@ -96,7 +96,8 @@ impl<'a> Picture<'a> {
 
     /// Draws only the value that a state reads as, and then only the number of its elements.
     pub(super) fn values(self, state: &Payload) -> Vec<Token> {
-        let (kind, dense) = (self.config.rules.kind, Self { is_dense: true, ..self.without_names() });
+        let kind = self.config.rules.kind;
+        let dense = Self { is_dense: true, ..self.without_names() };
         match state.value(kind) {
             Value::Number(_) => vec![Token::text(total(kind, state)).bold().scaled(150).color(Color::Ink)],
             Value::Elements(all) => {
@@ -155,8 +156,8 @@ impl<'a> Picture<'a> {
             _ if self.config.rules.kind.is_register() => Token::text(words::street(element)).bold(),
             _ => Token::icon(items::icon(element)),
         };
-        let (times, name) =
-            (format!("{}×", count(latest)), |element| words::name(self.config.rules.kind, element));
+        let times = format!("{}×", count(latest));
+        let name = |element| words::name(self.config.rules.kind, element);
         Some(match latest {
             _ if count(Update::Increment).min(count(Update::Decrement)) > 0 => {
                 (hearts, "changed", "the likes in both directions".to_owned())
@@ -189,7 +190,8 @@ impl<'a> Picture<'a> {
             (false, false) => most,
         };
         let [added, removed] = [Half::Added, Half::Removed].map(|half| Slot { half, of });
-        let (count, known) = (state.count(added), before.count(added));
+        let count = state.count(added);
+        let known = before.count(added);
         let level = |level: u32| match level {
             _ if level == levels && (count > most || self.has_numbers) => {
                 Token::text(capped(count)).bold().highlighted(count > known)
@@ -228,7 +230,8 @@ impl<'a> Picture<'a> {
         };
         let elements: BTreeSet<Element> =
             self.records.iter().filter_map(added).chain(state.dots().iter().map(|it| it.1)).collect();
-        let (mut entries, mut removed) = (Vec::new(), Vec::new());
+        let mut entries = Vec::new();
+        let mut removed = Vec::new();
         for element in elements {
             let (live, gone) = self.tags_of(state, element);
             if !live.is_empty() {
@@ -259,7 +262,8 @@ impl<'a> Picture<'a> {
 
     /// Draws one item of a set above its tags, latest timestamp, or tombstone, with less and less detail.
     pub(super) fn item(self, state: &Payload, item: Element) -> [Token; 4] {
-        let (is_present, (live, gone)) = (state.has(item, self.config.rules.kind), self.tags_of(state, item));
+        let is_present = state.has(item, self.config.rules.kind);
+        let (live, gone) = self.tags_of(state, item);
         let tag = |tag: &Dot| Token::text(tag_name(*tag)).bold().color(color_of(*tag)).scaled(85);
         let gone = gone
             .filter(|gone| !self.is_replaced(gone, &live))
@@ -375,7 +379,8 @@ fn color_of(dot: Dot) -> Color {
 }
 
 fn seconds(stamp: Stamp) -> Token {
-    let (seconds, rest) = (stamp.time / 1_000, stamp.time % 1_000);
+    let seconds = stamp.time / 1_000;
+    let rest = stamp.time % 1_000;
     let text = match seconds {
         ..10 => format!("{seconds}.{rest:03} s"),
         10..100 => format!("{seconds}.{:02} s", rest / 10),

@@ -103,7 +103,8 @@ fn values_match_the_crdts_crate_after_every_step_of_twenty_thousand_histories_pe
             let mut ours = ReplicaGroup::of(kind);
             let mut theirs = vec![blank.clone(); 3];
             for _ in 0..12 {
-                let (who, whom) = (pick(3), pick(3));
+                let who = pick(3);
+                let whom = pick(3);
                 if pick(3) == 0 {
                     ours.merge(who, whom);
                     let other = theirs[whom].clone();

@@ -409,7 +409,9 @@ fn a_guided_run_opens_on_the_state_that_its_question_describes() {
 fn every_type_supports_the_requests_that_it_offers() {
     for kind in names("type") {
         let mut run = guided("duplicates", vec![text("type", kind)], 4);
-        let (id, at, position) = (NodeId(0), run.now(), run.position());
+        let id = NodeId(0);
+        let at = run.now();
+        let position = run.position();
         let asks = run.requests(id);
         assert!(!asks.is_empty());
         for (ask, label) in asks {

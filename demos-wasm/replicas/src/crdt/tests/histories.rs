@@ -57,7 +57,9 @@ impl FaultyWorld {
 
     fn ask(&mut self) -> Result<(), LawViolation> {
         let updates = self.kind.updates(&[Element(1), Element(2)]);
-        let (who, choice, clock) = (self.replica(), self.pick(updates.len()), self.pick(4));
+        let who = self.replica();
+        let choice = self.pick(updates.len());
+        let clock = self.pick(4);
         let context = StepContext { clock: clock as u64, ..StepContext::default() };
         let change = self.world.command_in(context, who, updates[choice]);
         self.judge(Action::Request(who, CommandId::USUAL), change)

@@ -59,7 +59,8 @@ proptest! {
     ) {
         let mut after = company.clone();
         if after.ask(who, usize::from(choice), time) {
-            let (before, now) = (&company.payloads[who], &after.payloads[who]);
+            let before = &company.payloads[who];
+            let now = &after.payloads[who];
             prop_assert_eq!(&before.joined(now, company.rules), now);
             let delta = after.deltas.last().unwrap();
             prop_assert_eq!(&before.joined(delta, company.rules), now);

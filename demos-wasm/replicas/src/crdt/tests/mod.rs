@@ -66,7 +66,8 @@ impl ReplicaGroup {
     }
 
     fn merge(&mut self, into: usize, from: usize) {
-        let (theirs, seen) = (self.payloads[from].clone(), self.seen[from].clone());
+        let theirs = self.payloads[from].clone();
+        let seen = self.seen[from].clone();
         self.payloads[into].join(&theirs, self.rules);
         self.seen[into].join(&seen);
     }
@@ -74,7 +75,8 @@ impl ReplicaGroup {
     /// Takes one step of a random history: replica `who` either merges the state of replica `whom` or makes an update,
     /// depending on `what`.
     fn random_step(&mut self, (what, who, whom): (u8, u8, u8), time: u64) {
-        let (who, whom) = (usize::from(who % REPLICAS), usize::from(whom % REPLICAS));
+        let who = usize::from(who % REPLICAS);
+        let whom = usize::from(whom % REPLICAS);
         if what.is_multiple_of(3) {
             self.merge(who, whom);
         } else {

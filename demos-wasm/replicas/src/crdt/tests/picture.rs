@@ -7,7 +7,8 @@ use demos_engine::view::ring::Overlay;
 
 /// The wide picture after these actions in free play.
 fn picture(settings: &str, actions: impl IntoIterator<Item = String>) -> String {
-    let (mut trial, mut html) = (Trial::new(crate::registered("crdt"), settings, 0).unwrap(), Html::new());
+    let mut trial = Trial::new(crate::registered("crdt"), settings, 0).unwrap();
+    let mut html = Html::new();
     actions.into_iter().for_each(|action| trial.act(&action));
     trial.player.run().live_picture(
         Arrangement::Wide,

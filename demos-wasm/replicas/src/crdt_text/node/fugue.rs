@@ -22,7 +22,8 @@ pub(crate) fn parent(order: &[Element], left: Option<Dot>) -> (Option<Dot>, Side
 
 /// The index at which to insert a new character in the tree's order. The character's parent must be present.
 pub(crate) fn place(order: &[Element], new: &Element) -> usize {
-    let (parent, side) = (new.inserted.parent, new.inserted.side);
+    let parent = new.inserted.parent;
+    let side = new.inserted.side;
     let is_later = |it: &Element| is_child(it, parent, side) && it.id > new.id;
     if let Some(sibling) = order.iter().position(is_later) {
         return first(order, sibling);

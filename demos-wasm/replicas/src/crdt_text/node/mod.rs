@@ -265,9 +265,11 @@ impl Replica {
         match message {
             Message::Operation(operation) => {
                 // An operation is an implicit acknowledgment: its author has applied it and its whole causal past.
-                let (author, mut known) = (operation.dot.replica, operation.past.clone());
+                let author = operation.dot.replica;
+                let mut known = operation.past.clone();
                 known.insert(operation.dot);
-                let (edit, is_known) = (operation.body, self.applied().contains(operation.dot));
+                let edit = operation.body;
+                let is_known = self.applied().contains(operation.dot);
                 let ready = self.broadcast.receive(operation);
                 for operation in &ready {
                     Rc::make_mut(&mut self.document).apply(operation.dot, &operation.body);

@@ -32,7 +32,8 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(400, 420).with_room_for_buttons(32, 60);
     let palette = Palette::new(initial_length(moment));
     let documents: Vec<_> = moment.world.nodes().iter().map(|node| node.process.document()).collect();
-    let (tie, rival) = (Tie::latest(algorithm, &documents), rival(algorithm, moment, palette));
+    let tie = Tie::latest(algorithm, &documents);
+    let rival = rival(algorithm, moment, palette);
     let is_fork =
         |tie: &&Tie<'_>| documents.len() == 2 && rival.is_none() && tie.is_only_edit(&documents, palette);
     let fork = tie.as_ref().filter(is_fork).filter(|_| !tree::is_anchored(&drawing));
@@ -93,7 +94,8 @@ fn editors(drawing: &Drawing, moment: &View<'_>) -> Part {
             (false, false) => Part::column([Part::column(tools).gap(0), window]).gap(2),
         }
     });
-    let ([ann, ben, cara], gap) = ([(); 3].map(|()| editors.next()), || Part::space().grow(1));
+    let [ann, ben, cara] = [(); 3].map(|()| editors.next());
+    let gap = || Part::space().grow(1);
     let layout = match (drawing.pick(true, false), cara) {
         (true, None) => Part::row(parts![ann, gap(), ben]).padding(4, 0),
         // The wire between the outer windows passes above the middle one.
@@ -162,8 +164,8 @@ fn describe(id: NodeId, document: &Document, algorithm: Algorithm) -> String {
 fn text(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, palette: Palette, area: Rect) {
     let replica = &moment.world.node(id).process;
     let visible: Vec<&Element> = replica.document().visible(replica.config().algorithm).collect();
-    let (caret, font) =
-        (replica.caret().min(visible.len()), (area.height * 4 / 5).clamp(13, drawing.pick(34, 21)));
+    let caret = replica.caret().min(visible.len());
+    let font = (area.height * 4 / 5).clamp(13, drawing.pick(34, 21));
     let runs = |elements: &[&Element]| -> Vec<Token> {
         let run = |run: &[&Element]| {
             let letters: String = run.iter().map(|element| element.inserted.letter).collect();
@@ -182,7 +184,8 @@ fn text(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, palette: Palette, 
         let cursor = vec![
             Token::row([Token::block(drawing.pick(3, 2), font * 5 / 4)]).min_size(drawing.pick(6, 4), 0),
         ];
-        let (before, after) = (runs(&visible[start..caret]), runs(&visible[caret..end]));
+        let before = runs(&visible[start..caret]);
+        let after = runs(&visible[caret..end]);
         let parts = [ellipsis(start > 0), before, cursor, after, ellipsis(end < visible.len())];
         // Rounding can move a run by a unit, so runs need a gap.
         Token::row(parts.concat()).gap(1).scaled(font * 100 / drawing.pick(16, 13))
@@ -234,7 +237,8 @@ fn operation<'a>(transit: &Transit<'a, Message>) -> Option<&'a Operation<Edit>> 
 /// those shows the whole word.
 fn message(moment: &View<'_>, palette: Palette, transit: &Transit<'_, Message>) -> MessageStyle {
     let Some(own) = operation(transit) else { return MessageStyle::routine_reply().in_focus(false) };
-    let (is_edit, is_in_flight) = (palette.color(own.dot) != Color::Gray, transit.ended_step.is_none());
+    let is_edit = palette.color(own.dot) != Color::Gray;
+    let is_in_flight = transit.ended_step.is_none();
     let mut later_steps =
         moment.log.records()[transit.sent_step..].iter().take_while(|it| it.at == transit.sent_at);
     if !later_steps.any(|step| step.note.is_some()) {

@@ -8,7 +8,8 @@ use demos_engine::view::{Flag, Html};
 
 /// Renders an editor's text box. A copy of the text lies below the box, which can't color its characters by author.
 pub(super) fn editor(replica: &Replica, palette: Palette, is_running: bool) -> Html {
-    let (mut html, id) = (Html::new(), replica.id());
+    let mut html = Html::new();
+    let id = replica.id();
     let elements: Vec<&Element> = replica.document().visible(replica.config().algorithm).collect();
     put!(html, "<div class=\"text-box\"><div aria-hidden=\"true\">");
     for run in elements.chunk_by(|one, next| palette.color(one.id) == palette.color(next.id)) {

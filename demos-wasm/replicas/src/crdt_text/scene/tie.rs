@@ -151,7 +151,8 @@ impl<'a> Tie<'a> {
         documents: &[&Document],
         area: Rect,
     ) {
-        let ((values, rule), scale) = (self.criterion(), drawing.pick(140, 100));
+        let (values, rule) = self.criterion();
+        let scale = drawing.pick(140, 100);
         let elements = documents[self.heads()[0].replica.index()].elements(self.algorithm);
         let (before, rest) = elements.split_at(elements.iter().take_while(|it| !self.has(it)).count());
         let length =
@@ -205,7 +206,8 @@ impl<'a> Tie<'a> {
     }
 
     pub(super) fn describe(&self) -> String {
-        let ([first, second], (_, rule)) = (self.heads().map(|head| head.replica), self.criterion());
+        let [first, second] = self.heads().map(|head| head.replica);
+        let (_, rule) = self.criterion();
         if self.is_decided {
             format!(
                 "{first} and {second} inserted at the same position. {first}’s text comes first, by the rule “{rule}”"

@@ -139,8 +139,10 @@ pub(super) fn draw(
     let center = |index: usize| Point { x: left + pitch * column(index), y: top + drop * level(index) };
 
     for index in shown.clone() {
-        let (element, at) = (&elements[index], center(index));
-        let (letter, color) = (element.inserted.letter, palette.color(element.id));
+        let element = &elements[index];
+        let at = center(index);
+        let letter = element.inserted.letter;
+        let color = palette.color(element.id);
         let is_contested = contested.is_some_and(|heads| heads.contains(&element.id));
         let tile =
             tile(letter).color(color).scaled(scale).key(element.id.to_string()).highlighted(is_contested);

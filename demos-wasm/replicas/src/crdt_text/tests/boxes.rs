@@ -264,7 +264,8 @@ fn undo_restores_deleted_text_in_order_for_either_key() {
 #[test]
 fn a_gesture_stays_whole_when_another_editor_deletes_its_start() {
     let config = Rc::new(Config { replicas: 2, algorithm: Algorithm::Fugue, gossip: 1..=1 });
-    let (mut here, mut there) = (Replica::new(NodeId(0), config.clone()), Replica::new(NodeId(1), config));
+    let mut here = Replica::new(NodeId(0), config.clone());
+    let mut there = Replica::new(NodeId(1), config);
     for (at, letter) in [(None, 'x'), (Some(1), 'a'), (None, 'b'), (None, 'c')] {
         for effect in here.react(Event::Command(Stroke { at, key: Key::Letter(letter) })) {
             if let demos_engine::sim::Effect::Send { message, .. } = effect {

@@ -99,7 +99,8 @@ fn the_scene_shows_rga_only_where_it_would_interleave_the_words() {
         }
         player.region("picture").into_string()
     };
-    let (forward, backward) = (picture("same-position"), picture("from-the-top"));
+    let forward = picture("same-position");
+    let backward = picture("from-the-top");
     assert!(forward.contains("Ben’s tree reads “Hi AnnBen!”") && !forward.contains("With RGA"), "{forward}");
     for label in [">ID 1<", ">lower ID first<", ">second<"] {
         assert!(forward.contains(label), "the fork has no {label}");

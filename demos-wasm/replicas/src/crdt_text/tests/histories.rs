@@ -31,7 +31,8 @@ impl FaultyWorld {
     fn new(algorithm: Algorithm, seed: u64) -> Self {
         let config = Rc::new(Config { replicas: 3, algorithm, gossip: 1..=1 });
         let world = World::new(NodeId::all(3).map(|id| Replica::new(id, config.clone())));
-        let (ghost, fate) = (GhostState::default(), Rng::new(seed));
+        let ghost = GhostState::default();
+        let fate = Rng::new(seed);
         Self { world, ghost, operations: Vec::new(), fate, sides: [0; 3] }
     }
 
@@ -228,14 +229,16 @@ fn an_operation_lost_to_a_false_claim_violates_an_invariant() {
         let message = faulty.message().unwrap();
         let (law, _) = faulty.apply(Action::Deliver(message)).unwrap_err();
         assert_eq!(law, "Convergence", "S{} lies", who + 1);
-        let (here, there) = (faulty.world.node(NodeId(0)), faulty.world.node(NodeId(1)));
+        let here = faulty.world.node(NodeId(0));
+        let there = faulty.world.node(NodeId(1));
         assert_eq!((here.process.text().as_str(), there.process.text().as_str()), ("a", ""));
     }
 }
 
 #[test]
 fn inserting_the_wrong_letter_violates_an_invariant() {
-    let (mut faulty, typist) = (FaultyWorld::new(Algorithm::Fugue, 0), NodeId(0));
+    let mut faulty = FaultyWorld::new(Algorithm::Fugue, 0);
+    let typist = NodeId(0);
     let pressed = Stroke { at: None, key: Key::Letter('b') };
     let taken = faulty.world.command(typist, Stroke { key: Key::Letter('a'), ..pressed });
     let change = taken.map(|change| Change { command: Some(pressed), ..change });
@@ -245,7 +248,8 @@ fn inserting_the_wrong_letter_violates_an_invariant() {
 
 #[test]
 fn wiping_a_disk_does_not_count_as_losing_operations() {
-    let (typist, wiped) = (NodeId(0), NodeId(1));
+    let typist = NodeId(0);
+    let wiped = NodeId(1);
     let mut faulty = FaultyWorld::new(Algorithm::Fugue, 0);
     for letter in ['a', 'b'] {
         faulty.stroke(typist, Stroke { at: None, key: Key::Letter(letter) }).unwrap();

@@ -40,7 +40,8 @@ impl MirroredHistory {
             return;
         }
         let operation = self.company.operations.last().unwrap();
-        let (who, dot) = (operation.dot.replica.index(), operation.dot);
+        let who = operation.dot.replica.index();
+        let dot = operation.dot;
         let agent = self.log.get_or_create_agent_id(["a", "b", "c", "d"][who]);
         let parents = self.frontier(&operation.past);
         let after: Vec<_> = self.company.documents[who].elements(Algorithm::Fugue).to_vec();
@@ -90,7 +91,8 @@ impl MirroredHistory {
 
 #[test]
 fn the_text_matches_diamond_types() {
-    let (mut compared, mut concurrent) = (0, 0);
+    let mut compared = 0;
+    let mut concurrent = 0;
     for seed in 0..cases(900, 6_000) {
         let steps = 10 + below(&mut Rng::new(seed), 30);
         let mut twice = MirroredHistory::at_random(seed, 2 + usize::try_from(seed % 3).unwrap(), steps);
