@@ -436,6 +436,7 @@ impl<S: Subject> Demo for RaftDemo<S> {
             0 => scene::Focus::Elections,
             _ => scene::Focus::Clients,
         };
+
         let drawing = moment.drawing();
         let origin = |id| {
             moment
@@ -444,6 +445,7 @@ impl<S: Subject> Demo for RaftDemo<S> {
         };
         let cluster =
             scene::Cluster::new(moment.world, moment.ghost, moment.log).for_drawing(&drawing, &origin, focus);
+
         let button = |node, request, label: &str| moment.button(node, request, label);
         scene::draw(drawing, &cluster, moment.messages(), &button)
     }

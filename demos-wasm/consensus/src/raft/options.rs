@@ -176,6 +176,7 @@ pub(super) fn config(values: &Values) -> Config {
     let servers: u8 = read(values, NODES);
     let members = values.find(MEMBERS.name).map_or(servers, u8::from_number).min(servers);
     let [timeout, spread, retry]: [u64; 3] = [TIMEOUT, SPREAD, RETRY].map(|spec| read(values, spec));
+
     Config {
         first_configuration: Configuration::of(Servers::first(members)),
         election_timeout: timeout..=timeout + spread,

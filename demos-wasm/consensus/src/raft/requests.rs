@@ -98,6 +98,7 @@ pub(super) fn available_requests(
         .map(|(ask, label)| (ask, label.to_owned()))
         .to_vec();
     }
+
     // One toolbar button sends a write either through a client or directly to a server, so both requests need the same
     // label.
     let label = if world.ids().any(NodeId::is_client) { "Write x" } else { "Client write" };
@@ -105,6 +106,7 @@ pub(super) fn available_requests(
     let Some(server) = world.node(node).process.server().filter(|server| server.is_leader()) else {
         return requests;
     };
+
     for other in world.servers() {
         let configuration = server.configuration;
         if other != node && configuration.electors().has(other) {
@@ -113,7 +115,8 @@ pub(super) fn available_requests(
         if !has_members {
             continue;
         }
-        let change = if configuration.learners.has(other) {
+
+        let (change, verb) = if configuration.learners.has(other) {
             requests.push((reconfigure(Reconfiguration::Promote(other)), format!("Promote {other}")));
             continue;
         } else if configuration.voters.has(other) {
@@ -123,8 +126,9 @@ pub(super) fn available_requests(
             requests.push((learner, format!("Add {other} as learner")));
             (Reconfiguration::Add(other), "Add")
         };
-        requests.push((reconfigure(change.0), format!("{} {other}", change.1)));
+        requests.push((reconfigure(change), format!("{verb} {other}")));
     }
+
     if has_members {
         requests.push((TAKE_SNAPSHOT, "Take a snapshot".to_owned()));
     }

@@ -98,6 +98,7 @@ fn client(step: &Step<'_, Member>, before: &Client, after: &Client, change: &Cha
     let topic = Topic::Request(id, after.requests.serial());
     let key = key_name(operation.key);
     let label = operation_label(operation);
+
     if let Some(Reply::Ended { outcome, .. }) = change.replies.first() {
         let text = match outcome {
             Outcome::Done => format!("{id} gets OK for {label}"),
@@ -108,6 +109,7 @@ fn client(step: &Step<'_, Member>, before: &Client, after: &Client, change: &Cha
         };
         return Some(Beat::outcome(text).topic(topic.encode()));
     }
+
     step.sent?;
     Some(topic.beat(match operation.kind {
         _ if step.is_timeout => format!("{id} times out, and tries another server"),
@@ -133,6 +135,7 @@ fn request(
             count(after.log().base_index().0 as usize)
         )));
     }
+
     let earlier = before.leader()?;
     let leader = after.leader()?;
     if let Some(entry) = after.log().get(last).filter(|_| last > before.log().last_index()) {
@@ -141,6 +144,7 @@ fn request(
                 .beat(format!("{id} appends {} and replicates it", name(after, last, entry))),
         );
     }
+
     if let Some(read) =
         earlier.reads.iter().find(|it| it.round <= after.confirmed_round() && !leader.reads.contains(it))
     {
@@ -148,12 +152,14 @@ fn request(
             Topic::Request(read.client, read.serial).beat(format!("A majority confirms that {id} leads")),
         );
     }
+
     if leader.transferee != earlier.transferee {
         return Some(Beat::new(match leader.transferee {
             Some(to) => format!("{id} offers its leadership to {to}"),
             None => format!("{id} abandons the transfer"),
         }));
     }
+
     let &Message::Request { serial, .. } = step.received? else { return None };
     Some(Topic::Request(step.from, serial).beat(match step.sent? {
         Message::Response { .. } if after.holds_lease() => {
@@ -169,6 +175,7 @@ fn request(
 fn commits(before: &Server, after: &Server, change: &Change<Member>, beats: &mut Vec<Beat>) {
     let electors = before.configuration.electors();
     let is_leader = before.is_leader() && before.term() == after.term();
+
     for index in (before.commit_index.0 + 1..=after.commit_index.0).rev().map(LogIndex).filter(|_| is_leader)
     {
         let Some(entry) = before.log().get(index).filter(|it| it.payload != Payload::NoOp) else { continue };
@@ -176,6 +183,7 @@ fn commits(before: &Server, after: &Server, change: &Change<Member>, beats: &mut
         let name = name(before, index, entry);
         let known = confirmed_by(before, |it| it.match_index >= index);
         let copies = change.envelope.as_ref().map_or(known, |it| known.with(it.from)).and(electors).count();
+
         beats.push(topic.beat(if before.configuration.is_joint() {
             format!("Both majorities store {name}, so it commits")
         } else {
@@ -194,6 +202,7 @@ fn election(world: &World<Member>, step: &Step<'_, Member>, before: &Server, aft
     let term = after.term();
     let electors = after.configuration.electors();
     let is_campaign = step.is_timeout && step.sent.is_some();
+
     let text = match (&before.role, &after.role) {
         (Role::Leader(_), Role::Leader(_)) => return None,
         (Role::Leader(_), _) if term > before.term() => format!("{id} sees term {term} and steps down"),
@@ -224,19 +233,22 @@ fn election(world: &World<Member>, step: &Step<'_, Member>, before: &Server, aft
         _ if is_campaign => {
             return Some(Topic::Cluster.beat(format!("{id} has too few votes, and tries again")));
         }
-        _ => {
-            let &Message::RequestVote { last_log_term, last_log_index, .. } = step.received? else {
-                return None;
-            };
-            let is_behind = !step.sent?.grants()
-                && !has_missed_its_removal(world, world.node(step.from).process.server()?)
-                && after.config.rules.up_to_date_check
-                && !after.log().is_at_most_as_up_to_date_as(last_log_term, last_log_index);
-            return is_behind
-                .then(|| Topic::Cluster.beat(format!("{} is denied a vote: its log is behind", step.from)));
-        }
+        _ => return denied_vote(world, step, after),
     };
     Some(Beat::new(text).notable())
+}
+
+/// The beat of a vote that `voter` denies because the candidate's log is behind.
+fn denied_vote(world: &World<Member>, step: &Step<'_, Member>, voter: &Server) -> Option<Beat> {
+    let &Message::RequestVote { last_log_term, last_log_index, .. } = step.received? else {
+        return None;
+    };
+
+    let is_behind = !step.sent?.grants()
+        && !has_missed_its_removal(world, world.node(step.from).process.server()?)
+        && voter.config.rules.up_to_date_check
+        && !voter.log().is_at_most_as_up_to_date_as(last_log_term, last_log_index);
+    is_behind.then(|| Topic::Cluster.beat(format!("{} is denied a vote: its log is behind", step.from)))
 }
 
 /// Whether a follower's election timer has fired while the leader's lease may still be valid.
@@ -249,11 +261,13 @@ fn repair(step: &Step<'_, Member>, before: &Server, after: &Server, ghost: &Ghos
     let id = step.id;
     let erased = ghost.erased();
     let last = before.log().last_index();
+
     if let [entry, others @ ..] = &erased.entries[..] {
         let what =
             if others.is_empty() { name(before, erased.first, entry) } else { count(erased.entries.len()) };
         return Some(Beat::new(format!("{id} discards {what} to match {}’s log", step.from)).notable());
     }
+
     let text = match step.received.filter(|_| after.commit_index > last)? {
         Message::InstallSnapshot { .. } => format!("{id} catches up from {}’s snapshot", step.from),
         Message::AppendEntries(_) => {

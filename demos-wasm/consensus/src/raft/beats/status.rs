@@ -63,13 +63,16 @@ impl<'a> Cluster<'a> {
         client.requests.pending().filter(|_| self.is_active(client.id))?;
         let id = client.id;
         let to = client.leader;
-        let server = self.server(client.leader)?;
+        let server = self.server(to)?;
+
+        // The server holds a request either as an uncommitted entry or as a pending read.
         let is_own = |index: &LogIndex| {
             let payload = server.log().get(*index).map(|it| it.payload);
             matches!(payload, Some(Payload::Request(it)) if it.client == id && client.requests.waits_for(it.serial))
         };
         let index = (server.commit_index.0 + 1..=server.log().last_index().0).map(LogIndex).find(is_own);
         let read = server.leader().and_then(|it| it.reads.iter().rfind(|read| read.client == id));
+
         let is_flying = |link| self.world.flights().iter().any(|it| (it.from, it.to) == link);
         let reason = match (index, read) {
             _ if !self.world.is_up(to) => format!("{to} is down"),
@@ -97,6 +100,7 @@ impl<'a> Cluster<'a> {
             }
             _ => "No reply".to_owned(),
         };
+
         let next = if client.requests.may_retry(client.config.tries) { "retry" } else { "give up" };
         Some(
             Beat::waiting(format!("{reason}; {id} will {next}"))
@@ -109,6 +113,7 @@ impl<'a> Cluster<'a> {
         let committed = self.ghost.committed();
         let holders = self.servers().filter(|it| it.log().term_at(index) == Some(term));
         let holder = holders.max_by_key(|it| (it.is_leader(), it.term(), it.commit_index));
+
         let Some(entry) =
             committed.get(index.previous().0 as usize).map(|it| it.entry).filter(|it| it.term == term)
         else {
@@ -122,6 +127,7 @@ impl<'a> Cluster<'a> {
                 _ => Beat::outcome("The entry is lost: it can never commit"),
             });
         };
+
         let server = holder?;
         Some(match entry.payload {
             Payload::Configuration(_) if server.configuration_index > server.commit_index => {
@@ -163,11 +169,13 @@ impl<'a> Cluster<'a> {
             }
         };
         let best = contenders.max_by_key(|it| (it.term(), it.is_leader(), votes(it)))?;
+
         let count =
             format!("{} has {} of {} votes", best.id, votes(best)?, best.configuration.electors().count());
         if self.world.flights().iter().any(|it| it.from == best.id || it.to == best.id) {
             return Some(Beat::waiting(count));
         }
+
         let next = self.first_timeout(&|it| self.reaches_majority(it))?;
         Some(Beat::waiting(format!("No winner; {next} will time out")).with_timer(next, ELECTION))
     }
@@ -201,6 +209,7 @@ impl<'a> Cluster<'a> {
         if last > leader.commit_index && leader.log().last_term() == leader.term() {
             return Some(self.commit_wait(leader, last));
         }
+
         let holders = self.holders(leader, last);
         let mut members = self.servers().filter(|it| {
             it.id != id && leader.configuration.members().has(it.id) && self.can_talk(id, it.id)

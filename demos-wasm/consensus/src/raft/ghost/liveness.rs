@@ -21,6 +21,7 @@ pub(in crate::raft) fn property(
     let shortest = *config.election_timeout.start();
     let longest = *config.election_timeout.end();
     let round_trip = 2 * link.latency.end();
+
     // Equal or nearly equal timeouts cause repeated split votes (§5.2).
     let breaks_ties = longest - shortest >= 3 * round_trip;
     let keeps_leader = config.heartbeat_interval + round_trip < shortest;
@@ -28,6 +29,7 @@ pub(in crate::raft) fn property(
     let ignores_removed = !can_reconfigure || config.is_sticky();
     // With permanent message loss, progress is likely but has no time bound.
     let is_reliable = link.loss == 0;
+
     let claim = "a leader is elected, and every member applies a new write";
     (breaks_ties && keeps_leader && ignores_removed && is_reliable).then(|| {
         Liveness::new(claim, TIMEOUTS * longest, unmet)

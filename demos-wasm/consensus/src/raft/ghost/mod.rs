@@ -241,15 +241,18 @@ impl GhostState {
         if !node.up {
             return;
         }
+
         self.record_operations(id, &node.process, change);
         let (Some(after), Some(Member::Server(before))) = (node.process.server(), &change.before) else {
             return;
         };
+
         let is_new_leader = self.record_leader(before, after);
         let is_new_commit = self.record_committed(before, after);
         if is_new_leader || is_new_commit {
             self.check_leader_completeness();
         }
+
         if before.log() != after.log() {
             self.erased = Erased::between(before, after);
             // Leader Append-Only applies even if the server is no longer the leader after the step.
@@ -259,6 +262,7 @@ impl GhostState {
             }
             self.check_log_matching(world, after);
         }
+
         if (before.log(), before.term(), before.is_leader()) != (after.log(), after.term(), after.is_leader())
         {
             self.check_quorum_overlap(world);
@@ -283,6 +287,7 @@ impl GhostState {
     /// Records committed entries. Returns whether any entry was committed for the first time.
     fn record_committed(&mut self, before: &Server, after: &Server) -> bool {
         let known = self.committed.len();
+
         // Skip entries covered by a snapshot. They are checked below by comparing the state that they produce.
         let mut index = before.commit_index.max(after.log().base_index());
         while index < after.commit_index {
@@ -303,6 +308,7 @@ impl GhostState {
                 }
             }
         }
+
         if before.commit_index != after.commit_index
             && let Some(last) = after.commit_index.0.checked_sub(1)
             && let Some(committed) = self.committed.get(last as usize)
@@ -310,6 +316,7 @@ impl GhostState {
         {
             self.record_violation(Breach::Different { server: after.id, index: after.commit_index });
         }
+
         self.committed.len() > known
     }
 
@@ -353,61 +360,83 @@ impl GhostState {
             if is_alone || !server.may_stand() {
                 continue;
             }
-            let leads = server.is_leader() && world.is_up(server.id);
-            let last_term = server.log().last_term();
-            let last_index = server.log().last_index();
-            let mut agreeing = Servers::NONE;
-            for &other in &all {
-                let agrees = if leads {
-                    other.term() <= server.term()
-                } else {
-                    other.log().is_at_most_as_up_to_date_as(last_term, last_index)
-                };
-                if agrees {
-                    agreeing = agreeing.with(other.id);
-                }
-            }
+
+            let agreeing = Self::supporters(world, server, &all);
             if server.configuration.decides(agreeing) {
                 deciding.push((server.id, server.configuration, agreeing));
             }
         }
-        for (place, one) in deciding.iter().enumerate() {
-            for other in &deciding[place + 1..] {
-                if one.1 != other.1 && can_be_disjoint((one.1, one.2), (other.1, other.2)) {
-                    self.record_violation(Breach::Apart { one: one.0, other: other.0 });
+
+        // Two servers that can each decide must not be able to do so with disjoint quorums.
+        for (place, &(one, ours, our_supporters)) in deciding.iter().enumerate() {
+            for &(other, theirs, their_supporters) in &deciding[place + 1..] {
+                if ours != theirs && can_be_disjoint((ours, our_supporters), (theirs, their_supporters)) {
+                    self.record_violation(Breach::Apart { one, other });
                 }
             }
         }
     }
 
-    /// Records invocations and responses, and checks them for linearizability.
-    fn record_operations(&mut self, id: NodeId, process: &Member, change: &Change<Member>) {
-        if let Some(Command::Operate(operation)) = change.command {
-            let is_refused = matches!(change.replies.first(), Some(Reply::Busy | Reply::NotLeader(_)));
-            let ticket = match (process, &change.before) {
-                (Member::Client(client), _) => client.requests.serial(),
-                (Member::Server(_), Some(Member::Server(before))) => before.log().last_index().next().0,
-                (Member::Server(_), Some(Member::Client(_)) | None) => 0,
+    /// The servers that would accept the entries of `server` if it leads, or else vote for it.
+    fn supporters(world: &World<Member>, server: &Server, all: &[&Server]) -> Servers {
+        let leads = server.is_leader() && world.is_up(server.id);
+        let last_term = server.log().last_term();
+        let last_index = server.log().last_index();
+
+        let mut agreeing = Servers::NONE;
+        for &other in all {
+            let agrees = if leads {
+                other.term() <= server.term()
+            } else {
+                other.log().is_at_most_as_up_to_date_as(last_term, last_index)
             };
-            if !is_refused {
-                // Discard any pending operation at the same log index, because its entry was truncated and it will
-                // never complete.
-                self.open.retain(|open| open.at != id || open.ticket != ticket);
-                let history = Rc::make_mut(&mut self.operations);
-                let operation = history.invoke(u32::from(id.0), operation.key, operation.kind);
-                self.open.push(PendingOperation { at: id, ticket, operation });
+            if agrees {
+                agreeing = agreeing.with(other.id);
             }
         }
+        agreeing
+    }
+
+    /// Records invocations and responses, and checks them for linearizability.
+    fn record_operations(&mut self, id: NodeId, process: &Member, change: &Change<Member>) {
+        self.record_invocation(id, process, change);
+        self.record_responses(id, change);
+    }
+
+    /// Adds the operation that this step began, if any, to the history.
+    fn record_invocation(&mut self, id: NodeId, process: &Member, change: &Change<Member>) {
+        let Some(Command::Operate(operation)) = change.command else { return };
+        let is_refused = matches!(change.replies.first(), Some(Reply::Busy | Reply::NotLeader(_)));
+        let ticket = match (process, &change.before) {
+            (Member::Client(client), _) => client.requests.serial(),
+            (Member::Server(_), Some(Member::Server(before))) => before.log().last_index().next().0,
+            (Member::Server(_), Some(Member::Client(_)) | None) => 0,
+        };
+
+        if !is_refused {
+            // Discard any pending operation at the same log index, because its entry was truncated and it will
+            // never complete.
+            self.open.retain(|open| open.at != id || open.ticket != ticket);
+            let history = Rc::make_mut(&mut self.operations);
+            let operation = history.invoke(u32::from(id.0), operation.key, operation.kind);
+            self.open.push(PendingOperation { at: id, ticket, operation });
+        }
+    }
+
+    /// Completes the operations that this step answered, and checks that the history is still linearizable.
+    fn record_responses(&mut self, id: NodeId, change: &Change<Member>) {
         for reply in &change.replies {
             let (ticket, outcome) = match *reply {
                 Reply::Ended { serial, outcome } => (serial, outcome),
                 Reply::Done { index, outcome } => (index.0, outcome),
                 Reply::Busy | Reply::NotLeader(_) | Reply::Refused(_) | Reply::Reconfigured(_) => continue,
             };
+
             let place = self.open.iter().position(|open| open.at == id && open.ticket == ticket);
             let Some(place) = place else { continue };
             let operation = self.open.remove(place).operation;
             Rc::make_mut(&mut self.operations).complete(operation, outcome);
+
             // Linearizability is checked per key, so only this operation's key needs to be checked again.
             let key = self.operations.operations().get(operation).map(|operation| operation.key);
             let is_new = outcome != Outcome::Unknown && self.breach(Property::Linearizability).is_none();

@@ -144,6 +144,7 @@ impl Configuration {
                 target.learners = target.learners.except(voters);
             }
         }
+
         (target != self && !target.voters.is_empty()).then_some(target)
     }
 }

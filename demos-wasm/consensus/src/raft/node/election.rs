@@ -52,6 +52,7 @@ impl Server {
             return;
         }
         explain!(routine, out, "reaches its election timeout");
+
         // The election timer normally outlasts the leader's lease, but a reader can fire the timer early.
         if self.leader_is_fresh && self.config.reads == Reads::Lease {
             explain!(
@@ -62,6 +63,7 @@ impl Server {
             self.reset_election_timer(out);
             return;
         }
+
         if self.config.additions.pre_vote {
             self.start_pre_vote(out);
         } else {
@@ -92,15 +94,19 @@ impl Server {
             out,
             "becomes a candidate in term {term}, votes for itself, and sends RequestVote to the others"
         );
+
         self.role = Role::Candidate { votes: Servers::only(self.id) };
         self.leader_is_fresh = false;
         self.reset_election_timer(out);
+
         let last_log_index = self.log().last_index();
         let last_log_term = self.log().last_term();
         self.send_to_electors(
             &Message::RequestVote { term, last_log_index, last_log_term, is_transfer },
             out,
         );
+
+        // In a cluster of one, the candidate's own vote is a majority.
         self.count_votes(out);
     }
 
@@ -136,10 +142,12 @@ impl Server {
             is_told: false,
             has_handed_over: false,
         }));
+
         out.cancel_timer(Timer::Election);
         out.cancel_timer(Timer::Silence);
         self.reset_quorum_timer(out);
         self.reset_heartbeat_timer(out);
+
         if self.config.has_no_op() {
             self.append(Payload::NoOp, out);
         } else {
@@ -248,6 +256,7 @@ impl Server {
         let granted = term == self.term()
             && !self.has_active_leader()
             && self.log().is_at_most_as_up_to_date_as(last_term, last_index);
+
         if granted {
             explain!(routine, out, "grants {from} a pre-vote");
         } else {
@@ -260,6 +269,7 @@ impl Server {
             };
             explain!(routine, out, "denies {from} a pre-vote: {why}");
         }
+
         out.send(from, Message::PreVote { term: self.term(), granted });
     }
 
@@ -288,6 +298,7 @@ impl Server {
         let id = self.id;
         let Some(leader) = self.leader_mut() else { return };
         let answered = std::mem::take(&mut leader.answered).with(id);
+
         if self.configuration.decides(answered) {
             explain!(
                 routine,
@@ -324,6 +335,7 @@ impl Server {
         if let Some(refusal) = refusal {
             return refuse(refusal, out);
         }
+
         explain!(routine, out, "will transfer leadership as soon as {target} has caught up");
         let timeout = self.config.shortest_timeout();
         out.set_timer(Timer::Transfer, timeout..=timeout);
@@ -331,6 +343,7 @@ impl Server {
             leader.transferee = Some(target);
             leader.is_told = false;
         }
+
         self.replicate_to(target, out);
         self.transfer_when_ready(target, out);
     }

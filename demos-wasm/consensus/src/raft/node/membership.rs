@@ -34,6 +34,7 @@ impl Server {
         if target.members().iter().any(|member| member.0 >= self.config.servers) {
             return Err(Refusal::NoSuchChange);
         }
+
         if self.known_leader().is_some() {
             return Err(Refusal::HandingOver);
         }
@@ -45,6 +46,8 @@ impl Server {
         {
             return Err(Refusal::NotCaughtUp);
         }
+
+        // A change that affects only learners leaves every quorum as it is.
         if target.voters == now.voters {
             return Ok(target);
         }

@@ -92,10 +92,12 @@ impl Server {
         if self.leader().is_none_or(|leader| leader.reads.is_empty()) {
             return;
         }
+
         let is_confirmed = !self.config.rules.read_confirmation || self.holds_lease();
         let confirmed = self.confirmed_round();
         let commit_index = self.commit_index;
         let store = self.store.clone();
+
         let Some(leader) = self.leader_mut() else { return };
         leader.reads.retain(|read| {
             let is_ready = read.index <= commit_index && (is_confirmed || read.round <= confirmed);
@@ -114,6 +116,7 @@ impl Server {
         let answered = |server: NodeId| {
             if server == self.id { leader.round } else { leader.progress[server.index()].round }
         };
+
         let electors = self.configuration.electors();
         let mut confirmed = Round(0);
         for server in electors.iter() {

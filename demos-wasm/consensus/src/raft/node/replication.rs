@@ -43,6 +43,7 @@ impl Server {
         let round = leader.round;
         let log = self.log();
         let prev_log_index = leader.progress[peer.index()].next_index.previous();
+
         let message = match (log.after(prev_log_index), log.snapshot()) {
             (None, Some(snapshot)) => Message::InstallSnapshot { term, snapshot: snapshot.clone(), round },
             (entries, _) => Message::AppendEntries(Entries {
@@ -121,27 +122,11 @@ impl Server {
     /// Checks and stores a leader's entries (figure 2, "AppendEntries RPC", receiver implementation, steps 2 to 5).
     fn accept_entries(&mut self, from: NodeId, sent: &Entries, out: &mut Out) -> Agreement {
         let Entries { prev_log_index, prev_log_term, ref entries, leader_commit, .. } = *sent;
-        let last_index = self.log().last_index();
-        let base = self.log().base_index();
-        let found = self.log().term_at(prev_log_index);
-        // A snapshot covers only committed entries, which match every leader's log.
-        let follows_on = prev_log_index < base || found == Some(prev_log_term);
-        if !follows_on {
-            let refuses = self.config.rules.consistency_check;
-            let [word, because] = if refuses { ["rejects", "because"] } else { ["accepts", "although"] };
-            explain!(
-                routine,
-                out,
-                "{word} the AppendEntries request from {from} {because} their logs do not match at index \
-                 {prev_log_index}"
-            );
-            if refuses {
-                let log = self.log();
-                let first_index =
-                    if found.is_some() { log.first_of_term_at(prev_log_index) } else { last_index.next() };
-                return Agreement::Conflicts { term: found, first_index };
-            }
+        if let Some(conflict) = self.check_consistency(from, prev_log_index, prev_log_term, out) {
+            return conflict;
         }
+
+        let last_index = self.log().last_index();
         let prev_log_index = prev_log_index.min(last_index);
         let last_new = prev_log_index.plus(entries.len());
         if let Some(first) = self.log().first_change(prev_log_index, entries) {
@@ -164,6 +149,7 @@ impl Server {
         } else if !entries.is_empty() {
             explain!(routine, out, "already has the entries that {from} sent");
         }
+
         // Never commit past the last entry known to match the leader's log, because later entries may be from an old
         // leader.
         let committed = leader_commit.min(last_new);
@@ -172,6 +158,39 @@ impl Server {
         }
         self.commit_up_to(committed, out);
         Agreement::Matches(last_new)
+    }
+
+    /// The consistency check (§5.3): the log must contain the entry that precedes the new ones. Returns the conflict to
+    /// report if the request is rejected.
+    fn check_consistency(
+        &self,
+        from: NodeId,
+        prev_log_index: LogIndex,
+        prev_log_term: Term,
+        out: &mut Out,
+    ) -> Option<Agreement> {
+        let log = self.log();
+        let found = log.term_at(prev_log_index);
+        // A snapshot covers only committed entries, which match every leader's log.
+        if prev_log_index < log.base_index() || found == Some(prev_log_term) {
+            return None;
+        }
+
+        let refuses = self.config.rules.consistency_check;
+        let [word, because] = if refuses { ["rejects", "because"] } else { ["accepts", "although"] };
+        explain!(
+            routine,
+            out,
+            "{word} the AppendEntries request from {from} {because} their logs do not match at index \
+             {prev_log_index}"
+        );
+        if !refuses {
+            return None;
+        }
+
+        let first_index =
+            if found.is_some() { log.first_of_term_at(prev_log_index) } else { log.last_index().next() };
+        Some(Agreement::Conflicts { term: found, first_index })
     }
 
     pub(super) fn receive_appended(
@@ -190,9 +209,11 @@ impl Server {
         if self.config.additions.check_quorum {
             leader.answered = leader.answered.with(from);
         }
+
         let follower = &mut leader.progress[from.index()];
         // Responses can be reordered, so a follower's known progress must never decrease within a term.
         follower.round = follower.round.max(round);
+
         match agreement {
             Agreement::Matches(index) => {
                 if index == LogIndex(0) {
@@ -217,6 +238,7 @@ impl Server {
                 }
             }
         }
+
         self.advance_commit_index(out);
         self.serve_reads(out);
     }
@@ -233,6 +255,7 @@ impl Server {
                 leader.progress[server.index()].match_index
             }
         };
+
         let electors = self.configuration.electors();
         let mut decided = self.commit_index;
         // The highest index stored on a quorum must equal some server's match index, so only those indexes need to be
@@ -249,6 +272,8 @@ impl Server {
                 }
             }
         }
+
+        // An entry from an earlier term can be overwritten even if a majority stores it (§5.4.2).
         let is_own = self.log().term_at(decided) == Some(self.term());
         if decided > self.commit_index && (is_own || !self.config.rules.commit_current_term_only) {
             let both = if self.configuration.is_joint() { " of both configurations" } else { "" };

@@ -202,38 +202,44 @@ impl Server {
         // Compact before the step rather than after it, so that the entries applied in a step are still visible in the
         // log afterward.
         self.compact_long_log(out);
+
         match event {
-            Event::Start => {
-                if self.persistent == Persistent::default() {
-                    explain!(routine, out, "starts as a follower and waits for a leader");
-                } else {
-                    explain!(routine, out, "recovers its state from disk: {}", self.persistent);
-                }
-                if self.log().last_index() > self.commit_index {
-                    let known = self.commit_index;
-                    let since =
-                        if known == LogIndex(0) { String::new() } else { format!(" after index {known}") };
-                    explain!(routine, out, "does not yet know which entries{since} are committed");
-                }
-                if self.leader_is_fresh {
-                    self.record_leader_contact(out);
-                }
-                self.reset_election_timer(out);
-            }
+            Event::Start => self.start(out),
             Event::Timeout(timer) => self.handle_timer(timer, out),
             Event::Command(command) => self.handle_command(command, out),
-            Event::Receive { from, message } => {
-                if self.should_ignore(&message) {
-                    let why =
-                        if self.is_leader() { "is the leader" } else { "has recently heard from a leader" };
-                    return explain!(routine, out, "{why}, so it ignores the vote request from {from}");
-                }
-                if message.term() > self.term() && !self.rejects_pre_vote(&message) {
-                    self.enter_term(from, message.term(), out);
-                }
-                self.receive(from, message, out);
-            }
+            Event::Receive { from, message } => self.handle_message(from, message, out),
         }
+    }
+
+    fn start(&mut self, out: &mut Out) {
+        if self.persistent == Persistent::default() {
+            explain!(routine, out, "starts as a follower and waits for a leader");
+        } else {
+            explain!(routine, out, "recovers its state from disk: {}", self.persistent);
+        }
+        if self.log().last_index() > self.commit_index {
+            let known = self.commit_index;
+            let since = if known == LogIndex(0) { String::new() } else { format!(" after index {known}") };
+            explain!(routine, out, "does not yet know which entries{since} are committed");
+        }
+
+        if self.leader_is_fresh {
+            self.record_leader_contact(out);
+        }
+        self.reset_election_timer(out);
+    }
+
+    /// Applies the rules that hold for every message (§5.1), and then dispatches it.
+    fn handle_message(&mut self, from: NodeId, message: Message, out: &mut Out) {
+        if self.should_ignore(&message) {
+            let why = if self.is_leader() { "is the leader" } else { "has recently heard from a leader" };
+            return explain!(routine, out, "{why}, so it ignores the vote request from {from}");
+        }
+
+        if message.term() > self.term() && !self.rejects_pre_vote(&message) {
+            self.enter_term(from, message.term(), out);
+        }
+        self.receive(from, message, out);
     }
 
     fn handle_timer(&mut self, timer: Timer, out: &mut Out) {
@@ -396,6 +402,7 @@ impl Server {
     /// next leader may either commit or erase those requests.
     fn abandon_requests(&self, out: &mut Out) {
         let Some(leader) = self.leader() else { return };
+
         let mut index = self.commit_index.next().max(leader.first_index);
         let mut is_waited_for = false;
         while let Some(entry) = self.log().get(index) {
@@ -407,6 +414,7 @@ impl Server {
             }
             index = index.next();
         }
+
         if is_waited_for {
             explain!(routine, out, "can no longer report the outcome of the pending request");
         }

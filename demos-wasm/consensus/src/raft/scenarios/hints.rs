@@ -46,11 +46,13 @@ pub(super) fn retried_write(now: &NowOf<'_, Raft>, links: &Links) -> String {
         let waiting = clients(now).into_iter().find(|&id| waits(now, id));
         return waiting.map_or(START_A_WRITE.to_owned(), await_the_commit);
     };
+
     let id = committed[position].client;
     let key = committed[position].operation.key;
     let is_overwritten = committed[position..]
         .iter()
         .any(|it| it.client != id && it.operation.key == key && matches!(it.operation.kind, Kind::Write(_)));
+
     match (is_overwritten, is_cut_off(now, links, id)) {
         (false, false) => block_the_response(id),
         (false, true) => {
@@ -66,6 +68,8 @@ pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
     let Some(&old) = leading(now).first() else { return "There is no leader at the moment.".to_owned() };
     let has_lease_reads = server(now, old).config.reads == Reads::Lease;
     let advance = if has_lease_reads { "Select Step" } else { "Wait" };
+
+    // A read can be stale only after another leader has been elected.
     if now.ghost.leaders().iter().all(|elected| elected.term <= server(now, old).term()) {
         return if reach(now, links, old).len() >= majority(now) {
             format!("{old} is the only leader, so it has the latest value. Select it, then Isolate.")
@@ -79,6 +83,7 @@ pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
             )
         };
     }
+
     if has_lease_reads && !server(now, old).holds_lease() {
         return format!(
             "Too late: {old}’s lease has expired. Select Undo, and advance with Step instead of Wait."
@@ -87,6 +92,7 @@ pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
     if let Some(id) = clients(now).into_iter().find(|&id| waits(now, id)) {
         return format!("{id} has sent a request. {advance} until it gets a response.");
     }
+
     // Each write stores a higher value than all earlier writes, so an acknowledged write of a higher value means that
     // the old leader is stale.
     let value = server(now, old).store.value(requests::X).0;

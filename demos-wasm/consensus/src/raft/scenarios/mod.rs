@@ -189,6 +189,7 @@ fn judge_election_race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -
         return Judgement { right: None, because: "No server has won an election yet.".to_owned() };
     };
     let right = Some(Choice::Server(winner));
+
     let is_leading = |record: &Record| record.lane.as_ref().is_some_and(|lane| lane.class == "leader");
     // Exclude leaders, whose timers trigger heartbeats rather than elections.
     let stands = |id: NodeId, record: &Record| {
@@ -200,6 +201,7 @@ fn judge_election_race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -
             because: format!("{winner} received a leadership transfer and won a majority."),
         };
     };
+
     // The race began when the cluster lost its leader and ended when a new one was elected.
     let began = past[..stood].iter().rposition(is_leading).unwrap_or(0);
     let over = past[stood..].iter().position(is_leading).map_or(past.len(), |steps| stood + steps);
@@ -209,6 +211,7 @@ fn judge_election_race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -
         let late = due.0.checked_sub(past[stood].at.0)?;
         (now.world.is_up(id) && !has_stood(id)).then_some(late)
     };
+
     let because = match choice {
         Choice::Server(id) if id != winner && !now.world.is_up(id) => {
             format!("{id} was down, and {winner} won the election.")

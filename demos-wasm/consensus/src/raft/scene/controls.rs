@@ -6,6 +6,12 @@ use crate::raft::requests::{READ, WRITE, reconfigure};
 use demos_engine::scene::drawing::{Align, Drawing, Part, Rect, Token, parts};
 use demos_engine::sim::{CommandId, NodeId};
 
+/// The space between buttons, and between a client's name and its buttons.
+const BUTTON_GAP: i64 = 4;
+
+/// The space between a server and its membership button.
+const CHANGE_GAP: i64 = 12;
+
 /// Returns the button for a node's request with this label, if the reader is in control.
 pub(in crate::raft) type Button<'a> = &'a dyn Fn(NodeId, CommandId, &str) -> Option<Part>;
 
@@ -24,8 +30,12 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
         |id| Vec::from_iter([button(id, WRITE, "Write"), button(id, READ, "Read")].into_iter().flatten());
     let named = |id: NodeId| {
         let buttons = Some(own(id)).filter(|it| !it.is_empty())?;
-        Some(Part::row(parts![Token::text(id.to_string()).bold(), Part::row(buttons).gap(4)]).gap(4))
+        Some(
+            Part::row(parts![Token::text(id.to_string()).bold(), Part::row(buttons).gap(BUTTON_GAP)])
+                .gap(BUTTON_GAP),
+        )
     };
+
     let mut clients: Vec<NodeId> = cluster.world.ids().filter(|id| id.is_client()).collect();
     let is_crowded = clients.len() > 1 || cluster.world.nodes().len() > CORNER_NODES_MAX;
     let corner = match clients.pop() {
@@ -34,13 +44,16 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
         Some(id) => Vec::from_iter(named(id)),
     };
     let side = if cluster.focus == Focus::Membership && !corner.is_empty() { CHANGE_SIZE - 6 } else { 0 };
-    let corner = Part::row(corner).gap(4);
-    let below =
-        Part::row(clients.into_iter().rev().filter_map(named)).gap(4).align(Align::Start, Align::Center);
+
+    let corner = Part::row(corner).gap(BUTTON_GAP);
+    let below = Part::row(clients.into_iter().rev().filter_map(named))
+        .gap(BUTTON_GAP)
+        .align(Align::Start, Align::Center);
     let [top, bottom] = [&corner, &below].map(|part| drawing.size_within(area.width, part).1);
     drawing
         .arrange_in(Rect::new(area.x, area.y + 4, area.width, top), corner.align(Align::Start, Align::Start));
     drawing.arrange_in(Rect::new(area.x, area.bottom() - bottom - 2, area.width, bottom), below);
+
     let top = if is_crowded { top } else { 0 };
     Rect::new(area.x + side, area.y + top, area.width - 2 * side, area.height - top - bottom)
 }
@@ -53,6 +66,7 @@ fn latest_leader(cluster: &Cluster<'_>) -> NodeId {
 pub(super) fn draw_changes(drawing: &mut Drawing, cluster: &Cluster<'_>, button: Button<'_>) {
     let Some(top) = drawing.area(NodeId(0)).filter(|_| cluster.focus == Focus::Membership) else { return };
     let leader = latest_leader(cluster);
+
     let change = |id| {
         let configuration = cluster.server(leader)?.configuration;
         let (change, label) = if configuration.voters.has(id) {
@@ -64,9 +78,10 @@ pub(super) fn draw_changes(drawing: &mut Drawing, cluster: &Cluster<'_>, button:
         };
         button(leader, reconfigure(change), label)
     };
+
     for id in cluster.world.servers() {
         let Some((body, part)) = drawing.area(id).zip(change(id)) else { continue };
-        let distance = (body.width + CHANGE_SIZE) / 2 + 12;
+        let distance = (body.width + CHANGE_SIZE) / 2 + CHANGE_GAP;
         let center = match body.center() {
             // A crowded ring has room only above its top server.
             center if body == top && cluster.world.nodes().len() > CORNER_NODES_MAX => {

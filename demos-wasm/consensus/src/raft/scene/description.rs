@@ -17,6 +17,7 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
             "Two candidates use different configurations"
         });
     }
+
     for server in cluster.running() {
         let role = ring::role_name(cluster, server);
         let tally = Tally::of(cluster, server).map(|it| format!(", {} {}", it.count(), it.unit()));
@@ -28,17 +29,20 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
     if cluster.last_index().0 > 0 {
         drawing.describe(format!("The cluster has committed {}", count(cluster.ghost.committed().len())));
     }
+
     for id in cluster.world.ids() {
         if let Some((request, status, _)) = ring::latest_request(cluster, id) {
             drawing.describe(format!("{id} requested {request}: {status}"));
         }
     }
+
     for group in &cluster.groups {
         let title = format!("{} configuration", group.name);
         let voters = group.voters;
         let size = format!("{} of {}", group.majority(), voters.count());
         drawing.describe(format!("The {} is {voters}, with a majority of {size}", title.trim_start()));
     }
+
     if let Some(sentence) = cluster.recent().find_map(|it| match it.event {
         Event::Deleted(_, entry) => Some(format!("{} deleted {entry}", it.node)),
         _ => None,
@@ -48,6 +52,7 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
     if let Some(change) = members::rejected_change(cluster) {
         drawing.describe(format!("The leader rejected {change}"));
     }
+
     if let Some(evidence) =
         cluster.ghost.breaches().first().and_then(|it| breach(cluster.ghost, it.property()))
     {

@@ -9,6 +9,12 @@ use crate::raft::node::server::Server;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Part, Style, Token};
 use demos_engine::sim::Intervention;
 
+/// The maximum number of missed heartbeats that are drawn.
+const MISSED_BEATS_MAX: u64 = 3;
+
+/// The number of recent events that are searched for the timeout that began an election.
+const TIMEOUT_SEARCH_DEPTH: usize = 128;
+
 /// The number of heartbeat intervals that the first band shows.
 const BEATS: u64 = 5;
 
@@ -58,13 +64,16 @@ impl<'a> Election<'a> {
         let candidate = tally.filter(|it| it.kind == Kind::Votes && (it.is_fresh || !it.has_succeeded));
         let timeout =
             candidate.map(|it| it.server).filter(|it| cluster.world.is_up(it.id)).and_then(|server| {
-                let this_term =
-                    cluster.events().take(128).filter(|it| *it.event == Event::TimedOut(server.term()));
+                let this_term = cluster
+                    .events()
+                    .take(TIMEOUT_SEARCH_DEPTH)
+                    .filter(|it| *it.event == Event::TimedOut(server.term()));
                 let timeouts: Vec<_> = this_term.collect();
                 let is_tied = matches!(timeouts[..], [.., second, first] if second.at == first.at);
                 timeouts.last().copied().filter(|it| it.node == server.id && !is_tied && !cluster.is_split())
             });
         let first = timeout.and_then(|it| cluster.server(it.node));
+
         let winner = first.filter(|it| it.is_leader());
         let mut leaders = cluster
             .ghost
@@ -73,6 +82,7 @@ impl<'a> Election<'a> {
             .rev()
             .filter(|it| winner.is_none_or(|winner| it.term < winner.term()));
         let leader = leaders.next().and_then(|it| cluster.server(it.id)).filter(|it| it.is_leader());
+
         let is_explained = timeout.is_some_and(|timeout| {
             leader.is_none_or(|it| silence(cluster, it).is_some_and(|(since, _)| since <= timeout.at.0))
         });
@@ -129,11 +139,12 @@ impl<'a> Election<'a> {
                     Some((since, fate)) => {
                         let intervals = self.cluster.log.now().saturating_sub(since)
                             / leader.config.heartbeat_interval.max(1);
-                        let missed = (intervals + 1).min(3);
+                        let missed = (intervals + 1).min(MISSED_BEATS_MAX);
                         (format!("{}’s heartbeats {fate}", leader.id), rounds.min(BEATS - missed), missed)
                     }
                 },
             };
+
         let heart = |beat| {
             let heart = Token::icon(Icon::HEART).color(Color::Teal).scaled(130);
             let heart = if beat < sent { heart } else { heart.color(Color::Gray).style(Style::Dashed) };
@@ -161,6 +172,7 @@ impl<'a> Election<'a> {
         let cluster = self.cluster;
         let own = ring::color(cluster, server);
         let is_up = cluster.world.is_up(server.id);
+
         let token = match ring::timer(cluster, server).filter(|_| is_up) {
             _ if self.first.is_some_and(|it| it.id == server.id) => {
                 Token::badge(Icon::CLOCK).color(tokens::term_color(cluster, server.term()))
@@ -220,6 +232,7 @@ impl<'a> Election<'a> {
         let cluster = self.cluster;
         let candidate = tally.server;
         let is_split = cluster.is_split();
+
         if tally.members.has(server.id) && !is_split {
             let is_binding = tally.kind == Kind::Votes;
             let vote = if is_binding {
@@ -229,6 +242,7 @@ impl<'a> Election<'a> {
             };
             return Some(vote.scaled(scale));
         }
+
         let is_same_election = tally.kind == Kind::Votes && server.term() == candidate.term();
         if let Some(choice) = server.persistent.voted_for.filter(|_| is_same_election) {
             let is_rival = is_split || choice != candidate.id;
@@ -240,6 +254,7 @@ impl<'a> Election<'a> {
                 .key(format!("choice {}", server.id));
             return is_rival.then_some(words);
         }
+
         let own = cluster.events().filter(|it| it.node == candidate.id);
         let mut attempt = own.take_while(|it| *it.event != Event::Campaign);
         let denial = if cluster.is_free { Token::text("no") } else { Token::chip("no") };

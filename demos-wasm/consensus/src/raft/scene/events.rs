@@ -53,6 +53,7 @@ pub(in crate::raft) fn facts(
         _ => None,
     });
     let mut facts: Vec<Fact> = answers.collect();
+
     let after = change.node.filter(|&id| world.is_up(id)).and_then(|id| world.node(id).process.server());
     if let (Some(Member::Server(before)), Some(after)) = (&change.before, after)
         && !matches!(action, Action::Restart(_))
@@ -75,16 +76,19 @@ fn election(before: &Server, after: &Server, change: &Change<Member>) -> [Option
         (Role::Candidate { votes }, Some(received)) => votes.with(received.from),
         _ => Servers::only(after.id),
     };
+
     let is_request =
         |message: &Message| matches!(message, Message::RequestVote { .. } | Message::RequestPreVote { .. });
     let is_campaign = change.sent.iter().any(|sent| is_request(&sent.message));
     let is_timeout = is_campaign && change.envelope.is_none() && change.command.is_none();
     let is_polling = matches!(after.role, Role::PreCandidate { .. });
+
     let denial = change.envelope.as_ref().filter(|it| match (&it.message, &after.role) {
         (Message::Vote { granted: false, term }, Role::Candidate { .. }) => *term == after.term(),
         (Message::PreVote { granted: false, .. }, Role::PreCandidate { .. }) => true,
         _ => false,
     });
+
     [
         is_campaign.then_some(Event::Campaign),
         is_timeout.then(|| Event::TimedOut(Term(after.term().0 + u32::from(is_polling)))),
@@ -100,6 +104,7 @@ fn replication(before: &Server, after: &Server, change: &Change<Member>) -> [Opt
     let is_no_op = after.log().get(last).is_some_and(|entry| entry.payload == Payload::NoOp);
     let is_snapshot =
         change.envelope.as_ref().is_some_and(|it| matches!(it.message, Message::InstallSnapshot { .. }));
+
     [
         (after.is_leader() && last > before.log().last_index() && !is_no_op).then_some(Event::Appended),
         (after.is_leader() && index > before.commit_index).then(|| Event::Committed {

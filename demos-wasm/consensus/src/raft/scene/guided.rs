@@ -16,9 +16,11 @@ pub(super) fn focus(cluster: &Cluster<'_>, messages: &[Sent<'_>]) -> Vec<Message
     let tally = Tally::focal(cluster);
     let (flying, ended) = messages.split_at(messages.partition_point(|it| it.ended_step.is_none()));
     let mut chosen: Vec<&Sent<'_>> = flying.iter().filter(|it| it.is_delayed || it.is_duplicate).collect();
+
     let can_arrive = |it: &&Sent<'_>| cluster.world.is_up(it.to) || it.from.is_client();
     let is_busy = tally.is_some_and(|it| it.is_fresh)
         || flying.iter().filter(can_arrive).any(|it| is_news(cluster, tally, it));
+
     // Of a burst, the request with the most entries comes first.
     let length =
         |it: &&Sent<'_>| if let Message::AppendEntries(sent) = it.message { sent.entries.len() } else { 0 };
@@ -30,6 +32,7 @@ pub(super) fn focus(cluster: &Cluster<'_>, messages: &[Sent<'_>]) -> Vec<Message
             chosen.push(transit);
         }
     }
+
     let counted = ended.iter().filter(|it| is_counted(cluster, tally, it) == Some(true));
     let causes = |fate| ended.iter().filter(move |it| it.fate == fate && explains_state(cluster, tally, it));
     add_on_free_links(&mut chosen, counted, usize::MAX);
@@ -67,6 +70,7 @@ fn is_news(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) 
     };
     let term = transit.message.term();
     let log = receiver.log();
+
     let is_running = |candidate: &Server, voter| match tally {
         _ if members::is_contest(cluster) => candidate.term() == term && members::can_vote(voter, candidate),
         _ if candidate.is_leader() || cluster.is_split() && cluster.running().count() > 3 => false,
@@ -78,6 +82,7 @@ fn is_news(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) 
         _ => Tally::of(cluster, candidate)
             .is_some_and(|it| it.kind == Kind::PreVotes || candidate.term() == term),
     };
+
     match transit.message {
         Message::AppendEntries(sent) if sent.entries.is_empty() => is_confirming(cluster, sender.id),
         Message::AppendEntries(sent) => {
@@ -111,6 +116,7 @@ fn is_counted(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_
     let server = server.filter(|_| transit.fate == Fate::Delivered)?;
     let tally = tally.filter(|it| it.server.id == server.id && it.members.has(transit.from));
     let tally = tally.filter(|_| cluster.focus != Focus::Membership);
+
     Some(match *transit.message {
         Message::Vote { granted: false, .. } => members::is_deciding(cluster, cluster.server(transit.from)?),
         Message::Vote { .. } => {
@@ -134,6 +140,7 @@ fn explains_state(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sen
     let world = cluster.world;
     let is_lost = transit.fate == Fate::Lost;
     let client = [transit.from, transit.to].into_iter().find_map(|id| world.node(id).process.client());
+
     match (transit.message, client) {
         _ if !world.is_up(transit.from) || !world.is_up(transit.to) => false,
         (_, Some(client)) if is_lost => client.requests.pending().is_some(),

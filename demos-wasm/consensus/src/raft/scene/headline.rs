@@ -61,11 +61,13 @@ impl Headline {
         if Tally::joint_commit(cluster).is_some() {
             return Some(Self::new("old+new", "committed by both majorities", Color::Green));
         }
+
         let log = server.log();
-        let base = server.log().base_index();
+        let base = log.base_index();
         let position = log.entries().iter().rposition(|it| it.payload != Payload::NoOp)?;
         let index = base.plus(position + 1);
         let entry = &log.entries()[position];
+
         let (detail, color) = match (cluster.is_committed(index, entry), server.configuration.is_joint()) {
             (true, _) => ("committed", Color::Green),
             (false, true) => ("needs both majorities", Color::Ink),
@@ -76,17 +78,11 @@ impl Headline {
 
     fn count(cluster: &Cluster<'_>, tally: &Tally<'_>) -> Option<Self> {
         let server = tally.server;
-        let id = tally.server.id;
+        let id = server.id;
         let mut unit = tally.unit().to_owned();
-        let last = server.log().last_index();
         // Naming the entry keeps its count from looking like the result of a later request.
-        let entry = server.log().get(last).filter(|_| cluster.focus != Focus::Terms);
-        let entry = match entry {
-            // The request's first entry may have committed already.
-            Some(it) if cluster.is_free && logs::is_retry(cluster, server, last, it) => "retry ".to_owned(),
-            Some(it) => tokens::entry_label(server, last, it) + " ",
-            None => String::new(),
-        };
+        let entry = Self::entry_prefix(cluster, server);
+
         let (detail, color) = match (tally.kind, tally.has_succeeded) {
             (Kind::Votes, true)
                 if !tally.is_recent(cluster) || !cluster.is_healthy_leader(server) && !tally.is_fresh =>
@@ -133,6 +129,18 @@ impl Headline {
             _ => (format!("{entry}not committed"), Color::Ink),
         };
         Some(Self { unit, ..Self::new(tally.count(), detail, color) })
+    }
+
+    /// The name of a server's last entry, followed by a space. It is empty if the scene names no entry.
+    fn entry_prefix(cluster: &Cluster<'_>, server: &Server) -> String {
+        let last = server.log().last_index();
+        let entry = server.log().get(last).filter(|_| cluster.focus != Focus::Terms);
+        match entry {
+            // The request's first entry may have committed already.
+            Some(it) if cluster.is_free && logs::is_retry(cluster, server, last, it) => "retry ".to_owned(),
+            Some(it) => tokens::entry_label(server, last, it) + " ",
+            None => String::new(),
+        }
     }
 
     /// Names the other candidates of a term, which the logs don't show.

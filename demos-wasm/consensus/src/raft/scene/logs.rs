@@ -15,6 +15,12 @@ use demos_engine::order::in_order;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Part, Rect, Style, Token};
 use demos_engine::sim::NodeId;
 
+/// The scale of the entries of a short log that has room to spare, in percent.
+const ENLARGED_SCALE: i64 = 120;
+
+/// The maximum length of a log whose entries are enlarged.
+const ENLARGED_ENTRIES_MAX: u32 = 4;
+
 /// The width of most headlines.
 const HEADLINE_WIDTH: i64 = 120;
 
@@ -41,19 +47,34 @@ pub(super) fn cell(id: NodeId, column: impl std::fmt::Display) -> String {
     format!("{id} at {column}")
 }
 
-/// The heights of the table's heading, of a row, of the legend or the bands below it, and of the headline.
-pub(super) fn heights(drawing: &Drawing, cluster: &Cluster<'_>) -> [i64; 4] {
+/// The heights of the parts of the panel.
+pub(super) struct Heights {
+    pub(super) heading: i64,
+    pub(super) row: i64,
+    /// The legend, or the bands of a membership scene.
+    pub(super) legend: i64,
+    pub(super) headline: i64,
+}
+
+pub(super) fn heights(drawing: &Drawing, cluster: &Cluster<'_>) -> Heights {
     let rows = cluster.size();
     if cluster.focus == Focus::Membership {
         let bands = majorities::height(drawing);
-        return drawing.pick([24, (180 / rows).min(40), bands + 14, 44], [18, 24, bands, 24]);
+        return drawing.pick(
+            Heights { heading: 24, row: (180 / rows).min(40), legend: bands + 14, headline: 44 },
+            Heights { heading: 18, row: 24, legend: bands, headline: 24 },
+        );
     }
-    drawing.pick([26, (290 / rows).min(60), 30, 46], [18, (130 / rows).clamp(23, 36), 18, 24])
+
+    drawing.pick(
+        Heights { heading: 26, row: (290 / rows).min(60), legend: 30, headline: 46 },
+        Heights { heading: 18, row: (130 / rows).clamp(23, 36), legend: 18, headline: 24 },
+    )
 }
 
 /// The smallest size of the panel. In the other direction, it fills the drawing.
 pub(super) fn size(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
-    let [heading, row, legend, headline] = heights(drawing, cluster);
+    let Heights { heading, row, legend, headline } = heights(drawing, cluster);
     let width = match cluster.focus {
         Focus::Elections => 316,
         Focus::Clients => 356,
@@ -90,9 +111,11 @@ fn outline_copies(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: &Tally<'_
     if !matches!(tally.kind, TallyKind::Acknowledgments | TallyKind::Copies) {
         return;
     }
+
     let last = tally.server.log().last_index().to_string();
     let first =
         columns.first().filter(|_| tally.has_succeeded && cluster.focus != Focus::Clients).unwrap_or(&last);
+
     let members: Vec<NodeId> = tally.members.iter().collect();
     // Outlines around runs of neighbors would look like separate groups, so scattered copies get one each.
     let is_one_run = members.windows(2).all(|it| it[0].0 + 1 == it[1].0);
@@ -105,6 +128,7 @@ fn outline_copies(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: &Tally<'_
             drawing.region(from.union(to).grown(margin), color, Style::Outline);
         }
     }
+
     drawing.require(cell(tally.server.id, last));
 }
 
@@ -168,19 +192,25 @@ impl Table<'_> {
     fn part(mut self, panel_width: i64) -> (Part, Vec<String>) {
         let drawing = self.drawing;
         let cluster = self.cluster;
-        let [heading, row, legend, footer] = heights(drawing, cluster);
+        let Heights { heading, row, legend, headline: footer } = heights(drawing, cluster);
+
         let word = if cluster.last_index().0 > 1 { "index" } else { "" };
         let names = self.column("name", Token::note(word).min_size(drawing.pick(34, 26), 0), |server| {
             let name = Token::text(server.id.to_string()).bold().color(ring::role_color(cluster, server));
             Some(name.faded(!cluster.world.is_up(server.id)))
         });
+
         let asides = self.asides();
         let room = panel_width - names.width - width(&asides);
         let mut logs = self.logs(room);
-        if row >= drawing.pick(48, 32) && cluster.last_index().0 <= 4 && width(&logs) * 125 / 92 <= room {
-            self.scale = 120;
+        if row >= drawing.pick(48, 32)
+            && cluster.last_index().0 <= ENLARGED_ENTRIES_MAX
+            && width(&logs) * 125 / 92 <= room
+        {
+            self.scale = ENLARGED_SCALE;
             logs = self.logs(room);
         }
+
         let headline = Headline::of(cluster);
         let is_membership = cluster.focus == Focus::Membership;
         let beside = headline.as_ref().filter(|_| !is_membership).map(Headline::stack);
@@ -188,6 +218,7 @@ impl Table<'_> {
         // Reserving a minimum keeps the headline from changing places with every change of its words.
         let beside = beside.filter(|it| drawing.size_within(panel_width, it).0.max(HEADLINE_WIDTH) <= free);
         let below = headline.filter(|_| beside.is_none()).map(|it| it.line(drawing));
+
         let part = |column: &Column, is_held: bool| {
             let cells = cluster.servers().zip(&column.tokens).map(|(server, token)| {
                 let cell = Part::stack(token.clone())
@@ -201,15 +232,23 @@ impl Table<'_> {
         let middle = [Part::from(beside).grow(1)];
         let columns = [part(&names, false)].into_iter().chain(logs.iter().map(|it| part(it, true)));
         let table = Part::row(columns.chain(middle).chain(asides.iter().map(|it| part(it, false)))).gap(0);
-        let key = if is_membership {
+
+        let key = self.key(panel_width);
+        let rows = [table, key.min_size((0, legend)), Part::from(below).min_size((0, footer))];
+        (Part::column(rows).gap(0), logs.into_iter().map(|column| column.name).collect())
+    }
+
+    /// The bands of a membership scene, or else the legend.
+    fn key(&self, panel_width: i64) -> Part {
+        let drawing = self.drawing;
+        let cluster = self.cluster;
+        if cluster.focus == Focus::Membership {
             majorities::part(drawing, cluster, panel_width)
         } else if cluster.focus == Focus::Terms {
             legend_line(drawing, vec![Token::note("numbers are terms; solid means committed")], panel_width)
         } else {
             legend_line(drawing, legend_items(drawing, cluster, self.tally), panel_width)
-        };
-        let rows = [table, key.min_size((0, legend)), Part::from(below).min_size((0, footer))];
-        (Part::column(rows).gap(0), logs.into_iter().map(|column| column.name).collect())
+        }
     }
 
     fn column(&self, name: &str, heading: Token, token: impl Fn(&Server) -> Option<Token>) -> Column {
@@ -236,9 +275,11 @@ impl Table<'_> {
         let compacted = cluster.servers().map(|it| it.log().base_index().0).max().unwrap_or(0);
         let narrated = narrated_index(cluster).map_or(counted, |index| index.0.min(last));
         let essential = || violations().chain([counted, narrated]);
+
         // Beside the bands of voters, older entries would only compete with the change.
         let oldest = if cluster.focus == Focus::Membership { counted.saturating_sub(1).max(1) } else { 1 };
         let wanted = essential().chain([last]).chain((oldest..counted).rev()).chain((counted..last).rev());
+
         let mut shown = Vec::<(u32, Column)>::new();
         let mut used = 0;
         for index in wanted.filter(|index| *index > compacted) {
@@ -248,6 +289,8 @@ impl Table<'_> {
                 shown.push((index, column));
             }
         }
+
+        // Give up one detail at a time until the columns fit: optional entries, unfolded gaps, and then essential entries.
         let mut unfolded = compacted + 1;
         let mut is_detailed = true;
         loop {
@@ -258,6 +301,7 @@ impl Table<'_> {
                 next = index + 1;
             }
             columns.extend(self.gap(next, last, unfolded, is_detailed));
+
             if width(&columns) <= room {
                 return columns;
             } else if shown.last().is_some_and(|(index, _)| essential().all(|it| it != *index)) {
@@ -288,6 +332,7 @@ impl Table<'_> {
                     || is_detailed && index == it.commit_index && is_unaware(cluster, it, index.next())
             })
         };
+
         let mut start = first;
         let column = |end| match std::mem::replace(&mut start, end + 1) {
             start if start == end && end >= unfolded => self.entries(LogIndex(end)),
@@ -301,11 +346,13 @@ impl Table<'_> {
         let heading = if cluster.last_index().0 > 1 { index.to_string() } else { "log".to_owned() };
         let (width, height) = self.drawing.size_of(&Token::chip("x=0").scaled(self.scale));
         let is_mismatch = is_failed_swap(cluster, index);
+
         self.column(&index.to_string(), Token::note(heading), |server| {
             let Some(entry) = server.log().get(index) else {
                 let empty = Token::block(width, height).color(Color::Gray).style(Style::Outline).faded(true);
                 return (index.0 == 1 && cluster.focus != Focus::Terms).then_some(empty);
             };
+
             let text = if is_retry(cluster, server, index, entry) {
                 Some("retry".to_owned())
             } else {
@@ -316,6 +363,7 @@ impl Table<'_> {
                 Some(text) => tokens::styled(cluster, Token::chip(text), index, entry),
                 None => tokens::entry(cluster, server, index, entry),
             };
+
             let token = if is_unaware(cluster, server, index) { token.style(Style::Outline) } else { token };
             Some(token.scaled(self.scale))
         })
@@ -328,9 +376,10 @@ impl Table<'_> {
         let range = |from: u32, to: u32| if from == to { from.to_string() } else { format!("{from}–{to}") };
         self.column(&format!("{first}…"), Token::note(range(first, last)), |server| {
             let log = server.log();
-            let end = server.log().last_index().min(LogIndex(last));
+            let end = log.last_index().min(LogIndex(last));
             let is_hollow = is_unaware(cluster, server, end);
             let known = server.commit_index.0;
+
             let text = match end.0 {
                 0 if first == 1 => return Some(Token::note("empty")),
                 end if end < first => return None,
@@ -338,6 +387,7 @@ impl Table<'_> {
                 end if end < last => range(first, end),
                 _ => "…".to_owned(),
             };
+
             let chip = Token::chip(text).color(Color::Gray).key(format!("from {first}"));
             let token = match log.get(end) {
                 Some(entry) if !cluster.is_committed(end, entry) => {
@@ -361,34 +411,41 @@ impl Table<'_> {
     /// value of x in each state machine.
     fn asides(&self) -> Vec<Column> {
         let cluster = self.cluster;
-        let deleted = self.column("deleted", Token::note("deleted").color(Color::Red), |server| {
-            let mut own =
-                cluster.recent().filter(|it| it.node == server.id).filter_map(|it| match it.event {
-                    Event::Deleted(term, label) => Some((*term, label)),
-                    _ => None,
-                });
-            Some(match (own.next()?, own.count()) {
-                ((term, label), 0) if cluster.focus != Focus::Terms => {
-                    let chip = Token::chip(label)
-                        .color(tokens::term_color(cluster, term))
-                        .style(Style::Dashed)
-                        .scaled(92);
-                    if cluster.size() <= self.drawing.pick(7, 3) {
-                        chip.with_badge(Icon::CROSS, Color::Red)
-                    } else {
-                        chip
-                    }
-                }
-                (_, more) => Token::text(format!("−{}", more + 1)).bold().color(Color::Red),
-            })
-        });
+        let deleted =
+            self.column("deleted", Token::note("deleted").color(Color::Red), |server| self.deletion(server));
+
         let is_read = cluster.focus == Focus::Clients
             && cluster.ghost.operations().operations().iter().any(|it| it.kind == Kind::Read);
         let state = self.column("state", Token::note("state"), |server| {
             let value = Token::text(format!("x={}", server.store.value(X).0)).bold();
             (is_read && cluster.world.is_up(server.id)).then_some(value)
         });
+
         [deleted, state].into_iter().filter(|column| column.tokens.iter().any(Option::is_some)).collect()
+    }
+
+    /// The entry that a server has recently deleted, or the number of such entries.
+    fn deletion(&self, server: &Server) -> Option<Token> {
+        let cluster = self.cluster;
+        let mut own = cluster.recent().filter(|it| it.node == server.id).filter_map(|it| match it.event {
+            Event::Deleted(term, label) => Some((*term, label)),
+            _ => None,
+        });
+
+        Some(match (own.next()?, own.count()) {
+            ((term, label), 0) if cluster.focus != Focus::Terms => {
+                let chip = Token::chip(label)
+                    .color(tokens::term_color(cluster, term))
+                    .style(Style::Dashed)
+                    .scaled(92);
+                if cluster.size() <= self.drawing.pick(7, 3) {
+                    chip.with_badge(Icon::CROSS, Color::Red)
+                } else {
+                    chip
+                }
+            }
+            (_, more) => Token::text(format!("−{}", more + 1)).bold().color(Color::Red),
+        })
     }
 }
 
@@ -398,13 +455,15 @@ pub(super) fn legend_items(drawing: &Drawing, cluster: &Cluster<'_>, tally: Opti
         let block = Token::block(drawing.pick(24, 16), drawing.pick(18, 12));
         Token::row([block.color(color).style(style), Token::note(words)]).gap(6)
     };
+
     let tentative = cluster.servers().find_map(|server| {
-        let index = server.log().last_index();
         let log = server.log();
+        let index = log.last_index();
         let is_counted = tally.is_some_and(|it| it.kind == TallyKind::Acknowledgments && !it.has_succeeded);
         let entry = log.get(index).filter(|entry| !is_counted && !cluster.is_committed(index, entry))?;
         Some(sample(tokens::term_color(cluster, entry.term), tokens::tentative(cluster), "not committed"))
     });
+
     let hollow = cluster.servers().find_map(|server| {
         // A server's last hollow entry ends a column, so its style is visible even if it is folded.
         let unknown = (server.commit_index.0 + 1..=server.log().last_index().0).map(LogIndex);
@@ -412,6 +471,7 @@ pub(super) fn legend_items(drawing: &Drawing, cluster: &Cluster<'_>, tally: Opti
         let color = tokens::term_color(cluster, server.log().get(index)?.term);
         Some(sample(color, Style::Outline, "unaware of the commit"))
     });
+
     let term = |term| Token::note(format!("term {term}")).bold().color(tokens::term_color(cluster, term));
     labeled_terms(cluster).into_iter().map(term).chain(tentative).chain(hollow).collect()
 }

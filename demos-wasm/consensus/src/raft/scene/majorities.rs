@@ -9,6 +9,9 @@ use demos_engine::order::in_order;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Part, Style, Token, parts};
 use demos_engine::sim::NodeId;
 
+/// The width of the verdict to the right of a band.
+const VERDICT_WIDTH: i64 = 100;
+
 /// The progress of one configuration toward a majority.
 struct Band<'a> {
     cluster: &'a Cluster<'a>,
@@ -38,36 +41,45 @@ pub(super) fn height(drawing: &Drawing) -> i64 {
 
 /// The bands below the names of their voters. The voters of both are in the middle, so that each band is one box.
 pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>, width: i64) -> Part {
-    let groups = &cluster.groups;
-    let (title, verdict) = drawing.pick((64, 100), (48, 100));
-    let voters = cluster.world.servers().filter(|id| groups.iter().any(|it| it.voters.has(*id)));
-    let has = |group: Option<&Group>, id| group.is_some_and(|it| it.voters.has(id));
-    let order = in_order(voters, |id| (!has(groups.first(), *id), has(groups.last(), *id)));
-    let slot = (width - title - verdict) / cluster.size();
+    let title_width = drawing.pick(64, 48);
+    let slot_width = (width - title_width - VERDICT_WIDTH) / cluster.size();
+    let order = voters_in_band_order(cluster);
+
     let name = |id: &NodeId| {
         let is_shared = cluster.server(*id).is_some_and(|it| members::is_deciding(cluster, it));
         let name = if is_shared { Token::chip(id.to_string()) } else { Token::text(id.to_string()).bold() };
-        Part::from(name.scaled(90)).min_size((slot, drawing.pick(24, 18)))
+        Part::from(name.scaled(90)).min_size((slot_width, drawing.pick(24, 18)))
     };
     let names =
-        Part::row(parts![Part::space().min_size((title, 0)), Part::row(order.iter().map(name)).gap(0)]);
+        Part::row(parts![Part::space().min_size((title_width, 0)), Part::row(order.iter().map(name)).gap(0)]);
+
     let row = |band: &Band<'_>| {
-        let indent = slot * super::units(order.iter().take_while(|id| !band.group.voters.has(**id)).count());
-        let scale = drawing.pick(140, 100).min(slot * 7 / 2);
+        let indent =
+            slot_width * super::units(order.iter().take_while(|id| !band.group.voters.has(**id)).count());
+        let scale = drawing.pick(140, 100).min(slot_width * 7 / 2);
         let slots = order.iter().filter_map(|id| band.slot(*id, scale));
-        let slots = slots.map(|token| Part::from(token).min_size((slot, drawing.pick(48, 30))));
+        let slots = slots.map(|token| Part::from(token).min_size((slot_width, drawing.pick(48, 30))));
         Part::row(parts![
-            Part::from(band.title(drawing)).min_size((title + indent, drawing.pick(66, 34))),
+            Part::from(band.title(drawing)).min_size((title_width + indent, drawing.pick(66, 34))),
             Part::row(slots).gap(0).framed(band.group.color, Style::Outline).padding(0, 0),
             Part::from(band.verdict(drawing)).padding(6, 0)
         ])
     };
+
     let bands = bands(cluster);
     let rows = [names]
         .into_iter()
         .chain(bands.iter().map(row))
         .map(|it| it.gap(0).align(Align::Start, Align::Center));
     Part::column(rows).gap(1).align(Align::Start, Align::Center).min_size((0, height(drawing)))
+}
+
+/// Voters of both configurations go in the middle, so that each band is one box.
+fn voters_in_band_order(cluster: &Cluster<'_>) -> Vec<NodeId> {
+    let groups = &cluster.groups;
+    let voters = cluster.world.servers().filter(|id| groups.iter().any(|it| it.voters.has(*id)));
+    let has = |group: Option<&Group>, id| group.is_some_and(|it| it.voters.has(id));
+    in_order(voters, |id| (!has(groups.first(), *id), has(groups.last(), *id)))
 }
 
 impl Band<'_> {
@@ -83,12 +95,14 @@ impl Band<'_> {
         let Some(counted) = self.counted() else {
             return Some(Token::icon(Icon::DOT).color(color).scaled(scale / 2));
         };
+
         let candidate = self.tally.filter(Tally::is_election).map(|it| it.server);
         let has_refused = candidate.is_some_and(|candidate| {
             members::is_deciding(cluster, voter)
                 && voter.term() == candidate.term()
                 && voter.persistent.voted_for.is_some_and(|it| it != candidate.id)
         });
+
         let token = match (counted.has(id), candidate) {
             (true, Some(candidate)) => tokens::vote(id, candidate.term()),
             (true, None) if self.group.disjoint.is_some() => Token::icon(Icon::DOT),
@@ -110,10 +124,11 @@ impl Band<'_> {
     /// What the count means for the decision.
     fn outcome(&self) -> (String, Color) {
         let group = self.group;
-        let needed = self.group.majority();
+        let needed = group.majority();
         let leader = self.cluster.leader();
         let is_unused = || !self.cluster.running().any(|it| group.voters.has(it.id) && group.is_used_by(it));
         let is_replaced = leader.map_or_else(is_unused, |it| !group.is_used_by(it));
+
         let words = match (self.counted(), self.tally.filter(|it| it.kind == Kind::Votes)) {
             (None, _) if is_replaced => "replaced".to_owned(),
             (None, _) => format!("majority: {needed}"),

@@ -90,12 +90,14 @@ fn disjoint_quorums(cluster: &Cluster<'_>) -> Option<[Group; 2]> {
         });
         changes.chain([initial])
     };
+
     let group = |id: NodeId, configuration: Configuration, counted: Servers, color: Color| Group {
         name: format!("{id}’s"),
         voters: configuration.electors(),
         disjoint: Some(configuration.electors().and(counted)),
         color,
     };
+
     let all = set(cluster.world.servers());
     history(one).flat_map(|a| history(other).map(move |b| (a, b))).find_map(|(a, b)| {
         let mut sides = (0..=all.0).rev().map(Servers).filter(|side| side.has(one) && !side.has(other));

@@ -265,14 +265,17 @@ pub(super) fn draw<'a>(
         Focus::Membership => drawing.with_height(430, 475).with_room_for_buttons(20, 85),
         _ => drawing.with_height(420, 440).with_room_for_buttons(20, 100),
     };
+
     // The panel's size is fixed, so that the ring stays in place while the logs grow.
     let size = if cluster.is_free { slots::size(&drawing, cluster) } else { logs::size(&drawing, cluster) };
     let panel = Part::space().min_size(size).named("panel");
     drawing.arrange(Part::flow([Part::space().named("ring").grow(1), panel]).gap(drawing.pick(22, 2)));
     let [ring, panel] = ["ring", "panel"].map(|name| drawing.area(name).unwrap_or(drawing.bounds()));
+
     let ring = controls::draw(&mut drawing, cluster, ring, button);
     drawing.arrange_in(ring, ring::part(&drawing, cluster));
     controls::draw_changes(&mut drawing, cluster, button);
+
     if cluster.is_free {
         slots::draw(&mut drawing, cluster, panel);
     } else if cluster.view == View::Votes {
@@ -280,6 +283,7 @@ pub(super) fn draw<'a>(
     } else {
         logs::draw(&mut drawing, cluster, panel);
     }
+
     ring::connect(&mut drawing, cluster);
     traffic::draw(&mut drawing, cluster, messages);
     description::describe(&mut drawing, cluster);

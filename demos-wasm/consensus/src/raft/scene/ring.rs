@@ -26,12 +26,15 @@ pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>) -> Part {
         7 => drawing.pick(54, 34),
         _ => drawing.pick(46, 30),
     };
+
     let actor = |id| match cluster.server(id) {
         Some(it) => server(drawing, cluster, it, disc),
         None => client(drawing, cluster, id, disc * 4 / 5),
     };
+
     // The padding is for the captions.
-    let (horizontal, vertical) = drawing.pick((14, 24), (22, 19));
+    let horizontal = drawing.pick(14, 22);
+    let vertical = drawing.pick(24, 19);
     Part::ring(cluster.world.ids().map(actor), 0).padding(horizontal, vertical).fill()
 }
 
@@ -109,6 +112,7 @@ fn server(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, disc: i64) 
     let is_race =
         cluster.focus == Focus::Elections || cluster.leader().is_none_or(|it| !cluster.is_healthy_leader(it));
     let timer = timer(cluster, server).and_then(|it| if is_race { Some(it) } else { drawing.quiet(it) });
+
     let is_follower = matches!(server.role, Role::Follower { .. });
     let actor = Actor::of(server.id, Silhouette::Disc)
         .size((disc, disc))
@@ -119,6 +123,7 @@ fn server(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, disc: i64) 
         .faded(is_follower && (timer.is_some() || is_outsider(cluster, server)))
         .timer(timer);
     let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
+
     let term =
         Token::text(format!("term {}", server.term())).color(tokens::term_color(cluster, server.term()));
     let mut lines = Vec::from_iter(status(drawing, cluster, server));
@@ -129,6 +134,7 @@ fn server(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, disc: i64) 
     if lines.is_empty() && timer.is_some() && server.id.0 == 0 && cluster.view == View::Votes {
         lines.extend(drawing.pick(Some(Token::note("election timer")), None));
     }
+
     // One line fits above or below the ring. A taller caption would lie beside the server, on its links.
     let place = server.id.index();
     let count = cluster.world.nodes().len();
@@ -197,6 +203,7 @@ pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
         && (is_waiting(cluster) || cluster.is_split());
     // The votes that have just won an election stand out more without the other links.
     let is_hidden = cluster.view == View::Votes && tally.is_some_and(|it| it.is_fresh);
+
     let uses = |from: NodeId, to: NodeId| match &world.node(from).process {
         _ if is_hidden || !world.is_up(from) || !world.is_up(to) => false,
         Member::Client(client) => client.leader == to && client.requests.pending().is_some(),
@@ -208,14 +215,23 @@ pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
             (is_idle || is_leading || is_serving) && server.configuration.members().has(to)
         }
     };
+
     for a in world.servers() {
         for b in world.ids().filter(|b| *b > a) {
             drawing.wire(Wire::new(a, b).quiet(!uses(a, b) && !uses(b, a)));
         }
     }
+
+    label_crashed_leader(drawing, cluster, tally);
+}
+
+/// Marks the previous leader if it has crashed, until its successor is established.
+fn label_crashed_leader(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: Option<Tally<'_>>) {
+    let world = cluster.world;
     let is_vacant = cluster.leader().is_none() || tally.is_some_and(|it| it.is_election() && it.is_fresh);
     let mut leaders =
         cluster.ghost.leaders().iter().rev().filter(|it| cluster.leader().is_none_or(|now| now.id != it.id));
+
     if let Some(old) = leaders.next().and_then(|it| cluster.server(it.id))
         && is_vacant
         && old.is_leader()
@@ -261,6 +277,7 @@ pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<(Strin
     let client = cluster.world.node(id).process.client()?;
     let mut operations = cluster.ghost.operations().operations().iter().enumerate();
     let (number, latest) = operations.rfind(|(_, operation)| operation.process == u32::from(id.0))?;
+
     let answer = cluster.events().find(|it| it.node == id);
     let mut in_flight = cluster.world.flights().iter().filter(|flight| flight.to == id);
     let is_lost = answer.is_some_and(|it| *it.event == Event::Answered(client.requests.serial()))
@@ -274,6 +291,7 @@ pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<(Strin
                 && it.store.value(latest.key) != value
         })
     };
+
     let (status, color) = match latest.outcome {
         Outcome::Unknown if client.requests.pending().is_none() => ("gave up".to_owned(), Color::Ink),
         Outcome::Unknown if is_lost => ("no reply".to_owned(), Color::Red),

@@ -25,9 +25,11 @@ pub(in crate::raft) fn showcase<'a>(
     let servers = world.nodes().iter().filter_map(|node| node.process.server());
     let (running, crashed) = servers.partition(|server| world.is_up(server.id));
     let cluster = Cluster { log, running, crashed };
+
     let mut drawing = drawing.with_height(380, 350);
     drawing.peers(drawing.bounds(), world.ids().map(|id| cluster.actor(id)));
     drawing.messages(messages, 0, style);
+
     let showcase = Showcase::new(drawing, cluster.text());
     if cluster.running.len() < cluster.majority() {
         showcase
@@ -105,6 +107,7 @@ impl Cluster<'_> {
             self.log.interventions().iter().any(|it| it.what == Intervention::TakeOver && it.step < step)
         };
         let mut actions = self.log.interventions().iter().rev().take_while(|it| is_readers(it.step));
+
         let Some(last) = actions.next() else {
             let state = match self.leader() {
                 Some(leader) if self.crashed.is_empty() => {
@@ -114,6 +117,7 @@ impl Cluster<'_> {
             };
             return format!("These {} servers keep copies of the same data. {state}", self.size());
         };
+
         let is_restart = |what| matches!(what, Intervention::Restart(_));
         let action = match last.what {
             Intervention::Crash(id) if self.crashed.iter().any(|it| it.id == id && it.is_leader()) => {
@@ -135,6 +139,7 @@ impl Cluster<'_> {
         let running = self.running.len();
         let size = self.size();
         let majority = self.majority();
+
         if running == 0 {
             return "Every server is down, but the data is safe on their disks.".to_owned();
         }
@@ -143,6 +148,7 @@ impl Cluster<'_> {
                 "Every decision needs {majority} of the {size} servers, so with only {running} running, the cluster waits rather than risk a disagreement."
             );
         }
+
         let Some(leader) = self.leader() else {
             return match self.current(|role| matches!(role, Role::Candidate { .. }))[..] {
                 [] => "The servers are waiting to hear from a leader, each for a random time.".to_owned(),
@@ -152,6 +158,7 @@ impl Cluster<'_> {
                 ),
             };
         };
+
         let is_new =
             self.log.records()[since..].iter().any(|it| it.action == Some(Action::Fire(leader, ELECTION)));
         let state = if is_new {
@@ -159,6 +166,7 @@ impl Cluster<'_> {
         } else {
             format!("The cluster carries on, with {leader} as its leader.")
         };
+
         let next = match running - majority {
             0 if running < size => " Can it survive one more crash?",
             _ if is_new => " No one had to step in.",

@@ -13,6 +13,9 @@ use demos_engine::check::linearizability::Kind;
 use demos_engine::order::in_order;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Part, Rect, Style, Token};
 
+/// The space between the column of votes and the logs.
+const VOTES_GAP: i64 = 4;
+
 /// The number of slots in a log, as long as its numbers have at most two digits.
 const SLOTS: i64 = 12;
 
@@ -29,7 +32,7 @@ struct Table<'a> {
 
 /// The heights of a row and of the legend or the bands below the table.
 fn heights(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
-    let [_, row, legend, _] = logs::heights(drawing, cluster);
+    let logs::Heights { row, legend, .. } = logs::heights(drawing, cluster);
     match cluster.focus {
         Focus::Membership => (row, legend),
         Focus::Elections => (drawing.pick((230 / cluster.size()).min(50), row), drawing.pick(48, 34)),
@@ -39,7 +42,7 @@ fn heights(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
 
 /// The smallest size of the panel. In the other direction, it fills the drawing.
 pub(super) fn size(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
-    let [heading, .., headline] = logs::heights(drawing, cluster);
+    let logs::Heights { heading, headline, .. } = logs::heights(drawing, cluster);
     let (row, legend) = heights(drawing, cluster);
     let width = match cluster.focus {
         Focus::Elections => 430,
@@ -152,28 +155,35 @@ impl<'a> Table<'a> {
     fn part(drawing: &'a Drawing, cluster: &'a Cluster<'a>, width: i64) -> Part {
         let election = (cluster.focus == Focus::Elections).then(|| Election::new(drawing, cluster));
         let (row, legend) = heights(drawing, cluster);
-        let (name, aside) = drawing.pick((28, 44), (20, 35));
-        let state = if cluster.focus == Focus::Clients { drawing.pick(52, 42) } else { 0 };
-        let room = width - name - state - if election.is_some() { 2 * aside } else { 0 };
+        let name_width = drawing.pick(28, 20);
+        let aside_width = drawing.pick(44, 35);
+        let state_width = if cluster.focus == Focus::Clients { drawing.pick(52, 42) } else { 0 };
+        let room = width - name_width - state_width - if election.is_some() { 2 * aside_width } else { 0 };
+
         let slots = SLOTS * 2 / i64::from(greatest_number(cluster).max(10).ilog10() + 1);
         let slot_count = usize::try_from(slots).unwrap_or(1);
         let table = Self { drawing, cluster, slot: (room / slots, row), spans: columns(cluster, slot_count) };
-        let mut parts = vec![table.column(Token::note(""), name, &|server| {
+
+        let mut parts = vec![table.column(Token::note(""), name_width, &|server| {
             let name = Token::text(server.id.to_string()).bold().color(ring::role_color(cluster, server));
             name.faded(!cluster.world.is_up(server.id)).into()
         })];
+
         if let Some(election) = &election {
             let scale = drawing.pick(row * 3, 105);
             let (color, style) = election.votes_frame();
-            let votes = table.column(Token::note("vote"), aside - 4, &|it| election.vote(it, scale));
-            parts.push(table.column(Token::note("timer"), aside, &|it| election.timer(it, scale)));
-            parts.extend([votes.framed(color, style).padding(0, 0), Part::space().min_size((4, 0))]);
+            let votes =
+                table.column(Token::note("vote"), aside_width - VOTES_GAP, &|it| election.vote(it, scale));
+            parts.push(table.column(Token::note("timer"), aside_width, &|it| election.timer(it, scale)));
+            parts.extend([votes.framed(color, style).padding(0, 0), Part::space().min_size((VOTES_GAP, 0))]);
         }
+
         let logs = Part::row(table.spans.iter().map(|span| table.entries(span)))
             .gap(0)
             .align(Align::Start, Align::Center);
         parts.push(Part::stack([table.tracks(table.slot.0 * slots), logs]));
-        parts.extend((state > 0).then(|| table.states(state)));
+        parts.extend((state_width > 0).then(|| table.states(state_width)));
+
         let key = match cluster.focus {
             Focus::Membership => majorities::part(drawing, cluster, width),
             _ => table.legend(width),
@@ -183,14 +193,14 @@ impl<'a> Table<'a> {
             Part::from(drawing.pick(election, None).map(|it| it.heartbeats().padding(0, 5))),
             Part::row(parts).gap(0).align(Align::Start, Align::Center),
             key.min_size((0, legend)),
-            headline.min_size((0, logs::heights(drawing, cluster)[3])),
+            headline.min_size((0, logs::heights(drawing, cluster).headline)),
         ];
         Part::column(rows).gap(0)
     }
 
     fn column(&self, heading: Token, width: i64, cell: &dyn Fn(&Server) -> Part) -> Part {
         let mut cells =
-            vec![Part::from(heading).min_size((width, logs::heights(self.drawing, self.cluster)[0]))];
+            vec![Part::from(heading).min_size((width, logs::heights(self.drawing, self.cluster).heading))];
         cells.extend(self.cluster.servers().map(|it| cell(it).min_size((width, self.slot.1))));
         Part::column(cells).gap(0)
     }
@@ -224,6 +234,7 @@ impl<'a> Table<'a> {
         let heading =
             Token::note(index.map_or(if is_red { "…" } else { "" }.to_owned(), |it| it.to_string()));
         let heading = if is_red { heading.bold().color(Color::Red) } else { heading };
+
         let column = self.column(heading, self.slot.0, &|server| {
             let slot = match self.entry(server, span) {
                 Some(chip) => {
@@ -245,11 +256,13 @@ impl<'a> Table<'a> {
         let Some(entry) = log.get(index) else {
             return Some(Token::chip("s").color(Color::Gray).key(format!("snapshot {first}")));
         };
+
         let text = if span.start() == span.end() {
             symbol(cluster, server, index, entry).0
         } else {
             "…".to_owned()
         };
+
         let chip = tokens::styled(cluster, Token::chip(text), index, entry)
             .key(format!("stored {first} {}", entry.term));
         let chip = if log.term_at(first) == Some(entry.term) { chip } else { chip.color(Color::Gray) };
@@ -272,6 +285,7 @@ impl<'a> Table<'a> {
                 }
             }
         }
+
         let symbols = deletion(cluster).into_iter().chain(meanings.into_iter().map(Token::note)).collect();
         let line = |items| logs::legend_line(self.drawing, items, width).grow(1);
         Part::column([line(symbols), line(logs::legend_items(self.drawing, cluster, None))]).gap(0)

@@ -54,12 +54,15 @@ impl<'a> Tally<'a> {
             Role::Candidate { votes } => return Some(Self::open(server, Kind::Votes, *votes)),
             Role::Leader(leader) => leader,
         };
-        let requests = cluster.world.nodes().iter().filter_map(|it| it.process.client()?.requests.pending());
-        let is_awaited = { requests }.any(|it| it.kind == linearizability::Kind::Read);
+
+        let mut requests =
+            cluster.world.nodes().iter().filter_map(|it| it.process.client()?.requests.pending());
+        let is_awaited = requests.any(|it| it.kind == linearizability::Kind::Read);
         if let Some(read) = leader.reads.first().filter(|_| is_awaited) {
             let members = confirmed_by(server, |it| it.round >= read.round);
             return Some(Self::open(server, Kind::Confirmations, members));
         }
+
         if cluster.view == View::Votes {
             return Self::election(cluster, server);
         }
@@ -92,6 +95,7 @@ impl<'a> Tally<'a> {
         if server.log().get(last).is_some_and(|entry| !cluster.is_committed(last, entry)) {
             return (is_own || acknowledged.members.count() > 1).then_some(acknowledged);
         }
+
         let commit = cluster.events().take_while(|it| cluster.is_fresh(*it)).find_map(|it| match *it.event {
             Event::Committed { index, holders, .. } if (it.node, index) == (server.id, last) => Some(holders),
             _ => None,
@@ -100,6 +104,7 @@ impl<'a> Tally<'a> {
             Some(holders) => Self::open(server, Kind::Acknowledgments, holders),
             None => Self::open(server, Kind::Copies, cluster.holders(server, last)),
         };
+
         // An old commit would suggest that a leader without a majority makes progress.
         (is_own && cluster.is_healthy_leader(server) || commit.is_some()).then_some(Self {
             has_succeeded: true,

@@ -39,6 +39,7 @@ pub(super) fn term_colors(world: &World<Member>, log: EventLog<'_>) -> Vec<Color
         }
         colors[term.0 as usize]
     };
+
     // The color of each server's latest campaign.
     let mut own = vec![Color::Gray; world.nodes().len()];
     for it in log.events::<Event>() {
@@ -50,6 +51,7 @@ pub(super) fn term_colors(world: &World<Member>, log: EventLog<'_>) -> Vec<Color
             _ => {}
         }
     }
+
     for server in world.nodes().iter().filter_map(|it| it.process.server()) {
         assign(server.term().next(), taken);
     }

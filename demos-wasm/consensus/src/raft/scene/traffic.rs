@@ -8,6 +8,9 @@ use demos_engine::check::linearizability::Outcome;
 use demos_engine::scene::drawing::{Color, Drawing, Fate, Icon, MessageStyle, Style, Token, Transit};
 use demos_engine::sim::{EventKind, NodeId};
 
+/// The length of the longest label that an entry in flight shows on its chip.
+const CHIP_LABEL_MAX: usize = 5;
+
 pub(super) type Sent<'a> = Transit<'a, Message>;
 
 pub(super) fn draw<'a>(
@@ -27,11 +30,13 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
     let term = transit.message.term();
     let scale = if is_narrow { 105 } else { 120 };
     let color = tokens::term_color(cluster, term);
+
     let candidate = |id| cluster.server(id).filter(|_| cluster.focus == Focus::Membership);
     let side = |id| candidate(id).map_or(color, |it| tokens::candidate_color(cluster, it));
     let badge = |icon, color, label| Token::badge(icon).color(color).scaled(scale - 10).message_label(label);
     let refusal = |label| MessageStyle::reply(badge(Icon::MINUS, Color::Gray, label).scaled(90));
     let chip = |text, color| Token::chip(text).color(color);
+
     match *transit.message {
         Message::AppendEntries(ref sent) => match entries(cluster, transit.from, sent, is_narrow) {
             Some(token) if is_futile(cluster, transit) => {
@@ -45,6 +50,7 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
                 MessageStyle::routine().color(color).with_guided_token(is_subject.then_some(heart))
             }
         },
+
         Message::Appended { agreement: Agreement::Matches(_), .. }
             if cluster
                 .cause(transit)
@@ -60,9 +66,11 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
             MessageStyle::reply(chip(format!("term {term}"), color))
         }
         Message::Appended { .. } => refusal("mismatch"),
+
         Message::InstallSnapshot { .. } => {
             MessageStyle::payload(chip("snapshot".to_owned(), Color::Gray).key("snapshot"))
         }
+
         Message::RequestVote { .. } => {
             MessageStyle::payload(badge(Icon::QUESTION, side(transit.from), "vote?"))
         }
@@ -79,6 +87,7 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
         Message::TimeoutNow { .. } => {
             MessageStyle::payload(Token::icon(Icon::CROWN).message_label("take over"))
         }
+
         Message::Request { operation, .. } => {
             MessageStyle::payload(chip(operation_label(operation), Color::Ink).style(Style::Outline))
         }
@@ -120,6 +129,7 @@ fn resent(cluster: &Cluster<'_>, transit: &Sent<'_>, sent: &Entries) -> MessageS
             && matches!(&it.message, Message::AppendEntries(earlier) if earlier.entries.last() == last)
     });
     let is_missing = cluster.running().any(|it| it.id == transit.to && it.log().get(index) != last);
+
     last.filter(|_| is_missing && !is_underway)
         .map(|it| {
             Token::block(14, 18)
@@ -137,18 +147,21 @@ fn entries(cluster: &Cluster<'_>, from: NodeId, sent: &Entries, is_narrow: bool)
     let length = sent.entries.len();
     let index = sent.prev_log_index.plus(length);
     let label = tokens::entry_label(sender, index, last);
+
     let is_crowded = cluster.world.nodes().len() > if is_narrow { 6 } else { 8 };
-    let token = if cluster.focus != Focus::Terms && (is_crowded || label.len() > 5) {
+    let token = if cluster.focus != Focus::Terms && (is_crowded || label.len() > CHIP_LABEL_MAX) {
         tokens::styled(cluster, Token::block(17, 20), index, last).message_label(label)
     } else {
         tokens::entry(cluster, sender, index, last)
     };
+
     // A message doesn't know of a commit that happens after it was sent.
     let token =
         token.style(if index > sent.leader_commit { tokens::tentative(cluster) } else { Style::Solid });
     if length == 1 {
         return Some(token);
     }
+
     let row = Token::row([Token::block(7, 14).style(Style::Outline), token]).gap(2);
     Some(row.color(tokens::entry_color(cluster, last)).message_label(count(length)))
 }

@@ -39,6 +39,7 @@ fn server_view(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
     let (style, name) = role(server);
     let all = server.configuration.electors().count();
     let tally = |votes: &Servers| (format!("{name} {}/{all}", votes.count()), votes.count());
+
     let (caption, spoken) = match &server.role {
         Role::PreCandidate { votes } => {
             let (caption, votes) = tally(votes);
@@ -53,6 +54,7 @@ fn server_view(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
         Role::Follower { leader: None } => (name.to_owned(), format!("{name} without a leader")),
         Role::Leader(_) => (name.to_owned(), name.to_owned()),
     };
+
     let commit_index = if is_up { server.commit_index } else { LogIndex(0) };
     NodeView::new(style, &caption)
         .inside(format!("term {}", disk.current_term))
@@ -107,6 +109,7 @@ fn log(disk: &Persistent, commit_index: LogIndex) -> Vec<Block> {
         words: format!("a snapshot up to index {index}"),
         group: snapshot.last_term.0.saturating_sub(1),
     });
+
     let entries = disk.log.entries().iter().map(|entry| {
         index = index.next();
         if index <= commit_index {
@@ -181,6 +184,7 @@ pub(in crate::raft) fn message(message: &Message) -> MessageView {
         Message::Vote { term, granted: false } => {
             (MessageView::reject("denied"), format!("a vote denied in term {term}"))
         }
+
         Message::AppendEntries(sent) => entries(sent),
         Message::InstallSnapshot { term, snapshot, .. } => (
             MessageView::data("snapshot"),
@@ -207,6 +211,7 @@ pub(in crate::raft) fn message(message: &Message) -> MessageView {
             MessageView::request("take over"),
             format!("a leadership transfer (TimeoutNow) from the leader of term {term}"),
         ),
+
         Message::Request { serial, operation } => (
             MessageView::new("client-ask", operation_label(*operation)),
             format!("request {serial}, a {operation}"),
