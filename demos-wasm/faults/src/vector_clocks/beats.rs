@@ -6,30 +6,28 @@ use super::node::{Command, Message, Node};
 use super::scene::relation;
 use crate::outage::{blocked, stopped};
 use demos_engine::prelude::{Beat, Moment};
-use demos_engine::sim::{Change, Intervention};
+use demos_engine::sim::{Change, Intervention, NodeId};
 
 pub(super) fn beats(ghost: &GhostState, change: &Change<Node>) -> Vec<Beat> {
     let (Some(id), Some(node)) = (change.node, &change.before) else { return Vec::new() };
+
     if let (Some(Command::Compare(..)), Some(comparison)) = (change.command, ghost.comparison) {
         let [title, first, second, verdict] = relation::comparison(ghost, comparison.events);
         let beats = [Beat::new(title), Beat::new(first), Beat::new(second), Beat::outcome(verdict)];
         return beats.map(|beat| beat.topic(u64::MAX)).into();
     }
+
     let Some(event) = ghost.events.last().filter(|_| !change.replies.is_empty()) else {
-        let Some(Message::Data(number, _)) = change.envelope.as_ref().map(|it| it.message) else {
-            return Vec::new();
-        };
-        let copy = |send| {
-            Beat::new(format!("{id} ignores a second copy of {}’s message", name(send))).topic(send as u64)
-        };
-        return Vec::from_iter(ghost.send_of(number).map(copy));
+        return Vec::from_iter(duplicate(id, ghost, change));
     };
+
     let index = ghost.events.len() - 1;
     let vector = event.timestamp;
     let tick = match ghost.corrections()[index] {
         Some(correct) => format!("Event {} is {vector}, but should be {correct}", name(index)),
         None => format!("{id} adds 1, so event {} is {vector}", name(index)),
     };
+
     let (topic, beats) = match event.kind {
         Kind::Local => (index, [Beat::new(format!("{id} performs a local event")), Beat::outcome(tick)]),
         Kind::Send(to, _) => (index, [Beat::new(format!("{id} sends a message to {to}")), Beat::new(tick)]),
@@ -46,6 +44,13 @@ pub(super) fn beats(ghost: &GhostState, change: &Change<Node>) -> Vec<Beat> {
     beats.map(|beat| beat.topic(topic as u64)).into()
 }
 
+/// The beat of a message that `id` has received before.
+fn duplicate(id: NodeId, ghost: &GhostState, change: &Change<Node>) -> Option<Beat> {
+    let Message::Data(number, _) = change.envelope.as_ref()?.message else { return None };
+    let send = ghost.send_of(number)?;
+    Some(Beat::new(format!("{id} ignores a second copy of {}’s message", name(send))).topic(send as u64))
+}
+
 pub(super) fn status(moment: &Moment<'_, VectorClocks>) -> Option<Beat> {
     let episode = moment.log.episode()?;
     let sends = (0..moment.ghost.events.len()).rev();
@@ -56,6 +61,7 @@ pub(super) fn status(moment: &Moment<'_, VectorClocks>) -> Option<Beat> {
     if moment.world.flights().iter().any(|flight| matches!(flight.message, Message::Data(..))) {
         return Some(Beat::waiting("A copy of a message is on its way"));
     }
+
     let clock = |id| moment.world.node(id).disk.clock;
     Some(Beat::outcome(match episode.action() {
         Some(Intervention::Crash(id) | Intervention::PowerFailure(id)) => {
@@ -73,9 +79,10 @@ pub(super) fn status(moment: &Moment<'_, VectorClocks>) -> Option<Beat> {
 fn wait(moment: &Moment<'_, VectorClocks>, send: usize) -> Option<String> {
     let event = moment.ghost.events[send];
     let to = moment.ghost.awaited_by(send)?;
-    let (from, vector, Kind::Send(_, number)) = (event.process, event.timestamp, event.kind) else {
-        return None;
-    };
+    let Kind::Send(_, number) = event.kind else { return None };
+    let from = event.process;
+    let vector = event.timestamp;
+
     let flight = moment.world.flights().iter().rfind(|it| it.message == Message::Data(number, vector));
     let obstacle = match flight {
         Some(flight) if moment.log.scheduler().is_held(flight.id) => Some("it is delayed".to_owned()),
@@ -83,6 +90,7 @@ fn wait(moment: &Moment<'_, VectorClocks>, send: usize) -> Option<String> {
         _ if moment.world.node(from).disk.outbox.contains_key(&number) => blocked(moment, from, to),
         _ => return None,
     };
+
     Some(match (obstacle, flight) {
         (Some(obstacle), _) => format!("{vector} can’t reach {to} while {obstacle}"),
         (None, Some(_)) => format!("{vector} is on its way to {to}"),

@@ -77,9 +77,11 @@ impl GhostState {
             (_, Some(Message::Data(number, _))) => self.send_of(number).map_or(Kind::Local, Kind::Receive),
             _ => Kind::Local,
         };
+
         let previous = self.latest(process);
         let timestamp = world.node(process).process.disk.clock;
         self.events.push(Event { process, kind, previous, before: before.disk.clock, timestamp });
+
         self.comparison = None;
         self.misordered = self.misordered.or_else(|| self.contradiction(self.events.len() - 1));
     }

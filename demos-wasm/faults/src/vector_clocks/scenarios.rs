@@ -49,11 +49,13 @@ const fn pause(say: fn(&Now<'_>) -> String) -> CueOf<VectorClocks> {
 fn merge(now: &Now<'_>) -> String {
     let Some(event) = now.ghost.events.last() else { return String::new() };
     let Kind::Receive(send) = event.kind else { return String::new() };
+
     let id = event.process;
     let own = event.before;
     let received = now.ghost.events[send].timestamp;
     let result = event.timestamp;
     let pronoun = if id == BEN { "his" } else { "her" };
+
     if now.world.node(id).process.takes_maximum {
         let maximum = own.maximum(received);
         format!(
@@ -127,6 +129,7 @@ fn entry(now: &Now<'_>, entry: usize) -> String {
     let id = EVERYONE[entry];
     let first = first.0[entry];
     let second = second.0[entry];
+
     match first.cmp(&second) {
         Ordering::Equal => {
             format!("{id}’s entry is {first} in both vectors, so neither event is ahead there.")

@@ -130,6 +130,7 @@ impl Process for Node {
                 out.set_timer((), RETRY_INTERVAL);
             }
             Event::Timeout(()) => self.retransmit(out),
+
             Event::Command(Command::Work) => {
                 let clock = self.tick(out.id());
                 explain!(out, "performs a local event and advances to {clock}");
@@ -147,6 +148,7 @@ impl Process for Node {
             Event::Command(Command::Compare(other, _)) => {
                 explain!(out, "has the clock {}, which is compared with that of {other}", self.disk.clock);
             }
+
             Event::Receive { from, message: Message::Data(number, timestamp) } => {
                 self.receive(from, number, timestamp, out);
             }

@@ -67,18 +67,21 @@ impl Axis {
     /// Adds an event whose card has this size, along and across the axis.
     pub(crate) fn push(&mut self, process: NodeId, send: Option<usize>, (length, thickness): (i64, i64)) {
         let Spacing { margin, step, flight, has_gaps } = self.spacing;
+
         // A card that could touch those of a neighboring lane has none beside it.
         let is_wide = thickness + CLEARANCE > self.lanes[1] - self.lanes[0];
         let lanes = if is_wide { 0..PROCESSES } else { process.index()..process.index() + 1 };
         let center = (self.free[lanes.clone()].iter().max().unwrap_or(&0) + length / 2)
             .max(self.slots.last().map_or(0, |last| last.center + step))
             .max(send.map_or(0, |send| self.slots[send].center + flight));
+
         let mut slot = Slot { process, send, center, half: length / 2, reach: thickness / 2, detour: None };
         if has_gaps && self.crossing(&slot).is_some() {
             slot = self.cleared(slot);
             let end = self.crossing(&slot).map_or(0, |(_, end)| end);
             self.free[BEN.index()] = self.free[BEN.index()].max(end);
         }
+
         self.free[lanes].fill(slot.end() + margin);
         self.slots.push(slot);
     }

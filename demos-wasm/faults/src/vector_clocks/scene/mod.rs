@@ -23,6 +23,9 @@ use relation::Relation;
 use selection::Selection;
 use worksheet::Sheet;
 
+/// The minimum width of the buttons that show earlier and later events.
+const PAGER_WIDTH: i64 = 96;
+
 /// The number of lost messages that stay marked. The others keep only their empty slots.
 const LOSSES_MAX: usize = 2;
 
@@ -59,8 +62,10 @@ pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
         selected: selection.first.filter(|_| pair.is_none()),
         comparison: pair.map(|events| Comparison { events, entries: PROCESSES }).or(ghost.comparison),
     };
+
     diagram.layout();
     diagram.scroll();
+
     let shown: Vec<usize> = (0..ghost.events.len()).filter(|it| diagram.is_shown(*it)).collect();
     diagram.notes(&shown);
     EVERYONE.into_iter().for_each(|process| diagram.lane(process));
@@ -70,6 +75,7 @@ pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
     }
     shown.iter().for_each(|event| diagram.label(*event));
     diagram.messages();
+
     if let Some(events) = pair {
         diagram.drawing.explain_selection(relation::comparison(ghost, events).join(" › "));
     } else if let Some(event) = selection.first {
@@ -90,6 +96,7 @@ impl Diagram<'_> {
     fn layout(&mut self) {
         let drawing = &self.drawing;
         let moment = self.moment;
+
         let person = |id| {
             Actor::of(id, Silhouette::Person)
                 .size(drawing.pick((40, 44), (30, 32)))
@@ -100,11 +107,13 @@ impl Diagram<'_> {
             let rows = moment.button(id, WORK, "Event").map(|event| [event, Part::row(sends).gap(0)]);
             Part::column(rows.into_iter().flatten()).gap(0)
         };
+
         let people = Part::cross_flow(EVERYONE.map(person)).evenly().gap(0).padding(0, drawing.pick(0, 6));
         let buttons = Part::cross_flow(EVERYONE.map(buttons)).evenly().gap(0);
         let lanes = Part::flow([people, Part::space().named("lanes").grow(1), buttons]).gap(0).grow(1);
         let notes = Part::space().named("notes").min_size((0, drawing.pick(20, 16)));
         let diagram = Part::column([lanes, notes]).gap(0).grow(1);
+
         // The buttons take the panel's place at the end of the lanes.
         let sheet = Sheet { is_upright: drawing.pick(!self.is_compact, false) };
         let panel = worksheet::panel(drawing, sheet, moment, self.selected, self.comparison);
@@ -114,6 +123,7 @@ impl Diagram<'_> {
             Part::column([diagram, drawing.pick(panel.clone().align(Align::Center, Align::Center), panel)])
                 .gap(4)
         });
+
         if self.selection.first.is_none() {
             worksheet::annotate(&mut self.drawing, sheet, moment);
         }
@@ -124,23 +134,34 @@ impl Diagram<'_> {
 
     /// Places the events, and scrolls to the latest ones or to the reader's page.
     fn scroll(&mut self) {
-        let spaced = |wide, narrow| {
-            let (margin, step, flight) = self.drawing.pick(wide, narrow);
-            self.place(Spacing { margin, step, flight, has_gaps: self.is_compact })
-        };
+        let spaced = |wide, narrow| self.place(self.drawing.pick(wide, narrow));
         self.axis = if self.is_compact {
-            spaced((8, 20, 26), (5, 10, 14))
+            spaced(
+                Spacing { margin: 8, step: 20, flight: 26, has_gaps: true },
+                Spacing { margin: 5, step: 10, flight: 14, has_gaps: true },
+            )
         } else {
             // A short guided run spreads out, which leaves room for the vectors on its arrows.
-            Some(spaced((30, 72, 96), (8, 30, 52)))
-                .filter(|axis| axis.length() <= self.span())
-                .unwrap_or_else(|| spaced((14, 48, 60), (6, 22, 38)))
+            let spread = spaced(
+                Spacing { margin: 30, step: 72, flight: 96, has_gaps: false },
+                Spacing { margin: 8, step: 30, flight: 52, has_gaps: false },
+            );
+            if spread.length() <= self.span() {
+                spread
+            } else {
+                spaced(
+                    Spacing { margin: 14, step: 48, flight: 60, has_gaps: false },
+                    Spacing { margin: 6, step: 22, flight: 38, has_gaps: false },
+                )
+            }
         };
+
         // A long backlog of messages must not push the events out of view.
         let present = self.axis.slots[..self.ghost.events.len()].last().map_or(0, Slot::end);
         let end = self.axis.length().min(present + self.span() / 2);
         let back = i64::try_from(self.selection.page).unwrap_or(0) * self.span() / 2;
         self.offset = (end - self.span() - back).max(0);
+
         // The area leaves out the ends of the lanes, which stay in place.
         let lanes = self.lanes();
         let side = self.drawing.pick(4, 24);
@@ -197,6 +218,7 @@ impl Diagram<'_> {
         let Selection { page, .. } = self.selection;
         let earlier = self.axis.slots[..all].iter().filter(|slot| slot.start() < self.offset).count();
         let later = all - earlier - shown.len();
+
         if self.is_compact && all > 1 && self.drawing.pick(true, shown.len() == all) {
             let hint = match self.selected {
                 Some(_) => "Select a second event to compare the two.",
@@ -204,12 +226,13 @@ impl Diagram<'_> {
             };
             self.drawing.arrange_in(self.area("notes"), Token::note(hint));
         }
+
         for (count, text, page, align) in [
             (earlier, format!("‹ {earlier} earlier"), page + 1, Align::Start),
             (later, format!("{later} later ›"), page.saturating_sub(1), Align::End),
         ] {
             if count > 0 {
-                let token = Token::text(&text).bold().scaled(94).min_size(96, 0);
+                let token = Token::text(&text).bold().scaled(94).min_size(PAGER_WIDTH, 0);
                 let token = selecting(Selection { page, ..self.selection }, token, text);
                 self.drawing.arrange_in(self.area("notes"), Part::from(token).align(align, Align::Center));
             }
@@ -268,6 +291,7 @@ impl Diagram<'_> {
         let clock = self.vector(self.moment.world.node(process).disk.clock);
         let clock = self.frame(clock).color(Color::Gray).key("clock");
         let length = self.size(&clock).0;
+
         let mut cards = Vec::new();
         let mut has_clock = self.selection.page == 0;
         for (index, slot) in self.axis.slots.iter().enumerate().filter(|(index, _)| self.is_shown(*index)) {
@@ -278,13 +302,15 @@ impl Diagram<'_> {
                 cards.push((slot.center, self.styled_card(index), name(index)));
             } else if slot.process == process {
                 taken = Some(slot.start());
-                let (width, height) = self.drawing.pick((slot.half, slot.reach), (slot.reach, slot.half));
+                let width = 2 * self.drawing.pick(slot.half, slot.reach);
+                let height = 2 * self.drawing.pick(slot.reach, slot.half);
                 let outline = self.frame(Token::note("?")).style(Style::Dashed).color(Color::Gray);
                 let key = format!("awaits {}", slot.send.unwrap_or(0));
-                cards.push((slot.center, outline.min_size(2 * width, 2 * height).key(&key), key));
+                cards.push((slot.center, outline.min_size(width, height).key(&key), key));
             }
             has_clock &= taken.is_none_or(|start| start > self.offset + length);
         }
+
         if has_clock {
             cards.insert(0, (self.offset + length / 2, clock, format!("clock {process}")));
         }
@@ -295,6 +321,7 @@ impl Diagram<'_> {
         let clock = self.moment.world.node(process).disk.clock;
         let color = self.drawing.color_of(process);
         self.drawing.describe(format!("{process}’s clock is {clock}"));
+
         let y = self.across(process);
         let mut start = 0;
         let end = self.lanes().width - 4;
@@ -308,9 +335,11 @@ impl Diagram<'_> {
             self.put_card(process, x, token, name);
         }
         self.drawing.line(Line::new(self.point(start, y), self.point(end, y)).color(color).arrow());
+
         if process == ANN && self.drawing.pick(true, false) {
             self.drawing.put(Token::note("time").align(Align::End), self.point(end, (y - 56).max(10)));
         }
+
         let reach = (self.across(BEN) - self.across(ANN)) / 2;
         let from = self.point(-self.lanes().x, y - reach);
         let to = self.point(end, y + reach);
@@ -353,6 +382,7 @@ impl Diagram<'_> {
     fn styled_card(&self, event: usize) -> Token {
         let card = self.event_card(event).key(name(event));
         let timestamp = self.ghost.events[event].timestamp;
+
         let card = match (self.selected, self.comparison) {
             (Some(selected), _) => match Relation::of(self.ghost, event, selected) {
                 Some(relation) => relation.mark(card),
@@ -364,6 +394,7 @@ impl Diagram<'_> {
             }
             (None, None) => card.highlighted(event + 1 == self.ghost.events.len()),
         };
+
         selecting(
             self.selection.with(event),
             card,
@@ -381,11 +412,13 @@ impl Diagram<'_> {
             }
             _ => return,
         };
+
         let side = if self.ghost.events[event].process == ANN { Side::Above } else { Side::Below };
         if relation.is_none() {
             self.drawing.label(Token::note(text), name(event), side);
             return;
         }
+
         // Below its card, the word is clear of the badges.
         let card = self.area(&name(event));
         self.drawing.put(Token::note(text), (card.center().x, card.bottom() + 11));
@@ -393,13 +426,16 @@ impl Diagram<'_> {
 
     /// Joins a receive event to its send event. In a guided run, the latest arrow also shows its vector.
     fn arrow(&mut self, receive: usize) {
-        let (ghost, Kind::Receive(send)) = (self.ghost, self.ghost.events[receive].kind) else { return };
+        let ghost = self.ghost;
+        let Kind::Receive(send) = ghost.events[receive].kind else { return };
+
         let is_current = receive + 1 == ghost.events.len() && !worksheet::is_past(self.moment);
         let is_emphasized = match (self.selected, self.comparison.map(|it| it.events)) {
             (Some(selected), _) => ghost.past(selected)[receive] || ghost.past(send)[selected],
             (None, Some([a, b])) => ghost.past(send)[a.min(b)] && ghost.past(a.max(b))[receive],
             (None, None) => is_current,
         };
+
         let color = self.drawing.color_of(ghost.events[send].process);
         let styled = |line: Line| if is_emphasized { line.color(color).thick() } else { line }.arrow();
         if !self.is_compact {
@@ -426,11 +462,13 @@ impl Diagram<'_> {
                 self.drawing.messages([transit], 0, |_| MessageStyle::reply(ack.clone()).in_focus(false));
                 continue;
             };
+
             let Some(send) = self.ghost.send_of(number) else { continue };
             let token = self.vector(timestamp).color(self.drawing.color_of(transit.from)).key(name(send));
             let is_resent = self.moment.log.records()[transit.sent_step].happening == EventKind::Timeout;
             let token = token.message_label(if is_resent { "resent" } else { "" });
             let [from, to] = self.course(send, &transit);
+
             // A loss stays until the message is sent again.
             let is_missing = self.ghost.awaited_by(send).is_some() && !shown.contains(&send);
             if transit.fate == Fate::Lost && is_missing && self.is_shown(send) && losses < LOSSES_MAX {

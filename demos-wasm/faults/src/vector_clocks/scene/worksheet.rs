@@ -32,11 +32,10 @@ pub(super) fn panel(
             (sheet.titled(Token::text("Every clock").bold(), vec![start]), Color::Gray)
         }
     };
+
     // The panel always has room for a merge, so that the lanes stay in place.
-    contents
-        .min_size(sheet.pick((208, 0), drawing.pick((420, 152), (342, 120))))
-        .padding(8, sheet.pick(18, 6))
-        .framed(color, Style::Soft)
+    let size = sheet.pick((208, 0), drawing.pick((420, 152), (342, 120)));
+    contents.min_size(size).padding(8, sheet.pick(18, 6)).framed(color, Style::Soft)
 }
 
 /// Whether a fault or a repair has followed the latest event, which then no longer describes the present.
@@ -56,9 +55,10 @@ pub(super) fn annotate(drawing: &mut Drawing, sheet: Sheet, moment: &Moment<'_, 
         let [(a, first), (b, second)] = compared(ghost, comparison);
         return drawing.describe(format!("Event {a} has the vector {first}, and event {b} has {second}"));
     }
+
     let Some(event) = ghost.events.last() else { return };
     let id = event.process;
-    let own = event.process.index();
+    let own = id.index();
     let mut above = "had";
     if let Kind::Receive(send) = event.kind {
         let received = ghost.events[send].timestamp;
@@ -68,6 +68,7 @@ pub(super) fn annotate(drawing: &mut Drawing, sheet: Sheet, moment: &Moment<'_, 
         // A flat panel has no room for the arrow, and names the last row “+1” instead.
         above = sheet.pick(rule, "");
     }
+
     let line = Line::connector().color(COLORS[own]).arrow();
     let line = sheet.pick(line.clone().label(Token::text("+1").bold().scaled(125)), line);
     drawing.connect(format!("{above} {own}"), format!("{} {own}", sheet.pick("now", "+1")), line);
@@ -130,6 +131,7 @@ impl Sheet {
         let pick = |wide, narrow| self.pick(wide, narrow);
         let id = event.process;
         let own = event.before;
+
         let (verbs, mut rows) = if let Kind::Receive(send) = event.kind {
             let got = ghost.events[send].timestamp;
             let merged = if takes_maximum { own.maximum(got) } else { own.overwritten(got, id) };
@@ -149,12 +151,14 @@ impl Sheet {
             let verbs = if event.kind == Kind::Local { ["ticks", "ticked"] } else { ["sends", "sent"] };
             (verbs, vec![had, Part::space().min_size((0, pick(148, 46)))])
         };
+
         let label = self.pick("now", "+1");
         rows.push(
             self.row(label, Some(index), event.timestamp, |entry, cell| {
                 cell.highlighted(entry == id.index())
             }),
         );
+
         let verb = verbs[usize::from(is_past)];
         let when = is_past.then(|| Token::note("earlier").scaled(87));
         let title = Token::text(format!("{id} {verb}")).bold().color(COLORS[id.index()]);
@@ -167,9 +171,10 @@ impl Sheet {
         let [(a, first), (b, second)] = compared(ghost, comparison);
         let heading = |name: &str| Token::text(name).bold().scaled(self.pick(130, 110));
         let header = Part::row(parts![Part::space(), heading(&a), Part::space(), heading(&b)]).gap(14);
+
         let rows = EVERYONE.map(|id| {
             let entry = id.index();
-            let is_compared = id.index() < comparison.entries;
+            let is_compared = entry < comparison.entries;
             let left = first.0[entry];
             let right = second.0[entry];
             let cell = |count, other| self.cell(entry, count).highlighted(is_compared && count > other);
@@ -182,6 +187,7 @@ impl Sheet {
             Part::row(parts![name, cell(left, right), sign, cell(right, left)])
         });
         let grid = Part::grid([header].into_iter().chain(rows)).gap(self.pick(24, 9));
+
         let verdict = (comparison.entries == PROCESSES).then(|| match first.partial_cmp(&second) {
             Some(Ordering::Less) => format!("{a} before {b}"),
             Some(Ordering::Greater) => format!("{b} before {a}"),
@@ -189,6 +195,7 @@ impl Sheet {
             None => "concurrent".to_owned(),
         });
         let verdict = Part::from(verdict.map(Part::headline)).min_size((0, 30));
+
         let title = Part::from(Token::text(format!("Compare {a} and {b}")).bold().scaled(110));
         self.pick(
             Part::column([title.clone(), grid.clone(), verdict.clone()]).gap(20),
