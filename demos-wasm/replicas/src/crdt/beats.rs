@@ -16,6 +16,7 @@ use demos_engine::sim::{Change, Intervention, NodeId, World};
 pub(super) fn of(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -> Vec<Beat> {
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let after = &world.node(id).process;
+
     let texts = match change.command {
         Some(update @ Update::Write(address)) => {
             [Some(format!("{id} writes {}", words::street(address))), effect(id, update, before, after)]
@@ -36,6 +37,7 @@ pub(super) fn of(world: &World<Replica>, ghost: &GhostState, change: &Change<Rep
 fn effect(id: NodeId, update: Update, before: &Replica, after: &Replica) -> Option<String> {
     let Config { rules, replication, .. } = *after.config();
     let is_unchanged = before.payload() == after.payload();
+
     let text = match (rules.kind, update) {
         (Kind::TwoPhaseSet, Update::Add(item)) if !after.payload().has(item, rules.kind) => {
             "It has no effect: a removal is final"
@@ -68,6 +70,7 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
     let id = merge.replica;
     let records = ghost.records();
     let kind = world.node(id).process.config().rules.kind;
+
     let mut all = Context::default();
     records.iter().for_each(|record| all.insert(record.dot));
     let result = meaning(kind, records, &all);
@@ -78,13 +81,12 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
             format!("{id} has {} until another update arrives", value(kind, &merge.after))
         });
     }
-    if world
-        .ids()
-        .filter_map(|id| ghost.seen(id))
-        .any(|seen| Conflict::find(records, [seen, &all], &result).is_some())
-    {
+
+    let mut contexts = world.ids().filter_map(|id| ghost.seen(id));
+    if contexts.any(|seen| Conflict::find(records, [seen, &all], &result).is_some()) {
         return None;
     }
+
     let verb = if merge.is_duplicate { "gets a duplicate" } else { "merges" };
     let adverb = if merge.before.value(kind) == merge.after.value(kind) { "still" } else { "now" };
     Some(format!("{id} {verb} and {adverb} has {}", value(kind, &merge.after)))
@@ -103,7 +105,8 @@ fn value(kind: Kind, state: &Payload) -> String {
 
 /// Whether gossip carries something that its receiver can apply. Acknowledged deltas and operations are never resent.
 fn will_update(moment: &Moment<'_, Crdt>, from: NodeId, to: NodeId) -> bool {
-    let (sender, Some(seen)) = (&moment.world.node(from).process, moment.ghost.seen(to)) else { return true };
+    let sender = &moment.world.node(from).process;
+    let Some(seen) = moment.ghost.seen(to) else { return true };
     let is_ready = |dot| {
         sender.config().rules.lacks(Breach::NoCausalOrder)
             || moment.ghost.past(dot).is_some_and(|past| seen.includes(past))
@@ -124,6 +127,7 @@ pub(super) fn status(kind: Kind, moment: &Moment<'_, Crdt>) -> Beat {
     if let Some(id) = world.ids().find(|id| value_is_meant(world, ghost, Some(*id)).is_some()) {
         return Beat::outcome(format!("{id} has {}, which is wrong", value(kind, state(id))));
     }
+
     let has_news =
         |from, to| ghost.seen(from).zip(ghost.seen(to)).is_some_and(|(from, to)| !to.includes(from));
     let mut wiped = moment.log.interventions().iter().filter_map(|it| match it.what {
@@ -137,6 +141,7 @@ pub(super) fn status(kind: Kind, moment: &Moment<'_, Crdt>) -> Beat {
     if let Some(id) = wiped.find(is_stuck) {
         return Beat::outcome(format!("{id} lost updates that its peers won’t resend"));
     }
+
     let values_differ = world.ids().any(|id| state(id).value(kind) != state(NodeId(0)).value(kind));
     let goal = if values_differ { "catch up" } else { "merge, though the values match" };
     if let Some(wait) = Network::of(moment).sync_wait_to(goal, &has_news) {
@@ -145,6 +150,7 @@ pub(super) fn status(kind: Kind, moment: &Moment<'_, Crdt>) -> Beat {
     if values_differ {
         return Beat::outcome("The same updates led to different values");
     }
+
     let devices = waiting::all(world.nodes().len(), "devices");
     waiting::harmless_fault(&moment.log)
         .unwrap_or_else(|| Beat::outcome(format!("{devices} agree: {}", value(kind, state(NodeId(0))))))

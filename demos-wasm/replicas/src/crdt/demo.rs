@@ -277,6 +277,7 @@ impl Demo for Crdt {
         let kind = process.config().rules.kind;
         let reads = words::reading(kind, &disk.payload);
         let payload = words::state(kind, &disk.payload);
+
         let is_short = letters(&reads) <= INSIDE_MAX;
         let view = NodeView::new(NodeStyle::Plain, if is_short { "" } else { &reads })
             .inside(if is_short { &reads } else { "" })
@@ -286,6 +287,7 @@ impl Demo for Crdt {
             .durable("updates", disk.updates)
             .volatile("unacknowledged deltas", process.deltas())
             .volatile("buffered operations", process.broadcast().early.len());
+
         match &words::entries(Some(kind), &disk.payload)[..] {
             [] => view.with_item(payload, ""),
             parts => parts.iter().fold(view, |view, part| view.with_item(part, "")),
@@ -307,6 +309,7 @@ impl Demo for Crdt {
     fn panel(&self, frame: &Frame<'_, Self>, html: &mut Html) {
         let Config { rules, replication, .. } = self.config;
         frame.cards(html);
+
         let traffic = frame.ghost.traffic();
         put!(html, "<p class=\"tally\">Sent so far: {} messages, {} bytes", traffic.messages, traffic.bytes);
         if replication != Replication::State {
@@ -317,6 +320,7 @@ impl Demo for Crdt {
             );
         }
         put!(html, ".</p>");
+
         // Don't reveal the counterexample yet if a guided run disables the clock rule and asks the reader to predict
         // the result.
         let is_asked = rules == Rules::of(rules.kind).without(Breach::ClockAlone)
@@ -325,6 +329,7 @@ impl Demo for Crdt {
         if rules == Rules::of(rules.kind) || is_asked {
             return;
         }
+
         match self.breach.get_or_init(|| proof::find(rules, replication)) {
             Some(found) => proof::write(rules, found, html),
             None => put!(

@@ -58,6 +58,7 @@ impl Conflict {
         let Self { winner, rival } = self;
         let reason =
             if winner.request.clock == rival.request.clock { "on a tie-break" } else { "by timestamp" };
+
         match (kind, winner.request.update, rival.request.update) {
             (Kind::MvRegister, Update::Write(one), Update::Write(other)) => {
                 format!(

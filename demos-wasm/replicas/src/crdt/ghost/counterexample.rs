@@ -98,6 +98,7 @@ pub fn smallest(rules: Rules, replication: Replication, moves: usize) -> Found {
         seen: vec![Context::default(); replicas],
         ..SearchState::default()
     };
+
     let mut known: Vec<u64> = Vec::new();
     let mut frontier = vec![start];
     let mut hidden = None;
@@ -109,6 +110,7 @@ pub fn smallest(rules: Rules, replication: Replication, moves: usize) -> Found {
                 let fingerprint = after.fingerprint();
                 let Err(place) = known.binary_search(&fingerprint) else { continue };
                 known.insert(place, fingerprint);
+
                 match breach.or_else(|| after.breach(rules, replication)) {
                     Some(breach) if breach.is_visible(rules.kind) => {
                         return Found { examined: known.len(), counterexample: Some(breach) };
@@ -123,6 +125,7 @@ pub fn smallest(rules: Rules, replication: Replication, moves: usize) -> Found {
         }
         frontier = next;
     }
+
     Found { examined: known.len(), counterexample: hidden }
 }
 
@@ -146,6 +149,7 @@ impl SearchState {
             _ => &[Element(1)],
         };
         let updates = rules.kind.updates(elements);
+
         let mut moves = Vec::new();
         for replica in NodeId::all(REPLICAS) {
             moves.extend(updates.iter().map(|update| Move::Update(replica, *update)));
@@ -173,6 +177,7 @@ impl SearchState {
     fn after(&self, one: Move, rules: Rules, replication: Replication) -> (Self, Option<Counterexample>) {
         let mut after = self.clone();
         after.history.push(one);
+
         let mut breach = None;
         match one {
             Move::Update(id, update) => breach = after.update(id, update, rules, replication),
@@ -204,15 +209,18 @@ impl SearchState {
         let place = id.index();
         let before = self.payloads[place].clone();
         let effect = rules.prepare(&before, request, dot)?;
+
         let past = self.seen[place].clone();
         self.seen[place].insert(dot);
         let request = Request { clock: rules.time(&before, CLOCK), update };
         self.records.push(Record { dot, request, past: past.clone() });
+
         if replication == Replication::Operation {
             rules.apply(&mut self.payloads[place], &effect);
             self.operations.push(Operation { dot, past, body: effect });
             return None;
         }
+
         rules.mutate(&mut self.payloads[place], id, &effect);
         let after = &self.payloads[place];
         let both = before.joined(after, rules);
@@ -235,17 +243,20 @@ impl SearchState {
         let unequal = |law, states: &[&Payload], left: Payload, right: Payload| {
             (left != right).then(|| self.breaks(law, states, [left, right]))
         };
+
         for a in all {
             let twice = unequal(Law::Idempotent, &[a], a.joined(a, rules), a.clone());
             if twice.is_some() {
                 return twice;
             }
+
             for b in all {
                 let both = a.joined(b, rules);
                 let turned = unequal(Law::Commutative, &[a, b], both.clone(), b.joined(a, rules));
                 if turned.is_some() {
                     return turned;
                 }
+
                 for c in all {
                     let last = a.joined(&b.joined(c, rules), rules);
                     let regrouped = unequal(Law::Associative, &[a, b, c], both.joined(c, rules), last);

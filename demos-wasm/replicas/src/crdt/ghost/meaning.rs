@@ -49,6 +49,7 @@ pub fn meaning(kind: Kind, records: &[Record], seen: &Context) -> Value {
         });
         return Value::Number(total.sum());
     }
+
     let mut elements: Vec<Element> = Vec::new();
     for record in &known {
         let (Update::Add(element) | Update::Write(element)) = record.request.update else { continue };

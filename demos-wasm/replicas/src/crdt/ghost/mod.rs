@@ -90,42 +90,65 @@ impl GhostState {
             let place = self.carried.iter().position(|(id, _)| *id == envelope.id)?;
             Some(self.carried.remove(place).1)
         });
+
         if let (Some(id), Some(before)) = (change.node, &change.before) {
             let after = &world.node(id).process;
             self.note_update(id, before, after, change);
-            match (after.config().replication, arrived) {
-                (Replication::Operation, _) => {
-                    if let Some(Message::Operation(operation)) =
-                        change.envelope.as_ref().map(|envelope| &envelope.message)
-                    {
-                        self.early.push((id, operation.dot));
-                        self.note_operations(id, after.config().rules);
-                    }
-                }
-                (Replication::State | Replication::Delta, Some(arrived)) if carries_payload(change) => {
-                    self.seen[id.index()].join(&arrived);
-                }
-                (Replication::State | Replication::Delta, _) => {}
-            }
+            self.note_arrival(id, after.config(), arrived, change);
         }
+
         let after = change.node.map_or(&known, |id| &self.seen[id.index()]);
         self.trace.observe(world, action, change, &Updates { records: &self.records, before: &known, after });
-        if let Action::Fire(id, _) = action {
-            let round = (world.nodes().len() - 1) * Message::State(payload(world, id).clone()).bytes();
-            self.traffic.bytes_as_states += u64::try_from(round).unwrap_or(u64::MAX);
-        }
+
+        // A failure discards buffered operations, and a wipe discards what the replica has seen.
         if let Action::Crash(id) | Action::PowerFailure(id) = action {
             self.early.retain(|(at, _)| *at != id);
         }
         if let Action::Wipe(id) = action {
             self.seen[id.index()] = Context::default();
         }
+
+        self.note_traffic(world, action, change);
+    }
+
+    /// Records the updates that a message has brought to a replica. `arrived` is what its sender had seen.
+    fn note_arrival(
+        &mut self,
+        id: NodeId,
+        config: &Config,
+        arrived: Option<Context>,
+        change: &Change<Replica>,
+    ) {
+        match (config.replication, arrived) {
+            (Replication::Operation, _) => {
+                if let Some(Message::Operation(operation)) =
+                    change.envelope.as_ref().map(|envelope| &envelope.message)
+                {
+                    self.early.push((id, operation.dot));
+                    self.note_operations(id, config.rules);
+                }
+            }
+            (Replication::State | Replication::Delta, Some(arrived)) if carries_payload(change) => {
+                self.seen[id.index()].join(&arrived);
+            }
+            (Replication::State | Replication::Delta, _) => {}
+        }
+    }
+
+    /// Counts the messages that a step sent, and records which updates each one carries.
+    fn note_traffic(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
+        if let Action::Fire(id, _) = action {
+            let round = (world.nodes().len() - 1) * Message::State(payload(world, id).clone()).bytes();
+            self.traffic.bytes_as_states += u64::try_from(round).unwrap_or(u64::MAX);
+        }
+
         for envelope in &change.sent {
             let seen = match action {
                 Action::Duplicate(original) => self.carried(original).cloned(),
                 _ => self.seen.get(envelope.from.index()).cloned(),
             };
             self.carried.push((envelope.id, seen.unwrap_or_default()));
+
             self.traffic.messages += 1;
             self.traffic.copies += u32::from(matches!(action, Action::Duplicate(_)));
             let bytes = envelope.message.bytes();
@@ -138,11 +161,13 @@ impl GhostState {
         if !change.replies.iter().any(|reply| matches!(reply, Reply::Done(_))) {
             return;
         }
+
         let dot = Dot { replica: id, number: after.updates() };
         let request = Request { update, clock: after.config().rules.time(before.payload(), change.clock) };
         let past = self.seen[id.index()].clone();
         self.seen[id.index()].insert(dot);
         self.records.push(Record { dot, request, past });
+
         if after.config().replication != Replication::Operation && self.shrunk.is_none() {
             let both = before.payload().joined(after.payload(), after.config().rules);
             if both != *after.payload() {
@@ -303,6 +328,7 @@ pub fn operations_commute(world: &World<Replica>, ghost: &GhostState, at: Option
     let replica = &world.node(at).process;
     let rules = replica.config().rules;
     let seen = ghost.seen(at)?;
+
     let under_way = world.flights().iter().filter_map(|flight| match &flight.message {
         Message::Operation(operation) => Some(operation),
         Message::State(_) | Message::Delta { .. } | Message::Acknowledge(_) | Message::Applied(_) => None,
@@ -312,12 +338,14 @@ pub fn operations_commute(world: &World<Replica>, ghost: &GhostState, at: Option
             !seen.contains(operation.dot) && ghost.past(operation.dot).is_some_and(|past| seen.includes(past))
         })
         .collect();
+
     let ends = |first, second| {
         let mut payload = replica.payload().clone();
         rules.apply(&mut payload, first);
         rules.apply(&mut payload, second);
         payload
     };
+
     let differ = next.iter().enumerate().any(|(place, one)| {
         next[place + 1..]
             .iter()

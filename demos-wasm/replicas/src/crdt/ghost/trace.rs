@@ -69,6 +69,7 @@ impl Merge {
     fn new(replica: NodeId, [before, after]: [&Replica; 2], input: Input, updates: &Updates<'_>) -> Self {
         let kind = after.config().rules.kind;
         let &Updates { records, before: known, after: seen } = updates;
+
         let is_right = after.value() == meaning(kind, records, seen);
         let conflict = Conflict::find(records, [known, seen], &after.value()).filter(|_| is_right);
         let mut news = records.iter().filter(|it| seen.contains(it.dot) && !known.contains(it.dot));
@@ -78,6 +79,7 @@ impl Merge {
             None if news.any(|it| !it.past.includes(known)) => Significance::Concurrent,
             None => Significance::Copy,
         };
+
         let before = before.payload().clone();
         let after = after.payload().clone();
         let seen = seen.clone();
@@ -131,6 +133,7 @@ impl Trace {
             }
             _ => {}
         }
+
         self.news.extend(
             change.sent.iter().filter(|envelope| has_news(world, envelope)).map(|envelope| envelope.id),
         );
@@ -175,7 +178,8 @@ impl Trace {
     ) {
         let is_duplicate = self.take_twin(envelope.id);
         let replica = envelope.to;
-        let after = &world.node(envelope.to).process;
+        let after = &world.node(replica).process;
+
         let input = match &envelope.message {
             Message::State(payload) | Message::Delta { delta: payload, .. } => {
                 Input::State(envelope.from, payload.clone())
@@ -183,6 +187,7 @@ impl Trace {
             Message::Operation(operation) => Input::Operation(operation.dot.replica, operation.body.clone()),
             Message::Acknowledge(_) | Message::Applied(_) => return,
         };
+
         let has_changed = before.payload() != after.payload();
         if has_changed || is_duplicate || before.broadcast().log.applied != after.broadcast().log.applied {
             let merge = Merge::new(replica, [before, after], input, updates);
@@ -202,6 +207,7 @@ impl Trace {
             self.merge = None;
             self.merges.clear();
         }
+
         let Some(update) = change.command.filter(|_| before.payload() == after.payload()) else { return };
         let request = Request { update, clock: change.clock };
         let dot = Dot { replica, number: after.updates() };

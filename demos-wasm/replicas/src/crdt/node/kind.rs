@@ -225,9 +225,11 @@ impl Rules {
             Weight::Written(Stamp { time: self.time(payload, request.clock), dot }, element)
         };
         let slot = |half: Half, element: Element| Slot { half, of: Of::Element(element) };
+
         match (self.kind, request.update) {
             (Kind::GCounter | Kind::PnCounter, Update::Increment) => Some(Effect::Count(Half::Added)),
             (Kind::PnCounter, Update::Decrement) => Some(Effect::Count(Half::Removed)),
+
             (Kind::GSet | Kind::TwoPhaseSet, Update::Add(element)) => {
                 Some(Effect::Raise(slot(Half::Added, element), Weight::Present))
             }
@@ -241,6 +243,7 @@ impl Rules {
                 let out = seen(payload, |known| known == element);
                 Some(Effect::Replace { put: Some((dot, element)), out })
             }
+
             (_, Update::Remove(element)) if !payload.has(element, self.kind) => None,
             (Kind::TwoPhaseSet | Kind::LwwSet, Update::Remove(element))
                 if self.lacks(Breach::NoTombstones) =>
@@ -256,6 +259,7 @@ impl Rules {
             (Kind::OrSet, Update::Remove(element)) => {
                 Some(Effect::Replace { put: None, out: seen(payload, |known| known == element) })
             }
+
             (Kind::LwwRegister, Update::Write(element)) => {
                 Some(Effect::Raise(Slot { half: Half::Added, of: Of::Object }, now(element)))
             }

@@ -152,6 +152,7 @@ impl Replica {
             effects.reply(Reply::Refused);
             return;
         };
+
         self.updates = dot.number;
         match self.config.replication {
             Replication::State | Replication::Delta => {
@@ -168,6 +169,7 @@ impl Replica {
                 }
             }
         }
+
         let kind = self.config.rules.kind;
         if kind == Kind::TwoPhaseSet && matches!(update, Update::Add(item) if !self.payload.has(item, kind)) {
             explain!(routine, effects, "{} with no effect, because removals are final", does(update));
@@ -202,6 +204,7 @@ impl Replica {
                 }
             }
         }
+
         match self.config.replication {
             _ if effects.as_slice().is_empty() => {
                 explain!(routine, effects, "has no unacknowledged updates to send");
@@ -214,6 +217,7 @@ impl Replica {
                 explain!(routine, effects, "resends the unacknowledged operations");
             }
         }
+
         effects.set_timer(Timer::Gossip, self.config.gossip.clone());
     }
 
@@ -298,6 +302,7 @@ impl Replica {
         for operation in &ready {
             self.config.rules.apply(&mut self.payload, &operation.body);
         }
+
         let name = || words::dot(name);
         if !ready.is_empty() {
             explain!(routine, effects, "applies operation {} and now reads {}", name(), self.reads());
@@ -311,6 +316,7 @@ impl Replica {
         } else {
             explain!(effects, "discards a duplicate of operation {}", name());
         }
+
         effects.send(from, Message::Applied(self.broadcast.log.applied.clone()));
     }
 }

@@ -180,6 +180,7 @@ fn latest_merge(now: &NowOf<'_, Crdt>) -> String {
     let rules = now.world.node(S1).process.config().rules;
     let keeps_taller =
         is_counter(now) && replication(now) != Replication::Operation && !rules.lacks(Breach::SumForMax);
+
     match (merge.is_duplicate, before == after) {
         (true, true) if is_counter(now) && replication(now) == Replication::Operation => format!(
             "A duplicate message reaches {device}, which has already applied that operation. It discards the duplicate and still reads {after}."

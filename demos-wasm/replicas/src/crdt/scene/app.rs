@@ -39,34 +39,43 @@ pub(super) fn layout(
             1 => drawing.pick((if is_pair { 570 } else { 362 }, 80, 190), (204, 132, 154)),
             _ => drawing.pick((684, 92, 190), (4, 276, 172)),
         };
-        let body = Rect::new(x, y, width, SCREEN_HEIGHT + [24, 28, 16][id.index()]);
+
+        let bezel_height = [24, 28, 16][id.index()];
+        let body = Rect::new(x, y, width, SCREEN_HEIGHT + bezel_height);
         let inside = drawing.actor(
             Actor::new(id, DEVICES[id.index()], body.center()).size((width, body.height)).without_caption(),
         );
         drawing.arrange_in(inside, screen(moment, kind, id));
-        let name = name(drawing, moment, id);
-        let (area, caption) = match (drawing.pick(true, false), id.0) {
-            (true, _) => (
-                Rect::new(x - 4, 248, width + 8, 52),
-                Part::row(parts![Part::from(name).min_size((72, 0)), switch]),
-            ),
-            (false, 1) => (
-                Rect::new(256, 26, 104, 96),
-                Part::column(parts![name, switch]).gap(0).align(Align::Center, Align::End),
-            ),
-            (false, _) => (
-                Rect::new(0, if id.0 == 0 { 170 } else { 222 }, 168, 50),
-                Part::row(parts![Part::from(name).min_size((60, 0)), switch]).gap(2),
-            ),
-        };
-        drawing.arrange_in(area, caption);
+        caption(drawing, moment, id, body, switch);
     }
     wires(drawing, is_pair);
+
     let bounds = drawing.bounds();
-    let height = drawing.pick(156, 128);
+    let panel_height = drawing.pick(156, 128);
     drawing.arrange_in(Rect::new(244, 340, 116, 60), headline);
-    let panel = Rect::new(4, bounds.height - height - drawing.pick(10, 2), bounds.width - 8, height);
+    let panel =
+        Rect::new(4, bounds.height - panel_height - drawing.pick(10, 2), bounds.width - 8, panel_height);
     drawing.arrange_in(panel, Part::space().named("panel").fill());
+}
+
+/// Places a device's name and its online switch. `body` is the device's area.
+fn caption(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, body: Rect, switch: Part) {
+    let name = name(drawing, moment, id);
+    let (area, caption) = match (drawing.pick(true, false), id.0) {
+        (true, _) => (
+            Rect::new(body.x - 4, 248, body.width + 8, 52),
+            Part::row(parts![Part::from(name).min_size((72, 0)), switch]),
+        ),
+        (false, 1) => (
+            Rect::new(256, 26, 104, 96),
+            Part::column(parts![name, switch]).gap(0).align(Align::Center, Align::End),
+        ),
+        (false, _) => (
+            Rect::new(0, if id.0 == 0 { 170 } else { 222 }, 168, 50),
+            Part::row(parts![Part::from(name).min_size((60, 0)), switch]).gap(2),
+        ),
+    };
+    drawing.arrange_in(area, caption);
 }
 
 /// A device's name, above its buffered operations or else the error of its clock.
@@ -104,6 +113,7 @@ fn screen(moment: &View<'_>, kind: Kind, id: NodeId) -> Part {
         let cell = Part::space().named(format!("{id} {}", item.0)).grow(1);
         Part::row([cell, button(Update::Add(item), "+")].into_iter().chain(remove)).gap(0)
     };
+
     match kind {
         Kind::GCounter => Part::row([state, button(Update::Increment, "Like")]),
         Kind::PnCounter => {
@@ -130,6 +140,7 @@ pub(super) fn show(
     if drawing.area(format!("screen {id}")).is_some() {
         return show_state(drawing, picture, moment, id, merge);
     }
+
     let kind = picture.config.rules.kind;
     let state = stored(moment, id);
     for item in ELEMENTS {
@@ -145,6 +156,7 @@ pub(super) fn show(
             );
         }
     }
+
     if let Some((others, body)) = picture.other_items(state).zip(drawing.area(id)) {
         let at =
             drawing.pick((body.center().x, body.y - 14), [(250, 14), (304, 308), (250, 416)][id.index()]);

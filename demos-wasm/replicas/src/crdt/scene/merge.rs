@@ -12,6 +12,9 @@ use demos_engine::scene::drawing::{Color, Drawing, Icon, Line, Part, Rect, Style
 use demos_engine::sim::NodeId;
 use demos_parts::signs;
 
+/// The maximum width of the card that shows a replica's own updates.
+const UPDATE_CARD_WIDTH_MAX: i64 = 160;
+
 /// Draws the merge as three cards, or as pairs of stacks for a grow-only counter on up to three replicas. `seen` is what
 /// its replica has seen. A panel that spans a wide drawing ends with a `headline`.
 pub(super) fn draw(
@@ -26,6 +29,7 @@ pub(super) fn draw(
     let (lines, is_broken) = rule(picture, merge);
     let color = drawing.color_of(merge.replica);
     let rule = lines.replace('\n', " ");
+
     let verb = if matches!(merge.input, Input::LosingWrite(_)) { "wrote" } else { "merged" };
     let name = if is_past {
         format!("Earlier, at {}:", merge.replica)
@@ -34,8 +38,10 @@ pub(super) fn draw(
     };
     let name = Token::text(name).bold().color(color);
     let title = |text: &str| Token::text(text).bold().color(if is_broken { Color::Red } else { Color::Ink });
-    let size = if headline.is_some() { (140, 112) } else { (96, area.height - drawing.pick(84, 50)) };
-    let card = Rect::new(0, 0, size.0, size.1);
+
+    let (card_width, card_height) =
+        if headline.is_some() { (140, 112) } else { (96, area.height - drawing.pick(84, 50)) };
+    let card = Rect::new(0, 0, card_width, card_height);
     let has_pairs = picture.has_stacks() && config.rules.kind == Kind::GCounter && config.replicas <= 3;
     let cards = match &merge.input {
         Input::State(_, received) if has_pairs && !is_broken => {
@@ -45,20 +51,10 @@ pub(super) fn draw(
         }
         _ => {
             let is_sum = is_broken && picture.has_stacks() || matches!(merge.input, Input::Operation(..));
-            let sign = |token: Token| {
-                Token::column([token.scaled(if headline.is_some() { 120 } else { 70 }), Token::text(" ")])
-            };
-            let [had, input, result] = cards(drawing, picture, card, (merge, seen));
-            let parts = parts![
-                had,
-                sign(Token::text(if is_sum { "+" } else { "vs" })),
-                input,
-                sign(Token::icon(Icon::ARROW)),
-                result
-            ];
-            Part::row(parts).gap(if headline.is_some() { 8 } else { 4 })
+            equation(cards(drawing, picture, card, (merge, seen)), is_sum, headline.is_some())
         }
     };
+
     let contents = match headline {
         Some(headline) => Part::row([
             Part::from(Token::column([name, title(lines)]).scaled(115)).grow(1),
@@ -75,12 +71,28 @@ pub(super) fn draw(
         }
     };
     drawing.arrange_in(area, contents.padding(2, 2).framed(color, Style::Soft).fill());
+
     let [before, after] = [&merge.before, &merge.after].map(|it| words::state(config.rules.kind, it));
     let input = if merge.is_duplicate { ", received a duplicate," } else { "" };
     drawing.describe(format!(
         "In the latest merge, {} had {before}{input} and now has {after}. The rule is: {rule}",
         merge.replica
     ));
+}
+
+/// Joins the cards of a merge with signs.
+fn equation([had, input, result]: [Token; 3], is_sum: bool, is_large: bool) -> Part {
+    let sign_scale = if is_large { 120 } else { 70 };
+    let sign = |token: Token| Token::column([token.scaled(sign_scale), Token::text(" ")]);
+
+    let parts = parts![
+        had,
+        sign(Token::text(if is_sum { "+" } else { "vs" })),
+        input,
+        sign(Token::icon(Icon::ARROW)),
+        result
+    ];
+    Part::row(parts).gap(if is_large { 8 } else { 4 })
 }
 
 /// The two stacks that a merge compared for the entry of replica `id`, with a mark on the one that it kept.
@@ -95,6 +107,7 @@ fn pair(
     let color = Color::nth(id.index());
     let [had, got] = [&merge.before, received].map(|state| state.count(Slot { half: Half::Added, of }));
     drawing.describe(format!("For {id}’s likes, the merge compared {had} with {got}"));
+
     let stack = |state: &Payload, is_kept: bool| {
         let stack = picture.stack(state, state, of);
         let stack = if is_kept && had.max(got) > 0 {
@@ -106,12 +119,14 @@ fn pair(
     };
     let sign = Token::icon(signs::horizontal(Some(had.cmp(&got)))).color(Color::Ink).scaled(70);
     let stacks = Token::row([stack(&merge.before, had >= got), sign, stack(received, got > had)]).gap(0);
+
     let label =
         |text, is_kept| if is_kept { Token::text(text).bold().color(Color::Ink) } else { Token::note(text) };
     let labels = [
         label("had", had >= got),
         label(if merge.is_duplicate { "duplicate" } else { "received" }, got > had),
     ];
+
     let stacks = stacks.framed().color(color).min_size(card.width, card.height);
     Token::column([stacks, Token::row(labels).gap(drawing.pick(28, 12))]).gap(3)
 }
@@ -143,6 +158,7 @@ fn cards(
     let state = |picture: Picture<'_>, state| {
         picture.states(state, None).chain(picture.values(state)).collect::<Vec<_>>()
     };
+
     let source;
     let (input, label, border) = match &merge.input {
         Input::State(from, received) => {
@@ -159,6 +175,7 @@ fn cards(
             (vec![picture.operation(merge.replica, effect).struck()], "new write", Color::Red)
         }
     };
+
     let own = Color::nth(merge.replica.index());
     let result = if merge.before == merge.after { "unchanged" } else { "merged" };
     let is_lost = picture.config.rules.kind == Kind::LwwRegister
@@ -180,7 +197,9 @@ fn cards(
 pub(super) fn own_updates(drawing: &mut Drawing, picture: Picture<'_>, headline: Option<Part>) {
     let area = drawing.area("panel").unwrap_or_default();
     let count = picture.config.replicas;
-    let card = Rect::new(0, 0, (area.width / i64::from(count) - 8).min(160), drawing.pick(84, 72));
+    let card =
+        Rect::new(0, 0, (area.width / i64::from(count) - 8).min(UPDATE_CARD_WIDTH_MAX), drawing.pick(84, 72));
+
     let mut cards = Vec::new();
     for id in NodeId::all(count) {
         let color = drawing.color_of(id);
@@ -195,12 +214,14 @@ pub(super) fn own_updates(drawing: &mut Drawing, picture: Picture<'_>, headline:
         };
         cards.push((id, token, color));
     }
+
     let Some(headline) = headline else {
         let named = cards.into_iter().map(|(id, token, color)| {
             Token::column([Token::text(id.to_string()).bold().color(color), token])
         });
         return drawing.arrange_in(area, Part::row(named).evenly().gap(4));
     };
+
     for (id, token, color) in cards {
         let x = drawing.area(id).unwrap_or_default().center().x;
         let top = drawing.put(token, (x, area.center().y)).y;
@@ -236,8 +257,9 @@ fn is_tie(merge: &Merge) -> bool {
 /// The name of the active merge rule, on up to two lines, and whether that rule is faulty.
 fn rule(picture: Picture<'_>, merge: &Merge) -> (&'static str, bool) {
     let config = picture.config;
-    let rules = picture.config.rules;
+    let rules = config.rules;
     let by_operations = config.replication == Replication::Operation;
+
     match rules.kind {
         _ if is_repeat(config, merge) => ("already in\nthe set", false),
         Kind::GCounter | Kind::PnCounter if by_operations => ("apply the\noperation", false),

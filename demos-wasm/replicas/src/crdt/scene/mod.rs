@@ -24,6 +24,9 @@ use demos_engine::scene::drawing::{
 use demos_engine::sim::{EventKind, Intervention, NodeId};
 use state::Picture;
 
+/// The space between the edge of a screen and its contents.
+const SCREEN_PADDING: i64 = 3;
+
 type View<'a> = Moment<'a, Crdt>;
 
 /// The silhouettes of the laptop, the phone, the tablet, the desktop, and the watch.
@@ -37,14 +40,17 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
     let has_apps = switches.is_some();
     let has_buttons = moment.online_switch(NodeId(0)).is_some();
     let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(app::ROOM.0, app::ROOM.1);
+
     let counts = moment.world.ids().map(|id| stored(moment, id)).flat_map(|state| {
         state.slots().iter().filter(|it| it.0.half == Half::Added).map(|it| state.count(it.0))
     });
     let picture = Picture::new(config, moment.ghost.records()).up_to(counts.max().unwrap_or(0));
+
     let has_merges = has_buttons || explains_merges(moment);
     let latest = || latest_merge(moment).filter(|_| has_merges).map(|it| (it, is_past(moment, it)));
     let shown = if has_buttons { significant_merge(moment) } else { latest() };
     let merge = shown.map(|(merge, _)| merge);
+
     let is_row = drawing.pick(config.replicas <= 3, false);
     let headline =
         Part::from(has_merges.then(|| headline(&mut drawing, picture, moment, merge, is_row)).flatten());
@@ -54,25 +60,9 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
         None if has_buttons => compact::layout(&mut drawing, moment, config.rules.kind, headline),
         None => layout(&mut drawing, moment, headline),
     }
-    let screens = moment
-        .world
-        .ids()
-        .map(|id| (stored(moment, id), moment.ghost.seen(id), screen(&drawing, id).grown(-3)));
-    let on_screens = picture.shared_by(&drawing, screens);
-    for id in moment.world.ids() {
-        let picture = on_screens.seen_by(moment.ghost.seen(id));
-        let state = stored(moment, id);
-        let merge =
-            shown.filter(|(it, is_past)| it.replica == id && it.after == *state && !is_past).map(|it| it.0);
-        if has_apps {
-            app::show(&mut drawing, picture, moment, id, merge);
-        } else {
-            show_state(&mut drawing, picture, moment, id, merge);
-            (0..id.0).for_each(|other| drawing.wire((NodeId(other), id)));
-        }
-        let [reads, stores] = [words::reading, words::state].map(|text| text(config.rules.kind, state));
-        drawing.describe(format!("{id} reads {reads}, and stores {stores}"));
-    }
+
+    show_screens(&mut drawing, picture, moment, shown, has_apps);
+
     match shown {
         Some((merge, is_past)) => {
             let is_current = merge.after == *stored(moment, merge.replica);
@@ -81,6 +71,7 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
         }
         None => merge::own_updates(&mut drawing, picture, beside_merge),
     }
+
     let styles = moment.drawing();
     // A copy that arrives before its original is no duplicate to its receiver.
     let messages = moment.messages().map(|mut transit| {
@@ -91,6 +82,38 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
     drawing.into()
 }
 
+/// Puts each replica's state on its screen. `shown` is the merge in the panel, and whether it is in the past.
+fn show_screens(
+    drawing: &mut Drawing,
+    picture: Picture<'_>,
+    moment: &View<'_>,
+    shown: Option<(&Merge, bool)>,
+    has_apps: bool,
+) {
+    let screens = moment
+        .world
+        .ids()
+        .map(|id| (stored(moment, id), moment.ghost.seen(id), screen(drawing, id).grown(-SCREEN_PADDING)));
+    let on_screens = picture.shared_by(drawing, screens);
+
+    for id in moment.world.ids() {
+        let picture = on_screens.seen_by(moment.ghost.seen(id));
+        let state = stored(moment, id);
+        let merge =
+            shown.filter(|(it, is_past)| it.replica == id && it.after == *state && !is_past).map(|it| it.0);
+        if has_apps {
+            app::show(drawing, picture, moment, id, merge);
+        } else {
+            show_state(drawing, picture, moment, id, merge);
+            (0..id.0).for_each(|other| drawing.wire((NodeId(other), id)));
+        }
+
+        let [reads, stores] =
+            [words::reading, words::state].map(|text| text(picture.config.rules.kind, state));
+        drawing.describe(format!("{id} reads {reads}, and stores {stores}"));
+    }
+}
+
 /// Places the devices, the headline, and an area for the panel.
 fn layout(drawing: &mut Drawing, moment: &View<'_>, headline: Part) {
     let devices: Vec<Part> = moment.world.ids().map(|id| device(drawing, moment, id)).collect();
@@ -98,6 +121,7 @@ fn layout(drawing: &mut Drawing, moment: &View<'_>, headline: Part) {
     let mut devices = devices.into_iter();
     let panel = Part::space().named("panel");
     let gap = || Part::space().grow(1);
+
     if count > 3 {
         let ring = Part::ring(devices, if count == 4 { -45 } else { -72 }).padding(0, drawing.pick(44, 26));
         let panel =
@@ -105,6 +129,7 @@ fn layout(drawing: &mut Drawing, moment: &View<'_>, headline: Part) {
         drawing.arrange(Part::flow([gap().named("ring"), panel.gap(2)]).gap(drawing.pick(16, 0)));
         return drawing.arrange_in(drawing.area("ring").unwrap_or_default(), ring);
     }
+
     let [first, second, third] = [(); 3].map(|()| devices.next());
     let devices = match (drawing.pick(true, false), third) {
         (true, None) => Part::row(parts![first, second]).evenly(),
@@ -123,7 +148,9 @@ fn layout(drawing: &mut Drawing, moment: &View<'_>, headline: Part) {
             Part::column([Part::row(parts![first, gap(), third]), gap(), below]).gap(0)
         }
     };
-    drawing.arrange(Part::column([devices.grow(1), panel.min_size((0, drawing.pick(156, 140)))]).gap(6));
+
+    let panel_height = drawing.pick(156, 140);
+    drawing.arrange(Part::column([devices.grow(1), panel.min_size((0, panel_height))]).gap(6));
 }
 
 fn device(drawing: &Drawing, moment: &View<'_>, id: NodeId) -> Part {
@@ -171,6 +198,7 @@ fn headline(
             return picture.has_stacks().then(|| change.into());
         }
     };
+
     let is_one_line = config.replicas > 3 || is_row && merge.is_none();
     let label = if is_one_line { label.replace('\n', " ") } else { label.to_owned() };
     Some(Part::headline(Token::text(label).color(color)))
@@ -195,6 +223,7 @@ fn message(
     let is_futile = matches!(transit.message, Message::State(_))
         && transit.fate == Fate::Lost
         && transit.ended_step.is_some_and(|step| moment.log.records()[step].at == transit.sent_at);
+
     let style = match transit.message {
         Message::Acknowledge(_) => MessageStyle::reply(payload(drawing, picture, transit)),
         Message::Applied(_) => MessageStyle::routine_reply(),
@@ -211,6 +240,7 @@ fn message(
             })
         }
     };
+
     match transit.fate {
         Fate::InFlight(_) => {
             let first = copies.min_by_key(|it| it.id).filter(|it| it.id == transit.id);
@@ -309,11 +339,13 @@ fn show_state(
     let state = stored(moment, id);
     let screen = screen(drawing, id);
     let before = merge.map(|merge| &merge.before).filter(|before| *before != state);
+
     let mut alternatives: Vec<Token> = picture.states(state, before).collect();
     if matches!(kind, Kind::GCounter | Kind::PnCounter) {
         let old = before
             .map(|it| state::total(kind, it))
             .filter(|old| old.len() < 3 && *old != state::total(kind, state));
+
         let change = |arrow: Icon, scale: i64| {
             let old = old
                 .iter()
@@ -321,6 +353,7 @@ fn show_state(
             let now = Token::text(state::total(kind, state)).bold().color(Color::Ink).scaled(scale);
             old.map(|it| it.color(Color::Gray)).chain([now])
         };
+
         let with_total = |stacks: &Token| {
             let total = Token::column(change(DOWN, drawing.pick(220, 190))).gap(0);
             let row = Token::row([stacks.clone(), total]).gap(screen.width / 14);
@@ -332,12 +365,16 @@ fn show_state(
         };
         alternatives = alternatives.iter().flat_map(with_total).collect();
     }
+
     // A new key would make the screen fade in from blank.
     let key = format!("state {id}");
     drawing.require(&key);
-    if let Some(token) =
-        fit(drawing, alternatives.into_iter().chain(picture.values(state)), screen.grown(-3), 130)
-    {
+    if let Some(token) = fit(
+        drawing,
+        alternatives.into_iter().chain(picture.values(state)),
+        screen.grown(-SCREEN_PADDING),
+        130,
+    ) {
         drawing.hold(id, token.key(key), screen.center());
     }
 }

@@ -20,23 +20,26 @@ pub(super) fn of(config: &Config, moment: &View<'_>) -> Option<Outcome> {
     let world = moment.world;
     let ghost = moment.ghost;
     let kind = config.rules.kind;
-    let harm = |label, sentence| Some(Outcome { label, color: Color::Red, sentence });
+    let violation = |label, sentence| Some(Outcome { label, color: Color::Red, sentence });
+
     if kind == Kind::LwwRegister
         && ghost.lost_writes().any(|(write, was_later)| was_later && Some(write) == ghost.records().last())
     {
-        return harm("later write\nlost", "The later write has the lower timestamp, so it is lost");
+        return violation("later write\nlost", "The later write has the lower timestamp, so it is lost");
     }
+
     let has_all = |id| {
         ghost.seen(id).is_some_and(|seen| ghost.records().iter().all(|record| seen.contains(record.dot)))
     };
     if ghost.records().is_empty() || !world.ids().all(has_all) {
         return None;
     }
+
     if world.ids().any(|id| stored(moment, id).value(kind) != stored(moment, NodeId(0)).value(kind)) {
-        return harm("diverged", "The same updates led to different values");
+        return violation("diverged", "The same updates led to different values");
     }
     if value_is_meant(world, ghost, Some(NodeId(0))).is_some() {
-        return harm("wrong\nvalue", "The replicas agree, but on the wrong value");
+        return violation("wrong\nvalue", "The replicas agree, but on the wrong value");
     }
     Some(Outcome { label: "converged", color: Color::Green, sentence: "Every replica has the same value" })
 }

@@ -49,10 +49,12 @@ pub(crate) fn write(rules: Rules, found: &Counterexample, html: &mut Html) {
         put!(html, "<li>{}</li>", words::NAMES.put(moved(*step)));
     }
     put!(html, "</ol><ul>");
+
     let is_new = !matches!(found.law, Law::Convergent | Law::Meant);
     for (name, state) in ["a", "b", "c"].into_iter().zip(&found.states).filter(|_| is_new) {
         side(html, rules, name, state);
     }
+
     side(html, rules, sides[0], &found.sides[0]);
     match &found.meant {
         Some(meant) => node_cards::part(html, "", sides[1], &words::value(rules.kind, meant)),

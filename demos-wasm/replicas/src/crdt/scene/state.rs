@@ -145,12 +145,14 @@ impl<'a> Picture<'a> {
         let own = self.records.iter().filter(|it| it.dot.replica == id).map(|it| it.request.update);
         let latest = own.clone().next_back()?;
         let count = |wanted| own.clone().filter(|update| *update == wanted).count();
+
         let hearts = |(sign, update)| {
             let number = Token::text(format!("{sign}{}", count(update))).bold().scaled(130);
             (count(update) > 0).then(|| Token::row([number, Token::icon(Icon::HEART)]))
         };
         let hearts = [('+', Update::Increment), ('−', Update::Decrement)].into_iter().filter_map(hearts);
         let hearts = Token::column(hearts).gap(0);
+
         let element = |element| match self.config.replicas {
             ..=3 => self.element(element, Style::Solid),
             _ if self.config.rules.kind.is_register() => Token::text(words::street(element)).bold(),
@@ -158,6 +160,7 @@ impl<'a> Picture<'a> {
         };
         let times = format!("{}×", count(latest));
         let name = |element| words::name(self.config.rules.kind, element);
+
         Some(match latest {
             _ if count(Update::Increment).min(count(Update::Decrement)) > 0 => {
                 (hearts, "changed", "the likes in both directions".to_owned())
@@ -189,6 +192,7 @@ impl<'a> Picture<'a> {
             (false, true) => tallest.clamp(1, most),
             (false, false) => most,
         };
+
         let [added, removed] = [Half::Added, Half::Removed].map(|half| Slot { half, of });
         let count = state.count(added);
         let known = before.count(added);
@@ -199,6 +203,7 @@ impl<'a> Picture<'a> {
             _ if level <= count => Token::icon(Icon::HEART).highlighted(level > known && !self.has_numbers),
             _ => Token::icon(Icon::filled("", "")),
         };
+
         let base = Token::block(if self.is_small { 12 } else { 14 }, 3);
         let unlikes = state.count(removed);
         let text = if unlikes == 0 { " ".to_owned() } else { format!("−{}", capped(unlikes)) };
@@ -228,6 +233,7 @@ impl<'a> Picture<'a> {
                 .gap(if self.is_dense { 5 } else { 3 })
                 .color(color_of(tags[0]))
         };
+
         let elements: BTreeSet<Element> =
             self.records.iter().filter_map(added).chain(state.dots().iter().map(|it| it.1)).collect();
         let mut entries = Vec::new();
@@ -238,6 +244,7 @@ impl<'a> Picture<'a> {
                 let is_new = live.iter().any(|tag| !before.dots().contains(&(*tag, element)));
                 entries.push(entry(element, &live, Style::Solid).highlighted(is_new));
             }
+
             match gone {
                 Some(_) if self.is_dense && !live.is_empty() => {}
                 Some(gone) if self.is_replaced(gone, &live) => {
@@ -264,10 +271,12 @@ impl<'a> Picture<'a> {
     pub(super) fn item(self, state: &Payload, item: Element) -> [Token; 4] {
         let is_present = state.has(item, self.config.rules.kind);
         let (live, gone) = self.tags_of(state, item);
+
         let tag = |tag: &Dot| Token::text(tag_name(*tag)).bold().color(color_of(*tag)).scaled(85);
         let gone = gone
             .filter(|gone| !self.is_replaced(gone, &live))
             .map(|gone| tag(&gone.dot).struck().faded(true));
+
         let slots = state
             .slots()
             .iter()
@@ -278,9 +287,12 @@ impl<'a> Picture<'a> {
             (Half::Added, _) => None,
         });
         let current: Vec<Token> = live.iter().map(tag).chain(slots).collect();
+
         let name = Token::text(words::item(item));
         let (name, style) = if is_present { (name.bold(), Style::Solid) } else { (name, Style::Outline) };
         let icon = Token::icon(items::icon(item)).style(style).scaled(75);
+
+        // The forms of the item, from the most detailed to the least.
         let all: Vec<Token> = current.iter().cloned().chain(gone).collect();
         [(true, all.clone()), (false, all), (false, current), (false, Vec::new())].map(
             |(has_icon, details)| {
@@ -326,6 +338,7 @@ impl<'a> Picture<'a> {
             Weight::Present | Weight::Count(_) => None,
         };
         let color = stamp.map_or(Color::Gray, |stamp| color_of(stamp.dot));
+
         match (slot.of, weight) {
             (Of::Element(item), _) => {
                 let is_added = slot.half == Half::Added;
