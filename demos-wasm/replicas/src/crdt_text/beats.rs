@@ -16,6 +16,7 @@ const QUOTE_MAX: usize = 20;
 pub(super) fn of(world: &World<Replica>, change: &Change<Replica>) -> Vec<Beat> {
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let after = &world.node(id).process;
+
     match (change.envelope.as_ref().map(|it| &it.message), change.sent.first().map(|it| &it.message)) {
         (Some(Message::Operation(operation)), _) => {
             Vec::from_iter(arrival(before, after, &world.node(operation.dot.replica).process).map(Beat::new))
@@ -61,16 +62,18 @@ fn arrival(before: &Replica, after: &Replica, author: &Replica) -> Option<String
 
 pub(super) fn status(algorithm: Algorithm, moment: &Moment<'_, CrdtText>) -> Beat {
     let world = moment.world;
-    let replica = |id| &moment.world.node(id).process;
+    let replica = |id| &world.node(id).process;
     let has_news =
         |from, to| replica(from).broadcast().missing(to).any(|it| !replica(to).applied().contains(it.dot));
     if let Some(wait) = Network::of(moment).sync_wait(&has_news) {
         return wait;
     }
+
     let first = replica(NodeId(0));
     if world.ids().any(|id| replica(id).text() != first.text()) {
         return Beat::outcome("The texts differ, and nothing is left to send");
     }
+
     let editors = waiting::all(world.nodes().len(), "editors");
     let text = quote(&first.text(), QUOTE_MAX);
     let visible = Vec::from_iter(first.document().visible(algorithm).copied());

@@ -138,6 +138,7 @@ impl Demo for CrdtText {
             Typing::Undo => (Key::Undo, replica.undoable(), "There is nothing to undo in this editor."),
             Typing::Redo => (Key::Redo, replica.redoable(), "There is nothing to redo in this editor."),
         };
+
         (vec![requests::ask(Stroke { at: None, key }); steps], if steps == 0 { nothing } else { "" })
     }
 

@@ -52,6 +52,7 @@ impl GhostState {
         self.changed = false;
         self.reached.resize(world.nodes().len(), Context::default());
         self.heard.resize(world.nodes().len(), Context::default());
+
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         if !world.node(id).up {
             if action == Action::Wipe(id) {
@@ -60,6 +61,7 @@ impl GhostState {
             self.heard[id.index()] = self.reached[id.index()].clone();
             return;
         }
+
         let after = &world.node(id).process;
         let is_new = match &change.envelope {
             Some(Envelope { message: Message::Operation(operation), .. }) => {
@@ -70,6 +72,7 @@ impl GhostState {
                 .command
                 .is_some_and(|Stroke { key, .. }| self.note_announcement(id, key, after, change)),
         };
+
         self.changed = is_new || before.document() != after.document();
         if self.changed && self.reordered.is_none() && !keeps_order(elements(before), elements(after)) {
             self.reordered = Some(id);
@@ -233,11 +236,13 @@ fn nothing_lost(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) 
     let here = changed(world, ghost, at)?;
     let reached = &ghost.reached[at?.index()];
     let known = || ghost.announced.iter().filter(|announced| reached.contains(announced.dot));
+
     // Editors undo only their own edits, so an operation's undos and redos alternate.
     let is_undo = |edit: Edit, of: Dot| matches!(edit, Edit::Undo { operation, .. } if operation == of);
     let is_in_force = |of: Dot| known().filter(|it| is_undo(it.edit, of)).count().is_multiple_of(2);
     let deletions = |id: Dot| known().filter(move |it| it.edit == Edit::Delete(id));
     let is_deleted = |id: Dot| !is_in_force(id) || deletions(id).any(|it| is_in_force(it.dot));
+
     let typed = || known().filter(|it| matches!(it.key, Key::Letter(_)));
     let is_there = |it: &Announced| {
         let element = find(elements(here), it.dot).map(|place| elements(here)[place]);
@@ -245,6 +250,7 @@ fn nothing_lost(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) 
             Key::Letter(element.inserted.letter) == it.key && element.is_deleted == is_deleted(it.dot)
         })
     };
+
     (elements(here).len() != typed().count() || !typed().all(is_there))
         .then(|| format!("the text that {} sees does not match what was typed", here.id()))
 }

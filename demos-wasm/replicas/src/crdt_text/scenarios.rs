@@ -12,6 +12,9 @@ use demos_engine::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, S
 use demos_engine::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use demos_engine::sim::{Groups, Intervention, NodeId};
 
+/// The maximum number of characters of a document that the narration quotes.
+const QUOTE_MAX: usize = 40;
+
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 /// The character that represents Backspace in a guided run's list of keystrokes.
@@ -340,7 +343,7 @@ fn is_untouched(now: &NowOf<'_, CrdtText>, text: &str) -> bool {
 
 /// Replaces the placeholders in the narration with the replicas' texts.
 fn fill_placeholders(now: &NowOf<'_, CrdtText>, words: &str) -> String {
-    let mut told = String::new();
+    let mut filled = String::new();
     for letter in words.chars() {
         let text = match letter {
             '①' => replica(now, S1).text(),
@@ -349,15 +352,15 @@ fn fill_placeholders(now: &NowOf<'_, CrdtText>, words: &str) -> String {
             'Ⓡ' => replica(now, S1).document().text(Algorithm::Rga),
             '‖' if replica(now, S1).config().algorithm == Algorithm::Fugue => break,
             '‖' => {
-                told.clear();
+                filled.clear();
                 continue;
             }
             letter => {
-                told.push(letter);
+                filled.push(letter);
                 continue;
             }
         };
-        told.push_str(&quote(&text, 40));
+        filled.push_str(&quote(&text, QUOTE_MAX));
     }
-    told
+    filled
 }

@@ -1,7 +1,7 @@
 //! A text document that holds every character ever typed, in both Fugue order and RGA order.
 
 use super::{fugue, rga};
-use crate::crdt::Dot;
+use crate::crdt::node::context::Dot;
 
 /// The algorithm that orders the characters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -153,10 +153,12 @@ impl Document {
                 (operation, undone.id, length)
             }
         };
+
         match self.place(operation) {
             Ok(place) => self.applied[place].undo_length = self.applied[place].undo_length.max(undo_length),
             Err(place) => self.applied.insert(place, Applied { operation, character, undo_length }),
         }
+
         // A character is visible while its insertion is in effect and none of its deletions is.
         let is_against = |it: &Applied| it.undo_length.is_multiple_of(2) != (it.operation == character);
         let is_deleted = self.applied.iter().any(|it| it.character == character && is_against(it));

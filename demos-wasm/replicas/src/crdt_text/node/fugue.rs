@@ -6,7 +6,7 @@
 //! backward makes it a left child. Either way, a run forms one subtree, so other runs can't interleave with it.
 
 use super::document::{Element, Side, find};
-use crate::crdt::Dot;
+use crate::crdt::node::context::Dot;
 
 /// The parent and side for a character typed immediately after `left`. The new character becomes a right child of
 /// `left` if `left` has no right children. Otherwise, it becomes a left child of the next character, which may be a

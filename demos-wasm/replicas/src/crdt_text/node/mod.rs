@@ -12,10 +12,10 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use crate::crdt::node::broadcast::{Broadcast, Log, Operation, Promises};
-use crate::crdt::{Context, Dot};
+use crate::crdt::node::context::{Context, Dot};
 use demos_engine::explain;
 use demos_engine::sim::{Effects, Event, NodeId, Process};
-use document::{Algorithm, Document, Edit, find};
+use document::{Algorithm, Document, Edit, Element, find};
 use words::{describe_edit, quote};
 
 /// The maximum number of characters in a document, including deleted ones. The limit is low because a whole run must
@@ -189,7 +189,7 @@ impl Replica {
         next.map_or(undone.len(), |next| next + 1)
     }
 
-    fn elements(&self) -> &[super::Element] {
+    fn elements(&self) -> &[Element] {
         self.document.elements(self.config.algorithm)
     }
 
@@ -211,6 +211,7 @@ impl Replica {
             Key::Undo => self.done[..self.in_force].last().map(undo),
             Key::Redo => self.done.get(self.in_force).map(undo),
         };
+
         match key {
             _ if edit.is_some() => {}
             Key::Letter(_) => explain!(effects, "has reached the limit of {LETTERS_MAX} characters"),
@@ -225,9 +226,11 @@ impl Replica {
         if let Some(at) = stroke.at {
             self.caret = self.visible().take(at).last();
         }
+
         let Some(edit) = self.edit(stroke.key, effects) else { return };
         self.operations += 1;
         let dot = Dot { replica: self.id, number: self.operations };
+
         match edit {
             Edit::Insert(_) => {
                 self.remember(dot, true, stroke.at.is_some());
@@ -239,9 +242,11 @@ impl Replica {
                 self.caret = self.document.character(operation).map(|element| element.id);
             }
         }
+
         Rc::make_mut(&mut self.document).apply(dot, &edit);
         let operation = self.broadcast.announce(dot, edit);
         explain!(routine, effects, "{} and now {}", describe_edit(&edit, &self.document), self.shows());
+
         effects.persist(self.disk());
         for other in self.others() {
             effects.send(other, Message::Operation(operation.clone()));
@@ -263,40 +268,7 @@ impl Replica {
 
     fn receive(&mut self, from: NodeId, message: Message, effects: &mut Effects<Self>) {
         match message {
-            Message::Operation(operation) => {
-                // An operation is an implicit acknowledgment: its author has applied it and its whole causal past.
-                let author = operation.dot.replica;
-                let mut known = operation.past.clone();
-                known.insert(operation.dot);
-                let edit = operation.body;
-                let is_known = self.applied().contains(operation.dot);
-                let ready = self.broadcast.receive(operation);
-                for operation in &ready {
-                    Rc::make_mut(&mut self.document).apply(operation.dot, &operation.body);
-                }
-                let describe_edit = || format!("{author} {}", describe_edit(&edit, &self.document));
-                if is_known {
-                    explain!(routine, effects, "ignores a duplicate operation ({})", describe_edit());
-                } else if ready.is_empty() {
-                    explain!(
-                        effects,
-                        "buffers an operation ({}) until the operations that it depends on arrive",
-                        describe_edit()
-                    );
-                } else {
-                    explain!(
-                        routine,
-                        effects,
-                        "applies an operation ({}) and now {}",
-                        describe_edit(),
-                        self.shows()
-                    );
-                }
-                if self.broadcast.acknowledge(self.id, author, &known) || !ready.is_empty() {
-                    effects.persist(self.disk());
-                }
-                effects.send(from, Message::Applied(self.applied().clone()));
-            }
+            Message::Operation(operation) => self.receive_operation(from, operation, effects),
             Message::Applied(applied) => {
                 explain!(routine, effects, "receives an acknowledgment from {from}");
                 if self.broadcast.acknowledge(self.id, from, &applied) {
@@ -304,6 +276,38 @@ impl Replica {
                 }
             }
         }
+    }
+
+    fn receive_operation(&mut self, from: NodeId, operation: Operation<Edit>, effects: &mut Effects<Self>) {
+        // An operation is an implicit acknowledgment: its author has applied it and its whole causal past.
+        let author = operation.dot.replica;
+        let mut known = operation.past.clone();
+        known.insert(operation.dot);
+
+        let edit = operation.body;
+        let is_known = self.applied().contains(operation.dot);
+        let ready = self.broadcast.receive(operation);
+        for operation in &ready {
+            Rc::make_mut(&mut self.document).apply(operation.dot, &operation.body);
+        }
+
+        let describe_edit = || format!("{author} {}", describe_edit(&edit, &self.document));
+        if is_known {
+            explain!(routine, effects, "ignores a duplicate operation ({})", describe_edit());
+        } else if ready.is_empty() {
+            explain!(
+                effects,
+                "buffers an operation ({}) until the operations that it depends on arrive",
+                describe_edit()
+            );
+        } else {
+            explain!(routine, effects, "applies an operation ({}) and now {}", describe_edit(), self.shows());
+        }
+
+        if self.broadcast.acknowledge(self.id, author, &known) || !ready.is_empty() {
+            effects.persist(self.disk());
+        }
+        effects.send(from, Message::Applied(self.applied().clone()));
     }
 
     fn gossip(&self, effects: &mut Effects<Self>) {

@@ -1,7 +1,7 @@
 //! Descriptions of texts and operations.
 
 use super::document::{Document, Edit};
-use crate::crdt::Dot;
+use crate::crdt::node::context::Dot;
 use demos_engine::names::Names;
 use demos_engine::sim::NodeId;
 

@@ -20,6 +20,12 @@ use demos_engine::sim::{Intervention, NodeId};
 use tie::Tie;
 use tree::Palette;
 
+/// The height of the wide drawing, without the room for controls.
+const WIDE_HEIGHT: i64 = 400;
+
+/// The maximum number of characters that an editor's line shows around the cursor.
+const LINE_MAX: usize = 32;
+
 type View<'a> = Moment<'a, CrdtText>;
 
 const ANN: NodeId = NodeId(0);
@@ -29,14 +35,16 @@ const WORD_MAX: usize = 3;
 const RIVAL_MAX: usize = 10;
 
 pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
-    let mut drawing = moment.drawing().with_height(400, 420).with_room_for_buttons(32, 60);
+    let mut drawing = moment.drawing().with_height(WIDE_HEIGHT, 420).with_room_for_buttons(32, 60);
     let palette = Palette::new(initial_length(moment));
     let documents: Vec<_> = moment.world.nodes().iter().map(|node| node.process.document()).collect();
+
     let tie = Tie::latest(algorithm, &documents);
     let rival = rival(algorithm, moment, palette);
     let is_fork =
         |tie: &&Tie<'_>| documents.len() == 2 && rival.is_none() && tie.is_only_edit(&documents, palette);
     let fork = tie.as_ref().filter(is_fork).filter(|_| !tree::is_anchored(&drawing));
+
     let footer = match (&rival, &tie) {
         (Some((rival, _)), _) => Some(rival.clone().into()),
         (None, Some(tie)) if fork.is_none() => tie.row(&drawing, palette),
@@ -44,9 +52,11 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
     };
     let footer = footer.map(|footer: Part| footer.padding(10, 4).framed(Color::Gray, Style::Soft));
     let footer = Part::from(footer).min_size((0, drawing.quiet(drawing.pick(52, 44)).unwrap_or(0)));
+
     let layout =
         Part::column(parts![editors(&drawing, moment), Part::space().named("trees").grow(1), footer]);
     drawing.arrange(layout.gap(drawing.pick(8, 6)));
+
     let area = drawing.area("trees").unwrap_or_default();
     match fork {
         _ if documents.iter().all(|document| document.elements(algorithm).is_empty()) => {
@@ -55,6 +65,7 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
         Some(tie) => tie.draw_fork(&mut drawing, palette, &documents, area),
         None => trees(&mut drawing, area, moment, (algorithm, palette), tie.as_ref()),
     }
+
     for (id, document) in moment.world.ids().zip(&documents) {
         let screen = drawing.area(format!("text {id}")).unwrap_or_default();
         text(&mut drawing, moment, id, palette, screen);
@@ -62,6 +73,7 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
         (0..id.0).for_each(|other| drawing.wire((NodeId(other), id)));
         drawing.describe(describe(id, document, algorithm));
     }
+
     drawing.messages(moment.messages(), 0, |transit| message(moment, palette, transit));
     if let Some(sentence) = rival.map(|(_, sentence)| sentence).or(tie.map(|tie| tie.describe())) {
         drawing.describe(sentence);
@@ -73,7 +85,7 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
 fn editors(drawing: &Drawing, moment: &View<'_>) -> Part {
     let is_pair = moment.world.nodes().len() == 2;
     // The room for controls in a wide drawing goes to a third line of text.
-    let height = 112 + drawing.bounds().height - 400;
+    let height = 112 + drawing.bounds().height - WIDE_HEIGHT;
     // The wall around an offline editor passes between its window and its switch.
     let wall = drawing.quiet(6).unwrap_or(0);
     let size = if is_pair {
@@ -81,6 +93,7 @@ fn editors(drawing: &Drawing, moment: &View<'_>) -> Part {
     } else {
         drawing.pick((206, height), (142, 86))
     };
+
     let mut editors = moment.world.ids().map(|id| {
         let actor = Actor::of(id, Silhouette::Server).size(size).filled(true).without_caption();
         let window = actor
@@ -94,6 +107,7 @@ fn editors(drawing: &Drawing, moment: &View<'_>) -> Part {
             (false, false) => Part::column([Part::column(tools).gap(0), window]).gap(2),
         }
     });
+
     let [ann, ben, cara] = [(); 3].map(|()| editors.next());
     let gap = || Part::space().grow(1);
     let layout = match (drawing.pick(true, false), cara) {
@@ -127,6 +141,7 @@ fn trees(
         |a: NodeId, b: NodeId| a == b || !tree::is_anchored(drawing) && elements(a) == elements(b);
     let alike = |id: NodeId| moment.world.ids().filter(|other| is_shared(id, *other)).collect::<Vec<_>>();
     let groups: Vec<Vec<NodeId>> = moment.world.ids().filter(|id| alike(*id)[0] == *id).map(alike).collect();
+
     let cell = |group: &Vec<NodeId>| {
         let names = group.iter().map(|id| Token::text(id.to_string()).bold().color(drawing.color_of(*id)));
         let tree = Part::space().named(format!("tree {}", group[0])).grow(1);
@@ -139,13 +154,16 @@ fn trees(
                 .framed(color, Style::Soft)
                 .fill();
         }
+
         let is_below_editor = drawing.pick(groups.len() == moment.world.nodes().len(), false);
         let heading = (groups.len() > 1 && !is_below_editor).then(|| Token::row(names).gap(8));
         Part::column(parts![heading, tree]).gap(0)
     };
+
     let layout =
         Part::row(groups.iter().map(cell)).evenly().gap(drawing.pick(16, drawing.quiet(4).unwrap_or(0)));
     drawing.arrange_in(Rect::new(2, area.y, drawing.bounds().width - 4, area.height), layout);
+
     for group in &groups {
         let area = drawing.area(format!("tree {}", group[0])).unwrap_or_default();
         let holder = group.iter().copied().find(|id| moment.world.is_up(*id)).unwrap_or(group[0]);
@@ -166,17 +184,7 @@ fn text(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, palette: Palette, 
     let visible: Vec<&Element> = replica.document().visible(replica.config().algorithm).collect();
     let caret = replica.caret().min(visible.len());
     let font = (area.height * 4 / 5).clamp(13, drawing.pick(34, 21));
-    let runs = |elements: &[&Element]| -> Vec<Token> {
-        let run = |run: &[&Element]| {
-            let letters: String = run.iter().map(|element| element.inserted.letter).collect();
-            let color = Some(palette.color(run[0].id)).filter(|color| *color != Color::Gray);
-            let text = Token::text(quote(&letters, usize::MAX)).bold().color(color.unwrap_or(Color::Ink));
-            // The tails of these letters extend up to 0.08 em beyond their boxes, and would reach under the adjacent run.
-            let space = |has_tail: bool| has_tail.then(|| Token::text("").min_size(font / 10 + 1, 0));
-            [space(letters.starts_with('j')), Some(text), space(letters.ends_with(['q', 'Q']))]
-        };
-        elements.chunk_by(|a, b| palette.color(a.id) == palette.color(b.id)).flat_map(run).flatten().collect()
-    };
+
     let line = |length: usize| {
         let start = caret.saturating_sub(length * 2 / 3).min(visible.len().saturating_sub(length));
         let end = visible.len().min(start + length).max(caret);
@@ -184,14 +192,15 @@ fn text(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, palette: Palette, 
         let cursor = vec![
             Token::row([Token::block(drawing.pick(3, 2), font * 5 / 4)]).min_size(drawing.pick(6, 4), 0),
         ];
-        let before = runs(&visible[start..caret]);
-        let after = runs(&visible[caret..end]);
+        let before = runs(&visible[start..caret], palette, font);
+        let after = runs(&visible[caret..end], palette, font);
         let parts = [ellipsis(start > 0), before, cursor, after, ellipsis(end < visible.len())];
         // Rounding can move a run by a unit, so runs need a gap.
         Token::row(parts.concat()).gap(1).scaled(font * 100 / drawing.pick(16, 13))
     };
+
     let margin = drawing.pick(12, 5);
-    let mut lines = (0..=visible.len().min(32)).rev().map(line);
+    let mut lines = (0..=visible.len().min(LINE_MAX)).rev().map(line);
     if let Some(line) = lines.find(|line| drawing.size_of(line).0 <= area.width - 2 * margin) {
         let rest = area.width - margin - drawing.size_of(&line).0;
         let [left, right] = [margin, rest].map(|width| Token::text("").min_size(width, area.height));
@@ -200,6 +209,19 @@ fn text(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, palette: Palette, 
         let token = Token::row([left, line, right]).gap(0).key(format!("text {id}")).with_element(element);
         drawing.hold(id, token, area.center());
     }
+}
+
+/// The tokens for a piece of text, with one run for each change of color.
+fn runs(elements: &[&Element], palette: Palette, font: i64) -> Vec<Token> {
+    let run = |run: &[&Element]| {
+        let letters: String = run.iter().map(|element| element.inserted.letter).collect();
+        let color = Some(palette.color(run[0].id)).filter(|color| *color != Color::Gray);
+        let text = Token::text(quote(&letters, usize::MAX)).bold().color(color.unwrap_or(Color::Ink));
+        // The tails of these letters extend up to 0.08 em beyond their boxes, and would reach under the adjacent run.
+        let space = |has_tail: bool| has_tail.then(|| Token::text("").min_size(font / 10 + 1, 0));
+        [space(letters.starts_with('j')), Some(text), space(letters.ends_with(['q', 'Q']))]
+    };
+    elements.chunk_by(|a, b| palette.color(a.id) == palette.color(b.id)).flat_map(run).flatten().collect()
 }
 
 /// The length of the initial text, which a guided run or a mission types before it opens.
@@ -239,6 +261,7 @@ fn message(moment: &View<'_>, palette: Palette, transit: &Transit<'_, Message>) 
     let Some(own) = operation(transit) else { return MessageStyle::routine_reply().in_focus(false) };
     let is_edit = palette.color(own.dot) != Color::Gray;
     let is_in_flight = transit.ended_step.is_none();
+
     let mut later_steps =
         moment.log.records()[transit.sent_step..].iter().take_while(|it| it.at == transit.sent_at);
     if !later_steps.any(|step| step.note.is_some()) {
@@ -246,11 +269,13 @@ fn message(moment: &View<'_>, palette: Palette, transit: &Transit<'_, Message>) 
             if matches!(own.body, Edit::Insert(_)) { MessageStyle::fragment } else { MessageStyle::payload };
         return style(token(own, palette)).in_focus(is_edit && is_in_flight);
     }
+
     let batch = moment.messages().filter(|it| (it.sent_step, it.to) == (transit.sent_step, transit.to));
     let batch = in_order(batch, |it| it.id.0);
     if batch.last().is_some_and(|last| last.id != transit.id) {
         return MessageStyle::routine().in_focus(false);
     }
+
     let operations: Vec<_> = batch.iter().filter_map(operation).collect();
     let is_kept = transit.fate == Fate::Delivered && moment.world.nodes().len() == 2;
     MessageStyle::payload(word(&operations, palette).color(palette.color(own.dot)))
@@ -264,9 +289,11 @@ fn unsent_edits(drawing: &mut Drawing, moment: &View<'_>, palette: Palette, auth
         !moment.world.node(peer).process.applied().contains(edit.dot)
             && !flights.any(|flight| matches!(&flight.message, Message::Operation(it) if it.dot == edit.dot))
     };
+
     let kept =
         moment.world.node(author).process.broadcast().log.kept.iter().filter(|it| it.dot.replica == author);
     let unsent: Vec<_> = kept.filter(|edit| moment.world.ids().any(|peer| is_unsent(peer, edit))).collect();
+
     if let Some(area) = drawing.area(format!("unsent {author}")).filter(|_| !unsent.is_empty()) {
         let label = Token::column([
             Token::note(format!("{} unsynced", unsent.len())),
@@ -284,16 +311,19 @@ fn rival(algorithm: Algorithm, moment: &View<'_>, palette: Palette) -> Option<(T
         Algorithm::Fugue => (Algorithm::Rga, "RGA"),
         Algorithm::Rga => (Algorithm::Fugue, "Fugue"),
     };
+
     let document = moment.world.node(ANN).process.document();
     let is_interleaved = moment.ghost.is_interleaved(document.elements(Algorithm::Rga));
     if !is_interleaved || document.text(other) == document.text(algorithm) {
         return None;
     }
+
     let visible: Vec<&Element> = document.visible(other).collect();
     let tile = |element: &&Element| tree::tile(element.inserted.letter).color(palette.color(element.id));
     let tiles = Token::row(visible[visible.len().saturating_sub(RIVAL_MAX)..].iter().map(tile)).gap(2);
     let color = if other == Algorithm::Rga { Color::Red } else { Color::Green };
     let label = Token::text(format!("With {name}:")).bold().color(color);
+
     let sentence = format!(
         "With {name}, the text would be “{}”. RGA interleaves the words",
         quote(&document.text(other), 60)

@@ -11,12 +11,14 @@ pub(super) fn editor(replica: &Replica, palette: Palette, is_running: bool) -> H
     let mut html = Html::new();
     let id = replica.id();
     let elements: Vec<&Element> = replica.document().visible(replica.config().algorithm).collect();
+
     put!(html, "<div class=\"text-box\"><div aria-hidden=\"true\">");
     for run in elements.chunk_by(|one, next| palette.color(one.id) == palette.color(next.id)) {
         let lines: Vec<String> =
             letters(run).split('\n').map(|line| words::quote(line, usize::MAX)).collect();
         put!(html, "<span class=\"{}\">{}</span>", palette.color(run[0].id).class(), lines.join("\n"));
     }
+
     // The space gives a final empty line its height.
     put!(
         html,
@@ -31,6 +33,7 @@ pub(super) fn editor(replica: &Replica, palette: Palette, is_running: bool) -> H
             put!(html, "{} ", element.id);
         }
     }
+
     // HTML drops a newline that directly follows the opening tag, so add one to preserve any newline at the start of
     // the text.
     put!(html, "\">\n{}</textarea></div>", replica.text());
@@ -41,6 +44,7 @@ pub(super) fn editor(replica: &Replica, palette: Palette, is_running: bool) -> H
 pub(crate) fn state(document: &Document, algorithm: Algorithm) -> Html {
     let mut html = Html::new();
     let elements: Vec<&Element> = document.visible(algorithm).collect();
+
     put!(html, "<span class=\"text\">");
     for run in elements.chunk_by(|one, next| one.id.replica == next.id.replica) {
         let author = run[0].id.replica;

@@ -72,6 +72,8 @@ impl<'a> Tie<'a> {
             })
         });
         let mut heads = pairs.max_by_key(|[a, b]| a.inserted.time + b.inserted.time)?;
+
+        // A document that has both characters shows which one comes first.
         let is_reversed = documents.iter().find_map(|document| {
             let [a, b] = heads.map(|head| find(document.elements(algorithm), head.id));
             Some(a? > b?)
@@ -79,6 +81,7 @@ impl<'a> Tie<'a> {
         if is_reversed == Some(true) {
             heads.reverse();
         }
+
         let branches = heads.map(|head| Branch::new(algorithm, documents, head));
         let tie = Self { algorithm, branches, is_decided: is_reversed.is_some() };
         let newest = (0..documents.len()).flat_map(own).max_by_key(|it| it.inserted.time)?;
@@ -153,6 +156,7 @@ impl<'a> Tie<'a> {
     ) {
         let (values, rule) = self.criterion();
         let scale = drawing.pick(140, 100);
+
         let elements = documents[self.heads()[0].replica.index()].elements(self.algorithm);
         let (before, rest) = elements.split_at(elements.iter().take_while(|it| !self.has(it)).count());
         let length =
@@ -163,12 +167,14 @@ impl<'a> Tie<'a> {
         };
         let before = context(before.iter().skip(before.len().saturating_sub(length)).collect(), "before");
         let after = context(rest.iter().filter(|it| !self.has(it)).take(length).collect(), "after");
+
         let colors = self.heads().map(|head| palette.color(head));
         let [first, second] = [0, 1].map(|side| {
             let value = Token::chip(&values[side]).style(Style::Outline);
             let row = Token::row([value, self.branches[side].word(palette, FORK_MAX)]).color(colors[side]);
             Part::from(row.scaled(scale)).named(format!("branch {side}"))
         });
+
         let rank = |side: usize, text| {
             Token::text(if self.is_decided { text } else { " " }).bold().color(colors[side])
         };
@@ -176,6 +182,7 @@ impl<'a> Tie<'a> {
         let rule = Part::from(rule).padding(0, drawing.pick(14, 0));
         let branches = Part::column(parts![rank(0, "first"), first, rule, second, rank(1, "second")]).gap(3);
         drawing.arrange_in(area, Part::row(parts![before, branches, after]).gap(drawing.pick(64, 28)));
+
         for (side, color) in colors.into_iter().enumerate() {
             let row = drawing.area(format!("branch {side}")).unwrap_or_default();
             let before = drawing.area("before").map(|it| (it.right(), it.center().y, row.x - 4));

@@ -11,6 +11,9 @@ use crate::crdt_text::node::words::glyph;
 use demos_engine::scene::drawing::{Color, Drawing, Line, Point, Rect, Style, Token};
 use demos_engine::sim::NodeId;
 
+/// The width of the mark beside a tree that is cut off.
+const CUT_MARK_WIDTH: i64 = 16;
+
 /// The colors of Ann, Ben, and Cara.
 pub(crate) const COLORS: &[(NodeId, Color)] =
     &[(NodeId(0), Color::Gold), (NodeId(1), Color::Blue), (NodeId(2), Color::Purple)];
@@ -99,24 +102,20 @@ pub(super) fn draw(
     contested: Option<[Dot; 2]>,
 ) {
     let is_alone = area.width > drawing.pick(800, 300);
-    let scale = match elements.len() {
-        _ if is_anchored(drawing) => 100,
-        ..=5 if is_alone => drawing.pick(190, 160),
-        ..=5 if area.width > 400 && area.height > 120 => 150,
-        _ => 100,
-    };
+    let scale = tile_scale(drawing, area, elements.len(), is_alone);
     let tile_height = drawing.size_of(&tile('a').scaled(scale)).1;
     let pitch = tile_height * 9 / 8 + 1;
+
     let columns = usize::try_from(area.width / pitch).unwrap_or(1);
     // A tree that is cut off leaves room for a mark on each side.
-    let shown = window(
-        elements,
-        if elements.len() > columns || is_anchored(drawing) {
-            usize::try_from((area.width - 32) / pitch).unwrap_or(1)
-        } else {
-            columns
-        },
-    );
+    let has_marks = elements.len() > columns || is_anchored(drawing);
+    let columns = if has_marks {
+        usize::try_from((area.width - 2 * CUT_MARK_WIDTH) / pitch).unwrap_or(1)
+    } else {
+        columns
+    };
+    let shown = window(elements, columns);
+
     let parents = parents(elements, algorithm, palette);
     let parent = |index: usize| parents[index].filter(|(parent, _)| shown.contains(parent));
     let level = |index: usize| {
@@ -125,11 +124,12 @@ pub(super) fn draw(
     };
     let deepest = shown.clone().map(level).max().unwrap_or(0);
     let drop = ((area.height - tile_height) / deepest.max(1)).min(tile_height * 2);
+
     // Shallow trees that are side by side start at the same height, so that the editors' texts line up.
     let rise = if is_alone { 0 } else { tile_height.min((area.height - tile_height) / 2) };
     let column = |index: usize| i64::try_from(index - shown.start).unwrap_or(0);
     let (left, top) = if is_anchored(drawing) {
-        (area.x + 16 + pitch / 2, area.y + tile_height / 2)
+        (area.x + CUT_MARK_WIDTH + pitch / 2, area.y + tile_height / 2)
     } else {
         (
             area.center().x - pitch * (column(shown.end) - 1) / 2,
@@ -151,12 +151,23 @@ pub(super) fn draw(
         }
         drawing.hold(editor, if element.is_deleted { tile.style(Style::Dashed).struck() } else { tile }, at);
     }
+
     for (is_cut, x) in [
-        (shown.start > 0, left - pitch / 2 - 8),
-        (shown.end < elements.len(), left + pitch * column(shown.end) - pitch / 2 + 8),
+        (shown.start > 0, left - pitch / 2 - CUT_MARK_WIDTH / 2),
+        (shown.end < elements.len(), left + pitch * column(shown.end) - pitch / 2 + CUT_MARK_WIDTH / 2),
     ] {
         if is_cut {
             drawing.put(Token::note("…"), (x, top));
         }
+    }
+}
+
+/// The scale of the tiles, in percent. A short text is enlarged if its area has room.
+fn tile_scale(drawing: &Drawing, area: Rect, count: usize, is_alone: bool) -> i64 {
+    match count {
+        _ if is_anchored(drawing) => 100,
+        ..=5 if is_alone => drawing.pick(190, 160),
+        ..=5 if area.width > 400 && area.height > 120 => 150,
+        _ => 100,
     }
 }
