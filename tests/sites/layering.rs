@@ -1,6 +1,7 @@
 //! In the generator, the engine, and the exercise checker, a layer imports only lower layers. In the generator, only
-//! `adapters/` refers to other generators.
+//! `adapters/` refers to other generators. Every simulation has the same roles, and its protocol imports none of the others.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
 use walkdir::WalkDir;
@@ -57,6 +58,12 @@ const ENGINE_GROUPS: [&str; 4] = ["configuration", "properties", "running", "wor
 const RELEASED_PATH: &str = "pub use crate::scene::draw_ring as draw;";
 
 const EXERCISE_LAYERS: [&str; 4] = ["model", "simulation", "search", "report"];
+
+/// The modules that every simulation has, each as a file or a folder.
+const ROLES: [&str; 6] = ["node", "ghost", "scene", "beats", "scenarios", "tests"];
+
+/// The other entries that a simulation's folder may have.
+const SUPPORTING: [&str; 5] = ["mod", "demo", "options", "requests", "released"];
 
 struct Source {
     /// The path relative to `src/`, with forward slashes.
@@ -202,6 +209,101 @@ fn every_form_of_a_wrong_import_is_found() {
             count,
             "{code}"
         );
+    }
+}
+
+/// The packages that list simulations.
+fn families() -> Vec<String> {
+    let folders = fs::read_dir(repository().join("demos-wasm")).unwrap();
+    let packages = folders.map(|entry| format!("demos-wasm/{}", entry.unwrap().file_name().display()));
+    let lists_simulations = |package: &String| {
+        fs::read_to_string(repository().join(package).join("src/lib.rs"))
+            .is_ok_and(|lib| lib.contains("pub static DEMOS: &[&dyn Figure]"))
+    };
+
+    let families: Vec<String> = packages.filter(lists_simulations).collect();
+    assert!(families.len() >= 3, "only these families were found: {families:?}");
+    families
+}
+
+#[test]
+fn every_simulation_has_the_same_roles() {
+    let mut simulations = BTreeMap::<String, BTreeSet<String>>::new();
+    for family in families() {
+        for entry in WalkDir::new(repository().join(family).join("src")).min_depth(2).max_depth(2) {
+            let path = entry.unwrap().into_path();
+            let simulation = path.parent().unwrap().file_name().unwrap().display().to_string();
+            if path.is_dir() || path.extension().is_some_and(|extension| extension == "rs") {
+                simulations
+                    .entry(simulation)
+                    .or_default()
+                    .insert(path.file_stem().unwrap().display().to_string());
+            }
+        }
+    }
+
+    let mut found = Vec::new();
+    for (simulation, modules) in &simulations {
+        let missing = ROLES.into_iter().filter(|role| !modules.contains(*role));
+        found.extend(missing.map(|role| format!("{simulation} has no `{role}`")));
+
+        let stray = modules.iter().filter(|name| !ROLES.iter().chain(&SUPPORTING).any(|known| known == name));
+        found.extend(stray.map(|name| format!("{simulation}/{name} belongs in one of the roles")));
+    }
+    assert_eq!(found, [""; 0]);
+}
+
+fn module_path(source: &Source) -> Vec<&str> {
+    source.path.trim_end_matches(".rs").trim_end_matches("/mod").split('/').collect()
+}
+
+fn is_protocol(module_path: &[&str]) -> bool {
+    module_path.get(1) == Some(&"node")
+}
+
+/// Returns the paths by which a file leaves the `node` modules of its crate. Re-exports count too, because they could
+/// lead to ghost state. A path is read up to its first brace, so it must be inside a `node` by then.
+fn paths_outside_protocols(source: &Source) -> Vec<String> {
+    let leaves = |path: &&str| {
+        let mut target = module_path(source);
+        for segment in path.split("::") {
+            match segment {
+                "crate" => target.clear(),
+                "super" => target.truncate(target.len().saturating_sub(1)),
+                "self" => {}
+                name => target.push(name),
+            }
+        }
+        !is_protocol(&target)
+    };
+
+    let code = source.code.replace("pub(in crate::", "").replace("pub(crate)", "").replace("pub(super)", "");
+    let code = code.replace("super::{super", "super::super");
+    let paths = code.split(|character| !is_name(character) && character != ':');
+    paths.filter(leaves).map(|path| format!("{} uses `{path}`", source.path)).collect()
+}
+
+#[test]
+fn a_protocol_imports_no_other_role() {
+    let mut protocols: Vec<Source> = families().iter().flat_map(|family| sources(family)).collect();
+    protocols.retain(|source| is_protocol(&module_path(source)));
+
+    assert!(!protocols.is_empty());
+    assert_eq!(protocols.iter().flat_map(paths_outside_protocols).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn every_form_of_an_import_from_another_role_is_found() {
+    for (path, code, count) in [
+        ("a/node/log.rs", "use super::{Node, store}; use crate::b::node::{Dot, broadcast};", 0),
+        ("a/node/mod.rs", "pub(in crate::a) fn f() {} pub(super) mod b; pub(crate) mod c;", 0),
+        ("a/node.rs", "use super::ghost::Truth; use super::*; use super::{Reigns, scene};", 3),
+        ("a/node/mod.rs", "fn f() { super::beats::g(); crate::a::truth::h(); }", 2),
+        ("a/node/log.rs", "use super::super::ghost; use super::{super::scene, Node};", 2),
+        ("a/node/log.rs", "use crate::{a::ghost}; use crate::a as demo; use crate as family;", 3),
+    ] {
+        let source = Source { path: path.to_owned(), code: code.to_owned() };
+        assert_eq!(paths_outside_protocols(&source).len(), count, "{code}");
     }
 }
 
