@@ -230,7 +230,13 @@ fn families() -> Vec<String> {
 fn every_simulation_has_the_same_roles() {
     let mut simulations = BTreeMap::<String, BTreeSet<String>>::new();
     for family in families() {
-        for entry in WalkDir::new(repository().join(family).join("src")).min_depth(2).max_depth(2) {
+        // A simulation that has no folder lacks every role.
+        let source = repository().join(family).join("src");
+        for listed in fs::read_to_string(source.join("lib.rs")).unwrap().split("Entry::<").skip(1) {
+            simulations.entry(listed.split(':').next().unwrap().to_owned()).or_default();
+        }
+
+        for entry in WalkDir::new(source).min_depth(2).max_depth(2) {
             let path = entry.unwrap().into_path();
             let simulation = path.parent().unwrap().file_name().unwrap().display().to_string();
             if path.is_dir() || path.extension().is_some_and(|extension| extension == "rs") {
@@ -278,9 +284,13 @@ fn paths_outside_protocols(source: &Source) -> Vec<String> {
     };
 
     let code = source.code.replace("pub(in crate::", "").replace("pub(crate)", "").replace("pub(super)", "");
-    let code = code.replace("super::{super", "super::super");
     let paths = code.split(|character| !is_name(character) && character != ':');
-    paths.filter(leaves).map(|path| format!("{} uses `{path}`", source.path)).collect()
+
+    // Inside braces, `super` is relative to the import's prefix. No protocol needs that form.
+    let lists = code.split("::{").skip(1).filter_map(|rest| rest.split(';').next());
+    let nested = lists.filter(|list| list.split(|character| !is_name(character)).any(|word| word == "super"));
+
+    paths.filter(leaves).chain(nested).map(|path| format!("{} uses `{path}`", source.path)).collect()
 }
 
 #[test]
@@ -300,6 +310,7 @@ fn every_form_of_an_import_from_another_role_is_found() {
         ("a/node.rs", "use super::ghost::Truth; use super::*; use super::{Reigns, scene};", 3),
         ("a/node/mod.rs", "fn f() { super::beats::g(); crate::a::truth::h(); }", 2),
         ("a/node/log.rs", "use super::super::ghost; use super::{super::scene, Node};", 2),
+        ("a/node/log.rs", "use super::{\n    super::ghost,\n}; use super::{Node, super::ghost};", 2),
         ("a/node/log.rs", "use crate::{a::ghost}; use crate::a as demo; use crate as family;", 3),
     ] {
         let source = Source { path: path.to_owned(), code: code.to_owned() };
