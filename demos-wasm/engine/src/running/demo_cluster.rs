@@ -146,7 +146,7 @@ impl<D: Demo> DemoCluster<D> {
 
     /// Checks the invariants that haven't been violated yet, and records any new violation. `at` is the node that took
     /// the last step.
-    fn judge(&mut self, at: Option<NodeId>) {
+    fn check_invariants(&mut self, at: Option<NodeId>) {
         for (invariant, rule) in D::invariants().iter().enumerate() {
             if self.violations.iter().all(|known| known.invariant != invariant)
                 && let Some(evidence) = (rule.broken)(&self.world, &self.ghost, at)
@@ -220,7 +220,7 @@ impl<D: Demo> Cluster for DemoCluster<D> {
         let change = self.change(action, &mut tracked)?;
         self.inputs = tracked.inputs;
         D::observe(&mut self.ghost, &self.world, action, &change);
-        self.judge(change.node);
+        self.check_invariants(change.node);
         // Message losses on partitioned links follow this step as unnarrated actions, which must not erase the step's
         // facts.
         if narrate {

@@ -1,4 +1,5 @@
-//! The properties that [`GhostState`] checks, as demo invariants, with their violation messages.
+//! The properties that [`GhostState`] checks, as demo invariants, with their violation messages. The checks
+//! themselves are in `mod.rs`.
 
 use super::{Breach, GhostState, Property};
 use crate::raft::node::Member;

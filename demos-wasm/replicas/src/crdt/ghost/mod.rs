@@ -268,7 +268,7 @@ pub const LAWS: [Invariant<Replica, GhostState>; 7] = [
 ];
 
 /// Strong Eventual Consistency: replicas that have seen the same updates are in the same state (Shapiro et al. 2011, SSS,
-/// definition 2).
+/// definition 2). This is the invariant behind convergence.
 pub fn strong_eventual_consistency(
     world: &World<Replica>,
     ghost: &GhostState,
