@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use super::ghost::counterexample::Counterexample;
-use super::ghost::{self, GhostState, LAWS, value_is_meant};
+use super::ghost::{self, GhostState, INVARIANTS, value_is_meant};
 use super::node::kind::{Breach, Replication, Rules};
 use super::node::message::Message;
 use super::node::payload::Element;
@@ -209,7 +209,7 @@ impl Demo for Crdt {
     }
 
     fn invariants() -> &'static [Invariant<Replica, GhostState>] {
-        &LAWS
+        &INVARIANTS
     }
 
     fn liveness(&self) -> Option<Liveness<Replica, GhostState>> {

@@ -16,8 +16,8 @@ pub mod replica {
 /// The released items of `ghost`.
 pub mod safety {
     pub use crate::crdt::ghost::{
-        GhostState, LAWS, Traffic, merge_associates, merge_commutes, merge_is_idempotent, operations_commute,
-        strong_eventual_consistency, updates_inflate, value_is_meant,
+        GhostState, INVARIANTS as LAWS, Traffic, merge_associates, merge_commutes, merge_is_idempotent,
+        operations_commute, strong_eventual_consistency, updates_inflate, value_is_meant,
     };
 
     /// Renamed to [`GhostState`].

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::ghost::{self, GhostState, LAWS};
+use super::ghost::{self, GhostState, INVARIANTS};
 use super::node::document::{Algorithm, Edit, Insertion};
 use super::node::{Config, Key, Message, Replica, Stroke, words};
 use super::scene::{self, text_box, tree};
@@ -119,7 +119,7 @@ impl Demo for CrdtText {
     }
 
     fn invariants() -> &'static [Invariant<Replica, GhostState>] {
-        LAWS
+        INVARIANTS
     }
 
     fn on_text_input(

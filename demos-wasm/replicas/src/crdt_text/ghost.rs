@@ -180,7 +180,7 @@ fn find_other_replica(
 }
 
 /// The invariants of collaborative text editing, which are checked after every step.
-pub const LAWS: &[Invariant<Replica, GhostState>] = &[
+pub const INVARIANTS: &[Invariant<Replica, GhostState>] = &[
     Invariant {
         info: InvariantInfo {
             name: "Convergence",

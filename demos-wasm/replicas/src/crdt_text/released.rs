@@ -20,7 +20,7 @@ pub mod replica {
 
 /// The released items of `ghost`.
 pub mod safety {
-    pub use crate::crdt_text::ghost::{GhostState, LAWS};
+    pub use crate::crdt_text::ghost::{GhostState, INVARIANTS as LAWS};
 
     /// Renamed to [`GhostState`].
     #[deprecated = "renamed to `GhostState`"]

@@ -19,7 +19,7 @@ impl Vector {
         self
     }
 
-    /// The element-wise maximum of two vectors.
+    /// The element-wise maximum of two vectors, with which `receive` merges a message's vector.
     pub(crate) fn maximum(self, other: Self) -> Self {
         Self(std::array::from_fn(|entry| self.0[entry].max(other.0[entry])))
     }

@@ -222,7 +222,7 @@ fn merging(world: &World<Replica>) -> Option<Rules> {
 }
 
 /// The CRDT laws that are checked as invariants, in the order in which violations are reported.
-pub const LAWS: [Invariant<Replica, GhostState>; 7] = [
+pub const INVARIANTS: [Invariant<Replica, GhostState>; 7] = [
     Invariant::new(
         "Idempotent merge",
         "merging a state with itself changes nothing",

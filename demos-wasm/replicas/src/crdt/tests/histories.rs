@@ -2,7 +2,7 @@
 //! clock skew.
 
 use super::{Element, Kind, Rules};
-use crate::crdt::ghost::{GhostState, LAWS};
+use crate::crdt::ghost::{GhostState, INVARIANTS};
 use crate::crdt::{Breach, Config, Replica, Replication};
 use demos_engine::conformance::cases;
 use demos_engine::sim::{Action, Change, CommandId, MessageId, NodeId, Rng, StepContext, TimerId, World};
@@ -49,7 +49,7 @@ impl FaultyWorld {
     fn judge(&mut self, action: Action, change: Option<Change<Replica>>) -> Result<(), LawViolation> {
         let Some(change) = change else { return Ok(()) };
         self.ghost.observe(&self.world, action, &change);
-        let broken = LAWS
+        let broken = INVARIANTS
             .iter()
             .find_map(|law| Some((law.info.name, (law.broken)(&self.world, &self.ghost, change.node)?)));
         broken.map_or(Ok(()), Err)

@@ -2,7 +2,7 @@
 
 use super::{Element, Kind, NodeId, Rules, Update};
 use crate::crdt::ghost::meaning::lost_writes;
-use crate::crdt::ghost::{GhostState, LAWS, value_is_meant};
+use crate::crdt::ghost::{GhostState, INVARIANTS, value_is_meant};
 use crate::crdt::node::Timer;
 use crate::crdt::node::message::Message;
 use crate::crdt::{Breach, Config, Replica, Replication, Reply, Value};
@@ -38,7 +38,7 @@ impl Script {
     fn act(&mut self, action: Action) {
         let change = self.world.apply(action).unwrap();
         self.ghost.observe(&self.world, action, &change);
-        for law in LAWS {
+        for law in INVARIANTS {
             assert_eq!((law.broken)(&self.world, &self.ghost, change.node), None, "{}", law.info.name);
         }
     }
@@ -329,7 +329,7 @@ fn a_replica_that_loses_its_counter_violates_the_laws() {
     script.act(Action::Restart(S1));
     // S1 reuses the dot for another element, so S2 mistakes the new element for the one that S2 removed.
     script.ask(S1, Update::Add(Element(2)), 0);
-    let broken = LAWS.iter().find_map(|law| (law.broken)(&script.world, &script.ghost, Some(S1)));
+    let broken = INVARIANTS.iter().find_map(|law| (law.broken)(&script.world, &script.ghost, Some(S1)));
     assert!(broken.is_some(), "and the laws notice");
     script.world.apply(Action::Fire(S1, TimerId(0))).unwrap();
     script.world.apply(Action::Deliver(script.first(S1, S2))).unwrap();

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use super::oracle::text;
 use super::{Edit, Operation};
 use crate::crdt::{Context, Dot};
-use crate::crdt_text::ghost::{GhostState, LAWS};
+use crate::crdt_text::ghost::{GhostState, INVARIANTS};
 use crate::crdt_text::node::document::Algorithm;
 use crate::crdt_text::node::{Config, Key, Message, Replica, Stroke};
 use crate::crdt_text::requests::ask;
@@ -57,7 +57,7 @@ impl FaultyWorld {
     fn judge(&mut self, action: Action, change: Option<Change<Replica>>) -> Result<(), LawViolation> {
         let Some(change) = change else { return Ok(()) };
         self.ghost.observe(&self.world, action, &change);
-        let broken = LAWS
+        let broken = INVARIANTS
             .iter()
             .find_map(|law| Some((law.info.name, (law.broken)(&self.world, &self.ghost, change.node)?)));
         broken.map_or(Ok(()), Err)
