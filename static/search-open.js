@@ -56,7 +56,8 @@
   // `/` is text in a field and belongs to a demo inside of it; Ctrl-K and Cmd-K are nobody's text.
   addEventListener('keydown', (event) => {
     if (event.defaultPrevented || event.altKey) return;
-    const isChord = (event.ctrlKey || event.metaKey) && !event.shiftKey && event.key.toLowerCase() === 'k';
+    // A layout without Latin letters has no K, so the key's position counts.
+    const isChord = (event.ctrlKey || event.metaKey) && !event.shiftKey && /^(key)?k$/i.test(event.key > '~' ? event.code : event.key);
     const isSlash = event.key === '/' && !event.ctrlKey && !event.metaKey;
     const elsewhere = event.target.closest?.('input, textarea, select, [contenteditable], .demo, dialog');
     if (!isChord && (!isSlash || elsewhere)) return;
