@@ -102,7 +102,7 @@
         if (!isIntersecting) continue;
         seen.unobserve(target);
         const { section, asked } = waiting.get(target);
-        book.text(section).then((lines) => fill(target, lines, asked), console.error);
+        book.text(section).then((lines) => fill(target, lines, asked), (error) => asked === found && recover(error));
       }
     },
     { root: list, rootMargin: '60px' },
@@ -231,18 +231,26 @@
     say('');
   };
 
-  // A book that was published anew has other files than an index from the browser's cache names: asks for it once more,
-  // past the cache.
-  let renewed = false;
-  const isRenewed = async () => {
-    if (renewed) return false;
-    renewed = true;
-    try {
-      book = await bookSearch.open(`${book.base}?${Date.now()}`);
-      return true;
-    } catch {
-      return false;
-    }
+  /** @type {Promise<void> | null} */
+  let reloading = null;
+
+  // Loads the index past the browser's cache, and repeats the query if the index has changed.
+  const reloadIndex = async () => {
+    const latest = await bookSearch.open(new URL(`?${Date.now()}`, book.base).href);
+    if (JSON.stringify(latest.index) === JSON.stringify(book.index)) throw new Error('the search index lists a file that failed to load');
+    book = latest;
+    answer();
+  };
+
+  /**
+   * Handles a file that failed to load. Usually, a redeploy has replaced the files that the index lists.
+   * @param {Error} error
+   */
+  const recover = (error) => {
+    console.error(error);
+    reloading ??= reloadIndex()
+      .catch(() => note.replaceChildren(word('Part of the search index failed to load. Keep typing to retry.')))
+      .finally(() => (reloading = null));
   };
 
   const answer = async () => {
@@ -257,10 +265,7 @@
       found = { ...said, query };
       await show();
     } catch (error) {
-      if (ours !== turn) return;
-      console.error(error);
-      if (await isRenewed()) return answer();
-      note.textContent = word('Part of the search index failed to load. Keep typing to retry.');
+      if (ours === turn) recover(error);
     }
   };
 
@@ -293,7 +298,7 @@
   };
 
   const move = {
-    ArrowDown: () => (chosen + 1 >= list.childElementCount ? more().then(() => choose(chosen + 1)) : choose(chosen + 1)),
+    ArrowDown: () => (chosen + 1 >= list.childElementCount ? more().then(() => choose(chosen + 1), recover) : choose(chosen + 1)),
     ArrowUp: () => choose(chosen - 1),
     PageDown: () => choose(chosen + 5),
     PageUp: () => choose(chosen - 5),
@@ -316,7 +321,7 @@
   input.addEventListener('input', () => book && answer());
 
   list.addEventListener('scroll', () => {
-    if (found && list.scrollTop + list.clientHeight > list.scrollHeight - 200) more();
+    if (found && list.scrollTop + list.clientHeight > list.scrollHeight - 200) more().catch(recover);
   }, { passive: true });
   // The field keeps the focus, so that arrows go on working after a tap beside the results.
   list.addEventListener('pointerdown', (event) => {
