@@ -131,6 +131,33 @@
   };
   const undoubled = (stem) => stem.replace(/([bdgmnprt])\1$/, '$1');
 
+  // The endings of regular plurals that `stem` doesn't cover, as `singular:plural` in folded letters, so without umlauts.
+  const PLURALS = {
+    de: ':e :en :er :ern :n :s s:sse in:innen a:en um:en',
+    en: 'i:is u:us o:oes s:ses',
+    es: ':s :es z:ces',
+    fr: ':s u:ux al:aux ail:aux',
+    it: 'a:e a:i e:i o:i io:i ca:che co:chi',
+    nl: ':s :en',
+    pt: ':s r:res s:ses z:zes ao:oes ao:aes l:is il:is m:ns',
+    ru: ':ы :ов а:ы ел:лы ец:цы ок:ки',
+  };
+  const SINGULAR_MIN = 3;
+
+  /**
+   * Returns the possible singulars and plurals of a word. Most aren't words, and so match nothing.
+   * @param {string} word
+   * @param {string} language
+   * @returns {string[]}
+   */
+  const inflections = (word, language) => {
+    if (word.length < SINGULAR_MIN) return [];
+    const endings = PLURALS[language]?.split(' ').map((pair) => pair.split(':')) ?? [];
+    const replaced = (from, to) => (word.endsWith(from) ? word.slice(0, word.length - from.length) + to : '');
+    const forms = endings.flatMap(([singular, plural]) => [replaced(singular, plural), replaced(plural, singular)]);
+    return forms.filter((form) => form.length >= SINGULAR_MIN);
+  };
+
   // The beginning that two words share.
   const shared = (one, other) => {
     let same = 0;
@@ -330,13 +357,18 @@
   const TITLE_WORDS = [Infinity, 1, 2, 4];
   // A word of less rarity, in more than about four of ten sections, isn't marked.
   const COMMON = 0.9;
+  // The factor for a section that isn't in the reader's language. It still outranks one that lacks half of the query.
+  const OTHER_LANGUAGE = 0.2;
 
   const lastAtOrBefore = (list, key) => list.findLast(([first]) => first <= key)?.[1] ?? list[0][1];
 
   class Book {
     constructor(index, base, loader) {
       Object.assign(this, { index, base, loader });
-      const isEnglish = /^en\b/i.test(index.language);
+      this.language = globalThis.document?.documentElement?.lang || index.language;
+      // The main language's rules apply too, because untranslated pages are written in it.
+      this.grammars = [...new Set([this.language, index.language].map((tag) => tag.toLowerCase().split(/[-_]/)[0]))];
+      const isEnglish = this.grammars.includes('en');
       // Letters tell one of the two languages, whatever the site's is.
       this.stem = (word) => (isEnglish || word > '\x7f' ? stem(word) : word);
       this.files = new Map();
@@ -391,7 +423,26 @@
           found.push({ term, list, worth: BEGINNING * (0.5 + (0.5 * word.length) / Math.max(word.length, term.length)) });
         }
       }
-      return found;
+      const forms = new Set(this.grammars.flatMap((language) => inflections(word, language)));
+      const inflected = await Promise.all([...forms].map((form) => this.exact(form, VARIANT)));
+      return [...found, ...inflected.flat()];
+    }
+
+    /**
+     * Returns the match for exactly this term, in a list that is empty if the site lacks it.
+     * @param {string} term
+     * @param {number} worth
+     */
+    async exact(term, worth) {
+      const list = (await this.file(lastAtOrBefore(this.index.terms, term), postings)).get(term);
+      return list ? [{ term, list, worth }] : [];
+    }
+
+    /** @param {number} section */
+    languageFactor(section) {
+      // The browser may have cached an index from a release that didn't list languages.
+      const { languages } = this.index;
+      return languages && lastAtOrBefore(languages, section) !== this.language ? OTHER_LANGUAGE : 1;
     }
 
     async misspelled(word, isTyping) {
@@ -447,7 +498,7 @@
       );
       // Beside words, symbols may be mere punctuation, so they count only if the site has them, and a single one is a hint.
       const symbols = operators(query).map(async (typed) => {
-        const matches = (await this.beginning(typed, false)).filter(([term]) => term === typed).map(([term, list]) => ({ term, list, worth: 1 }));
+        const matches = await this.exact(typed, 1);
         const share = words.length === 0 ? 1 : Math.sign(matches.length) * (typed.length > 1 ? 1 : HINT);
         return { typed, matches, share, isMisspelled: matches.length === 0 };
       });
@@ -475,7 +526,7 @@
             score.titled += share * rarity;
             score.covered += 1 / titles.get(section);
           }
-          score.sum += share * rarity * weight;
+          score.sum += share * rarity * weight * this.languageFactor(section);
           score.held += share * rarity;
           scores.set(section, score);
         }

@@ -31,7 +31,7 @@ pub const INDEX: &str = crate::site::SEARCH_INDEX;
 /// The maximum number of pages in a segment.
 const SEGMENT_MAX: usize = 64;
 
-/// Generates a site's search files. `language` selects the stemming rules.
+/// Generates a site's search files. `language` is the site's main language.
 pub(crate) fn add(site: &Site, language: &str, cache: &Cache, destination: &dyn Destination) {
     let searchable: Vec<&Page> = site.pages.iter().filter(|page| site.is_searchable(page)).collect();
     let pages = searchable.len();
@@ -47,7 +47,7 @@ pub(crate) fn add(site: &Site, language: &str, cache: &Cache, destination: &dyn 
     segments.sort_unstable_by_key(|(number, _)| *number);
     write::finish(
         &Vec::from_iter(segments.into_iter().map(|(_, segment)| segment)),
-        pages,
+        &Vec::from_iter(searchable.iter().map(|page| site.language(page))),
         language,
         destination,
     );

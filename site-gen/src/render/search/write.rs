@@ -79,6 +79,8 @@ pub(super) fn names(site: &Site, page: &Page) -> [String; 3] {
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Segment {
     sections: usize,
+    /// The number of sections in each page.
+    page_lengths: Vec<usize>,
     /// For each places file, the number of its first section within the segment, and the file's name.
     places: Vec<(usize, String)>,
     /// The URL and hash of each places file and texts file that was written for the segment.
@@ -97,7 +99,8 @@ impl Segment {
         terms: Terms,
         destination: &dyn Destination,
     ) -> Self {
-        let mut segment = Self { sections: 0, places: Vec::new(), files: Vec::new(), terms };
+        let page_lengths = excerpts.iter().map(|page| page.texts.len()).collect();
+        let mut segment = Self { sections: 0, page_lengths, places: Vec::new(), files: Vec::new(), terms };
         let mut pages = names.iter().zip(excerpts).peekable();
         while pages.peek().is_some() {
             let (mut rows, mut texts, mut bytes) = (Vec::new(), Vec::new(), 0);
@@ -140,7 +143,12 @@ impl Segment {
 }
 
 /// Writes the terms files, the words files and the index file.
-pub(super) fn finish(segments: &[Segment], pages: usize, language: &str, destination: &dyn Destination) {
+pub(super) fn finish(
+    segments: &[Segment],
+    page_languages: &[&str],
+    language: &str,
+    destination: &dyn Destination,
+) {
     let (mut sections, mut places, mut terms) = (0, Vec::new(), Vec::new());
     for segment in segments {
         places.extend(segment.places.iter().map(|(first, name)| json!([sections + first, name])));
@@ -168,13 +176,28 @@ pub(super) fn finish(segments: &[Segment], pages: usize, language: &str, destina
     let words = words.map(|words| add(destination, "words", json!(front_coded(words.into_iter()))));
     let index = json!({
         "language": language,
-        "pages": pages,
+        "languages": language_runs(segments, page_languages),
+        "pages": page_languages.len(),
         "sections": sections,
         "terms": terms,
         "places": places,
         "words": words.each_ref().map(name),
     });
     destination.add(super::INDEX, script(index).into());
+}
+
+/// Returns the first section and the language of each run of adjacent pages in one language.
+fn language_runs<'a>(segments: &[Segment], page_languages: &[&'a str]) -> Vec<(usize, &'a str)> {
+    let lengths = segments.iter().flat_map(|segment| &segment.page_lengths);
+    let mut runs = Vec::new();
+    let mut first = 0;
+    for (length, language) in lengths.zip(page_languages) {
+        runs.push((first, *language));
+        first += length;
+    }
+
+    runs.dedup_by_key(|(_, language)| *language);
+    runs
 }
 
 fn script(data: impl Display) -> String {
