@@ -4,6 +4,9 @@
   'use strict';
   // A demo draws its own stage and would lose track of letters that were moved into a <mark>.
   const LEFT_ALONE = '.demo-stage, svg, .anchor, .copy, script, style, button, textarea';
+  const NOT_INDEXED = 'nav, [hidden], .exercise-hint, .exercise-solution';
+  const CLOSED = 'details:not([open]) > :not(summary), .tabs > :not(:checked) + label + .tab';
+  const BLOCK = 'h1, h2, h3, h4, h5, h6, p, li, tr, dt, dd, pre, summary, div, main';
   const main = document.querySelector('main');
   let bar = null;
   let marks = [];
@@ -70,19 +73,61 @@
     marks[at].scrollIntoView({ block: 'center' });
   };
 
-  // The first mark of the section at this anchor; an answer that hides all of the section's marks is opened.
-  const arrive = (anchor) => {
-    const heading = anchor && document.getElementById(anchor);
-    if (!heading) return go(0);
-    const headings = [...main.querySelectorAll('h1, h2, h3, h4, h5, h6')];
-    const next = headings[headings.indexOf(heading) + 1];
-    const inside = marks.filter(
-      (mark) => (heading.contains(mark) || follows(heading, mark)) && !(next && (next.contains(mark) || follows(next, mark))),
-    );
-    const body = inside.filter((mark) => !heading.contains(mark));
-    if (body.length > 0 && body.every((mark) => mark.closest('details:not([open]), .tabs > :not(:checked) + label + .tab'))) globalThis.bookReveal?.(body[0]);
-    const first = inside[0] ?? marks.find((mark) => follows(heading, mark)) ?? marks[0];
-    go(marks.indexOf(first));
+  /**
+   * Returns the marks in a section, except those in text that search doesn't cover.
+   * @param {Element | null} heading The section's heading, or null for the page's opening section.
+   */
+  const marksUnder = (heading) => {
+    const headings = [...main.querySelectorAll('h1, :is(h2, h3, h4, h5, h6)[id]')].filter((other) => !other.closest(NOT_INDEXED));
+    const next = headings[headings.indexOf(heading ?? main.querySelector('h1')) + 1];
+    return marks.filter((mark) => (!heading || follows(heading, mark)) && !(next && follows(next, mark)) && !mark.closest(NOT_INDEXED));
+  };
+
+  /**
+   * Returns the mark whose block has the most words of the query. Among equals, it prefers rare words, then visible text.
+   * @param {HTMLElement[]} candidates
+   * @returns {HTMLElement | undefined}
+   */
+  const bestOf = (candidates) => {
+    const blockOf = (mark) => mark.closest(BLOCK);
+    const stemsOf = (mark) => bookSearch.terms(mark.textContent).map(bookSearch.stem);
+    const counts = new Map();
+    const blocks = new Map();
+    for (const mark of candidates) {
+      const stems = stemsOf(mark);
+      for (const stem of stems) counts.set(stem, (counts.get(stem) ?? 0) + 1);
+      blocks.set(blockOf(mark), new Set([...(blocks.get(blockOf(mark)) ?? []), ...stems]));
+    }
+
+    // The words of the title lead to the page, not to a place in it.
+    const title = marks.filter((mark) => mark.closest('h1')).flatMap(stemsOf);
+    const score = (stems) => [...stems].sort().reduce((sum, stem) => sum + (title.includes(stem) ? 0 : 1 + 1 / counts.get(stem)), 0);
+    const scored = candidates.map((mark) => ({ mark, score: score(blocks.get(blockOf(mark))), isClosed: Boolean(mark.closest(CLOSED)) }));
+    const [best] = scored.sort((one, other) => other.score - one.score || one.isClosed - other.isClosed);
+
+    // A block of code can be taller than the window, so choose within the block too.
+    const inBlock = candidates.filter((mark) => blockOf(mark) === blockOf(best.mark));
+    return inBlock.sort((one, other) => score(stemsOf(other)) - score(stemsOf(one)))[0];
+  };
+
+  /**
+   * Scrolls to a mark, and keeps its section's heading in view if both fit.
+   * @param {HTMLElement} mark
+   * @param {Element | null} heading
+   */
+  const bringIntoView = (mark, heading) => {
+    globalThis.bookReveal?.(mark);
+    (heading ?? document.body).scrollIntoView({ behavior: 'instant' });
+    const fits = mark.getBoundingClientRect().bottom <= bar.getBoundingClientRect().top;
+    mark.scrollIntoView({ block: fits ? 'nearest' : 'center', behavior: 'instant' });
+  };
+
+  // Selects the best mark of the section at this anchor.
+  const arrive = (anchor, isVisited) => {
+    const heading = anchor ? document.getElementById(anchor) : null;
+    const best = bestOf(marksUnder(heading));
+    go(marks.indexOf(best ?? marks.find((mark) => heading && follows(heading, mark)) ?? marks[0]));
+    if (best && !isVisited) bringIntoView(best, heading);
   };
 
   const button = (label, path, act) => {
@@ -121,12 +166,20 @@
   });
 
   // Marks { words, query, anchor }; what was marked before is cleared.
-  bookSearch.mark = ({ words, query, anchor }) => {
+  bookSearch.mark = (result) => {
+    const { words, query, anchor, isVisited } = result;
+    try {
+      // After a reload or Back, the words are marked again, but the reader's scroll position is kept.
+      sessionStorage.setItem('search-marks', JSON.stringify({ ...result, isVisited: true }));
+    } catch {
+      // Without storage, the words are marked only once.
+    }
+
     clear();
     const wanted = new Set(words);
     for (const text of textsOf(main)) marks.push(...markText(text, wanted));
     if (marks.length === 0) return;
     showBar(query);
-    arrive(anchor);
+    arrive(anchor, isVisited);
   };
 })();

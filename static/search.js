@@ -284,17 +284,19 @@
   const leave = (event, link, marks) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     const page = link.href.split('#')[0];
-    store('search-marks', JSON.stringify({ ...marks, words: [...marks.words], page }));
+    const result = { ...marks, words: [...marks.words], page };
+    store('search-marks', JSON.stringify(result));
     if (page !== location.href.split('#')[0]) return;
     event.preventDefault();
     dialog.close();
-    bookSearch.mark(marks);
     const target = document.getElementById(marks.anchor);
-    if (!target) return scrollTo({ top: 0 });
-    location.hash = `#${encodeURIComponent(marks.anchor)}`;
-    target.tabIndex = -1;
-    target.focus({ preventScroll: true });
-    target.scrollIntoView();
+    if (target) {
+      location.hash = `#${encodeURIComponent(marks.anchor)}`;
+      target.tabIndex = -1;
+      target.focus({ preventScroll: true });
+    }
+    (target ?? document.body).scrollIntoView({ behavior: 'instant' });
+    bookSearch.mark(result);
   };
 
   const move = {
