@@ -144,7 +144,7 @@
   const panel = document.getElementById('_reader');
   const showPanel = (data) => {
     if (!panel) return;
-    const below = all('a[data-page]', links.get(here)?.closest('li')).filter((link) => !link.closest('li').querySelector('ul, ol'));
+    const below = all('a[data-kind="module"]', links.get(here)?.closest('li'));
     const modules = (cards.length ? cards : below).map((element) => element.dataset.page).filter((address) => address !== here);
     const done = modules.filter((address) => page(data, address).done).length;
     const bar = panel.querySelector('progress');

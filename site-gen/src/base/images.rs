@@ -85,14 +85,15 @@ pub(crate) fn named_in(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Returns the root-relative links in `text` that point to files other than Markdown pages, such as `/files/paper.pdf`.
+/// Returns the root-relative links in `text` that may point to files other than Markdown pages, such as `/paper.pdf`.
 pub(crate) fn downloads_in(text: &str) -> impl Iterator<Item = &str> {
     // The last two patterns match the end of a Hugo `ref` shortcode for the site root, as in `{{< ref "/" >}}`.
     let markers = ["](/", "]: /", "=\"/", "\"/\" %}}", "\"/\" >}}"];
     markers.into_iter().flat_map(|marker| text.match_indices(marker)).filter_map(|(at, marker)| {
         let rest = &text[at + marker.trim_end_matches('/').len()..];
         let path = rest[..rest.floor_char_boundary(PATH_MAX)].split(PATH_DELIMITERS).next()?;
-        let (_, extension) = path.rsplit('/').next()?.rsplit_once('.')?;
+        let name = path.rsplit('/').next().filter(|name| !name.is_empty())?;
+        let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
         (!extension.starts_with("md") && !path.starts_with("//")).then_some(path)
     })
 }

@@ -330,7 +330,9 @@ fn show_report(built: &Outcome, format: Format, strict: bool, outcome: &str) -> 
                 1 => "; 1 source file withheld (see `site-gen files`)".to_owned(),
                 count => format!("; {count} source files withheld (see `site-gen files`)"),
             };
-            eprintln!("{}: {outcome}{withheld}", counts.join(", "));
+            let is_only_strict = report.failed(strict) && !report.failed(false);
+            let cause = if is_only_strict { "; `--strict` treats warnings as errors" } else { "" };
+            eprintln!("{}: {outcome}{cause}{withheld}", counts.join(", "));
         }
         Format::Json => {
             let mut lines: Vec<String> =

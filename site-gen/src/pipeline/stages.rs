@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::build_record::Record;
 use super::discover::{Folders, Found};
-use super::files::FileList;
+use super::files::{FileList, mark_branding};
 use super::{BuildReport, Outcome};
 use crate::adapters::Selected;
 use crate::base::date::Clock;
@@ -220,7 +220,8 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
     } else {
         Vec::new()
     };
-    let (config, unread_sidebar) = config.completed_by(&documents);
+    let (mut config, unread_sidebar) = config.completed_by(&documents);
+    config.preserve_progress(&context.theme);
     non_pages.extend(site::remove_partials(&mut documents, &tree.brought, &config));
     non_pages.extend(selection.withhold_snippets(&documents, &config));
     problems.content.extend(documents.iter().flat_map(|document| document.problems.clone()));
@@ -242,7 +243,8 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
     });
     let omissions = assembly.iter().filter(|problem| !problem.is(RuleId::UnlistedChapter));
     let omissions = omissions.chain(unreadable).chain(&omitted).chain(&non_pages);
-    let inventory = site.inventory(&folders.content, &config, omissions);
+    let mut inventory = site.inventory(&folders.content, &config, omissions);
+    mark_branding(&mut inventory, &config.brand_assets, &context.theme);
     policy::retain_linked(&mut omitted, &site, needs_links);
     site.mark_reported(&omitted);
     let undecodable: Vec<_> =

@@ -295,6 +295,7 @@ impl Shared<'_> {
             "site",
             object(vec![
                 ("title", Value::from(config.title.as_str())),
+                ("progress_key", Value::from(config.progress_key.as_deref().unwrap_or(&config.title))),
                 ("description", Value::from(config.description.as_str())),
                 ("language", Value::from(language)),
                 ("direction", language::direction(language).map_or_else(Value::none, Value::from)),

@@ -58,7 +58,7 @@ impl Project {
 
     /// Whether the project was not written for `site-gen`. URL conflicts are then resolved instead of failing the build.
     pub(crate) fn is_foreign(&self) -> bool {
-        self.has_tool() || self.layout.lacks_site_toml
+        self.has_tool() || self.layout.is_unconfigured
     }
 }
 
@@ -84,8 +84,8 @@ pub(crate) fn mounted<'a>(mounts: &'a [Mount], path: &'a str) -> impl Iterator<I
 pub(crate) struct Layout {
     /// The folder of the tool's configuration, if that is below the project's root.
     pub(crate) tool_folder: Option<PathBuf>,
-    /// Whether the project has no `site.toml`.
-    pub(crate) lacks_site_toml: bool,
+    /// Whether the project has no `site.toml`, or has its pages next to one that names no content folder.
+    pub(crate) is_unconfigured: bool,
     /// Folders outside the content that each hold the pages of one language. A mount's target is the language tag.
     pub(crate) translations: Vec<Mount>,
     /// Additional folders and files that are part of the content.
@@ -131,6 +131,8 @@ pub(crate) struct Metadata {
     pub(crate) description: Option<String>,
     /// The name of the project's package or folder, used as a fallback for the site's title.
     pub(crate) project_name: Option<String>,
+    /// The name of the content folder, used as the title of a site without a home page.
+    pub(crate) content_name: Option<String>,
     /// The URL at which the original site is published. It is only suggested, because the new site may be elsewhere.
     pub(crate) site_url: Option<String>,
     /// The tag of the default language.
