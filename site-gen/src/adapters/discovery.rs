@@ -9,6 +9,7 @@ use super::shared::publisher::Generator;
 use super::shared::{hosts, scripts};
 use super::{ADAPTERS, Rules, content_folder, detect, jekyll, plain_repository, site_folder};
 use crate::base::language;
+use crate::base::path::displayed;
 use crate::base::url::is_address;
 use crate::markdown::{Concealment, TemplateLanguage};
 use crate::site::config::Config;
@@ -39,37 +40,50 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
     let root = Folder { path: options.root().to_owned(), files: &files };
     let has_site_toml = options.config.exists();
     let given = options.content.clone().or_else(|| Some(root.join(config.content.as_ref()?)));
+    // Unless `site.toml` has a content folder, the pages are found as if that file didn't exist.
+    let is_declared = has_site_toml && (given.is_some() || root.join("content").symlink_metadata().is_ok());
     let folder = match &given {
         Some(content) => site_folder::above(&root, content),
-        None => site_folder::below(&root, has_site_toml),
+        None => site_folder::below(&root, is_declared),
     };
     let (content, unknown_content) = match &given {
         Some(content) => (content.clone(), None),
-        None => locate_content(&root, folder.as_ref().unwrap_or(&root), has_site_toml && folder.is_none()),
+        None => locate_content(&root, folder.as_ref().unwrap_or(&root), is_declared && folder.is_none()),
     };
     let site = Located {
         content,
         is_content_overridden: options.content.is_some() || given.is_some() && folder.is_some(),
+        is_declared,
         has_other_tool: false,
         config,
         folder: folder.unwrap_or_else(|| root.clone()),
         root,
     };
+
     let mut diagnostics = Vec::new();
     let (mut project, generators) = load(&site, unknown_content, &mut diagnostics);
-    project.layout.lacks_site_toml = !has_site_toml;
-    if config.title.is_empty() && project.metadata.title.as_ref().is_none_or(String::is_empty) {
-        project.metadata.project_name = plain_repository::name(&site.root, has_site_toml);
+    let is_plain_folder = !is_declared && !project.has_tool() && site.content == site.root.path;
+    project.layout.is_unconfigured = !has_site_toml || is_plain_folder;
+    if has_site_toml && is_plain_folder {
+        // This folder may be an application's, so it is no theme, but it is the documented place for the host's files.
+        project.layout.host_folders.push(site.root.join("static"));
     }
+    if config.title.is_empty() && project.metadata.title.as_ref().is_none_or(String::is_empty) {
+        project.metadata.project_name = plain_repository::name(&site.root, project.layout.is_unconfigured);
+        project.metadata.content_name = plain_repository::folder_name(&site.content);
+    }
+
     let file = options.config.display().to_string();
     if has_site_toml && given.is_none() {
         diagnostics.extend(generators.first().and_then(|first| unread_content(&site, &file, first.name)));
+        diagnostics.extend(inferred_content(&site, &project, &file));
     }
+
     let withhold = config
         .withhold
         .iter()
         .map(|(name, patterns)| Exclusion::of_site(file.clone(), name, patterns.clone()));
-    let is_repository = (!has_site_toml || site.content == site.root.path)
+    let is_repository = (!is_declared || site.content == site.root.path)
         && generators.iter().all(|it| it.name == jekyll::NAME);
     let nested =
         is_repository.then(|| Nested { root: site.root.path.clone(), content: site.content.clone() });
@@ -87,7 +101,15 @@ pub(super) fn discover_nested(root: &Path, path: &Path, config: &Config) -> Opti
             && (site_folder::is_site(folder) || detect(folder).any(|found| found.has_pages_here))
     })?;
     let (content, unknown_content) = locate_content(&root, &folder, false);
-    let site = Located { root, folder, content, is_content_overridden: false, has_other_tool: false, config };
+    let site = Located {
+        root,
+        folder,
+        content,
+        is_content_overridden: false,
+        is_declared: false,
+        has_other_tool: false,
+        config,
+    };
     let mut diagnostics = Vec::new();
     let (project, generators) = load(&site, unknown_content, &mut diagnostics);
     let rules = Rules { generators, ..Rules::default() };
@@ -104,18 +126,34 @@ pub(super) fn discover_nested(root: &Path, path: &Path, config: &Config) -> Opti
 fn locate_content(
     root: &Folder<'_>,
     folder: &Folder<'_>,
-    has_site_toml: bool,
+    is_declared: bool,
 ) -> (PathBuf, Option<Diagnostic>) {
-    // A `site.toml` implies `content/`.
-    let default = || if has_site_toml { folder.join("content") } else { folder.path.clone() };
+    let default = || if is_declared { folder.join("content") } else { folder.path.clone() };
     match content_folder::configured(root, folder) {
         Ok(Some(content)) => (content, None),
         Ok(None) => {
-            let stray = content_folder::stray(folder).filter(|_| !has_site_toml);
+            let stray = content_folder::stray(folder).filter(|_| !is_declared);
             (content_folder::conventional(folder).unwrap_or_else(default), stray.map(|problem| *problem))
         }
         Err(problem) => (folder.path.clone(), Some(*problem)),
     }
+}
+
+/// Returns a note that names the content folder, if no configuration determines it.
+fn inferred_content(site: &Located<'_>, project: &Project, file: &str) -> Option<Diagnostic> {
+    if site.is_declared || project.has_tool() && detect(&site.folder).any(|found| found.config.is_some()) {
+        return None;
+    }
+    let inside = displayed(site.content.strip_prefix(&site.root.path).unwrap_or(&site.content));
+    let message = match inside.as_str() {
+        "" => {
+            "the pages are read from this file's folder; set `content = \".\"` to confirm that, and to use \
+               `templates/` and `static/` as a theme"
+                .to_owned()
+        }
+        folder => format!("the pages are read from `{folder}/`; to choose the folder, set `content`"),
+    };
+    Some(Diagnostic::warning("config", file, message).note())
 }
 
 /// Returns a note if `content/` has pages, but a generator's configuration selects another folder.

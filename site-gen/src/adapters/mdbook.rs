@@ -43,7 +43,7 @@ impl Adapter for MdBook {
         let settings = Settings::read(&site.folder, FILES);
         // A book needs no `book.toml`.
         let is_plain_book =
-            !site.has_other_tool && site.content == site.folder.join("src") && !site.root.has("site.toml");
+            !site.has_other_tool && site.content == site.folder.join("src") && !site.is_declared;
         let summary = site.folder.file("src/SUMMARY.md").filter(|_| is_plain_book);
         let file = settings.main().or(summary.as_deref())?;
         diagnostics.extend(settings.errors().chain(preprocessors(site, &settings, file)));

@@ -1,5 +1,7 @@
 //! Defaults for a project that has no generator configuration, and metadata that can be read from any repository.
 
+use std::path::Path;
+
 use super::shared::files::{Folder, Located};
 use crate::site::project::Project;
 
@@ -17,9 +19,9 @@ pub(super) fn load(site: &Located<'_>) -> Project {
     project
 }
 
-/// Returns the name of the project's package, falling back to the name of its folder. The folder name is not used if
-/// there is a `site.toml`, so that the output doesn't depend on the project's location.
-pub(super) fn name(root: &Folder<'_>, has_site_toml: bool) -> Option<String> {
+/// Returns the name of the project's package, falling back to the name of its folder. The folder name is used only if
+/// the project `is_unconfigured`, so that a configured site doesn't depend on its location.
+pub(super) fn name(root: &Folder<'_>, is_unconfigured: bool) -> Option<String> {
     let read = |name: &str| root.file_at(&root.join(name));
     let package = MANIFESTS.into_iter().find_map(|(file, pointer)| {
         let manifest = serde_json::Value::Object(read(file)?.table());
@@ -33,9 +35,12 @@ pub(super) fn name(root: &Folder<'_>, has_site_toml: bool) -> Option<String> {
             |segment: &str| segment.strip_prefix('v').is_some_and(|rest| rest.parse::<u32>().is_ok());
         path.trim_matches('"').rsplit('/').find(|segment| !is_version(segment)).map(str::to_owned)
     };
-    let folder = || {
-        let path = root.path.canonicalize().ok().filter(|_| !has_site_toml)?;
-        Some(path.file_name()?.to_str()?.to_owned()).filter(|name| !name.starts_with('.'))
-    };
+    let folder = || folder_name(&root.path).filter(|_| is_unconfigured);
     package.or_else(go_module).or_else(folder).filter(|name| (1..=NAME_MAX).contains(&name.len()))
+}
+
+/// Returns the name of a folder, if it can serve as a title.
+pub(super) fn folder_name(folder: &Path) -> Option<String> {
+    let name = folder.canonicalize().ok()?.file_name()?.to_str()?.to_owned();
+    (!name.starts_with('.') && name.len() <= NAME_MAX).then_some(name)
 }

@@ -54,10 +54,10 @@ pub(super) fn above<'a>(root: &Folder<'a>, content: &Path) -> Option<Folder<'a>>
 
 /// Returns the subfolder that holds the repository's site. Returns `None` if there isn't exactly one, or if the root is
 /// a site itself.
-pub(super) fn below<'a>(root: &Folder<'a>, has_site_toml: bool) -> Option<Folder<'a>> {
+pub(super) fn below<'a>(root: &Folder<'a>, is_declared: bool) -> Option<Folder<'a>> {
     let has_own_content = content_folder::conventional(root).is_some();
     let is_configured = !matches!(content_folder::configured(root, root), Ok(None));
-    if is_site(root) || is_configured || has_own_content && has_site_toml {
+    if is_site(root) || is_configured || is_declared {
         return None;
     }
     let has_content = |folder: &Folder<'_>| match content_folder::configured(root, folder) {

@@ -116,7 +116,7 @@ fn may_withhold(problem: &Diagnostic) -> bool {
 
 fn folders(options: &BuildOptions, config: &Config, project: &Project, content: PathBuf) -> Folders {
     let is_whole_project = options.content.is_none() && content == options.root();
-    let is_ours = !project.layout.lacks_site_toml || !project.has_tool() && !is_whole_project;
+    let is_ours = !project.layout.is_unconfigured || !project.has_tool() && !is_whole_project;
     let templates = is_ours.then(|| options.beside("templates"));
     let statics = (is_ours && !project.layout.owns_static).then(|| options.beside("static"));
     let theme = options.theme.clone().or_else(|| Some(options.beside(config.theme.as_ref()?)));

@@ -39,11 +39,14 @@ pub fn copy_template(options: &BuildOptions, name: &str) -> Result<PathBuf, Erro
         return Err(Error::Environment(format!("`{existing}` already exists; rename it to get a new copy")));
     }
     let folder = candidates.first().ok_or_else(|| {
-        Error::Environment(
-            "this project has no `site.toml`, so its `templates/` folder would be ignored; create that file, or pass \
-             `--theme DIR` to this command and to `build`"
-                .to_owned(),
-        )
+        let remedy = match folders.is_whole_project {
+            true => "set `content = \".\"` in `site.toml`",
+            false => "create a `site.toml`",
+        };
+        Error::Environment(format!(
+            "this project's `templates/` folder would be ignored; {remedy}, or pass `--theme DIR` to this command \
+             and to `build`"
+        ))
     })?;
     fs::create_dir_all(folder).map_err(Error::io("create", folder))?;
     let path = folder.join(file_name);

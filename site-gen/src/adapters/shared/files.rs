@@ -177,6 +177,8 @@ pub(in crate::adapters) struct Located<'a> {
     pub(in crate::adapters) content: PathBuf,
     /// Whether the user specified a content folder in place of the one that the original generator uses.
     pub(in crate::adapters) is_content_overridden: bool,
+    /// Whether the project has a `site.toml`, and either names its content folder or has `content/`.
+    pub(in crate::adapters) is_declared: bool,
     /// The settings in `site.toml`. Each entry of `[withhold]` overrides the tool's setting with the same name.
     pub(in crate::adapters) config: &'a Config,
     /// Whether an adapter earlier in the list has recognized the project.

@@ -307,13 +307,15 @@ pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, col
     let diagnostics = grouping::most_common_first(all.iter().copied());
     let needs_review = |note: &Diagnostic| {
         use RuleId::{
-            AbsoluteLink, AccessRule, HostFile, IgnoredSetting, LargeFile, LostUrl, MovedAnchor, PromisedTime,
+            AbsoluteLink, AccessRule, Config, HostFile, IgnoredSetting, LargeFile, LostUrl, MovedAnchor,
+            PromisedTime,
         };
         matches!(
             note.rule_id(),
             Some(
                 AbsoluteLink
                     | AccessRule
+                    | Config
                     | HostFile
                     | IgnoredSetting
                     | LargeFile
