@@ -5,12 +5,13 @@ use std::sync::Arc;
 
 use super::branding::Menus;
 use super::config::Config;
+use super::navigation::index_links::IndexLinks;
 use super::navigation::take_contents;
 use super::project::UrlNames;
 use super::publication::{Selection, Verdict};
 use super::{
     Contents, Folder, Page, PageIndex, Site, Target, folders, languages, linked_files, links,
-    missing_targets, moved_content,
+    missing_targets, moved_content, titles,
 };
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;
@@ -102,13 +103,16 @@ impl Site {
         let own = homes.iter().find(|(_, tag)| tag.eq_ignore_ascii_case(&config.language));
         self.own_home = own.map(|(home, _)| home.clone()).unwrap_or_default();
         self.homes = homes;
+        if !config.project.has_tool() {
+            self.opening_with_section = titles::opening_with_section(&placed);
+        }
         let mut problems = Vec::new();
         let mut grouped = folders::group_by_folder(placed, config, &mut problems);
         if config.project.has_tool() {
             self.promote_translated_home_pages(&mut grouped);
         }
         problems.extend(self.take_categories(&mut grouped));
-        self.add_folder("", config, contents, &mut grouped);
+        self.add_folder("", &IndexLinks::default(), config, contents, &mut grouped);
         if config.project.navigation.theme_builds_menu {
             self.list_hidden_sections();
         }

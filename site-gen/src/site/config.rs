@@ -31,6 +31,8 @@ use crate::{BuildOptions, Diagnostic};
 pub struct Config {
     /// The site's title. If empty, the title of the home page is used.
     pub title: String,
+    /// The name under which browsers store progress, if that is not the title. This is not a key in `site.toml`.
+    pub(crate) progress_key: Option<String>,
     /// The Markdown folder, relative to `site.toml`, or `None` for the default.
     pub content: Option<String>,
     /// An optional theme folder, relative to `site.toml`. Its `templates/` and `static/` override those beside
@@ -130,6 +132,7 @@ impl Default for Config {
     fn default() -> Self {
         Self {
             title: String::new(),
+            progress_key: None,
             content: None,
             theme: None,
             description: String::new(),

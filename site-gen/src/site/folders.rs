@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::config::Config;
 use super::languages::Placed;
+use super::navigation::index_links::IndexLinks;
 use super::navigation::order;
 use super::titles::{self, Titled, is_generic};
 use super::{Contents, Folder, Page, PageIndex, PageKind, Site, join, parent};
@@ -125,10 +126,12 @@ impl Site {
         }
     }
 
-    /// Adds a folder's index page, followed by all of its pages and subfolders, in reading order.
+    /// Adds a folder's index page, followed by all of its pages and subfolders, in reading order. `above` has the links
+    /// that ordered the parent folder.
     pub(super) fn add_folder(
         &mut self,
         path: &str,
+        above: &IndexLinks,
         config: &Config,
         contents: &Contents,
         grouped: &mut BTreeMap<String, FolderContents>,
@@ -141,15 +144,14 @@ impl Site {
             }
             return;
         };
-        let names = order::ordered(
-            path,
-            self.home(path),
-            self.homes.get(self.home(path)).unwrap_or(&config.language),
-            &group,
-            grouped,
-            contents,
-            &config.project.navigation,
-        );
+
+        let links = match &group.index {
+            Some(index) => IndexLinks::of(index, path),
+            None if config.project.has_tool() => IndexLinks::default(),
+            None => above.inherited_by(path.rsplit('/').next().unwrap_or(path)),
+        };
+        let names = order::ordered(self, path, &group, &links, grouped, contents, config);
+
         let has_modules = group.pages.keys().any(|name| order::is_module(name));
         let language = self.text_language(path, group.index.as_ref(), config);
         let index =
@@ -166,7 +168,7 @@ impl Site {
                 }
                 None => {
                     let child = self.pages.len();
-                    self.add_folder(&join(path, &name), config, contents, grouped);
+                    self.add_folder(&join(path, &name), &links, config, contents, grouped);
                     child
                 }
             };

@@ -6,10 +6,12 @@ use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 use super::config::Config;
 use super::not_found::is_not_found;
+use super::source::Theme;
 use super::titles::is_generic;
 use super::{Contents, is_draft};
 use crate::Diagnostic;
 use crate::base::language;
+use crate::base::path::SourcePath;
 use crate::markdown::Document;
 
 /// Roughly how many characters of a site's name fit into the header on a phone.
@@ -55,11 +57,17 @@ impl Config {
             documents.iter().filter(|document| !is_not_found(&document.path, &self)).min_by_key(|document| {
                 let place = summary.place(document.path.as_str()).unwrap_or(usize::MAX);
                 let path = &document.path;
-                // Prefer the documentation's home page to stray notes in the project.
-                let is_front = path.is_index() && matches!(path.folder(), "" | "docs" | "doc");
                 let is_readme = path.stem().eq_ignore_ascii_case("readme");
-                (path.name() == "SUMMARY.md", !is_front, depth(document), !path.is_index(), place, is_readme)
+                (
+                    path.name() == "SUMMARY.md",
+                    !is_front(path),
+                    depth(document),
+                    !path.is_index(),
+                    place,
+                    is_readme,
+                )
             });
+
         // Don't name the site after the placeholder title that an untitled home page receives.
         let named = first.filter(|document| document.title != crate::markdown::title_of_name(""));
         let project = self.project.metadata.project_name.as_deref().filter(|name| !is_generic(name));
@@ -70,8 +78,39 @@ impl Config {
             .project_name
             .as_deref());
         let title = title.unwrap_or("Documentation").to_owned();
-        Self { title, ..self }
+
+        let is_home =
+            |page: &Document| summary.place(page.path.as_str()).is_some() || is_home(page, documents);
+        let lacks_home = !self.project.has_tool() && first.is_some_and(|page| !is_home(page));
+        let folder = self.project.metadata.content_name.as_deref().filter(|name| !is_generic(name));
+        match folder.or(project).filter(|_| lacks_home).map(str::to_owned) {
+            // Readers may have progress under the first page's title, which released versions gave to such a site.
+            Some(name) => Self { title: name, progress_key: Some(title), ..self },
+            None => Self { title, ..self },
+        }
     }
+
+    /// Uses the key of the readers' progress as the title, if the site's own templates don't distinguish the two.
+    pub(crate) fn preserve_progress(&mut self, theme: &Theme) {
+        let stores_by_title = |text: &String| text.contains("data-book") && !text.contains("progress_key");
+        if let Some(key) = self.progress_key.take_if(|_| theme.templates.values().any(stores_by_title)) {
+            self.title = key;
+        }
+    }
+}
+
+/// Whether a page is the index of the content folder or of a repository's documentation.
+fn is_front(path: &SourcePath) -> bool {
+    path.is_index() && matches!(path.folder(), "" | "docs" | "doc")
+}
+
+/// Whether a page stands for the whole site, rather than being one of several notes.
+fn is_home(page: &Document, documents: &[Arc<Document>]) -> bool {
+    let folder = format!("{}/", page.path.folder());
+    let is_covered = |other: &Arc<Document>| {
+        other.path == page.path || page.path.is_index() && other.path.as_str().starts_with(&folder)
+    };
+    is_front(&page.path) || page.front_matter.is_front_page || documents.iter().all(is_covered)
 }
 
 /// Whether the home page's title is a better site name than the project's name, rather than just a section heading.

@@ -86,6 +86,8 @@ pub struct Site {
     /// Old URLs that get a copy of their page, because a file system or a host may confuse them with the page's own
     /// URL. They differ from it only in case, or in the ending `.html`.
     pub(crate) other_spellings: BTreeMap<String, PageIndex>,
+    /// The untitled pages whose first heading must not become their title.
+    opening_with_section: foldhash::HashSet<SourcePath>,
     /// The pages that the host's access rules protect.
     restrictions: hosts::Restrictions,
     /// The forwarding rules of the pages that content has moved from.

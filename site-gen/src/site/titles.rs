@@ -1,13 +1,16 @@
 //! Determines a page's title and its label in the navigation.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use foldhash::HashSet;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 use super::languages::Placed;
 use super::navigation::order::without_number;
 use super::{Contents, Site};
 use crate::base::guard::catch_panic;
+use crate::base::path::SourcePath;
 use crate::markdown::{Document, title_of_name};
 use crate::site::config::Config;
 
@@ -17,6 +20,33 @@ pub(super) struct Titled {
     pub(super) title: String,
     /// The label that replaces the title in the navigation, if one is set.
     pub(super) label: Option<String>,
+}
+
+/// The headings of a table of contents, in lowercase.
+const CONTENTS_HEADINGS: [&str; 5] =
+    ["contents", "on this page", "table of content", "table of contents", "toc"];
+
+/// Returns the untitled pages whose first heading is not a title, because it starts a table of contents, or because
+/// a page with another name starts with it too.
+pub(super) fn opening_with_section(pages: &[Placed]) -> HashSet<SourcePath> {
+    let mut by_heading = BTreeMap::<String, Vec<&Placed>>::new();
+    for page in pages.iter().filter(|page| page.document.is_titled_by_file_name()) {
+        if let Some(first) = page.document.headings.first() {
+            let text = first.text.trim_start_matches(|c: char| !c.is_alphanumeric()).trim_end_matches(':');
+            by_heading.entry(text.to_lowercase()).or_default().push(page);
+        }
+    }
+
+    by_heading.retain(|heading, pages| {
+        CONTENTS_HEADINGS.contains(&heading.as_str())
+            || pages.iter().any(|page| name_of(&page.place) != name_of(&pages[0].place))
+    });
+    by_heading.into_values().flatten().map(|page| page.document.path.clone()).collect()
+}
+
+/// Returns the name of a page's file without its extension, or the name of an index page's folder.
+fn name_of(place: &SourcePath) -> &str {
+    if place.is_index() { place.folder().rsplit('/').next().unwrap_or_default() } else { place.stem() }
 }
 
 /// Determines a page's title. An untitled page falls back to its name in the navigation, then to the site's title or
@@ -45,12 +75,15 @@ pub(super) fn resolve_title(site: &Site, placed: &Placed, config: &Config, conte
         None => {
             // Derive the fallback title from the page's place in the site, because a translation's file name includes a
             // language tag.
-            let stem = if place.is_index() { place.folder().rsplit('/').next() } else { Some(place.stem()) };
             let is_tagged = place.name() != document.path.name() && !document.path.is_index();
-            let untagged = stem.filter(|stem| is_tagged || of_name(stem, config) != title_of_name(stem));
+            let untagged =
+                Some(name_of(place)).filter(|stem| is_tagged || of_name(stem, config) != title_of_name(stem));
             // Use the first heading as the title only in a native project. In other generators' projects, it is often
             // just the first of several sections.
-            let opened = Arc::clone(document).with_title_from_heading(!config.project.has_tool());
+            let opened = match site.opening_with_section.contains(&document.path) {
+                true => Arc::clone(document),
+                false => Arc::clone(document).with_title_from_heading(!config.project.has_tool()),
+            };
             opened.with_listed_title(untagged.map(|stem| of_name(stem, config)).as_deref())
         }
     };

@@ -1,5 +1,6 @@
 //! The navigation that an author wrote, from any source: a summary page, a list in a configuration file, or a sidebar.
 
+pub(super) mod index_links;
 mod listed;
 mod missing;
 mod neighbors;

@@ -1,29 +1,41 @@
-//! Orders the pages of a folder. In order of precedence, the criteria are a site-wide list, positions set by pages or a
-//! menu, module numbers, the index's links, and finally names or numbered titles.
+//! Orders the pages of a folder. [`Rank`] lists the criteria in order of precedence.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
 use super::Contents;
+use super::index_links::IndexLinks;
 use crate::base::collation::{Weight, sort_key};
+use crate::base::path::SourcePath;
 use crate::markdown::Document;
+use crate::site::config::Config;
 use crate::site::folders::FolderContents;
-use crate::site::project::NavigationRules;
-use crate::site::{join, links};
+use crate::site::{Site, join};
 
-/// Returns the names of a folder's pages and subfolders, in reading order. `home` is the root folder of the folder's
-/// language.
+/// Returns the names of the pages and subfolders of the folder `path`, in reading order.
 pub(in crate::site) fn ordered(
+    site: &Site,
     path: &str,
-    home: &str,
-    language: &str,
     group: &FolderContents,
+    links: &IndexLinks,
     grouped: &BTreeMap<String, FolderContents>,
     contents: &Contents,
-    rules: &NavigationRules,
+    config: &Config,
 ) -> Vec<String> {
-    let linked = group.index.as_ref().map(|placed| linked_names(&placed.document)).unwrap_or_default();
-    let position = |name: &str| linked.iter().position(|linked| linked == name);
+    let rules = &config.project.navigation;
+    let home = site.home(path);
+    let language = site.homes.get(home).unwrap_or(&config.language);
+    let linked = links.positions(|segment| child_named(segment, group, config));
+    let rank = |name: &str, listed: Option<usize>, order: Option<f64>| {
+        listed
+            .map(Rank::Summary)
+            .or(order.map(Rank::Explicit))
+            .or_else(|| module_numbers(name).map(Rank::Module))
+            .or_else(|| linked.in_list.get(name).copied().map(Rank::IndexList))
+            .or_else(|| linked.anywhere.get(name).copied().map(Rank::Sentence))
+            .unwrap_or(Rank::Name)
+    };
+
     let original = path[home.len()..].trim_start_matches('/');
     let listed =
         |name: &str| contents.place(&join(path, name)).or_else(|| contents.place(&join(original, name)));
@@ -36,6 +48,7 @@ pub(in crate::site) fn ordered(
         let digits = name.split(|c: char| !c.is_ascii_digit()).next()?;
         digits.parse::<f64>().ok().filter(|_| rules.strips_number_prefixes && without_number(name) != name)
     };
+
     let pages = group.pages.iter().map(|(name, placed)| {
         let Document { front_matter, title, .. } = &*placed.document;
         let explicit_order = front_matter
@@ -43,18 +56,18 @@ pub(in crate::site) fn ordered(
             .or_else(|| in_menu(placed.place.stem()))
             .or_else(|| by_prefix(placed.place.stem()));
         let is_by_title = numbered(title).is_some() && !name.contains(|c: char| c.is_ascii_digit());
-        (
-            Rank::of(name, explicit_order, position(name), listed(name)),
-            if is_by_title { title } else { name },
+        Child {
             name,
-        )
+            key: if is_by_title { title } else { name },
+            rank: rank(name, listed(name), explicit_order),
+        }
     });
     let folders = group.folders.iter().map(|name| {
         let index = grouped.get(&join(path, name)).and_then(|group| Some(&*group.index.as_ref()?.document));
         // If the folder's index is a sibling file, such as `guide.md` for `guide/`, look up the position under that
         // file's name too.
         let beside = index.filter(|index| index.path.stem() == name.as_str()).map(|index| index.path.name());
-        let either = |find: &dyn Fn(&str) -> Option<usize>| beside.and_then(find).or_else(|| find(name));
+        let place = beside.and_then(listed).or_else(|| listed(name));
         let explicit_order =
             grouped.get(&join(path, name)).and_then(|group| group.category["position"].as_f64());
         let explicit_order = explicit_order
@@ -62,11 +75,48 @@ pub(in crate::site) fn ordered(
             .or_else(|| index?.front_matter.order)
             .or_else(|| in_menu(name))
             .or_else(|| by_prefix(name));
-        (Rank::of(name, explicit_order, either(&position), either(&listed)), name, name)
+        Child { name, key: name, rank: rank(name, place, explicit_order) }
     });
-    let mut ranked: Vec<_> = pages.chain(folders).collect();
-    ranked.sort_by(|left, right| left.0.compare(&right.0).then_with(|| natural(left.1, right.1, language)));
-    ranked.into_iter().map(|(.., name)| name.clone()).collect()
+
+    let mut children: Vec<_> = pages.chain(folders).collect();
+    keep_series_together(&mut children);
+    children.sort_by(|left, right| {
+        left.rank.compare(&right.rank).then_with(|| natural(left.key, right.key, language))
+    });
+    children.into_iter().map(|child| child.name.to_owned()).collect()
+}
+
+/// Returns the page or subfolder that a link's first segment names. A link without an extension orders only our own
+/// pages, because other generators resolve it against the index's URL.
+fn child_named<'a>(segment: &str, group: &'a FolderContents, config: &Config) -> Option<&'a str> {
+    let page = |name: &str| group.pages.get_key_value(name).map(|(name, _)| name);
+    let name = page(segment)
+        .or_else(|| group.folders.get(segment))
+        .or_else(|| {
+            let index = Some(SourcePath::new(segment)).filter(SourcePath::is_markdown)?;
+            group.folders.get(index.stem())
+        })
+        .or_else(|| page(&format!("{segment}.md")).filter(|_| !config.project.has_tool()));
+    name.map(String::as_str)
+}
+
+/// Gives one rank to the unlisted names that are the same up to a number, such as `week-1` and `week-2`, so that a link
+/// in a sentence can't reorder them.
+fn keep_series_together(children: &mut [Child<'_>]) {
+    let mut series = BTreeMap::<&str, Vec<&mut Rank>>::new();
+    for Child { key, rank, .. } in children {
+        if matches!(rank, Rank::Sentence(_) | Rank::Name)
+            && let Some(number) = key.find(|c: char| c.is_ascii_digit())
+        {
+            series.entry(&key[..number]).or_default().push(rank);
+        }
+    }
+
+    for (prefix, ranks) in series.into_iter().filter(|(_, ranks)| ranks.len() > 1) {
+        let first = ranks.iter().map(|rank| Rank::clone(rank)).min_by(Rank::compare);
+        let shared = first.filter(|_| !prefix.is_empty()).unwrap_or(Rank::Numbered);
+        ranks.into_iter().for_each(|rank| rank.clone_from(&shared));
+    }
 }
 
 /// Returns the lowest `order` of the visible pages in a folder and its subfolders.
@@ -82,46 +132,37 @@ pub(in crate::site) fn is_module(name: &str) -> bool {
     name.starts_with("module-")
 }
 
+/// A page or subfolder to be ordered.
+struct Child<'a> {
+    name: &'a str,
+    /// The name or numbered title that orders children of equal rank.
+    key: &'a str,
+    rank: Rank,
+}
+
+/// What determines a page's position, in order of precedence.
+#[derive(Clone, PartialEq, PartialOrd)]
 enum Rank {
-    Listed(usize),
-    Visibility(f64),
-    Numbered(Vec<u64>),
-    Linked(usize),
-    Named,
+    /// The position in `SUMMARY.md` or another site-wide list.
+    Summary(usize),
+    /// The `order` key, or another generator's equivalent.
+    Explicit(f64),
+    /// The number in a name such as `module-1.2-clocks.md`.
+    Module(Vec<u64>),
+    /// The position in a list or table in the index page.
+    IndexList(usize),
+    /// One of several names that start with a number.
+    Numbered,
+    /// The position of any other link in the index page.
+    Sentence(usize),
+    Name,
 }
 
 impl Rank {
-    fn of(name: &str, explicit_order: Option<f64>, linked: Option<usize>, listed: Option<usize>) -> Self {
-        if let Some(place) = listed {
-            return Self::Listed(place);
-        }
-        if let Some(order) = explicit_order {
-            return Self::Visibility(order);
-        }
-        match (module_numbers(name), linked) {
-            (Some(numbers), _) => Self::Numbered(numbers),
-            (None, Some(position)) => Self::Linked(position),
-            (None, None) => Self::Named,
-        }
-    }
-
     fn compare(&self, other: &Self) -> Ordering {
         match (self, other) {
-            (Self::Listed(left), Self::Listed(right)) => left.cmp(right),
-            (Self::Visibility(left), Self::Visibility(right)) => left.total_cmp(right),
-            (Self::Numbered(left), Self::Numbered(right)) => left.cmp(right),
-            (Self::Linked(left), Self::Linked(right)) => left.cmp(right),
-            (left, right) => left.class().cmp(&right.class()),
-        }
-    }
-
-    fn class(&self) -> u8 {
-        match self {
-            Self::Listed(_) => 0,
-            Self::Visibility(_) => 1,
-            Self::Numbered(_) => 2,
-            Self::Linked(_) => 3,
-            Self::Named => 4,
+            (Self::Explicit(left), Self::Explicit(right)) => left.total_cmp(right),
+            _ => self.partial_cmp(other).unwrap_or(Ordering::Equal),
         }
     }
 }
@@ -154,12 +195,6 @@ pub(crate) fn numbered(title: &str) -> Option<(&str, &str)> {
     let is_parted = behind.len() > name.len() && !name.is_empty();
     let is_certain = of_kind.is_some() || number.contains('.') || behind.starts_with(['.', ':']);
     (is_number && is_parted && is_certain).then_some((number, name))
-}
-
-/// Returns the first path segment of each link in an index, which names a sibling page or folder.
-fn linked_names(index: &Document) -> Vec<String> {
-    let links = index.links.iter().filter(|link| !link.is_image);
-    links.filter_map(|link| links::first_segment(&link.destination)).collect()
 }
 
 /// Compares names in natural order, so that `part-2` comes before `part-10`.
