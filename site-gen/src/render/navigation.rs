@@ -24,7 +24,7 @@ use crate::base::url::is_address;
 use crate::base::words::{Tables, say};
 use crate::site::config::Config;
 use crate::site::frame::Frame;
-use crate::site::{Listed, Page, PageIndex, Site, numbered, relative_url};
+use crate::site::{Listed, Page, PageIndex, PageKind, Site, numbered, relative_url};
 
 /// The navigation of every folder, for each chunk of its pages.
 #[derive(Debug, Default)]
@@ -208,6 +208,12 @@ fn link_attributes(from: &Page, to: &Page) -> String {
     [" href=\"", &escaped(&relative_url(&from.url, &to.url)), "\"", current].concat()
 }
 
+/// Returns the attributes by which `progress.js` identifies a page's navigation entry, and counts the modules.
+pub(super) fn progress_attributes(site: &Site, page: &Page) -> String {
+    let kind = if page.kind == PageKind::Module { " data-kind=\"module\"" } else { "" };
+    format!(" data-page=\"{}\"{kind}", escaped(site.original_url(page)))
+}
+
 /// Renders a page's label or title for its navigation entry, with any leading number in a separate element.
 pub(super) fn title(page: &Page) -> String {
     let title = &bidi::page_name(page, page.label.as_ref().unwrap_or(&page.title));
@@ -225,12 +231,7 @@ pub(super) fn title(page: &Page) -> String {
 fn listed(site: &Site, from: &Page) -> String {
     let listed = site.listed(from);
     let entry = |to: &Page| {
-        format!(
-            "<li><a{} data-page=\"{}\">{}</a>",
-            link_attributes(from, to),
-            escaped(site.original_url(to)),
-            title(to)
-        )
+        format!("<li><a{}{}>{}</a>", link_attributes(from, to), progress_attributes(site, to), title(to))
     };
     let home = site.first_page(from).unwrap_or_default();
     let mut html = format!("<ul>{}", entry(&site.pages[home]));
@@ -289,7 +290,7 @@ impl Writer<'_> {
         let page = &self.site.pages[index];
         self.html("<li><a");
         self.parts.push(Part::Entry(index));
-        self.html(&format!(" data-page=\"{}\">{}</a>", escaped(self.site.original_url(page)), title(page)));
+        self.html(&format!("{}>{}</a>", progress_attributes(self.site, page), title(page)));
         let children = self.site.folders.get(folder).filter(|_| page.is_index() && self.is_open(folder));
         if let Some(children) = children.filter(|folder| !folder.children.is_empty()) {
             self.html("<ul>");

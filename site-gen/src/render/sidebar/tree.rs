@@ -5,7 +5,7 @@ use serde_json::Value;
 use crate::base::hash;
 use crate::base::path::SourcePath;
 use crate::base::url::is_address;
-use crate::render::navigation::title;
+use crate::render::navigation::{progress_attributes, title};
 use crate::render::text::escaped;
 use crate::site::frame::{EntryStyle, Frame};
 use crate::site::navigation::Role;
@@ -67,7 +67,7 @@ impl Node {
     pub(super) fn of_page(site: &Site, index: PageIndex, style: &EntryStyle) -> Self {
         let page = &site.pages[index];
         let own = front_matter_style(page);
-        let attributes = format!(" data-page=\"{}\"", escaped(site.original_url(page)));
+        let attributes = progress_attributes(site, page);
         let of_folder = || site.starts_open(&page.folder).filter(|_| page.is_index());
         Self {
             name: page.label.as_ref().unwrap_or(&page.title).clone(),
