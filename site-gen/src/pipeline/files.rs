@@ -1,10 +1,15 @@
 //! Lists the source files of a site, and what a build does with each.
 
+use std::cell::LazyCell;
+use std::path::Path;
+
 use super::{Build, stages};
 use crate::demos::packs::Loader;
+use crate::site::branding::BrandAssets;
 use crate::site::cache::Cache;
-use crate::site::inventory::FileEntry;
-use crate::{Diagnostic, Error, Progress};
+use crate::site::inventory::{FileEntry, FileStatus};
+use crate::site::source::Theme;
+use crate::{Diagnostic, Error, Output, Progress, render};
 
 /// The result of [`Build::files`].
 #[derive(Debug, Clone, Default)]
@@ -26,5 +31,24 @@ impl Build<'_> {
         let inputs = stages::load(self.discover()?, &mut Loader::default(), self.options, progress)?;
         let parsed = stages::parse(inputs, progress, &Cache::default());
         Ok(stages::link(parsed, progress).into_file_list())
+    }
+}
+
+/// Corrects the status of the files that are not copied as content, but are published as a logo, style sheet or the like.
+pub(super) fn mark_branding(files: &mut [FileEntry], assets: &BrandAssets, theme: &Theme) {
+    let urls = LazyCell::new(|| {
+        let own =
+            assets.names.values().filter_map(|name| Some((name.clone(), theme.statics.get(name)?.clone())));
+        render::assets::add(&own.collect(), &mut Output::default())
+    });
+    for entry in files.iter_mut().filter(|entry| entry.status == FileStatus::Withheld) {
+        let file = Path::new(&entry.file);
+        // Compare the names first, because a repository can have thousands of withheld files.
+        let asset = assets.names.iter().find(|(source, _)| {
+            source.file_name() == file.file_name() && file.canonicalize().is_ok_and(|real| real == **source)
+        });
+        if let Some(url) = asset.and_then(|(_, name)| urls.get(name)) {
+            *entry = FileEntry::published(entry.file.clone(), "the site's branding uses it", url);
+        }
     }
 }

@@ -6,6 +6,7 @@ use foldhash::HashMap;
 use serde::Serialize;
 
 use super::config::Config;
+use super::host_files::is_host_file;
 use super::publication::{Verdict, Visibility};
 use super::{Page, Site};
 use crate::Diagnostic;
@@ -45,7 +46,7 @@ impl FileEntry {
         Self { file, status: FileStatus::Withheld, reason: reason.to_owned(), url: None, original_url: None }
     }
 
-    pub(super) fn published(file: String, reason: &str, url: &str) -> Self {
+    pub(crate) fn published(file: String, reason: &str, url: &str) -> Self {
         Self { status: FileStatus::Published, url: Some(url.to_owned()), ..Self::withheld(file, reason) }
     }
 }
@@ -65,6 +66,7 @@ impl Site {
             let file = displayed(config.project.layout.on_disk(content, path.as_str()));
             let file = file.strip_prefix("./").map_or(file.clone(), str::to_owned);
             let url = self.file_url(path.as_str());
+            let url = self.host_url(url, config).unwrap_or(url);
             let mut pages =
                 self.by_source.get(path).map(|index| &self.pages[*index]).into_iter().chain(&self.not_found);
             match pages.find(|page| page.file() == path.as_str()) {
@@ -83,6 +85,14 @@ impl Site {
             }
         });
         entries.collect()
+    }
+
+    /// Returns the URL of a file for the host that is published from a `static/` folder among the pages.
+    fn host_url<'a>(&self, path: &'a str, config: &Config) -> Option<&'a str> {
+        let url = path.strip_prefix("static/").filter(|url| is_host_file(url))?;
+        let is_overridden = self.selection.verdict(url).is_some();
+        (config.project.layout.is_unconfigured && !is_overridden && self.files.contains_key(url))
+            .then_some(url)
     }
 
     fn page_entry(&self, file: String, page: &Page) -> FileEntry {

@@ -44,7 +44,7 @@ pub(super) struct Files<'a> {
     root: &'a Path,
     content: &'a Path,
     /// The name assigned to each file added so far, by the file's canonical path.
-    names: BTreeMap<PathBuf, String>,
+    pub(super) names: BTreeMap<PathBuf, String>,
     /// The nesting depth of the style sheets being read.
     depth: usize,
     pub(super) statics: BTreeMap<String, Vec<u8>>,

@@ -37,6 +37,8 @@ pub(crate) struct BrandAssets {
     pub(crate) scripts: Vec<String>,
     /// Maps each name in `scripts` to the script's path in the project, in the form shown to the user.
     pub(crate) script_files: BTreeMap<String, String>,
+    /// The name of every local file, including those that style sheets refer to, by its canonical path.
+    pub(crate) names: BTreeMap<PathBuf, String>,
 }
 
 /// Adds the branding's files to the theme, and records their names in `config`. `root` is the folder of `site.toml`.
@@ -78,6 +80,7 @@ fn read(branding: &Branding, files: &mut Files<'_>) -> BrandAssets {
         favicon: favicon.as_ref().and_then(|file| files.add(file, FAVICON)),
         styles: extra_css.iter().filter_map(|file| files.add(file, STYLE)).collect(),
         scripts: scripts.into_iter().map(|(name, _)| name).collect(),
+        names: files.names.clone(),
     }
 }
 
