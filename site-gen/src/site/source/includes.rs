@@ -5,9 +5,10 @@ mod failure;
 use std::borrow::Cow;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, OnceLock, PoisonError};
 
 use super::{PageTexts, SiteComponents, SourceTree, relative, shortcode_bodies};
 use crate::base::images::{self, has_image_extension, outside_url, shared_files, shared_url};
@@ -217,6 +218,8 @@ struct Sandbox<'a> {
     unreadable: Mutex<BTreeMap<String, Diagnostic>>,
     /// Every path that was looked up, whether or not it exists.
     requested: Mutex<Vec<PathBuf>>,
+    /// The names at the top of the static folders.
+    static_names: OnceLock<BTreeSet<OsString>>,
 }
 
 impl<'a> Sandbox<'a> {
@@ -230,6 +233,7 @@ impl<'a> Sandbox<'a> {
             project,
             unreadable: Mutex::default(),
             requested: Mutex::default(),
+            static_names: OnceLock::new(),
         })
     }
 
@@ -478,6 +482,18 @@ impl<'a> Sandbox<'a> {
         SourcePath::new(translated.or_else(plain).unwrap_or_default())
     }
 
+    /// Whether a root-relative link is worth looking up on disk. Most links without an extension lead to pages.
+    fn may_be_file(&self, written: &str) -> bool {
+        let list = || {
+            let folders = [shared_files(&self.site, "/"), mounted_files(&self.project.layout, "/")].concat();
+            let entries = folders.iter().filter_map(|folder| folder.read_dir().ok()).flatten().flatten();
+            entries.map(|entry| entry.file_name()).collect()
+        };
+        let path = PathBuf::from(linked_path("", written));
+        path.extension().is_some()
+            || path.iter().any(|name| self.static_names.get_or_init(list).contains(name))
+    }
+
     /// Finds the images and downloads outside the content folder that `text` refers to, and returns the URL and
     /// location on disk of each. Relative paths start at `folder`.
     fn shown(
@@ -488,7 +504,7 @@ impl<'a> Sandbox<'a> {
     ) -> Vec<(SourcePath, PathBuf)> {
         let named: BTreeMap<&str, bool> = images::named_in(text)
             .map(|path| (path, false))
-            .chain(images::downloads_in(text).map(|path| (path, true)))
+            .chain(images::downloads_in(text).filter(|path| self.may_be_file(path)).map(|path| (path, true)))
             .collect();
         let found = named.into_iter().filter_map(|(written, is_download)| {
             let written = &written.replace('\\', "/");
