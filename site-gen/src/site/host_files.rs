@@ -107,7 +107,32 @@ impl HostFolders<'_> {
                 note(file, message.to_owned()).hint("move it to a `static/` folder next to `site.toml`"),
             );
         }
-        for (url, file) in &sources {
+        self.publish_or_remove(&sources, config, tree, problems);
+
+        let known = Vec::from_iter(candidates.iter().chain(&unpublished).map(|(_, file)| file.clone()));
+        let beside_config = self.root.join(HTACCESS);
+        for file in self.other_passwords(config, tree, &known) {
+            // This file is the site's only protection, so its rules count. Any other may belong to an application.
+            if file == beside_config && !sources.contains_key(HTACCESS) {
+                unpublished.push((HTACCESS.to_owned(), file.clone()));
+            }
+            let message = "this file asks for a password, but it is not published; if it is meant for the site, put it \
+                           in `static/` next to `site.toml`, under the path that it protects";
+            problems.push(note(&file, message.to_owned()));
+        }
+        self.record_rules(config, tree, &sources, &unpublished);
+        known.into_iter().chain([beside_config]).collect()
+    }
+
+    /// Reports each of the host files in `sources`, and removes it if the owner has disabled them.
+    fn publish_or_remove(
+        &self,
+        sources: &BTreeMap<String, PathBuf>,
+        config: &Config,
+        tree: &mut SourceTree,
+        problems: &mut Vec<Diagnostic>,
+    ) {
+        for (url, file) in sources {
             let path = SourcePath::new(url);
             if !config.host_files {
                 tree.files.remove(&path);
@@ -120,8 +145,25 @@ impl HostFolders<'_> {
                 problems.push(published(url, file));
             }
         }
-        self.record_rules(config, tree, &sources, &unpublished);
-        candidates.into_iter().chain(unpublished).map(|(_, file)| file).collect()
+    }
+
+    /// Returns the `.htaccess` files that ask for a password and are not `known`. They are looked for among the pages,
+    /// in the project's folders above them, and in the usual static folders.
+    fn other_passwords(&self, config: &Config, tree: &SourceTree, known: &[PathBuf]) -> Vec<PathBuf> {
+        let content = self.content.strip_prefix(self.root).unwrap_or(self.content);
+        let above = content.ancestors().filter(|_| content.is_relative());
+        let in_project = above.chain(["", "static", "public"].map(Path::new));
+        // In other projects, `hidden_in_content` has searched these folders.
+        let pages = tree.pages.keys().filter(|_| config.project.pages.skips_non_documentation);
+        let of_pages = pages.flat_map(|page| Path::new(page.folder()).ancestors());
+        let folders = BTreeSet::from_iter(in_project.chain(of_pages));
+
+        let files = folders.into_iter().map(|folder| self.root.join(folder).join(HTACCESS));
+        files
+            .filter(|file| config.host_files && file.is_file())
+            .filter(|file| known.iter().all(|other| real_path(other) != real_path(file)))
+            .filter(|file| self.read(HTACCESS, file, config).is_ok_and(|bytes| asks_for_password(&bytes)))
+            .collect()
     }
 
     /// Returns the URL and path of each `.htaccess` file that is among the pages.
@@ -218,6 +260,15 @@ fn candidates(folder: &Path) -> Vec<(String, PathBuf)> {
         (is_host_file(&url) && !url.ends_with('~')).then(|| (url, entry.into_path()))
     });
     FILES.iter().map(|(name, _)| ((*name).to_owned(), folder.join(name))).chain(below).collect()
+}
+
+fn asks_for_password(htaccess: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(htaccess).to_lowercase();
+    text.lines().any(|line| match line.split_whitespace().collect::<Vec<_>>()[..] {
+        ["authtype", kind] => kind != "none",
+        ["require", "valid-user" | "user" | "group", ..] => true,
+        _ => false,
+    })
 }
 
 fn is_visible(name: &OsStr) -> bool {
