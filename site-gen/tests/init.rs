@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Output;
 
+use crate::built::assert_contains;
 use crate::program;
 use crate::project::Project;
 
@@ -29,28 +30,19 @@ fn the_starter_site_ignores_its_output_and_has_no_warnings() {
 #[test]
 fn existing_pages_keep_their_text_and_their_navigation() {
     let page = "# Pruning\n\nCut above a bud.\n";
-    for (files, has_config) in [
-        (&[("README.md", "# Notes\n"), ("pruning.md", page)][..], true),
-        (&[("content/index.md", "# Notes\n"), ("content/pruning.md", page)], true),
-        (
-            &[("site.toml", "content = 'docs'"), ("docs/index.md", "# Notes\n"), ("docs/pruning.md", page)],
-            true,
-        ),
-        (
-            &[("mkdocs.yml", "site_name: Notes"), ("docs/index.md", "# Notes\n"), ("docs/pruning.md", page)],
-            true,
-        ),
-        // With a `site.toml`, this would no longer be read as an mdBook, and would lose its redirects.
-        (
-            &[
-                ("src/SUMMARY.md", "- [Notes](README.md)\n- [Pruning](pruning.md)"),
-                ("src/README.md", "# Notes\n"),
-                ("src/pruning.md", page),
-            ],
-            false,
-        ),
-        // A `site.toml` would publish this application's files as a theme.
-        (&[("README.md", "# Notes\n"), ("pruning.md", page), ("static/app.js", "")], false),
+    for files in [
+        &[("README.md", "# Notes\n"), ("pruning.md", page)][..],
+        &[("site.toml", ""), ("README.md", "# Notes\n"), ("pruning.md", page)],
+        &[("content/index.md", "# Notes\n"), ("content/pruning.md", page)],
+        &[("site.toml", "content = 'docs'"), ("docs/index.md", "# Notes\n"), ("docs/pruning.md", page)],
+        &[("mkdocs.yml", "site_name: Notes"), ("docs/index.md", "# Notes\n"), ("docs/pruning.md", page)],
+        &[
+            ("src/SUMMARY.md", "- [Notes](README.md)\n- [Pruning](pruning.md)"),
+            ("src/README.md", "# Notes\n"),
+            ("src/pruning.md", page),
+        ],
+        // This application's files must not be published as a theme.
+        &[("README.md", "# Notes\n"), ("pruning.md", page), ("static/server.js", "")],
     ] {
         for layout in ["book", "reference"] {
             let site = Project::of(files);
@@ -63,8 +55,10 @@ fn existing_pages_keep_their_text_and_their_navigation() {
             let report = stdout(run(site.path(), &format!("init --layout {layout}")));
             assert!(report.contains("already has pages"), "{report}");
             assert_eq!(pages(), before, "{files:?}");
-            assert_eq!(site.join("site.toml").exists(), has_config, "{files:?}: {report}");
-            let home = site.built().text("index.html").to_owned();
+            assert!(site.join("site.toml").exists(), "{files:?}: {report}");
+            let built = site.built();
+            assert!(!built.has_file("server"));
+            let home = built.text("index.html");
             assert!(home.contains("pruning/index.html") && !home.contains("My "), "{files:?}");
             assert!(site.join(WORKFLOW).exists() && !site.join("content/SUMMARY.md").exists());
         }
@@ -77,11 +71,55 @@ fn the_workflow_reads_submodules_and_uploads_hidden_files() {
     stdout(run(site.path(), "init"));
     let workflow: serde_json::Value = serde_saphyr::from_str(&site.read(WORKFLOW)).unwrap();
     let inputs = |action: &str| {
-        let mut steps = workflow["jobs"]["publish"]["steps"].as_array().unwrap().iter();
+        let mut steps = workflow["jobs"]["build"]["steps"].as_array().unwrap().iter();
         &steps.find(|step| step["uses"].as_str().is_some_and(|uses| uses.contains(action))).unwrap()["with"]
     };
     assert_eq!(inputs("checkout")["submodules"], "recursive");
     assert_eq!(inputs("upload-pages-artifact")["include-hidden-files"], true);
+}
+
+#[test]
+fn the_workflow_follows_the_default_branch_and_deploys_in_a_job_that_uploads_nothing() {
+    let site = Project::of(&[]);
+    stdout(run(site.path(), "init"));
+    let workflow: serde_json::Value = serde_saphyr::from_str(&site.read(WORKFLOW)).unwrap();
+    assert!(!site.read(WORKFLOW).contains("branches:"));
+    assert_contains(workflow["jobs"]["build"]["if"].as_str().unwrap(), &["default_branch"]);
+    assert_eq!(workflow["jobs"]["deploy"]["needs"], "build");
+    assert_eq!(workflow["jobs"]["deploy"]["steps"].as_array().unwrap().len(), 1);
+}
+
+#[test]
+fn the_workflow_of_a_subfolder_is_at_the_root_of_the_repository() {
+    let repository = Project::of(&[(".git/HEAD", "")]);
+    stdout(run(repository.path(), "init web/docs"));
+    let workflow = repository.read(WORKFLOW);
+    assert_contains(&workflow, &["working-directory: \"web/docs\"", "path: \"web/docs/dist\""]);
+    assert!(!repository.join("web/docs/.github").exists());
+
+    repository.write("web/docs/static/_headers", "/*\n  Basic-Auth: ann:quince\n");
+    let report = stdout(run(&repository.join("web/docs"), "check --format json"));
+    assert_contains(&report, &["deploys to GitHub Pages"]);
+
+    assert_contains(&stdout(run(repository.path(), "init other")), &["does not build this site"]);
+    assert_eq!(repository.read(WORKFLOW), workflow);
+}
+
+#[test]
+fn the_steps_that_are_left_to_the_author_are_named() {
+    let site = Project::of(&[
+        (".gitignore", "*.log\n"),
+        (".github/workflows/old.yml", "uses: actions/deploy-pages@v4"),
+    ]);
+    assert_contains(&stdout(run(site.path(), "init")), &["Add `/dist`", "old.yml` also deploys", "Settings"]);
+    assert_eq!(site.read(".gitignore"), "*.log\n");
+}
+
+#[test]
+fn the_output_of_a_build_is_not_an_existing_page() {
+    let site = Project::of(&[("pruning.md", "# Pruning\n")]);
+    site.build_to_disk();
+    assert_contains(&stdout(run(site.path(), "init")), &["such as `pruning.md`"]);
 }
 
 #[test]

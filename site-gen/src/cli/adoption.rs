@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use site_gen::output::MARKER;
 use site_gen::source::SourcePath;
-use site_gen::{Build, BuildOptions, DemoMode, Error, Silent, displayed};
+use site_gen::{Build, BuildOptions, DemoMode, Error, Silent};
 use walkdir::{DirEntry, WalkDir};
 
 use super::DEFAULT_CONFIG;
@@ -19,7 +20,9 @@ fn options(folder: &Path) -> BuildOptions {
 pub(super) fn existing_page(folder: &Path) -> Option<PathBuf> {
     let is_content = |entry: &DirEntry| {
         let name = entry.file_name().to_string_lossy();
-        entry.depth() == 0 || !name.starts_with('.') && name != "node_modules"
+        let is_generated =
+            [MARKER, "CACHEDIR.TAG", "pyvenv.cfg"].iter().any(|mark| entry.path().join(mark).exists());
+        entry.depth() == 0 || !name.starts_with('.') && name != "node_modules" && !is_generated
     };
     let walk = WalkDir::new(options(folder).content_dir()).sort_by_file_name().into_iter();
     let mut entries = walk.filter_entry(is_content).flatten();
@@ -34,25 +37,21 @@ pub(super) fn existing_page(folder: &Path) -> Option<PathBuf> {
 /// Returns an error if the file cannot be written, or the site cannot be read.
 pub(super) fn configure(folder: &Path, starter: &str) -> Result<bool, Error> {
     let options = options(folder);
-    let write = |text: &str| fs::write(&options.config, text).map_err(Error::io("write", &options.config));
-    let (content, before) = (options.content_dir(), Publication::of(&options)?);
+    let Some(before) = Publication::of(&options)? else { return Ok(false) };
+
+    // Naming the folder enables `templates/` and `static/`, which is right unless they are an application's.
     let settings = without_sample_values(starter);
-    write(&settings)?;
-    // A `site.toml` makes `content/` the default.
-    if options.content_dir() != content {
-        let inside = displayed(content.strip_prefix(folder).unwrap_or(&content));
-        let value = toml::Value::from(if inside.is_empty() { "." } else { inside.as_str() });
-        write(&settings.replacen(
-            "\n\n",
-            &format!("\n\n# The folder of the pages.\ncontent = {value}\n\n"),
-            1,
-        ))?;
+    let with_folder = options
+        .is_whole_project()
+        .then(|| settings.replacen("\n\n", "\n\n# The folder of the pages.\ncontent = \".\"\n\n", 1));
+    for text in with_folder.into_iter().chain([settings]) {
+        fs::write(&options.config, text).map_err(Error::io("write", &options.config))?;
+        if Publication::of(&options).is_ok_and(|after| after.as_ref() == Some(&before)) {
+            return Ok(true);
+        }
     }
-    let is_same = before.is_some() && Publication::of(&options).is_ok_and(|after| after == before);
-    if !is_same {
-        fs::remove_file(&options.config).map_err(Error::io("remove", &options.config))?;
-    }
-    Ok(is_same)
+    fs::remove_file(&options.config).map_err(Error::io("remove", &options.config))?;
+    Ok(false)
 }
 
 /// Comments out every setting but the layout, so that the site keeps its own title and language.

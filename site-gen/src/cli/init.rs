@@ -8,7 +8,7 @@ use include_dir::{Dir, File, include_dir};
 use site_gen::{Error, displayed};
 
 use super::adoption;
-use super::workflow::{self, Origin};
+use super::workflow::{self, Location, Origin};
 
 static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/first-site");
 
@@ -44,20 +44,24 @@ impl Layout {
 /// # Errors
 /// Returns an error if a file cannot be written.
 pub(super) fn write(folder: &Path, layout: Layout, origin: &Origin) -> Result<String, Error> {
-    let (mut report, existing_page) = (String::new(), adoption::existing_page(folder));
+    fs::create_dir_all(folder).map_err(Error::io("create", folder))?;
+    let existing_page = adoption::existing_page(folder);
+    let location = Location::of(folder);
+
+    let mut report = String::new();
     for (name, file) in
         layout.files().filter(|(name, _)| existing_page.is_none() || !name.starts_with("content"))
     {
         // The template is stored as `gitignore`, because a real `.gitignore` would apply to this repository.
         let name = if name == Path::new("gitignore") { Path::new(".gitignore") } else { name };
-        let path = folder.join(name);
         let is_workflow = name == Path::new(workflow::PATH);
+        let path = if is_workflow { location.file.clone() } else { folder.join(name) };
         let existing = is_workflow.then(|| fs::read_to_string(&path).ok()).flatten();
         let completed = existing.and_then(|text| Some(origin.fill_in(&text)).filter(|new| *new != text));
         report += &if let Some(completed) = completed {
             save(&path, completed.as_bytes())?;
             format!("updated  {}\n", displayed(&path))
-        } else if path.exists() {
+        } else if path.symlink_metadata().is_ok() {
             format!("skipped  {} (already exists)\n", displayed(&path))
         } else if existing_page.is_some() && name == Path::new(super::DEFAULT_CONFIG) {
             match adoption::configure(folder, file.contents_utf8().unwrap_or_default())? {
@@ -66,12 +70,13 @@ pub(super) fn write(folder: &Path, layout: Layout, origin: &Origin) -> Result<St
             }
         } else {
             match file.contents_utf8().filter(|_| is_workflow) {
-                Some(template) => save(&path, origin.fill_in(template).as_bytes())?,
+                Some(template) => save(&path, location.fill_in(&origin.fill_in(template)).as_bytes())?,
                 None => save(&path, file.contents())?,
             }
             format!("created  {}\n", displayed(&path))
         };
     }
+
     if let Some(page) = existing_page {
         report += &format!(
             "\nThe folder already has pages, such as `{}`, so no sample pages were added.\n\
@@ -79,15 +84,19 @@ pub(super) fn write(folder: &Path, layout: Layout, origin: &Origin) -> Result<St
             displayed(page.strip_prefix(".").unwrap_or(&page))
         );
     }
-    let flags = origin.missing_flags(&fs::read_to_string(folder.join(workflow::PATH)).unwrap_or_default());
-    if !flags.is_empty() {
-        report += &format!(
-            "\nTo publish with GitHub Pages, complete the workflow by running `site-gen init {}`\n\
-             in the site's folder. This selects the source of site-gen itself, not your site's repository.\n",
-            flags.join(" ")
-        );
+    if !ignores_output(folder) {
+        let file = displayed(folder.join(".gitignore"));
+        report += &format!("\nAdd `/dist` to `{file}`, so that the generated site is not committed.\n");
     }
+    report +=
+        &format!("\nTo publish with GitHub Pages:\n- {}\n", location.remaining_steps(origin).join("\n- "));
     Ok(report)
+}
+
+fn ignores_output(folder: &Path) -> bool {
+    let patterns = fs::read_to_string(folder.join(".gitignore")).unwrap_or_default();
+    patterns.lines().any(|line| line.trim().trim_matches('/') == "dist")
+        || workflow::is_ignored(folder, "dist/index.html")
 }
 
 fn files<'a>(folder: &'a Dir<'a>) -> Vec<&'a File<'a>> {

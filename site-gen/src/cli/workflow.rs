@@ -1,9 +1,85 @@
 //! The GitHub Pages workflow that `init` writes, pinned to a version of the generator.
 
-use clap::Args;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 
-/// The workflow's path within a site.
+use clap::Args;
+use site_gen::displayed;
+
+/// The workflow's path within a repository.
 pub(super) const PATH: &str = ".github/workflows/pages.yml";
+
+/// Where a site's workflow belongs. GitHub reads workflows only at the root of a repository.
+pub(super) struct Location {
+    pub(super) file: PathBuf,
+    /// The site's folder relative to the repository's root, unless they are the same.
+    subfolder: Option<String>,
+}
+
+impl Location {
+    /// Finds the repository of an existing folder. A folder that is in no repository, or that its repository ignores,
+    /// is assumed to become one.
+    pub(super) fn of(folder: &Path) -> Self {
+        let above = || {
+            let site = folder.canonicalize().ok()?;
+            let root = site.ancestors().find(|above| above.join(".git").exists());
+            let root = root.filter(|root| *root != site && !is_ignored(folder, "site.toml"))?;
+            let current = Path::new(".").canonicalize().ok()?;
+            let file = root.strip_prefix(current).unwrap_or(root).join(PATH);
+            Some(Self { file, subfolder: Some(displayed(site.strip_prefix(root).ok()?)) })
+        };
+        above().unwrap_or_else(|| Self { file: folder.join(PATH), subfolder: None })
+    }
+
+    /// Makes the starter's workflow build the site's folder.
+    pub(super) fn fill_in(&self, workflow: &str) -> String {
+        let Some(folder) = &self.subfolder else { return workflow.to_owned() };
+        // A JSON string is valid YAML.
+        let quoted = |path: &str| serde_json::Value::from(path);
+        workflow
+            .replace("working-directory: .", &format!("working-directory: {}", quoted(folder)))
+            .replace("path: dist", &format!("path: {}", quoted(&format!("{folder}/dist"))))
+    }
+
+    /// Returns what the author must still do before a push publishes the site.
+    pub(super) fn remaining_steps(&self, origin: &Origin) -> Vec<String> {
+        let mut steps = Vec::new();
+        let workflow = fs::read_to_string(&self.file).unwrap_or_default();
+        let flags = origin.missing_flags(&workflow).join(" ");
+        let names_folder =
+            self.subfolder.as_ref().is_none_or(|folder| workflow.contains(&format!("{folder}/dist")));
+        if !workflow.contains("site-gen") || !names_folder {
+            steps.push(format!(
+                "Move `{}` away and run this command again, because that workflow does not build this site.",
+                displayed(&self.file)
+            ));
+        } else if !flags.is_empty() {
+            steps.push(format!(
+                "Complete the workflow by running `site-gen init {flags}` in the site's folder.\n  \
+                 This selects the source of site-gen itself, not your site's repository."
+            ));
+        }
+
+        let others = fs::read_dir(self.file.with_file_name("")).into_iter().flatten().flatten();
+        for other in others.map(|entry| entry.path()).filter(|other| *other != self.file) {
+            if fs::read_to_string(&other).is_ok_and(|text| text.contains("/deploy-pages@")) {
+                steps.push(format!("Keep only one workflow: `{}` also deploys to Pages.", displayed(other)));
+            }
+        }
+        steps.push(
+            "On GitHub, set Settings → Pages → Source to \"GitHub Actions\", and push to the default branch."
+                .to_owned(),
+        );
+        steps
+    }
+}
+
+/// Whether Git ignores `name` in `folder`. Outside a repository, or without Git, nothing is ignored.
+pub(super) fn is_ignored(folder: &Path, name: &str) -> bool {
+    let output = Command::new("git").args(["check-ignore", "--quiet", name]).current_dir(folder).output();
+    output.is_ok_and(|output| output.status.success())
+}
 
 /// The source from which the workflow installs the generator.
 #[derive(Debug, Args)]
@@ -38,7 +114,7 @@ impl Origin {
     }
 
     /// Returns the command-line flags needed to fill in the workflow's remaining variables.
-    pub(super) fn missing_flags(&self, workflow: &str) -> Vec<&'static str> {
+    fn missing_flags(&self, workflow: &str) -> Vec<&'static str> {
         let missing = self.settings().into_iter().filter(|(variable, ..)| workflow.contains(variable));
         missing.map(|(_, flag, _)| flag).collect()
     }

@@ -1,27 +1,23 @@
-# Publishes the site to GitHub Pages on every push to `main`.
+# Publishes the site to GitHub Pages on every push to the repository's default branch.
 # Before the first run, set Settings → Pages → Source to "GitHub Actions".
 name: Pages
 on:
   push:
-    branches: [main]
   workflow_dispatch:
-permissions:
-  contents: read
-  pages: write
-  id-token: write
 concurrency:
-  group: pages
+  group: pages-${{ github.ref }}
   cancel-in-progress: false
 env:
   # The version of site-gen that builds the site. To upgrade, change the revision to another commit or tag.
   SITE_GEN_REPOSITORY: ${{ vars.SITE_GEN_REPOSITORY }}
   SITE_GEN_REVISION: ${{ vars.SITE_GEN_REVISION }}
 jobs:
-  publish:
+  build:
+    if: github.event_name != 'push' || github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
     runs-on: ubuntu-latest
-    environment:
-      name: github-pages
-      url: ${{ steps.deployment.outputs.page_url }}
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v6
         with:
@@ -57,6 +53,7 @@ jobs:
             cargo install --locked --root ~/site-gen --git "$SITE_GEN_REPOSITORY" --rev "$SITE_GEN_REVISION" site-gen
           fi
       - name: Build
+        working-directory: .
         env:
           BASE_URL: ${{ steps.pages.outputs.base_url }}
         run: ~/site-gen/bin/site-gen build --base-url "$BASE_URL/"
@@ -65,5 +62,16 @@ jobs:
           path: dist
           # Otherwise `.well-known/` is left out.
           include-hidden-files: true
+  # This is a separate job, so that a failed deployment can be re-run without uploading the site again.
+  deploy:
+    needs: build
+    runs-on: ubuntu-latest
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
       - id: deployment
         uses: actions/deploy-pages@v5

@@ -8,6 +8,7 @@ use serde_json::Value;
 use super::files::{ConfigFile, Folder, Located};
 use super::settings::Settings;
 use crate::Diagnostic;
+use crate::base::path::displayed;
 use crate::site::hosts::{AZURE, HostFile, PAGES_WORKFLOW};
 use crate::site::project::{Project, Redirect};
 
@@ -40,7 +41,7 @@ pub(in crate::adapters) fn read(
     if site.root.path != site.folder.path {
         read_folder(&site.root, project, diagnostics);
     }
-    project.host_files.extend(pages_workflow(&site.root));
+    project.host_files.extend(pages_workflow(&site.root).or_else(|| workflow_above(&site.root)));
 }
 
 /// Returns the first workflow that deploys to GitHub Pages.
@@ -54,6 +55,15 @@ fn pages_workflow(root: &Folder<'_>) -> Option<HostFile> {
     let mut files =
         workflows.filter_map(|name| root.file_at(&root.join(&format!("{PAGES_WORKFLOW}/{name}"))));
     files.find(|file| file.text.lines().any(deploys)).map(|file| host_file(&file, PAGES_WORKFLOW, true))
+}
+
+/// Returns the workflow at the root of a repository that deploys the site in its subfolder `site`.
+fn workflow_above(site: &Folder<'_>) -> Option<HostFile> {
+    let path = site.path.canonicalize().ok()?;
+    let root = path.ancestors().find(|above| above.join(".git").exists()).filter(|root| *root != path)?;
+    let output = displayed(path.strip_prefix(root).ok()?.join("dist"));
+    pages_workflow(&Folder { path: root.to_owned(), files: site.files })
+        .filter(|file| file.text.contains(&output))
 }
 
 fn read_folder(folder: &Folder<'_>, project: &mut Project, diagnostics: &mut Vec<Diagnostic>) {
