@@ -18,11 +18,17 @@ fn build(site: &Project) -> String {
     String::from_utf8(output.stderr).unwrap()
 }
 
+/// Returns a command under which Git reads only the test's configuration.
+fn isolated(site: &Project, program: &str) -> Command {
+    site.write("../gitconfig", "[user]\nname = Ann\nemail = ann@example.org\n");
+    let mut command = Command::new(program);
+    command.env("GIT_CONFIG_GLOBAL", site.join("../gitconfig")).env("GIT_CONFIG_NOSYSTEM", "1");
+    command.env_remove("GIT_CONFIG_COUNT").env("XDG_CONFIG_HOME", site.join(".."));
+    command
+}
+
 fn git(site: &Project, folder: &str, line: &str) -> String {
-    let mut command = Command::new("git");
-    command.args(["-c", "user.name=Ann", "-c", "user.email=ann@example.org", "-c", "commit.gpgsign=false"]);
-    command.args(line.split(' '));
-    let output = command.current_dir(site.join(folder)).output().unwrap();
+    let output = isolated(site, "git").args(line.split(' ')).current_dir(site.join(folder)).output().unwrap();
     assert!(output.status.success(), "{line}: {output:?}");
     String::from_utf8(output.stdout).unwrap()
 }
@@ -113,4 +119,73 @@ fn the_marker_does_not_reveal_the_names_of_pages() {
     site.write("content/surprise.md", "---\nunlisted: true\n---\n# Party\n");
     build(&site);
     assert!(site.join("dist/surprise").exists() && !site.read("dist/.site-gen").contains("surprise"));
+}
+
+#[test]
+fn a_repositorys_settings_are_kept_and_other_hidden_files_get_advice_that_works() {
+    let site = site();
+    build(&site);
+    let kept = ["dist/.gitattributes", "dist/.gitlab-ci.yml", "dist/.github/workflows/deploy.yml"];
+    kept.iter().chain(&["dist/.domains", "dist/old/.htaccess"]).for_each(|name| site.write(name, "mine"));
+    let report = build(&site);
+    assert_contains(&report, &["removed `.domains`, `old/.htaccess` from", "`static/`"]);
+    assert!(!report.contains("content folder"), "{report}");
+    assert_eq!(kept.map(|name| site.read(name)), ["mine"; 3]);
+}
+
+#[cfg(unix)]
+#[test]
+fn the_output_folder_keeps_its_mode() {
+    use std::os::unix::fs::PermissionsExt as _;
+    let site = site();
+    fs::create_dir(site.join("dist")).unwrap();
+    fs::set_permissions(site.join("dist"), fs::Permissions::from_mode(0o2770)).unwrap();
+    let permissions = || fs::metadata(site.join("dist")).unwrap().permissions();
+    let before = permissions();
+    build(&site);
+    assert_eq!(permissions(), before);
+}
+
+/// Runs a script in the project, after making that a repository, and returns what it printed.
+#[cfg(unix)]
+fn in_repository(site: &Project, script: &str) -> String {
+    let start = "site-gen() { \"$PROGRAM\" \"$@\" --demos none; }
+        echo /dist >.gitignore; git init -q; git add .; git commit -qm Start";
+    let mut shell = isolated(site, "bash");
+    shell.env("PROGRAM", env!("CARGO_BIN_EXE_site-gen")).env("SITE_GEN_CACHE", "");
+    let output = shell.args(["-ec", &format!("{start}\n{script}")]).current_dir(site).output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8(output.stdout).unwrap()
+}
+
+#[cfg(unix)]
+#[test]
+fn a_terminal_in_a_checkout_stays_in_it() {
+    let script = "git init -q -b pages dist; cd dist; site-gen build --config ../site.toml
+        git branch --show-current; ls index.html";
+    assert_eq!(in_repository(&site(), script), "pages\nindex.html\n");
+}
+
+#[cfg(unix)]
+#[test]
+fn the_manuals_recipe_publishes_from_two_clones_and_never_publishes_a_rejected_preview() {
+    let manual = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/publishing.md")).unwrap();
+    let blocks = manual.split("```sh\n").skip(1).map(|block| block.split("```").next().unwrap());
+    let [create, check_out, publish] =
+        blocks.filter(|block| block.contains("gh-pages")).collect::<Vec<_>>()[..]
+    else {
+        panic!("the recipe has three steps")
+    };
+    let script = format!(
+        "publish() {{\n{publish}}}
+        git clone -q --bare . ../origin; git remote add origin \"$PWD/../origin\"; {create}{check_out} publish
+        git clone -q ../origin ../second; cd ../second; echo Second >>content/index.md; {check_out} publish
+        cd ../project; echo Third >>content/index.md; site-gen build; publish
+        echo '[Rejected](gone.md)' >>content/index.md; site-gen build; publish || echo Refused"
+    );
+    let site = site();
+    assert_contains(&in_repository(&site, &script), &["Refused"]);
+    let history = git(&site, "../origin", "log -p gh-pages -- index.md");
+    assert_contains(&history, &["+Second", "+Third"]);
+    assert!(!history.contains("Rejected"), "{history}");
 }

@@ -3,6 +3,7 @@
 //! Version control data and `CNAME` can't be rebuilt, so they are moved from the old site to the new one after a swap.
 //! Any other file is removed with the old site, because it could be a stale copy of a withdrawn page.
 
+use std::collections::BTreeSet;
 use std::ffi::OsStr;
 use std::fs;
 use std::io::{self, ErrorKind};
@@ -18,6 +19,10 @@ use crate::{Diagnostic, Error};
 const VERSION_CONTROL: [&str; 10] =
     [".git", ".hg", ".svn", ".jj", ".sl", ".bzr", ".pijul", "_darcs", ".fslckout", "_FOSSIL_"];
 
+/// The settings of a repository and of its host. They count as version control data, because a build can't publish them.
+const REPOSITORY_SETTINGS: [&str; 5] =
+    [".gitattributes", ".github", ".gitignore", ".gitlab-ci.yml", ".gitmodules"];
+
 /// The file that GitHub commits to a `gh-pages` branch when its owner sets a domain.
 pub(super) const DOMAIN: &str = "CNAME";
 
@@ -25,7 +30,12 @@ pub(super) const DOMAIN: &str = "CNAME";
 const NAMED_MAX: usize = 50;
 
 pub(super) fn is_version_control(name: &OsStr) -> bool {
-    VERSION_CONTROL.iter().any(|known| name == *known)
+    VERSION_CONTROL.iter().chain(&REPOSITORY_SETTINGS).any(|known| name == *known)
+}
+
+/// Whether a folder is the root of a working copy.
+pub(super) fn is_checkout(folder: &Path) -> bool {
+    VERSION_CONTROL.iter().any(|name| folder.join(name).exists())
 }
 
 /// If a `/`-separated path is or is inside version control data, returns the path of that data.
@@ -55,11 +65,20 @@ impl Removed {
             0 => String::new(),
             count => format!(" and {count} more"),
         };
-        let message = format!(
-            "removed {}{rest} from the output folder; to publish a file, put it in the content folder",
-            named.join(", ")
-        );
+        let advice = Vec::from_iter(BTreeSet::from_iter(self.names.iter().map(|name| advice(name))));
+        let message =
+            format!("removed {}{rest} from the output folder; {}", named.join(", "), advice.join("; "));
         (!named.is_empty()).then(|| Diagnostic::warning("lost-url", displayed(out), message).note())
+    }
+}
+
+/// Says how to get a removed file back into the site.
+fn advice(name: &str) -> &'static str {
+    let mut parts = name.trim_start_matches(".well-known/").split('/');
+    match parts.find(|part| part.starts_with('.')) {
+        None => "to publish a file, put it in the content folder",
+        Some(".htaccess") => "to publish `.htaccess`, put it in `static/` next to `site.toml`",
+        Some(_) => "copy a hidden file back after each build if you need it",
     }
 }
 

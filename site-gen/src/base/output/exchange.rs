@@ -1,7 +1,7 @@
 //! Swaps two files or folders: atomically where the system can, and otherwise by renames or entry by entry.
 
 use std::collections::BTreeSet;
-use std::ffi::OsStr;
+use std::ffi::{OsStr, OsString};
 use std::fs;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -34,11 +34,13 @@ pub(super) fn exchange_entries(
     exchange: fn(&Path, &Path) -> io::Result<()>,
     done: &mut Vec<(PathBuf, PathBuf)>,
 ) -> Result<(), Error> {
-    let names = |folder: &Path| -> Result<BTreeSet<_>, Error> {
+    let names = |folder: &Path| -> Result<BTreeSet<OsString>, Error> {
         let entries = fs::read_dir(folder).map_err(Error::io("read", folder))?;
         Ok(entries.filter_map(Result::ok).map(|entry| entry.file_name()).collect())
     };
+    // If the file system ignores case, an entry whose spelling has changed must not be swapped under both names.
     let mut all = names(old)?;
+    all.retain(|name| !new.join(name).exists());
     all.append(&mut names(new)?);
     let stays = |name: &OsStr| {
         name == MARKER || is_temporary(name) || is_version_control(name) && !new.join(name).exists()
@@ -89,15 +91,4 @@ pub(super) fn exchanged_at_once(one: &Path, other: &Path) -> bool {
 #[cfg(not(target_os = "linux"))]
 pub(super) fn exchanged_at_once(_one: &Path, _other: &Path) -> bool {
     false
-}
-
-/// Swaps the markers of two folders by rewriting them, so that neither folder is ever unmarked.
-pub(super) fn exchange_markers(new: &Path, old: &Path) -> Result<(), Error> {
-    let (new, old) = (new.join(MARKER), old.join(MARKER));
-    let exchange = || {
-        let (new_text, old_text) = (fs::read(&new)?, fs::read(&old)?);
-        fs::write(&new, old_text)?;
-        fs::write(&old, new_text)
-    };
-    exchange().map_err(Error::io("write", &old))
 }

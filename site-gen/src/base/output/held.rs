@@ -49,6 +49,8 @@ impl Held {
         let path = outer.path().join(SITE);
         let fill = || {
             fs::write(outer.path().join(".gitignore"), "*\n")?;
+            // A terminal can end up here with a replaced folder. Git must then fail, and not find the sources' repository.
+            fs::write(outer.path().join(".git"), "")?;
             fs::create_dir(&path)?;
             File::create(outer.path().join(LOCK))
         };

@@ -2,8 +2,9 @@
 //!
 //! The marker is uploaded with the site, so it holds hashes rather than names, which would reveal unlisted pages.
 
-use std::fs;
-use std::path::Path;
+use std::fs::{self, File};
+use std::io::{self, Read as _, Seek as _, Write as _};
+use std::path::{Path, PathBuf};
 
 use foldhash::HashSet;
 
@@ -40,6 +41,58 @@ impl Marker {
     /// Whether the build wrote the file `name` in `folder`.
     pub(super) fn lists(&self, folder: &Path, name: &str) -> bool {
         self.hashes.contains(&hash(folder, name))
+    }
+}
+
+/// The markers of two folders whose entries are being swapped.
+///
+/// Meanwhile, the output folder's marker lists the files of both sites, so that the build after an interruption
+/// recognizes all of them. It is also locked, so that two builds can't mix their sites.
+pub(super) struct MarkerExchange {
+    staged_path: PathBuf,
+    path: PathBuf,
+    file: File,
+    old_text: Vec<u8>,
+    new_text: Vec<u8>,
+}
+
+impl MarkerExchange {
+    pub(super) fn begin(staging: &Path, out: &Path) -> Result<Self, Error> {
+        let path = out.join(MARKER);
+        let begin = || -> io::Result<Self> {
+            let staged_path = staging.join(MARKER);
+            let new_text = fs::read(&staged_path)?;
+            let mut file = File::options().read(true).write(true).create(true).truncate(false).open(&path)?;
+            // Some file systems have no locks.
+            let _ = file.lock();
+
+            let mut old_text = Vec::new();
+            file.read_to_end(&mut old_text)?;
+            file.write_all(&new_text)?;
+            Ok(Self { staged_path, path: path.clone(), file, old_text, new_text })
+        };
+        begin().map_err(Error::io("write", &path))
+    }
+
+    /// Gives each folder the marker that the other had.
+    pub(super) fn finish(&self) -> Result<(), Error> {
+        self.write(&self.old_text, &self.new_text).map_err(Error::io("write", &self.path))
+    }
+
+    /// Restores both markers. This is best effort.
+    pub(super) fn undo(self) {
+        let _ = self.write(&self.new_text, &self.old_text);
+        if self.old_text.is_empty() {
+            let _ = fs::remove_file(&self.path);
+        }
+    }
+
+    fn write(&self, staged_text: &[u8], text: &[u8]) -> io::Result<()> {
+        let mut file = &self.file;
+        file.rewind()?;
+        file.write_all(text)?;
+        file.set_len(text.len() as u64)?;
+        fs::write(&self.staged_path, staged_text)
     }
 }
 

@@ -8,8 +8,9 @@
 //! A swap takes any version control data out of the output folder too. The folder that receives it is *reserved* until
 //! the data is back, so nothing removes that folder, and the next run finishes the move if this one is killed.
 //!
-//! Some folders can't be replaced, such as a mount point or a folder whose parent is read-only. In that case, the site
-//! is staged inside the output folder, and the entries are swapped one at a time.
+//! Some folders must stay the same folder: a checkout, because a terminal may be in it, and one whose permissions can't be
+//! copied. Once the whole site is staged, their entries are swapped one at a time. The same is done with a folder that
+//! can't be replaced, such as a mount point or a folder whose parent is read-only, but the site is staged inside it.
 
 mod added;
 mod exchange;
@@ -17,6 +18,8 @@ mod held;
 mod manifest;
 mod marker;
 mod memory;
+#[cfg(unix)]
+mod permissions;
 mod place;
 mod spare;
 mod staged;

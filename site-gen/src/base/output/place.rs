@@ -8,9 +8,9 @@ use walkdir::WalkDir;
 
 use super::MARKER;
 use super::added::{self, DOMAIN, Removed, is_version_control};
-use super::exchange::{exchange_entries, exchange_entry, exchange_markers, exchanged_at_once, is_immovable};
+use super::exchange::{exchange_entries, exchange_entry, exchanged_at_once, is_immovable};
 use super::held::{Held, NEW, OLD, Reservation, is_abandoned, is_temporary};
-use super::marker::Marker;
+use super::marker::{Marker, MarkerExchange};
 use crate::Error;
 
 /// An output location that is known to be safe to replace.
@@ -29,8 +29,10 @@ impl Place {
         let foreign = || Error::ForeignOutput { path: out.to_path_buf() };
         if folder.exists() {
             let mut entries = fs::read_dir(&folder).map_err(Error::io("read the output folder", out))?;
-            let is_kept =
-                |entry: fs::DirEntry| is_version_control(&entry.file_name()) || entry.file_name() == DOMAIN;
+            let is_kept = |entry: fs::DirEntry| {
+                let name = entry.file_name();
+                is_version_control(&name) || name == DOMAIN || is_temporary(&name)
+            };
             if !folder.join(MARKER).is_file() && !entries.all(|entry| entry.is_ok_and(is_kept)) {
                 return Err(foreign());
             }
@@ -75,7 +77,11 @@ impl Place {
     /// Swaps a staged site with the output folder, in whichever way is possible. Returns the folder that then holds
     /// the old site, and the added files that are left in it.
     pub(super) fn replace(&self, mut fresh: Held) -> Result<(Held, Removed), Error> {
-        if !fresh.is_in(&self.folder) {
+        if fresh.is_in(&self.folder) || self.must_stay(&fresh) {
+            if !self.can_move_to(&fresh) {
+                fresh = self.copy_within(&fresh)?;
+            }
+        } else {
             match self.keeping_added(&mut fresh, Self::exchange) {
                 Err(error) if self.folder.is_dir() && is_irreplaceable(&error) => {
                     fresh = self.copy_within(&fresh)?;
@@ -85,6 +91,25 @@ impl Place {
         }
         let removed = self.keeping_added(&mut fresh, Self::exchange_within)?;
         Ok((fresh, removed))
+    }
+
+    /// Whether the output folder must remain the same folder. A terminal in a checkout would follow it out of its
+    /// repository.
+    fn must_stay(
+        &self,
+        #[cfg_attr(not(unix), expect(unused_variables, reason = "only Unix compares it"))] fresh: &Held,
+    ) -> bool {
+        #[cfg(unix)]
+        if self.folder.exists() && !super::permissions::are_same(&self.folder, fresh.path()) {
+            return true;
+        }
+        added::is_checkout(&self.folder)
+    }
+
+    /// Whether entries can be renamed between the output folder and a staging folder, which a mount point prevents.
+    fn can_move_to(&self, fresh: &Held) -> bool {
+        let probe = tempfile::Builder::new().prefix(NEW).tempfile_in(&self.folder);
+        probe.is_ok_and(|probe| probe.persist(fresh.path().with_file_name("probe")).is_ok())
     }
 
     /// Runs `exchange`, and then returns the version control data and `CNAME` to the output folder, even if it failed.
@@ -122,14 +147,16 @@ impl Place {
 
     /// Moves a staged site into the output folder by swapping their entries one at a time, and rolls back on failure.
     pub(super) fn exchange_within(&self, fresh: &Held) -> Result<(), Error> {
+        let markers = MarkerExchange::begin(fresh.path(), &self.folder)?;
         let mut done = Vec::new();
         let exchanged = exchange_entries(fresh.path(), &self.folder, exchange_entry, &mut done)
-            .and_then(|()| exchange_markers(fresh.path(), &self.folder));
+            .and_then(|()| markers.finish());
         if exchanged.is_err() {
             for (one, other) in done.iter().rev() {
                 // Report the original error even if the rollback fails.
                 let _ = exchange_entry(one, other);
             }
+            markers.undo();
         }
         exchanged
     }

@@ -75,6 +75,8 @@ impl Staged {
                 fresh => (fresh.map_err(suggest_other_folder)?, Manifest::default()),
             },
         };
+        #[cfg(unix)]
+        super::permissions::copy(&place.folder, fresh.path());
         Ok(Self {
             out: out.to_path_buf(),
             place,

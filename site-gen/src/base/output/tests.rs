@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::exchange::{exchange_entries, exchange_entry};
 use super::held::{Held, NEW, OLD};
-use super::marker::Marker;
+use super::marker::{Marker, MarkerExchange};
 use super::place::suggest_other_folder;
 use super::*;
 
@@ -197,6 +197,21 @@ fn the_next_run_puts_back_what_a_killed_build_took_out() {
         assert_has_kept_files(&out);
         assert!(out.join("old.html").exists() != out.join("new.html").exists());
     }
+}
+
+#[test]
+fn the_next_build_repairs_a_checkout_whose_entries_were_partly_swapped() {
+    let around = tempfile::tempdir().unwrap();
+    let out = killed_after(around.path(), |place, fresh| {
+        let _markers = MarkerExchange::begin(fresh.path(), &place.folder).unwrap();
+        for name in ["CNAME", "new.html", "old"] {
+            exchange_entry(&fresh.path().join(name), &place.folder.join(name)).unwrap();
+        }
+    });
+    recover_eventually(&out).unwrap();
+    assert_eq!(output(&[("next.html", "")]).commit(&out).unwrap().removal, None);
+    assert_has_kept_files(&out);
+    assert_eq!(names(&out), [".git", MARKER, "CNAME", "next.html", "old"]);
 }
 
 #[test]
