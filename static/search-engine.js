@@ -51,6 +51,7 @@
   };
 
   const lower = (text) => [...text].map((letter) => letter.toLowerCase()).join('');
+  const unelided = (text) => text.replace(ELISION, (word) => ' '.repeat(word.length));
   const cut = (term) => (term.length > LONGEST_TERM ? [...term].slice(0, LONGEST_TERM).join('') : term);
 
   const pieceOf = (written) => {
@@ -82,8 +83,7 @@
   const compounds = (text) => {
     const { folded, places } = fold(text);
     const place = (at) => (places ? places[at] : at);
-    const unelided = folded.replace(ELISION, (word) => ' '.repeat(word.length));
-    return [...unelided.matchAll(COMPOUND)].flatMap((found) => {
+    return [...unelided(folded).matchAll(COMPOUND)].flatMap((found) => {
       if (PAIRED.test(found[0])) return pairs(found[0], found.index, place);
       const pieces = found[0].match(PIECES).map(pieceOf);
       const joins = pieces.length > 1 && pieces.length <= PIECES_IN_COMPOUND_MAX;
@@ -248,6 +248,79 @@
       ? length >= STEM_MIN[editKind(typed, term)]
       : isTyping && length >= STEM_MIN.other && isOneEditFrom(typed, term, true);
 
+  // ------------------------------------------------------------ questions
+
+  // For each language, the words that open a question, and the other words that say nothing about its topic. Rarity can't
+  // identify them, because "I" and "my" are rare in a manual.
+  const QUESTION_WORDS = {
+    de: ['wie was warum wann wo wer welche welcher welches kann muss gibt', 'ich man wir mein meine ist sind es der die das den ein eine einen'],
+    en: [
+      'how what whats why when where which who can could should would will do does did is are must i',
+      'me my we our you your someone it its this that there a an the any some to of in on at for from with about and or if whether as ' +
+        'am be was were has have need want get use used make work mean happen happens happened explain tell much actually really please',
+    ],
+    es: ['como que por cuando donde cual puedo', 'yo mi se es son el la los las un una de para'],
+    fr: ['comment pourquoi quand ou que quel quelle est puis', 'je on mon ma mes ce le la les un une des de faire'],
+    pt: ['como o que por quando onde qual posso', 'eu meu minha se e a os as um uma de para faco'],
+    ru: ['как что почему зачем когда где можно', 'я мне мы ли это такое нужно'],
+    uk: ['як що чому навіщо коли де чи', 'я мені ми це таке можна потрібно'],
+  };
+  // A shorter query, such as `where clause`, is more likely to name a keyword.
+  const QUESTION_MIN = 3;
+
+  /**
+   * Returns the words that only phrase a question. There are none if the query isn't a question, or has no other words.
+   * @param {string} query
+   * @param {string[]} languages
+   * @returns {Set<string>}
+   */
+  const fillersOf = (query, languages) => {
+    const words = compounds(query.replace(QUOTED, ' ')).map(({ pieces, joined }) => joined || pieces[0].term);
+    const lists = languages.map((language) => QUESTION_WORDS[language] ?? ['']);
+    const isQuestion = /\p{L}\s?\?\s*$/u.test(query) || lists.some(([openers]) => openers.split(' ').includes(words[0]));
+    if (!isQuestion || words.length < QUESTION_MIN) return new Set();
+
+    const fillers = new Set(lists.flat().flatMap((list) => list.split(' ')));
+    return terms(query).every((term) => fillers.has(term)) ? new Set() : fillers;
+  };
+
+  // ------------------------------------------------------------ phrases
+  // The index has no word positions, so a phrase is checked against the text of the sections that have all of its words.
+
+  const QUOTED = /["“”„«»「『][^"“”„«»」』]+["“”«»」』]/g;
+  const UNIT = new RegExp(`${PIECE}|${UNSPACED}`, 'gu');
+  // Sections are checked a batch at a time, until a batch's worth match or the maximum is reached.
+  const PHRASE_BATCH = 10;
+  const PHRASE_CHECKS_MAX = 100;
+
+  /**
+   * Splits text into words and unspaced characters, without case, accents or punctuation.
+   * @param {string} text
+   * @returns {{ term: string, start: number, end: number }[]}
+   */
+  const units = (text) => {
+    const { folded, places } = fold(text);
+    const place = (at) => (places ? places[at] : at);
+    return [...unelided(folded).matchAll(UNIT)].map(({ 0: unit, index }) => ({
+      term: lower(unit.replace(/['’]/g, '')),
+      start: place(index),
+      end: place(index + unit.length),
+    }));
+  };
+
+  /**
+   * Returns the places where a phrase occurs in a text.
+   * @param {string} text
+   * @param {string} phrase
+   * @returns {{ start: number, end: number }[]}
+   */
+  const occurrences = (text, phrase) => {
+    const sought = units(phrase);
+    return units(text).flatMap(({ start }, at, all) =>
+      sought.every(({ term }, offset) => all[at + offset]?.term === term) ? { start, end: all[at + sought.length - 1].end } : [],
+    );
+  };
+
   // ------------------------------------------------------------ files
 
   const LETTER_VALUES = new Map(
@@ -344,8 +417,11 @@
   const VARIANT = 0.85;
   const BEGINNING = 0.75;
   const MISSPELLED = 0.6;
-  // A section that lacks words loses more than their share.
-  const LACKING = 2;
+  // The exponents for the share of the query that a section holds, and for each word's weight in it. Keywords are all
+  // deliberate, so a section that lacks some loses more than their share. A question has incidental words, so a section
+  // that is about some of its words beats one that mentions them all.
+  const KEYWORDS = { coverage: 2, emphasis: 1 };
+  const QUESTION = { coverage: 0, emphasis: 2 };
   const BEGINNING_MIN = 2;
   const FUZZY_MIN = 4;
   // What the pieces of a compound are worth beside it.
@@ -357,8 +433,10 @@
   const TITLE_WORDS = [Infinity, 1, 2, 4];
   // A word of less rarity, in more than about four of ten sections, isn't marked.
   const COMMON = 0.9;
-  // The factor for a section that isn't in the reader's language. It still outranks one that lacks half of the query.
+  // The factor for a section that isn't in the reader's language. It still outranks one that lacks half of the keywords.
   const OTHER_LANGUAGE = 0.2;
+  // The rarity given to a question's filler words: enough to prefer a heading that asks the same question.
+  const FILLER = 0.6;
 
   const lastAtOrBefore = (list, key) => list.findLast(([first]) => first <= key)?.[1] ?? list[0][1];
 
@@ -480,11 +558,13 @@
     }
 
     // The words to look for. A compound that the book knows counts as a word, its pieces as a hint; else its pieces do.
-    async wanted(query) {
+    async wanted(query, fillers) {
       const found = compounds(query);
-      const isTyping = !/[\s,.;:!?)\]}"]$/.test(query);
+      const isTyping = !/[\s,.;:!?)\]}"“”«»」』]$/.test(query);
       const words = await Promise.all(
         found.flatMap(({ pieces, joined }, at) => {
+          const [{ term: first }] = pieces;
+          if (!joined && fillers.has(first)) return this.exact(first, 1).then((matches) => ({ matches, share: FILLER, isFiller: true }));
           const typing = isTyping && at === found.length - 1;
           const whole = joined ? this.matches(joined, typing) : Promise.resolve([]);
           const each = pieces.map(async ({ term }, place) => {
@@ -508,11 +588,58 @@
     // What the book says about a query:
     //   results     [{ section, score }], best first
     //   groups      [{ words, rarity }] for each word that was matched, with the terms that matched it
-    //   words       a set of all terms to mark: those of rare words, if there are any
+    //   words       a set of all terms to mark: those of rare words, if there are any, and phrases in their quotation marks
     //   misspelled  [{ typed, words }] where nothing is spelled as it was typed
-    //   unknown     words that match nothing
+    //   unknown     words, or a phrase, that match nothing
     async find(query) {
-      const wanted = await this.wanted(query);
+      const words = await this.wanted(query, fillersOf(query, this.grammars));
+      const wanted = words.filter(({ isFiller }) => !isFiller);
+      const found = this.rank(wanted, words.filter(({ isFiller }) => isFiller));
+      const phrases = (query.match(QUOTED) ?? []).filter((phrase) => units(phrase).length > 0);
+      if (phrases.length === 0 || found.results.length === 0) return found;
+
+      // A section must match the rest of the query too, because a pasted error message may quote an arbitrary name.
+      const quoted = new Set(phrases.flatMap(terms));
+      const isQuoted = ({ typed }) => quoted.has(typed);
+      const most = Math.max(...found.results.map(({ held }) => held));
+      const required = wanted.filter(isQuoted).map(({ matches }) => this.weigh(matches.filter(({ worth }) => worth === 1)).sections);
+      const candidates = found.results.filter(({ section, held }) => held === most && required.every((sections) => sections.has(section)));
+      const { confirmed, unchecked } = await this.checkPhrases(candidates, phrases);
+
+      const rest = this.rank(wanted.filter((word) => !isQuoted(word)), []);
+      if (confirmed.length > 0) {
+        const groups = [...rest.groups, { words: phrases, rarity: most }];
+        return { ...rest, results: [...confirmed, ...unchecked], groups, words: new Set([...rest.words, ...phrases]) };
+      }
+      const isAbsent = unchecked.length === 0 && phrases[0] === query.trim() && found.unknown.length + found.misspelled.length === 0;
+      return isAbsent ? { ...found, unknown: [phrases[0].slice(1, -1)] } : found;
+    }
+
+    /**
+     * Reads the best results' text. Returns those that contain every phrase, and those that weren't read.
+     * @param {{ section: number }[]} results
+     * @param {string[]} phrases
+     */
+    async checkPhrases(results, phrases) {
+      const hasPhrases = async ({ section }) => {
+        const lines = [(await this.place(section)).heading, ...(await this.text(section))];
+        return phrases.every((phrase) => lines.some((line) => occurrences(line, phrase).length > 0));
+      };
+
+      const confirmed = [];
+      let checked = 0;
+      while (checked < Math.min(results.length, PHRASE_CHECKS_MAX) && confirmed.length < PHRASE_BATCH) {
+        const batch = results.slice(checked, checked + PHRASE_BATCH);
+        const verdicts = await Promise.all(batch.map(hasPhrases));
+        confirmed.push(...batch.filter((_, at) => verdicts[at]));
+        checked += batch.length;
+      }
+      return { confirmed, unchecked: results.slice(checked) };
+    }
+
+    // Answers as `find` does, from the index alone. Fillers only reorder the sections that the other words match.
+    rank(wanted, fillers) {
+      const { coverage, emphasis } = fillers.length > 0 ? QUESTION : KEYWORDS;
       const scores = new Map();
       const groups = [];
       let all = 0;
@@ -526,16 +653,24 @@
             score.titled += share * rarity;
             score.covered += 1 / titles.get(section);
           }
-          score.sum += share * rarity * weight * this.languageFactor(section);
+          score.sum += share * rarity * weight ** emphasis;
           score.held += share * rarity;
           scores.set(section, score);
         }
       }
+
+      for (const { matches, share } of fillers) {
+        for (const [section, weight] of this.weigh(matches).sections) {
+          if (scores.has(section)) scores.get(section).sum += share * weight ** emphasis;
+        }
+      }
+      for (const [section, score] of scores) score.sum *= this.languageFactor(section);
+
       const most = Math.max(...groups.map(({ rarity }) => rarity));
       const told = groups.filter(({ rarity }) => rarity >= Math.min(COMMON, most));
       const absent = wanted.filter(({ isMisspelled }) => isMisspelled);
       return {
-        results: ranked(scores, all),
+        results: ranked(scores, all, coverage),
         groups,
         words: new Set(told.flatMap(({ words, character }) => character ?? words)),
         misspelled: absent
@@ -581,11 +716,11 @@
   const topicFactor = ({ titled, covered }, all) => (titled > 0.99 * all ? 1 + TOPIC * Math.min(1, covered) : 1);
 
   // Best first; sections that hold little of what the best hold are left out.
-  const ranked = (scores, all) => {
+  const ranked = (scores, all, coverage) => {
     const most = Math.max(...[...scores.values()].map(({ held }) => held));
     return [...scores]
       .filter(([, { held }]) => held >= most * HELD_MIN)
-      .map(([section, score]) => ({ section, score: score.sum * (score.held / all) ** LACKING * topicFactor(score, all) }))
+      .map(([section, score]) => ({ section, held: score.held, score: score.sum * (score.held / all) ** coverage * topicFactor(score, all) }))
       .sort((one, other) => other.score - one.score || one.section - other.section);
   };
 
@@ -593,8 +728,9 @@
   const nearestFirst = (matches) =>
     [...matches]
       .sort((one, other) => other.list.sections.length * other.worth - one.list.sections.length * one.worth)
-      .slice(0, 2)
-      .map(({ term }) => term);
+      .map(({ term }) => term)
+      .filter((term, at, all) => all.indexOf(term) === at)
+      .slice(0, 2);
 
   // The parts of a compound that match: all of it, or single characters of a pair.
   const matched = (compound, words) => {
@@ -609,7 +745,8 @@
   const marks = (text, words) => {
     const places = [];
     const symbols = [...text.matchAll(OPERATOR)].filter(([term]) => words.has(term)).map(({ 0: term, index }) => ({ start: index, end: index + term.length }));
-    const found = [...compounds(text).flatMap((compound) => matched(compound, words)), ...symbols];
+    const phrases = [...words].filter((word) => word.match(QUOTED)).flatMap((phrase) => occurrences(text, phrase));
+    const found = [...compounds(text).flatMap((compound) => matched(compound, words)), ...symbols, ...phrases];
     for (const { start, end } of found.sort((one, other) => one.start - other.start)) {
       const last = places.at(-1);
       if (last && (start <= last.end || /^\s$/.test(text.slice(last.end, start)))) last.end = Math.max(last.end, end);

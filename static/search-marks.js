@@ -7,6 +7,8 @@
   const NOT_INDEXED = 'nav, [hidden], .exercise-hint, .exercise-solution';
   const CLOSED = 'details:not([open]) > :not(summary), .tabs > :not(:checked) + label + .tab';
   const BLOCK = 'h1, h2, h3, h4, h5, h6, p, li, tr, dt, dd, pre, summary, div, main';
+  const SEPARATOR = '\n';
+  const HOLD_FRAMES = 15;
   const main = document.querySelector('main');
   let bar = null;
   let marks = [];
@@ -44,9 +46,9 @@
   };
 
   // From the back, so that places in front stay true.
-  const markText = (text, wanted) => {
-    const found = bookSearch.marks(text.data, wanted).reverse();
+  const markText = (text, found) => {
     return found
+      .reverse()
       .map(({ start, end }) => {
         text.splitText(end);
         const mark = document.createElement('mark');
@@ -57,6 +59,22 @@
         return mark;
       })
       .reverse();
+  };
+
+  /**
+   * Marks the page's text as a whole, because a phrase can continue into a link or emphasis.
+   * @param {Set<string>} wanted
+   */
+  const markPage = (wanted) => {
+    const texts = textsOf(main);
+    const places = bookSearch.marks(texts.map(({ data }) => data).join(SEPARATOR), wanted);
+    let offset = 0;
+    return texts.flatMap((text) => {
+      const overlapping = places.filter(({ start, end }) => end > offset && start < offset + text.length);
+      const found = overlapping.map(({ start, end }) => ({ start: Math.max(0, start - offset), end: Math.min(text.length, end - offset) }));
+      offset += text.length + SEPARATOR.length;
+      return text.data.trim() ? markText(text, found) : [];
+    });
   };
 
   const follows = (element, other) => element.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING;
@@ -86,11 +104,13 @@
   /**
    * Returns the mark whose block has the most words of the query. Among equals, it prefers rare words, then visible text.
    * @param {HTMLElement[]} candidates
+   * @param {string[]} words The terms and phrases that were marked.
    * @returns {HTMLElement | undefined}
    */
-  const bestOf = (candidates) => {
+  const bestOf = (candidates, words) => {
+    const sought = new Set(words.flatMap(bookSearch.terms));
     const blockOf = (mark) => mark.closest(BLOCK);
-    const stemsOf = (mark) => bookSearch.terms(mark.textContent).map(bookSearch.stem);
+    const stemsOf = (mark) => bookSearch.terms(mark.textContent).filter((term) => sought.has(term)).map(bookSearch.stem);
     const counts = new Map();
     const blocks = new Map();
     for (const mark of candidates) {
@@ -122,12 +142,34 @@
     mark.scrollIntoView({ block: fits ? 'nearest' : 'center', behavior: 'instant' });
   };
 
+  /**
+   * Keeps a mark in view while the browser scrolls to the URL's fragment, which it does smoothly, and again once the page
+   * has loaded. Stops as soon as the reader does anything.
+   * @param {HTMLElement} mark
+   * @param {Element | null} heading
+   */
+  const holdInView = (mark, heading) => {
+    let isReleased = false;
+    for (const type of ['keydown', 'pointerdown', 'wheel']) {
+      addEventListener(type, () => (isReleased = true), { capture: true, once: true, passive: true });
+    }
+
+    const hold = async () => {
+      for (let frame = 0; frame < HOLD_FRAMES && !isReleased && mark === marks[at]; frame += 1) {
+        bringIntoView(mark, heading);
+        await new Promise(requestAnimationFrame);
+      }
+    };
+    hold();
+    addEventListener('load', hold);
+  };
+
   // Selects the best mark of the section at this anchor.
-  const arrive = (anchor, isVisited) => {
+  const arrive = ({ anchor, words, isVisited }) => {
     const heading = anchor ? document.getElementById(anchor) : null;
-    const best = bestOf(marksUnder(heading));
+    const best = bestOf(marksUnder(heading), words);
     go(marks.indexOf(best ?? marks.find((mark) => heading && follows(heading, mark)) ?? marks[0]));
-    if (best && !isVisited) bringIntoView(best, heading);
+    if (best && !isVisited) holdInView(best, heading);
   };
 
   const button = (label, path, act) => {
@@ -167,7 +209,7 @@
 
   // Marks { words, query, anchor }; what was marked before is cleared.
   bookSearch.mark = (result) => {
-    const { words, query, anchor, isVisited } = result;
+    const { words, query } = result;
     try {
       // After a reload or Back, the words are marked again, but the reader's scroll position is kept.
       sessionStorage.setItem('search-marks', JSON.stringify({ ...result, isVisited: true }));
@@ -176,10 +218,9 @@
     }
 
     clear();
-    const wanted = new Set(words);
-    for (const text of textsOf(main)) marks.push(...markText(text, wanted));
+    marks = markPage(new Set(words));
     if (marks.length === 0) return;
     showBar(query);
-    arrive(anchor, isVisited);
+    arrive(result);
   };
 })();

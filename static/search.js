@@ -40,10 +40,8 @@
   // ------------------------------------------------------------ excerpts
 
   // How much of what was asked a text says: each word once, rare ones more.
-  const says = (text, groups) => {
-    const terms = new Set([...bookSearch.terms(text), ...bookSearch.operators(text)]);
-    return groups.reduce((sum, { words, rarity }) => sum + (words.some((word) => terms.has(word)) ? rarity : 0), 0);
-  };
+  const says = (text, groups) =>
+    groups.reduce((sum, { words, rarity }) => sum + (bookSearch.marks(text, new Set(words)).length > 0 ? rarity : 0), 0);
 
   // The beginning of a long line moved to where its words are.
   const windowed = (text, words) => {
@@ -195,7 +193,7 @@
       said.push(element('p', '', word('No results for “{typed}”. Showing “{words}” instead.', { typed, words: words.join('”, “') })));
     }
     for (const typed of unknown) {
-      const nearest = await book.nearest(typed);
+      const nearest = typed.includes(' ') ? null : await book.nearest(typed);
       if (!nearest && results.length === 0) continue;
       const line = element('p', '', results.length === 0 && unknown.length === 1 ? '' : word('No page contains “{typed}”.', { typed }));
       if (nearest) line.append(` ${word('Did you mean')} `, tryInstead(typed, nearest), '?');
