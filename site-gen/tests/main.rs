@@ -18,6 +18,7 @@ mod init;
 mod layouts;
 mod markdown_syntax;
 mod new_demo;
+mod notes_folder;
 mod packs;
 mod plain_markdown;
 pub mod project;
