@@ -11,6 +11,7 @@ pub mod diagram;
 pub(crate) mod embed;
 mod exercise;
 pub mod highlight;
+mod image_backdrop;
 mod image_size;
 pub(crate) mod markdown;
 #[cfg_attr(not(feature = "mermaid"), path = "mermaid/disabled.rs")]

@@ -137,7 +137,10 @@ impl Shared<'_> {
                 Target::Page { page, anchor } => {
                     parts.add(self.navigation.name(*page)).add(format!("{anchor:?}"));
                 }
-                other => drop(parts.add(format!("{other:?}{:?}", super::image_size::of(site, other)))),
+                other => {
+                    parts.add(format!("{other:?}{:?}", super::image_size::of(site, other)));
+                    parts.add([u8::from(super::image_backdrop::has_dark_colors(site, other))]);
+                }
             }
         }
         parts.key()

@@ -1,0 +1,46 @@
+//! Selects the images that stay transparent in the dark color scheme. The style sheet gives the others a light backdrop.
+
+use memchr::memmem;
+
+use super::body::Sheet;
+use crate::site::{Site, Target};
+
+/// Returns the attribute that removes the backdrop of the image with the link `index`, or an empty string.
+pub(super) fn attribute(sheet: Sheet<'_>, index: usize, alternative: &str) -> &'static str {
+    let Sheet { site, page, document, .. } = sheet;
+    let destination = document.links[index].destination.as_str();
+    let (path, fragment) = destination.split_once('#').unwrap_or((destination, ""));
+
+    let is_above_title = || {
+        page.is_index()
+            && document.links.iter().position(|link| link.is_image) == Some(index)
+            && document.has_logo_above_title()
+    };
+    let is_transparent = match fragment {
+        "backdrop" => false,
+        "no-backdrop" => true,
+        _ => {
+            is_named_logo(path, alternative)
+                || is_above_title()
+                || page.targets.get(index).is_some_and(|target| has_dark_colors(site, target))
+        }
+    };
+    if is_transparent { " data-no-backdrop" } else { "" }
+}
+
+/// Whether "logo" is a word of the file's name, or the last word of the alternative text.
+fn is_named_logo(path: &str, alternative: &str) -> bool {
+    let name = path.rsplit('/').next().unwrap_or(path);
+    let words = name.split(|character: char| !character.is_alphabetic());
+    words.chain(alternative.rsplit([' ', '-']).next()).any(|word| word.eq_ignore_ascii_case("logo"))
+}
+
+/// Whether a link's target is an SVG file that has its own colors for the dark color scheme.
+pub(super) fn has_dark_colors(site: &Site, target: &Target) -> bool {
+    let Target::File(url) = target else { return false };
+    let svg = site.files.get(url).filter(|_| url.to_ascii_lowercase().ends_with(".svg"));
+    let contains = |text: &str| svg.is_some_and(|svg| memmem::find(svg, text.as_bytes()).is_some());
+
+    // `light-dark()` has no effect unless `color-scheme` allows both.
+    contains("prefers-color-scheme") || contains("light-dark(") && contains("light dark")
+}
