@@ -2,8 +2,8 @@
 
 use super::Writer;
 use crate::markdown::{LINK_CLASS, Link, Piece, Value};
-use crate::render::image_size;
 use crate::render::text::escaped;
+use crate::render::{image_backdrop, image_size};
 use crate::site::{AnchorState, Target, relative_url};
 
 enum Url {
@@ -44,6 +44,7 @@ impl Writer<'_> {
         let class = scheme.map_or(String::new(), |scheme| format!(" class=\"{scheme}\""));
         let scheme = scheme.map_or(String::new(), |scheme| format!(" {scheme}"));
         let title = if title.is_empty() { String::new() } else { format!(" title=\"{}\"", escaped(title)) };
+        let backdrop = image_backdrop::attribute(self.sheet, index, alternative);
         let alternative = escaped(alternative);
         let size =
             self.sheet.page.targets.get(index).and_then(|target| image_size::of(self.sheet.site, target));
@@ -51,7 +52,7 @@ impl Writer<'_> {
         self.inline(match self.url(index) {
             Url::Inside(url) | Url::Outside(url) => {
                 format!(
-                    "<img{class} src=\"{}\" alt=\"{alternative}\"{title}{attributes}{size} loading=\"lazy\">",
+                    "<img{class} src=\"{}\" alt=\"{alternative}\"{title}{attributes}{size} loading=\"lazy\"{backdrop}>",
                     escaped(&url)
                 )
             }
