@@ -197,6 +197,29 @@ globalThis.bookSay = (english, values = {}) => {
     if (box.scrollWidth > box.clientWidth) box.tabIndex = 0;
   }
 
+  // frame/zoom.js lets readers enlarge a picture that is scaled down or cut off. It is loaded when the page first has one.
+  let zoomFiles = document.currentScript.dataset.zoom?.split(' ');
+  const markReduced = ({ target: box }) => {
+    const svg = box.querySelector('svg');
+    const { width } = (svg ?? box).getBoundingClientRect();
+    // Diagrams are normally drawn at 90% or more.
+    const fullWidth = svg ? svg.viewBox.baseVal.width * 0.85 : Math.max(box.naturalWidth, Number(box.getAttribute('width')) || 0);
+    const isIcon = width < 48;
+    const isReduced = !isIcon && (width + 1 < fullWidth || box.scrollWidth > box.clientWidth);
+    (svg ?? box).toggleAttribute('data-reduced', isReduced);
+    if (!isReduced || !zoomFiles) return;
+    const [src, href] = zoomFiles;
+    zoomFiles = null;
+    document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href }));
+    document.head.append(Object.assign(document.createElement('script'), { src }));
+  };
+  const sizes = new ResizeObserver((entries) => entries.forEach(markReduced));
+  for (const box of all('.prose :is(img:not([usemap]), .diagram-scroll)')) {
+    if (box.closest('a, button, label, summary, [data-choice], [class*="cards"], .hero, .widget')) continue;
+    sizes.observe(box);
+    box.addEventListener('load', markReduced);
+  }
+
   // Left and right turn the page, unless they mean something where the reader is.
   // Who has clicked into a demo or an answer is still there, though a drawing or a text takes no focus.
   const OWN_KEYS = 'input, textarea, select, details, dialog, [contenteditable], .demo, .exercise, [tabindex="0"], :popover-open';

@@ -1,0 +1,124 @@
+// Opens an image or a diagram in a dialog that fills the window. site.js marks the pictures with `data-reduced`.
+(() => {
+  /** @typedef {HTMLImageElement | SVGSVGElement} Picture */
+
+  const ZOOM_STEP = 1.5;
+  /** The space around a picture that fits the window, in pixels. */
+  const MARGIN = 16;
+
+  /** @type {(english: string) => string} */
+  const translate = Reflect.get(globalThis, 'bookSay');
+
+  /**
+   * Makes a picture act as a button for as long as it is scaled down.
+   * @param {Element} picture
+   */
+  function updateRole(picture) {
+    const isReduced = picture.hasAttribute('data-reduced');
+    /** @type {(name: string, value: string | false) => void} */
+    const set = (name, value) => (value ? picture.setAttribute(name, value) : picture.removeAttribute(name));
+    set('tabindex', isReduced && '0');
+    // On iOS, a tap is a click only if the element has a listener.
+    picture.addEventListener('click', activate);
+
+    // A button would hide a diagram's links from screen readers.
+    if (picture.querySelector('a')) return;
+    const isImage = picture instanceof HTMLImageElement;
+    set('role', isReduced ? 'button' : !isImage && 'img');
+    set('aria-haspopup', isReduced && 'dialog');
+    if (isImage && !picture.alt) set('aria-label', isReduced && translate('Zoom in'));
+  }
+
+  /**
+   * Returns a copy of a picture that looks the same outside the text.
+   * @param {Picture} picture
+   */
+  function copyOf(picture) {
+    if (picture instanceof HTMLImageElement) {
+      const image = Object.assign(new Image(), { src: picture.currentSrc || picture.src, alt: picture.alt });
+      image.style.backgroundColor = getComputedStyle(picture).backgroundColor;
+      return image;
+    }
+
+    const diagram = /** @type {SVGSVGElement} */ (picture.cloneNode(true));
+    diagram.removeAttribute('data-reduced');
+    updateRole(diagram);
+    return diagram;
+  }
+
+  /**
+   * @param {string} label in English
+   * @param {string} path of the icon
+   * @param {() => void} onClick
+   */
+  function iconButton(label, path, onClick) {
+    const button = Object.assign(document.createElement('button'), { className: 'icon-button', title: translate(label) });
+    button.innerHTML = `<svg viewBox="0 0 24 24" aria-hidden="true"><path d="${path}"/></svg>`;
+    button.addEventListener('click', onClick);
+    return button;
+  }
+
+  /**
+   * Returns the widths at which a picture can be shown in the dialog.
+   * @param {Picture} picture
+   * @param {Element} view the dialog's scrolling area
+   */
+  function widthsOf(picture, view) {
+    const { width, height } = picture.getBoundingClientRect();
+    const fitted = Math.min(view.clientWidth - 2 * MARGIN, ((view.clientHeight - 2 * MARGIN) * width) / height);
+    const full = picture instanceof HTMLImageElement
+      ? Math.max(picture.naturalWidth, Number(picture.getAttribute('width')) || 0)
+      : picture.viewBox.baseVal.width * 1.25;
+
+    // On a phone, a picture that fits the window is no larger than it was in the text.
+    const initial = Math.min(full, fitted > 1.2 * width ? fitted : 2 * width);
+    return { min: Math.min(fitted, initial), initial, max: 2 * full };
+  }
+
+  /** @param {Picture} picture */
+  function open(picture) {
+    const copy = copyOf(picture);
+    const view = Object.assign(document.createElement('div'), { className: picture.closest('.diagram')?.className ?? '', tabIndex: 0 });
+    const dialog = Object.assign(document.createElement('dialog'), { className: 'image-zoom' });
+    const toolbar = document.createElement('p');
+    dialog.setAttribute('aria-label', translate('Enlarged image'));
+    view.append(copy);
+    dialog.append(view, toolbar);
+    document.body.append(dialog);
+    dialog.showModal();
+
+    const { min, initial, max } = widthsOf(picture, view);
+    let width = initial;
+    /** Scales the picture around the center of the window. */
+    const zoom = (/** @type {number} */ factor) => {
+      const x = (view.scrollLeft + view.clientWidth / 2) / view.scrollWidth;
+      const y = (view.scrollTop + view.clientHeight / 2) / view.scrollHeight;
+      width = Math.max(min, Math.min(max, width * factor));
+      copy.style.width = `${width}px`;
+      view.scrollTo(x * view.scrollWidth - view.clientWidth / 2, y * view.scrollHeight - view.clientHeight / 2);
+    };
+    copy.style.width = `${width}px`;
+
+    toolbar.append(
+      iconButton('Zoom out', 'M5 12h14', () => zoom(1 / ZOOM_STEP)),
+      iconButton('Zoom in', 'M5 12h14M12 5v14', () => zoom(ZOOM_STEP)),
+      iconButton('Close', 'M6 6l12 12M18 6L6 18', () => dialog.close()),
+    );
+    view.addEventListener('click', () => dialog.close());
+    dialog.addEventListener('close', () => dialog.remove());
+  }
+
+  /** @param {Event} event */
+  function activate(event) {
+    const picture = event.target instanceof Element && event.target.closest('a, [data-reduced]');
+    if (event.defaultPrevented || !(picture instanceof HTMLImageElement || picture instanceof SVGSVGElement)) return;
+    event.preventDefault();
+    open(picture);
+  }
+
+  addEventListener('keydown', (event) => ['Enter', ' '].includes(event.key) && activate(event));
+
+  document.querySelectorAll('[data-reduced]').forEach(updateRole);
+  new MutationObserver((changes) => changes.forEach(({ target }) => updateRole(/** @type {Element} */ (target))))
+    .observe(document.body, { subtree: true, attributeFilter: ['data-reduced'] });
+})();
