@@ -22,7 +22,22 @@ function hashCode(code) {
   return (hash >>> 0).toString(36);
 }
 
+/** Whether the browser refuses to store anything. */
+function isStorageBlocked() {
+  const key = `${STORAGE_KEY}:probe`;
+  try {
+    localStorage.setItem(key, "");
+    localStorage.removeItem(key);
+    return false;
+  } catch {
+    return true;
+  }
+}
+
 class CodeStore {
+  #onChangeElsewhere;
+  /** Whether storage is blocked, or the last change could not be stored. */
+  hasFailed = isStorageBlocked();
   #name;
   #starter;
   #previous;
@@ -32,20 +47,18 @@ class CodeStore {
   /**
    * @param {string} name
    * @param {string} starter the code to start from
-   * @param {() => void} onChangeElsewhere called when another tab may have changed the code
+   * @param {() => void} onChangeElsewhere called when another tab or a progress file may have changed the code
    * @param {string} [previous] the previous stage of a series, whose code is used until this stage has its own
    */
   constructor(name, starter, onChangeElsewhere, previous) {
     this.#previous = previous;
     this.#name = name;
     this.#starter = starter;
+    this.#onChangeElsewhere = onChangeElsewhere;
+    // progress.js calls `exportTo` and `importFrom`.
+    Object.assign(globalThis, { bookCodeStores: [...(Reflect.get(globalThis, "bookCodeStores") ?? []), this] });
     addEventListener("storage", ({ key }) => (key === STORAGE_KEY || key === null) && onChangeElsewhere());
     addEventListener("pageshow", ({ persisted }) => persisted && onChangeElsewhere());
-  }
-
-  /** Whether the last change could not be stored. */
-  get hasFailed() {
-    return this.#unsaved !== null;
   }
 
   /** Whether the reader has code neither for this exercise nor for the previous stage. */
@@ -86,6 +99,18 @@ class CodeStore {
     } catch {
       this.#unsaved = saved;
     }
+    this.hasFailed = this.#unsaved !== null;
+  }
+
+  /** @param {Record<string, SavedCode>} exercises receives the reader's code, even if it could not be stored */
+  exportTo(exercises) {
+    if (this.#unsaved ?? this.#readAll()[this.#name]) exercises[this.#name] = this.read();
+  }
+
+  /** @param {Record<string, SavedCode>} exercises the reader's code, merged with that of a progress file */
+  importFrom(exercises) {
+    if (exercises[this.#name]) this.write(exercises[this.#name]);
+    this.#onChangeElsewhere();
   }
 
   /**

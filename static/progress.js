@@ -282,7 +282,9 @@
 
   // ---- quiz: the reader opens the answer and says how it went
 
-  const questions = all('.question[data-question]').filter((question) => question.querySelector('details'));
+  // A page that joins chapters loads this script only for its exercises.
+  const isOwn = (element) => !element.closest('.whole-page');
+  const questions = all('.question[data-question]').filter(isOwn).filter((question) => question.querySelector('details'));
   const choices = { right: word('I got it right'), wrong: word('I got it wrong') };
   const resets = new Map();
   for (const question of questions) {
@@ -347,7 +349,7 @@
 
   // ---- tasks
 
-  const tasks = all('.task > input[type="checkbox"], .task input[id^="_task-"]');
+  const tasks = all('.task > input[type="checkbox"], .task input[id^="_task-"]').filter(isOwn);
   const given = new Map(tasks.map((box) => [box, box.defaultChecked]));
   const tallies = all('.family-exercise').map((section) => {
     const own = tasks.filter((box) => section.contains(box));
@@ -455,9 +457,17 @@
 
   // ---- save to a file, load from it, clear
 
-  const tools = document.getElementById('_progress');
-  if (tools) {
+  // The editors on this page may hold code that could not be stored.
+  const editors = () => globalThis.bookCodeStores ?? [];
+  const loadWithEditors = () => {
+    const data = load();
+    for (const store of editors()) store.exportTo(data.exercises);
+    return data;
+  };
+  for (const tools of [document.getElementById('_progress'), ...all('[data-backup]')].filter(Boolean)) {
+    const isBesideExercise = 'backup' in tools.dataset;
     tools.hidden = false;
+    tools.dataset.ready = '';
     const get = (name) => tools.querySelector(`[data-do="${name}"]`);
     const answer = tools.querySelector('[role="status"]');
     const what = ({ pages, missions, answers, exercises }) => {
@@ -465,23 +475,24 @@
       const sum = (size) => kept.reduce((total, each) => total + size(each), 0);
       const ticked = sum(({ tasks: own }) => Object.values(own).filter(Boolean).length);
       const solved = Object.values(missions).join(' ').split(' ').filter(Boolean).length;
+      const part = (text, count, showsZero) => (count || showsZero ? word(text, { count }) : []);
       return [
-        word('{count} module done|{count} modules done', { count: sum(({ done }) => Number(done)) }),
-        word('{count} answer|{count} answers', { count: sum(({ marks }) => entries(marks).length) + entries(answers).length }),
-        word('{count} task|{count} tasks', { count: ticked }),
-        ...(solved ? [word('{count} mission|{count} missions', { count: solved })] : []),
-        ...(entries(exercises).length ? [word('{count} exercise|{count} exercises', { count: entries(exercises).length })] : []),
-      ].join(', ');
+        part('{count} module done|{count} modules done', sum(({ done }) => Number(done)), !isBesideExercise),
+        part('{count} answer|{count} answers', sum(({ marks }) => entries(marks).length) + entries(answers).length, !isBesideExercise),
+        part('{count} task|{count} tasks', ticked, !isBesideExercise),
+        part('{count} mission|{count} missions', solved),
+        part('{count} exercise|{count} exercises', entries(exercises).length, isBesideExercise),
+      ].flat().join(', ');
     };
 
     get('export').addEventListener('click', () => {
-      const file = new Blob([JSON.stringify({ format: 'book-progress', version: 2, book, ...load() }, null, 2)], { type: 'application/json' });
+      const file = new Blob([JSON.stringify({ format: 'book-progress', version: 2, book, ...loadWithEditors() }, null, 2)], { type: 'application/json' });
       const link = make('a', '');
       link.href = URL.createObjectURL(file);
       link.download = `${book.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-')}-progress.json`;
       link.click();
       setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-      answer.textContent = word('Saved as {file}: {what}.', { file: link.download, what: what(load()) });
+      answer.textContent = word('Saved as {file}: {what}.', { file: link.download, what: what(loadWithEditors()) });
     });
 
     const file = tools.querySelector('input[type="file"]');
@@ -502,7 +513,7 @@
         answer.textContent = word('“{file}” is from another book, “{book}”. Nothing was changed.', { file: chosen.name, book: found.book });
       } else {
         const news = migrate(clean(found));
-        const data = load();
+        const data = loadWithEditors();
         for (const [address, { done, marks, tasks: ticked }] of Object.entries(news.pages)) {
           const old = page(data, address);
           data.pages[address] = { done: old.done || done, marks: { ...old.marks, ...marks }, tasks: { ...old.tasks, ...ticked } };
@@ -517,11 +528,13 @@
         }
         data.last ??= news.last;
         save(data, true);
+        for (const store of editors()) store.importFrom(data.exercises);
         show(data);
         answer.textContent = word('Added to your progress: {what}.', { what: what(news) });
       }
     });
 
+    if (isBesideExercise) continue;
     const dialog = tools.querySelector('dialog');
     get('ask').addEventListener('click', () => {
       dialog.querySelector('p').textContent = word('This deletes {what}. You can’t undo this without a saved file.', { what: what(load()) });

@@ -72,7 +72,7 @@ pub(super) fn html(sheet: Sheet<'_>, fence: &ExerciseFence, id: &str) -> String 
          {stages}<p class=\"exercise-title\">{title}</p>\n{starter}\
          <p class=\"exercise-static\">{notice}</p>\n\
          <div class=\"exercise-model\" hidden>{model}</div>\n</section>\n\
-         <div class=\"exercise-help\">\n{hints}{solution}</div>\n",
+         <div class=\"exercise-help\">\n{hints}{solution}</div>\n{backup}",
         id = escaped(id),
         name = exercise.id,
         title = escaped(&exercise.title),
@@ -82,6 +82,25 @@ pub(super) fn html(sheet: Sheet<'_>, fence: &ExerciseFence, id: &str) -> String 
         notice = word("Editing and running this code requires JavaScript."),
         model = escaped_text(&exercise.model),
         solution = solution.unwrap_or_default(),
+        backup = backup(sheet),
+    )
+}
+
+/// Renders the buttons that save the reader's work to a file and load it again. `progress.js` connects them.
+fn backup(sheet: Sheet<'_>) -> String {
+    let word = |english| escaped(say(sheet.words, english));
+    format!(
+        "<div class=\"exercise-backup\" data-backup>\n<p>{reason}</p>\n\
+         <button class=\"exercise-button\" type=\"button\" data-do=\"export\">{save}</button>\n\
+         <button class=\"exercise-button\" type=\"button\" data-do=\"import\">{load}</button>\n\
+         <input type=\"file\" accept=\".json,application/json\" aria-label=\"{file}\" hidden>\n\
+         <p role=\"status\"></p>\n</div>\n",
+        reason = word(
+            "Your code is stored only in this browser, which may delete it. Safari does so after seven days without a visit."
+        ),
+        save = word("Save to a file"),
+        load = word("Load from a file"),
+        file = word("Progress file"),
     )
 }
 
