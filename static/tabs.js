@@ -65,7 +65,9 @@
     }
   };
 
-  const groups = [...document.querySelectorAll('.tabs[data-link]')];
+  // A page that joins chapters includes this script once for each. The first one takes all groups.
+  const groups = [...document.querySelectorAll('.tabs[data-link]:not([data-ready])')];
+  for (const group of groups) group.toggleAttribute('data-ready');
   /** @param {Element} group */
   const keyOf = (group) => group.getAttribute('data-link') ?? '';
 

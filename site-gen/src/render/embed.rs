@@ -150,6 +150,7 @@ pub(crate) fn export(live: &LiveDemos, mut theme: Theme) -> Result<Output, Vec<D
         bundle: Some(&live.bundle),
         cache: &Cache::default(),
         has_modules: false,
+        printables: &super::printable::Printables::new(),
         tokens: &tokens_of(&theme, None),
         tables: &theme.words,
     };

@@ -21,6 +21,7 @@ mod navigation;
 mod outline;
 mod page;
 mod playground;
+mod printable;
 mod ranges;
 pub(crate) mod search;
 mod sidebar;
@@ -60,7 +61,7 @@ use playground::Playground;
 use templates::Templates;
 use tokens::Tokens;
 
-/// The template for a whole track on one page. It is compiled only if `one_page` is enabled, so a theme otherwise
+/// The template for a track or a site on one page. It is compiled only if `one_page` is enabled, so a theme otherwise
 /// doesn't need the blocks that this template fills.
 const SINGLE_PAGE_TEMPLATE: &str = "whole.html";
 
@@ -101,8 +102,10 @@ pub(crate) fn render(
     let playgrounds = Playground::all(site, config);
     let navigation = Navigation::new(site, config, &theme.words, &playgrounds);
     let tokens = tokens_of(theme, None);
+    let (printables, unprinted) = printable::plan(site, config);
     let shared = Shared {
         site,
+        printables: &printables,
         has_modules: site.pages.iter().any(|page| page.kind == PageKind::Module),
         config,
         assets: &assets,
@@ -152,7 +155,7 @@ pub(crate) fn render(
     // Free the syntax highlighter's caches to make room for building the search index.
     highlight::clear_line_caches();
     let mut mistakes = mistakes(rendered);
-    mistakes.content.extend(taken);
+    mistakes.content.extend(taken.into_iter().chain(unprinted));
     mistakes
 }
 
@@ -185,7 +188,7 @@ fn add_files(site: &Site, output: &mut Output) -> Vec<Diagnostic> {
     taken
 }
 
-/// Renders the generated pages: single-page tracks, the 404 page and standalone demos.
+/// Renders the generated pages: printable pages, the 404 page and standalone demos.
 fn generated_pages(
     shared: &Shared<'_>,
     embedded: &[Demo],
@@ -197,13 +200,14 @@ fn generated_pages(
     let add = |url: &str, template: &str, context: tera::Context, language: &str| {
         templates.render(template, &context, language).map(|html| destination.add(url, html.into()))
     };
-    let wholes = parallel::map(site.pages.iter().enumerate(), |(index, track)| {
-        let url = shared.whole_url(track).filter(|_| theme.templates.contains_key(SINGLE_PAGE_TEMPLATE))?;
-        Some(guarded(track.file(), || {
-            add(&url, SINGLE_PAGE_TEMPLATE, shared.whole(index, &url), site.language(track))
-        }))
+    let printables =
+        shared.printables.values().filter(|_| theme.templates.contains_key(SINGLE_PAGE_TEMPLATE));
+    let mut rendered = parallel::map(printables, |printable| {
+        let index = &site.pages[printable.index];
+        guarded(index.file(), || {
+            add(&printable.url, SINGLE_PAGE_TEMPLATE, shared.whole(printable), site.language(index))
+        })
     });
-    let mut rendered: Vec<_> = wholes.into_iter().flatten().collect();
     if theme.templates.contains_key("404.html") && !site.files.contains_key("404.html") {
         rendered.push(Ok(add("404.html", "404.html", shared.not_found(), &config.language)));
     }

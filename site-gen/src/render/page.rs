@@ -6,7 +6,7 @@ mod home;
 mod listing;
 mod moved_content;
 mod playground;
-mod whole_track;
+mod whole;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -21,6 +21,7 @@ use super::assets::{AssetUrls, NOT_FOUND_SHEET};
 use super::body::{Sheet, original_anchors};
 use super::navigation::Navigation;
 use super::outline;
+use super::printable::{self, Printables};
 use super::text::escaped;
 use super::tokens::Tokens;
 use super::{bidi, demo, markdown, sidebar, site_files};
@@ -62,6 +63,8 @@ pub(super) struct Shared<'a> {
     pub(super) cache: &'a Cache,
     /// Whether the site has any modules for a reader to complete.
     pub(super) has_modules: bool,
+    /// The pages that `one_page` adds.
+    pub(super) printables: &'a Printables<'a>,
     /// The design tokens that the style sheet declares.
     pub(super) tokens: &'a Tokens,
     /// The translations of the user interface strings, by language.
@@ -115,10 +118,11 @@ impl Shared<'_> {
         let site = self.site;
         let page = &site.pages[index];
         let mut parts = Parts::default();
-        parts
-            .add(surroundings)
-            .add(self.navigation.key(site, page, index))
-            .add(format!("{card:?}{:?}", self.whole_url(page)));
+        parts.add(surroundings).add(self.navigation.key(site, page, index)).add(format!(
+            "{card:?}{:?}{:?}",
+            self.whole_track_url(page),
+            self.whole_site_url(page)
+        ));
         parts.add(page.document.as_ref().map_or([0; 32], |document| document.key));
         parts.add(self.navigation.beside(&page.folder)).add(format!("{:?}", self.children(page)));
         parts.add(site.last_updated(page).unwrap_or_default());
@@ -152,7 +156,7 @@ impl Shared<'_> {
         let page = &self.site.pages[index];
         let mut context = self.any(&page.url, &page.root(), self.site.language(page));
         let body = self.body(page);
-        context.insert_value("page", self.page_values(page, card, &body));
+        context.insert_value("page", Value::from(self.page_values(page, card, &body)));
         self.insert_frame(&mut context, page, index, &body);
         context.insert("languages", &self.translations(page));
         let link = |index: PageIndex| self.neighbor(page, index);
@@ -165,8 +169,7 @@ impl Shared<'_> {
         context.insert("next", &next);
         context.insert("children", &self.children(page));
         context.insert("questions", &self.offers(page));
-        let whole = self.whole_url(page).map(|url| relative_url(&page.url, &url));
-        context.insert("whole", &whole);
+        context.insert("whole", &self.whole_track_url(page));
         context
     }
 
@@ -181,11 +184,8 @@ impl Shared<'_> {
 
     /// Returns the modules of a track with their documents, in reading order.
     fn modules(&self, track: &Page) -> impl Iterator<Item = (&Page, &Document)> {
-        let folder = self.site.folders.get(&track.folder).filter(|_| track.kind == PageKind::Track);
-        let pages =
-            folder.into_iter().flat_map(|folder| &folder.children).map(|index| &self.site.pages[*index]);
-        pages
-            .filter(move |page| page.kind == PageKind::Module && self.site.may_quote(track, page))
+        printable::modules(self.site, track)
+            .map(|index| &self.site.pages[index])
             .filter_map(|page| Some((page, page.document.as_deref()?)))
     }
 
@@ -332,14 +332,20 @@ impl Shared<'_> {
         context
     }
 
+    /// Returns the pieces of a page's body that the site's layout shows.
+    fn pieces(&self, page: &Page, document: &Document) -> Vec<Piece> {
+        let mut pieces = document.pieces();
+        if self.config.frame.layout == PageLayout::Reference && page.kind != PageKind::Module {
+            pieces.retain(|piece| !matches!(piece, Piece::Structure(mark) if mark.is_for_course()));
+        }
+        pieces
+    }
+
     /// Renders the HTML that appears below a page's title and metadata.
     fn body(&self, page: &Page) -> String {
         let document = page.document.as_deref();
         let text = document.map(|document| {
-            let mut pieces = document.pieces();
-            if self.config.frame.layout == PageLayout::Reference && page.kind != PageKind::Module {
-                pieces.retain(|piece| !matches!(piece, Piece::Structure(mark) if mark.is_for_course()));
-            }
+            let pieces = self.pieces(page, document);
             let pieces = if frame::is_home(self.config, page) { home::decorated(&pieces) } else { pieces };
             self.sheet(page, document).html(&pieces)
         });
@@ -352,7 +358,7 @@ impl Shared<'_> {
         html + &self.moved_content(page)
     }
 
-    fn page_values(&self, page: &Page, card: Option<&str>, html: &str) -> Value {
+    fn page_values(&self, page: &Page, card: Option<&str>, html: &str) -> Fields {
         let card = card.and_then(|file| site_files::published(self.config, file));
         let document = page.document.as_deref();
         let pieces = |pieces: &[Piece]| {
@@ -381,7 +387,7 @@ impl Shared<'_> {
         let original = original.map(|index| &self.site.pages[index]);
         let canonical = site_files::canonical(self.config, original.unwrap_or(page));
         let extra = document.map(|document| &document.front_matter.extra);
-        object(vec![
+        Fields::from([
             ("title", Value::from(page.title.as_str())),
             ("heading", Value::from(heading)),
             ("title_html", Value::safe_string(&title_html)),
@@ -510,6 +516,9 @@ impl Shared<'_> {
         offers
     }
 }
+
+/// The fields of a template object.
+type Fields = BTreeMap<&'static str, Value>;
 
 /// Builds a template object from named values.
 fn object(parts: Vec<(&'static str, Value)>) -> Value {

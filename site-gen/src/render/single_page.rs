@@ -1,4 +1,4 @@
-//! A whole track on one page: its modules in sequence, with unique ids and links that stay on the page.
+//! Moves the HTML of a page into a printable page, with unique ids and links that stay on the page.
 
 use foldhash::HashMap;
 use percent_encoding::percent_decode_str;
@@ -74,7 +74,18 @@ impl Move<'_> {
             name if ID_REFERENCE_ATTRIBUTES.contains(&name) => {
                 value.split_whitespace().map(|id| self.id(id)).collect::<Vec<_>>().join(" ")
             }
-            "href" | "src" | "xlink:href" | "data-next" => self.url(value),
+            "href" | "src" | "xlink:href" | "poster" | "data-next" => self.url(value),
+            "srcset" if !value.contains("data:") => {
+                let sources = value.split(',').map(str::trim).map(|source| {
+                    let (url, size) = source.split_at(source.find(' ').unwrap_or(source.len()));
+                    self.url(url) + size
+                });
+                sources.collect::<Vec<_>>().join(", ")
+            }
+            // Radio buttons with the same name would form one group across chapters.
+            "name" if value.starts_with("_tabs-") => self.id(value),
+            // Some browsers don't print a lazy image that the reader hasn't scrolled to.
+            "loading" => "eager".to_owned(),
             _ => value.replace("url(#", &format!("url(#{}-", self.prefix)),
         }
     }

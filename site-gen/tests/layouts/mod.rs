@@ -3,6 +3,7 @@
 mod front_matter;
 mod navigation;
 mod pages;
+mod printable;
 
 use serde_json::Value;
 

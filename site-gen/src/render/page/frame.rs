@@ -35,6 +35,8 @@ struct FrameValues<'a> {
     has_logo: bool,
     has_sidebar: bool,
     has_outline: bool,
+    /// The URL of the whole site on one page.
+    print_url: Option<String>,
     announcement: Option<Announcement<'a>>,
     versions: Option<Versions<'a>>,
 }
@@ -88,6 +90,7 @@ impl Shared<'_> {
                 && page.document.as_ref().is_some_and(|document| document.has_logo_above_title()),
             has_sidebar: has_sidebar(config, page),
             has_outline: !(is_home || is_reference && hides_outline(page)),
+            print_url: self.whole_site_url(page),
             announcement: frame.announcement.as_ref().map(|it| Announcement {
                 text: crate::base::words::say(self.tables.of(language), &it.text),
                 url: site.menus.announcement.as_ref().map(|link| self.menu_url(link, page)),

@@ -50,7 +50,7 @@ impl Shared<'_> {
         context.insert("cards", &cards.collect::<Vec<_>>());
         let body = templates.render("playground.html", &context, &page.language)?;
 
-        context.insert_value("page", self.page_values(&page, None, &body));
+        context.insert_value("page", Value::from(self.page_values(&page, None, &body)));
         context.insert("languages", &self.playground_translations(&page));
         context.insert("breadcrumbs", &[self.link(&page, playground.home_page)]);
         for absent in ["previous", "next", "whole"] {

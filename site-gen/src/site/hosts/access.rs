@@ -9,7 +9,7 @@ use super::attachments::declares_public;
 use super::rules::{DENIED, HostRules, ListKey, as_folder, request_paths};
 use crate::site::config::Config;
 use crate::site::source::{Theme, is_built_in};
-use crate::site::{Page, SEARCH_INDEX, Site};
+use crate::site::{Page, SEARCH_INDEX, Site, join};
 use crate::{Diagnostic, Severity};
 
 pub(super) const RULE: &str = "access-rule";
@@ -25,6 +25,8 @@ pub(super) type Audiences<'a> = BTreeMap<&'a str, usize>;
 pub(in crate::site) struct Restrictions {
     /// For the URL of each such page, the hashes of the audiences that it needs.
     pages: BTreeMap<String, BTreeSet<[u8; 32]>>,
+    /// For a folder, the URLs of the pages whose access rules don't cover the folder's printable page.
+    unprintable: BTreeMap<String, BTreeSet<String>>,
 }
 
 /// The access rules that the owner has not chosen to ignore.
@@ -83,6 +85,16 @@ impl Site {
             .is_none_or(|needed| pages.get(&page.url).is_some_and(|own| own.is_superset(needed)))
     }
 
+    /// Returns the URL of the printable page that `one_page` adds to a track's folder or a language's root folder.
+    pub(crate) fn printable_url(folder: &str) -> String {
+        join(folder, "all/index.html")
+    }
+
+    /// Whether the access rules of `page` also cover the printable page of `folder`.
+    pub(crate) fn may_print(&self, folder: &str, page: &Page) -> bool {
+        self.restrictions.unprintable.get(folder).is_none_or(|pages| !pages.contains(&page.url))
+    }
+
     /// Records the restricted pages, and returns an error for each page or asset that is outside its rules.
     pub(super) fn restrict_access(
         &mut self,
@@ -100,6 +112,12 @@ impl Site {
         for (index, (page, needed)) in
             self.pages.iter().zip(&needs).enumerate().filter(|(_, (_, it))| !it.is_empty())
         {
+            for folder in [page.folder.clone(), self.home(&page.folder).to_owned()] {
+                if config.one_page && access.gap(&Self::printable_url(&folder), needed).is_some() {
+                    self.restrictions.unprintable.entry(folder).or_default().insert(page.url.clone());
+                }
+            }
+
             let copy =
                 (config.markdown_copies && page.document.is_some()).then(|| page.url.replace(".html", ".md"));
             let spellings =

@@ -1,0 +1,134 @@
+//! The page that shows a whole track or a whole site, for printing.
+
+use foldhash::HashMap;
+use tera::{Context, Value};
+
+use super::{Shared, has_demo, has_formula, object};
+use crate::base::language;
+use crate::markdown::Document;
+use crate::render::body::{Sheet, original_anchors};
+use crate::render::outline::{self, Entry};
+use crate::render::printable::{Printable, Scope};
+use crate::render::single_page::Move;
+use crate::site::{Page, PageKind, relative_url};
+
+impl Shared<'_> {
+    /// Returns the link from a track's index to its printable page, if it has one.
+    pub(super) fn whole_track_url(&self, page: &Page) -> Option<String> {
+        let printable = self.printables.get(page.folder.as_str())?;
+        (printable.scope == Scope::Track && page.is_index()).then(|| relative_url(&page.url, &printable.url))
+    }
+
+    /// Returns the link from any other page to the printable page of its language, if there is one.
+    pub(super) fn whole_site_url(&self, page: &Page) -> Option<String> {
+        let Printable { url, scope, .. } = self.printables.get(self.site.home(&page.folder))?;
+        (*scope == Scope::Site && page.url != *url).then(|| relative_url(&page.url, url))
+    }
+
+    /// Returns the template context of a printable page.
+    #[must_use]
+    pub(in crate::render) fn whole(&self, printable: &Printable) -> Context {
+        let url = printable.url.as_str();
+        let pages = printable.chapters.iter().map(|(number, index)| (number, &self.site.pages[*index]));
+        let prefixes: HashMap<&str, String> =
+            pages.clone().map(|(number, page)| (page.url.as_str(), format!("c{number}"))).collect();
+
+        // The demo style sheet is linked only once, in the first chapter that contains a demo.
+        let mut demo_style = self.demo_style();
+        let mut contents = Vec::new();
+        let mut chapters = Vec::new();
+        let mut body = String::new();
+        for (page, document) in pages.filter_map(|(_, page)| Some((page, page.document.as_deref()?))) {
+            let moved =
+                Move { from: &page.url, to: url, prefix: &prefixes[page.url.as_str()], prefixes: &prefixes };
+            let sheet =
+                Sheet { demo_style: demo_style.take_if(|_| has_demo(page)), ..self.sheet(page, document) };
+            let html = moved.html(&(sheet.html(&self.pieces(page, document)) + &self.moved_content(page)));
+            chapters.push(self.chapter(page, document, &moved, &html));
+            contents.push(self.chapter_outline(page, document, &moved));
+            body += &html;
+        }
+
+        let mut context = self.cover(printable, &contents, &body);
+        context.insert_value("chapters", Value::from(chapters));
+        context
+    }
+
+    /// Returns the variables that every page has, which a site's own `base.html` may use.
+    fn cover(&self, printable: &Printable, contents: &[Entry], body: &str) -> Context {
+        let index = &self.site.pages[printable.index];
+        let is_track = printable.scope == Scope::Track;
+        let page = Page {
+            url: printable.url.clone(),
+            title: if is_track { index.title.clone() } else { self.config.title.clone() },
+            kind: PageKind::Page,
+            document: None,
+            ..index.clone()
+        };
+
+        let any =
+            |has: fn(&Page) -> bool| printable.chapters.iter().any(|(_, it)| has(&self.site.pages[*it]));
+        let mut values = self.page_values(&page, None, "");
+        values.extend([
+            ("description", Value::from(if is_track { self.description(index) } else { String::new() })),
+            ("key", Value::from(page.url.as_str())),
+            ("canonical", Value::none()),
+            ("toc", Value::from_serializable(&contents)),
+            ("kind", Value::from("whole")),
+            ("has_demo", Value::from(any(has_demo))),
+            ("has_formula", Value::from(any(has_formula))),
+            ("has_exercise", Value::from(any(has_exercise))),
+        ]);
+
+        let mut context = self.any(&page.url, &page.root(), self.site.language(index));
+        context.insert_value("page", Value::from(values));
+        context.insert("is_track", &is_track);
+        for name in ["languages", "children", "questions"] {
+            context.insert_value(name, Value::from(Vec::<Value>::new()));
+        }
+        for name in ["previous", "next", "whole"] {
+            context.insert_value(name, Value::none());
+        }
+        let above = self.site.ancestors(index).into_iter().chain([printable.index]);
+        context.insert("breadcrumbs", &Vec::from_iter(above.map(|index| self.link(&page, index))));
+        self.insert_frame(&mut context, &page, printable.index, body);
+        context
+    }
+
+    /// Returns an entry of the template variable `chapters`.
+    fn chapter(&self, page: &Page, document: &Document, moved: &Move<'_>, html: &str) -> Value {
+        let title_id = &document.title_id;
+        let title = document.headings.iter().position(|heading| heading.id == *title_id);
+        let anchors = title.map(|title| original_anchors(document, title)).unwrap_or_default();
+        let groups = self.site.breadcrumbs(page).into_iter().skip(1).map(|(_, label)| Value::from(label));
+        object(vec![
+            ("id", Value::from(moved.prefix)),
+            ("title", Value::from(page.title.as_str())),
+            ("title_id", Value::from(if title_id.is_empty() { String::new() } else { moved.id(title_id) })),
+            ("anchors", Value::safe_string(&moved.html(&anchors))),
+            ("groups", Value::from(Vec::from_iter(groups))),
+            ("language", Value::from(page.language.as_str())),
+            ("direction", Value::from(language::direction(&page.language).unwrap_or("ltr"))),
+            ("metadata", Value::from(self.metadata(page, |html| moved.html(html)))),
+            ("minutes", Value::from(page.minutes())),
+            ("html", Value::safe_string(html)),
+        ])
+    }
+
+    /// Returns a chapter's entry in the table of contents, with its second-level headings.
+    fn chapter_outline(&self, page: &Page, document: &Document, moved: &Move<'_>) -> Entry {
+        let mut children = outline::outline(document, self.config, &page.language);
+        children.retain(|entry| entry.level == 2);
+        for entry in &mut children {
+            entry.id = moved.id(&entry.id);
+            entry.children.clear();
+        }
+        Entry { level: 1, text: page.title.clone(), id: moved.prefix.to_owned(), children }
+    }
+}
+
+fn has_exercise(page: &Page) -> bool {
+    page.document
+        .as_ref()
+        .is_some_and(|document| document.fences.iter().any(|fence| fence.exercise.is_some()))
+}

@@ -1,0 +1,85 @@
+//! The printable page that `one_page` adds to a site.
+
+use crate::built::{Built, assert_contains, assert_lacks};
+use crate::project::Project;
+
+const ALL: &str = "all/index.html";
+
+fn site(files: &[(&str, &str)]) -> Built {
+    let book = [
+        ("site.toml", "one_page = true\nlanguage = 'en'"),
+        ("content/README.md", "# Relay\n\n[Setup](setup.md) [Steps](usage.md#steps)\n"),
+        ("content/setup.md", "# Setup\n\n## Steps\n\nUnpack it.\n"),
+        ("content/usage.md", "# Usage\n\n## Steps\n\nSend it.\n"),
+    ];
+    Project::of(&[&book[..], files].concat()).built()
+}
+
+#[test]
+fn an_ordinary_book_is_joined_in_the_order_of_its_summary_with_internal_links() {
+    let summary = "- [Relay](README.md)\n- [Usage](usage.md)\n- [Setup](setup.md)\n";
+    let site = site(&[("content/SUMMARY.md", summary)]).passing_strict();
+
+    let (before, after) = site.text(ALL).split_once("id=\"c3\"").unwrap();
+    assert_contains(
+        before,
+        &["<li><a href=\"#c3\">Setup", "href=\"#c2-steps\"", "id=\"c2-steps\"", "Send it."],
+    );
+    assert_contains(after, &["id=\"c3-steps\"", "Unpack it."]);
+    assert_contains(site.text("usage/index.html"), &["href=\"../all/index.html\">Printable version"]);
+}
+
+#[test]
+fn private_pages_are_omitted_from_a_site_and_from_a_track() {
+    let secret = "content/track/module-2-b.md";
+    let protect = |paths: &[&str]| paths.join("\n  Basic-Auth: a:b\n") + "\n  Basic-Auth: a:b\n";
+    for file in [
+        (secret, "---\nsearch: false\n---\n# B\n\nzzsecret"),
+        (secret, "---\ndraft: true\n---\n# B\n\nzzsecret"),
+        ("static/_headers", &protect(&["/track/module-2-b/*"])),
+        // These rules cover the search index, but not the printable pages.
+        ("static/_headers", &protect(&["/track/module-2-b/*", "/assets/*", "/llms.txt", "/llms-full.txt"])),
+    ] {
+        let site = site(&[
+            ("content/track/module-1-a.md", "# A\n\nzzpublic"),
+            (secret, "# B\n\nzzsecret"),
+            ("content/track/module-3-c.md", "# C"),
+            file,
+        ]);
+        for url in [ALL, "track/all/index.html"] {
+            assert_contains(site.text(url), &["zzpublic"]);
+            assert_lacks(site.text(url), &["zzsecret"]);
+        }
+    }
+}
+
+#[test]
+fn an_authors_page_or_alias_keeps_the_url_and_gets_a_note() {
+    for file in [("content/all.md", "# Mine"), ("content/mine.md", "---\naliases: [/all/]\n---\n# Mine")] {
+        let site = site(&[file]);
+        assert_lacks(site.text(ALL), &["Unpack it."]);
+        assert_lacks(site.text("index.html"), &["Printable version"]);
+        assert_eq!(site.problem("no printable page").severity, site_gen::Severity::Note);
+    }
+}
+
+#[test]
+fn each_language_has_its_own_page() {
+    let site = site(&[("content/setup.de.md", "# Aufbau\n\nAuspacken.")]);
+    assert_lacks(site.text(ALL), &["Auspacken."]);
+    assert_contains(site.text("de/all/index.html"), &["Auspacken.", "Send it.", "id=\"c1\" lang=\"en\""]);
+    assert_lacks(site.text("de/all/index.html"), &["Unpack it."]);
+}
+
+#[test]
+fn tabs_and_media_still_work_after_they_are_moved() {
+    let text = "=== \"A\"\n\n    One.\n\n<picture><source srcset=\"p.png 2x\"><img src=\"p.png\" alt=\"P\"></picture>\n";
+    let site = site(&[("content/README.md", text), ("content/p.png", "")]);
+    assert_contains(site.text(ALL), &["name=\"c1-_tabs-1\"", "srcset=\"../p.png 2x\"", "loading=\"eager\""]);
+}
+
+#[test]
+fn a_sites_own_template_can_use_the_variables_of_other_pages() {
+    let head = "<meta name=\"own\" content=\"{{ page.language }} {{ languages | length }}\">";
+    assert_contains(site(&[("templates/head.html", head)]).text(ALL), &["content=\"en 0\""]);
+}
