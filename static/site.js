@@ -4,7 +4,7 @@
 // What a script says, in the language of the page. Values fill `{name}`; of forms parted by `|`, `count` takes its own.
 globalThis.bookSay = (english, values = {}) => {
   const forms = (globalThis.bookWords?.[english] ?? english).split('|');
-  const rule = forms[1] && new Intl.PluralRules(document.documentElement.lang).select(values.count);
+  const rule = forms[1] && new Intl.PluralRules(document.documentElement.lang.replaceAll('_', '-')).select(values.count);
   const form = forms[{ one: 0, few: 1 }[rule] ?? forms.length - 1];
   return form.replace(/\{(\w+)\}/g, (_, name) => values[name]);
 };
@@ -139,7 +139,7 @@ globalThis.bookSay = (english, values = {}) => {
       if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
       try {
         await copy(anchor.href);
-        anchor.dataset.done = '';
+        anchor.dataset.done = word('Copied');
         say(word('Link copied'));
         setTimeout(() => delete anchor.dataset.done, 1600);
       } catch {

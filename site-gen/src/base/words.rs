@@ -7,6 +7,8 @@
 mod aliases;
 
 use std::collections::BTreeMap;
+use std::fmt;
+use std::sync::OnceLock;
 
 use self::aliases::ALIASES;
 
@@ -15,7 +17,25 @@ pub type Words = BTreeMap<String, String>;
 
 /// All translation tables, by language.
 #[derive(Debug, Clone, Default)]
-pub struct Tables(BTreeMap<String, Words>);
+pub struct Tables(BTreeMap<String, Table>);
+
+/// The translations for one language tag.
+#[derive(Clone, Default)]
+struct Table {
+    /// The text of the built-in file. It is parsed only if the site uses the language.
+    built_in: &'static str,
+    /// The site's own strings.
+    own: Words,
+    /// The result of [`Tables::of`].
+    merged: OnceLock<Words>,
+}
+
+/// Cache keys include this output, so it must not depend on whether the table has been used.
+impl fmt::Debug for Table {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{} {:?}", blake3::hash(self.built_in.as_bytes()), self.own)
+    }
+}
 
 static ENGLISH: Words = Words::new();
 
@@ -31,18 +51,59 @@ impl Tables {
                 words.entry((*current).to_owned()).or_insert(translation);
             }
         }
-        self.0.entry(language.to_lowercase()).or_default().append(&mut words);
+        self.edit(language).own.append(&mut words);
         Ok(())
     }
 
-    /// Returns the translations for a language tag, such as `uk` or `pt-BR`. Falls back to the primary language, and
-    /// then to English.
+    /// Adds a built-in table, which must be valid.
+    pub(crate) fn add_built_in(&mut self, language: &str, text: &'static str) {
+        self.edit(language).built_in = text;
+    }
+
+    fn edit(&mut self, language: &str) -> &mut Table {
+        for table in self.0.values_mut() {
+            table.merged.take();
+        }
+        self.0.entry(normalized(language)).or_default()
+    }
+
+    /// Returns the translations for a language tag, such as `uk` or `pt-BR`. A site's own strings take precedence over
+    /// the built-in ones, and then a regional table over that of the primary language.
     #[must_use]
     pub fn of(&self, language: &str) -> &Words {
-        let tag = language.to_lowercase().replace('_', "-");
-        let first = tag.split('-').next().unwrap_or_default();
-        self.0.get(&tag).or_else(|| self.0.get(first)).unwrap_or(&ENGLISH)
+        let tables = Vec::from_iter(fallbacks(language).iter().filter_map(|tag| self.0.get(tag)));
+        let Some(closest) = tables.last() else { return &ENGLISH };
+        closest.merged.get_or_init(|| {
+            let mut words = Words::new();
+            words.extend(
+                tables.iter().flat_map(|table| toml::from_str::<Words>(table.built_in).unwrap_or_default()),
+            );
+            words.extend(tables.iter().flat_map(|table| table.own.clone()));
+            words
+        })
     }
+
+    /// Whether a language is English or has a table.
+    pub(crate) fn covers(&self, language: &str) -> bool {
+        fallbacks(language).iter().any(|tag| tag == "en" || self.0.contains_key(tag))
+    }
+}
+
+/// Returns the one spelling of a language tag under which its table is stored.
+fn normalized(language: &str) -> String {
+    let tag = language.to_lowercase().replace('_', "-");
+    match tag.strip_prefix("zh-") {
+        // These regions use traditional characters.
+        Some(region @ ("tw" | "hk" | "mo")) => format!("zh-hant-{region}"),
+        _ => tag,
+    }
+}
+
+/// Returns the tags whose tables apply to a language, from the most general one: `pt`, then `pt-br`.
+fn fallbacks(language: &str) -> Vec<String> {
+    let tag = normalized(language);
+    let ends = tag.match_indices('-').map(|(end, _)| end).chain([tag.len()]);
+    ends.map(|end| tag[..end].to_owned()).collect()
 }
 
 /// Translates an interface string.

@@ -30,6 +30,7 @@ mod site_files;
 mod templates;
 mod text;
 pub(crate) mod tokens;
+pub(crate) mod translations;
 mod widget;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -45,13 +46,12 @@ use crate::base::guard::guarded;
 use crate::base::hash::{Key, Parts};
 use crate::base::output::Destination;
 use crate::base::parallel;
-use crate::base::words::with_former_keys;
 use crate::demos::{Bundle, LiveDemos};
-use crate::site::branding::{self, GENERATED_SHEET};
+use crate::site::branding::GENERATED_SHEET;
 use crate::site::cache::Cache;
 use crate::site::config::Config;
 use crate::site::frame::PageLayout;
-use crate::site::source::{Theme, is_built_in};
+use crate::site::source::Theme;
 use crate::site::{EMBEDDED, PageKind, Site};
 use crate::{Diagnostic, Output};
 use card::{Painter, Words};
@@ -88,7 +88,7 @@ pub(crate) fn render(
     let standalone = live.map_or(&[][..], |live| &live.demos);
     demo_styles::add_frozen(site, standalone, &theme.statics, &mut assets, &mut output);
     embed::place_assets(live.is_some(), theme, &mut assets, &mut output);
-    add_words(site, theme, &mut output, &mut assets);
+    translations::add_scripts(site, theme, &mut output, &mut assets);
     assets.insert("search/index.js".to_owned(), search::INDEX.to_owned());
     let modules = bundle.into_iter().flat_map(|bundle| &bundle.files);
     output.files.extend(modules.map(|(name, bytes)| (format!("assets/{name}"), bytes.clone().into())));
@@ -263,27 +263,6 @@ fn mistakes(rendered: Vec<Rendered>) -> Mistakes {
     }
     mistakes.templates.extend(problems.into_values());
     mistakes
-}
-
-/// Adds the interface strings that scripts need, for each language other than English.
-fn add_words(site: &Site, theme: &Theme, output: &mut Output, assets: &mut assets::AssetUrls) {
-    let languages: BTreeSet<&str> = site.pages.iter().map(|page| site.language(page)).collect();
-    let is_own_script = |(name, bytes): (&String, &Vec<u8>)| {
-        name.ends_with(".js") && !name.starts_with(branding::FOLDER) && !is_built_in(name, bytes)
-    };
-    let has_own_scripts = theme.statics.iter().any(is_own_script);
-    for language in languages {
-        let words = theme.words.of(language);
-        if words.is_empty() {
-            continue;
-        }
-        let words = if has_own_scripts { &with_former_keys(words) } else { words };
-        let script = format!("globalThis.bookWords={};", serde_json::json!(words));
-        let name = format!("words/{language}.js");
-        let url = assets::hashed_name(&name, script.as_bytes());
-        output.files.insert(url.clone(), script.into());
-        assets.insert(name, url);
-    }
 }
 
 /// Hashes the inputs that all pages share.

@@ -6,6 +6,7 @@ mod frame;
 mod keys;
 mod last_updated;
 mod template_command;
+mod translations;
 mod words;
 
 use site_gen::{BuildOptions, Silent};

@@ -15,7 +15,7 @@ fn ukrainian() -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../templates/words/uk.toml")).unwrap()
 }
 
-fn placeholders(text: &str) -> BTreeSet<&str> {
+pub(super) fn placeholders(text: &str) -> BTreeSet<&str> {
     text.split('{').skip(1).filter_map(|rest| Some(rest.split_once('}')?.0)).collect()
 }
 

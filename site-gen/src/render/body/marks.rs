@@ -54,6 +54,7 @@ impl Writer<'_> {
     pub(super) fn question_attributes(&self, position: &str) -> String {
         let Sheet { site, page, document, .. } = self.sheet;
         let mut html = format!("class=\"question\" id=\"_{position}\" data-question=\"{position}\"");
+        html += &self.label_attribute("Question");
         if let Some(question) = document.question_id(position) {
             html += &format!(" data-id=\"{}\"", question.id);
             if let Some(was) = &question.was {
@@ -61,6 +62,14 @@ impl Writer<'_> {
             }
         }
         html
+    }
+
+    /// Returns the attribute that translates a label that the style sheet shows. Empty if there is no translation.
+    pub(super) fn label_attribute(&self, english: &str) -> String {
+        self.sheet
+            .words
+            .get(english)
+            .map_or(String::new(), |label| format!(" data-label=\"{}\"", escaped(label)))
     }
 }
 

@@ -59,12 +59,16 @@ impl Theme {
             let found = folders.clone().find(|path| path.exists()).or_else(|| folders.next());
             found.unwrap_or_default().display().to_string()
         };
-        // A site's translation file adds to the built-in one instead of replacing it.
-        let built_in = overlay(&BUILT_IN_TEMPLATES, [])?;
-        let overridden = built_in.iter().filter(|(name, bytes)| files.get(*name) != Some(*bytes));
-        for (name, bytes) in overridden.chain(&files) {
+        for (name, bytes) in &files {
             let table = name.strip_prefix("words/").and_then(|name| name.strip_suffix(".toml"));
             let Some(language) = table else { continue };
+            // A site's translation file adds to the built-in one instead of replacing it.
+            if let Some(built_in) = built_in_template(name) {
+                theme.words.add_built_in(language, built_in);
+                if built_in.as_bytes() == bytes {
+                    continue;
+                }
+            }
             let text = match text::decode(bytes.clone()) {
                 Ok(text) => text,
                 Err(error) => {
