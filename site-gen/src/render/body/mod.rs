@@ -280,7 +280,8 @@ impl<'a> Writer<'a> {
     fn alert(&mut self, kind: AlertKind) {
         self.close_task_label();
         let name = kind.title().to_lowercase();
-        self.block(format!("<div class=\"markdown-alert-{name}\" role=\"note\">\n"));
+        let label = self.label_attribute(kind.title());
+        self.block(format!("<div class=\"markdown-alert-{name}\" role=\"note\"{label}>\n"));
     }
 }
 
