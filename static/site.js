@@ -197,7 +197,7 @@ globalThis.bookSay = (english, values = {}) => {
     if (box.scrollWidth > box.clientWidth) box.tabIndex = 0;
   }
 
-  // frame/zoom.js lets readers enlarge a picture that is scaled down or cut off. It is loaded when the page first has one.
+  // picture-dialog.js lets readers enlarge a picture that is scaled down or cut off. It is loaded when the page first has one.
   let zoomFiles = document.currentScript.dataset.zoom?.split(' ');
   const markReduced = ({ target: box }) => {
     const svg = box.querySelector('svg');

@@ -5,6 +5,8 @@
   const ZOOM_STEP = 1.5;
   /** The space around a picture that fits the window, in pixels. */
   const MARGIN = 16;
+  /** The assumed width of an SVG file that has only an aspect ratio, in pixels. */
+  const FLUID_WIDTH = 2400;
 
   /** @type {(english: string) => string} */
   const translate = Reflect.get(globalThis, 'bookSay');
@@ -59,6 +61,16 @@
   }
 
   /**
+   * Returns the width at which all details of a picture are readable.
+   * @param {Picture} picture
+   */
+  function fullWidth(picture) {
+    if (picture instanceof SVGSVGElement) return 1.25 * picture.viewBox.baseVal.width;
+    if (picture.hasAttribute('data-fluid')) return FLUID_WIDTH;
+    return Math.max(picture.naturalWidth, Number(picture.getAttribute('width')) || 0);
+  }
+
+  /**
    * Returns the widths at which a picture can be shown in the dialog.
    * @param {Picture} picture
    * @param {Element} view the dialog's scrolling area
@@ -66,9 +78,7 @@
   function widthsOf(picture, view) {
     const { width, height } = picture.getBoundingClientRect();
     const fitted = Math.min(view.clientWidth - 2 * MARGIN, ((view.clientHeight - 2 * MARGIN) * width) / height);
-    const full = picture instanceof HTMLImageElement
-      ? Math.max(picture.naturalWidth, Number(picture.getAttribute('width')) || 0)
-      : picture.viewBox.baseVal.width * 1.25;
+    const full = fullWidth(picture);
 
     // On a phone, a picture that fits the window is no larger than it was in the text.
     const initial = Math.min(full, fitted > 1.2 * width ? fitted : 2 * width);
@@ -79,7 +89,7 @@
   function open(picture) {
     const copy = copyOf(picture);
     const view = Object.assign(document.createElement('div'), { className: picture.closest('.diagram')?.className ?? '', tabIndex: 0 });
-    const dialog = Object.assign(document.createElement('dialog'), { className: 'image-zoom' });
+    const dialog = Object.assign(document.createElement('dialog'), { className: 'picture-dialog' });
     const toolbar = document.createElement('p');
     dialog.setAttribute('aria-label', translate('Enlarged image'));
     view.append(copy);
