@@ -86,6 +86,16 @@ fn navigation_and_alerts_are_translated_without_a_file() {
 }
 
 #[test]
+fn an_alert_without_a_title_has_a_translated_label() {
+    let book = Project::of(&[
+        ("book.toml", "[book]\nlanguage = 'de'"),
+        ("src/SUMMARY.md", "- [A](README.md)"),
+        ("src/README.md", "# A\n\n<div class=\"warning\">\n\nText.\n\n</div>\n"),
+    ]);
+    assert_contains(book.built().text("index.html"), &["data-label=\"Warnung\""]);
+}
+
+#[test]
 fn an_authors_strings_override_the_built_in_ones_of_any_region() {
     let files = [
         ("templates/words/zh.toml", "Next = 'general next'\nClose = 'general close'"),

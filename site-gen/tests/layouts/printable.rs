@@ -36,9 +36,12 @@ fn private_pages_are_omitted_from_a_site_and_from_a_track() {
     for file in [
         (secret, "---\nsearch: false\n---\n# B\n\nzzsecret"),
         (secret, "---\ndraft: true\n---\n# B\n\nzzsecret"),
-        ("static/_headers", &protect(&["/track/module-2-b/*"])),
+        ("static/_headers", protect(&["/track/module-2-b/*"]).as_str()),
         // These rules cover the search index, but not the printable pages.
-        ("static/_headers", &protect(&["/track/module-2-b/*", "/assets/*", "/llms.txt", "/llms-full.txt"])),
+        (
+            "static/_headers",
+            protect(&["/track/module-2-b/*", "/assets/*", "/llms.txt", "/llms-full.txt"]).as_str(),
+        ),
     ] {
         let site = site(&[
             ("content/track/module-1-a.md", "# A\n\nzzpublic"),

@@ -1,0 +1,181 @@
+// Builds a small site, and checks its images, printing, translations, and saved work in a browser.
+//
+//   node tests/html/reading.mjs PROGRAM
+
+import assert from 'node:assert/strict';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { chromium } from 'playwright-core';
+import { CHROMIUM } from '../chromium.mjs';
+import { run, writeFiles } from './embedding.mjs';
+
+const DESKTOP = { viewport: { width: 1440, height: 900 } };
+const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true };
+const AXE = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+const ENLARGED = '.picture-dialog > div > *';
+
+const svg = (width, height, style = '') =>
+  `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 8 8"><style>${style}</style><circle cx="4" cy="4" r="3"/></svg>`;
+
+const BACKDROPS = `# Backdrops
+
+![Plain](small.svg) ![Signing out](logout.svg) ![Forced](site-logo.svg#backdrop)
+
+![Named](site-logo.svg) ![Relay logo](small.svg) ![Dark](small.svg#only-dark) ![Opted out](small.svg#no-backdrop) ![Adaptive](adaptive.svg)
+
+<picture><source media="(prefers-color-scheme: dark)" srcset="small.svg"><img src="small.svg" alt="Picture"></picture>
+`;
+
+const folder = await mkdtemp(join(tmpdir(), 'reading-'));
+await writeFiles(folder, {
+  'site.toml': 'title = "Relay"\nlanguage = "en"\none_page = true\n[rules]\norphan-page = "off"\n',
+  'content/README.md': '# Relay\n',
+  'content/README.ru.md': '# Реле\n\n## Quiz\n\n1. Почему?\n\n   <details><summary>Ответ</summary>Так.</details>\n',
+  'content/backdrops.md': BACKDROPS,
+  'content/wide.md': '# Wide\n\n![The pumps](wide.svg)\n',
+  'content/fitting.md': '# Fitting\n\n[![Link](wide.svg)](wide.md) <img src="wide.svg" width="20" alt="Icon">\n\n![Medium](medium.svg)\n',
+  'content/diagram.md': `# Diagram\n\n\`\`\`text\n┌${'─'.repeat(60)}┐\n│${' pump'.repeat(12)}│\n└${'─'.repeat(60)}┘\n\`\`\`\n`,
+  'content/tall.md': '# Tall\n\n![The app](tall.svg)\n',
+  'content/raw.md': `# Raw\n\n<pre>${'WATER <b>row</b> '.repeat(12)}</pre>\n`,
+  ...Object.fromEntries(['small', 'logout', 'site-logo'].map((name) => [`content/${name}.svg`, svg(80, 80)])),
+  'content/adaptive.svg': svg(80, 80, '@media (prefers-color-scheme: dark) { circle { fill: white } }'),
+  'content/medium.svg': svg(500, 100),
+  'content/wide.svg': svg(2000, 800),
+  'content/tall.svg': svg(600, 3000),
+});
+run(process.argv[2], folder, ['new', 'exercise', 'relay']);
+run(process.argv[2], folder, ['build', '--demos', 'none']);
+
+const browser = await chromium.launch(CHROMIUM);
+after(async () => {
+  await browser.close();
+  await rm(folder, { recursive: true });
+});
+
+/** Declares a test that opens a page in the dark theme, and fails on any script error or policy violation. */
+function onPage(name, page, device, act) {
+  test(name, async (context) => {
+    const tab = await browser.newPage({ reducedMotion: 'reduce', colorScheme: 'dark', ...device });
+    context.after(() => tab.close());
+    const errors = [];
+    tab.on('pageerror', (error) => errors.push(error.message));
+    tab.on('console', (message) => message.text().includes('Content Security Policy') && errors.push(message.text()));
+    await tab.goto(pathToFileURL(join(folder, 'dist', page, 'index.html')).href);
+    await act(tab);
+    assert.deepEqual(errors, []);
+  });
+}
+
+const widthOf = async (tab, selector) => (await tab.locator(selector).boundingBox()).width;
+
+async function assertAccessible(tab) {
+  await tab.evaluate(AXE);
+  assert.deepEqual(await tab.evaluate(async () => (await globalThis.axe.run({ preload: false })).violations.map(({ id }) => id)), []);
+}
+
+onPage('images get a light backdrop in the dark theme, except logos and those made for it', 'backdrops', DESKTOP, async (tab) => {
+  const backed = () => tab.locator('.prose img').evaluateAll((images) =>
+    images.filter((image) => /^rgb\(2\d\d/.test(getComputedStyle(image).backgroundColor)).map(({ alt }) => alt));
+  assert.deepEqual(await backed(), ['Plain', 'Signing out', 'Forced']);
+
+  await tab.emulateMedia({ colorScheme: 'light' });
+  assert.deepEqual(await backed(), []);
+
+  await tab.click('label:has([value="dark"])');
+  assert.ok((await backed()).includes('Picture'), 'its light version is shown');
+});
+
+onPage('a scaled-down image is enlarged by mouse and keyboard', 'wide', DESKTOP, async (tab) => {
+  await tab.getByRole('button', { name: 'The pumps' }).click();
+  const fitted = await widthOf(tab, ENLARGED);
+  assert.ok(fitted > 1300 && fitted <= 1440, `${fitted}`);
+  await tab.getByRole('button', { name: 'Zoom in' }).click();
+  assert.ok(await widthOf(tab, ENLARGED) >= 2000);
+  await assertAccessible(tab);
+
+  for (const key of ['Enter', 'Space']) {
+    await tab.keyboard.press('Escape');
+    await tab.waitForSelector(ENLARGED, { state: 'detached' });
+    await tab.keyboard.press(key);
+    assert.equal(await widthOf(tab, ENLARGED), fitted);
+  }
+});
+
+for (const page of ['wide', 'diagram']) {
+  onPage(`a tap enlarges the picture of the ${page} page, and another closes it`, page, PHONE, async (tab) => {
+    const picture = '.prose [role="button"]';
+    await tab.tap(picture);
+    assert.ok(await widthOf(tab, ENLARGED) > 1.4 * await widthOf(tab, picture));
+    await tab.touchscreen.tap(200, 350);
+    await tab.waitForSelector(ENLARGED, { state: 'detached' });
+    await assertAccessible(tab);
+  });
+}
+
+onPage('the viewer is loaded only once an image is scaled down, and never for links and icons', 'fitting', DESKTOP, async (tab) => {
+  await tab.evaluate(() => Promise.all([...document.images].map((image) => image.decode())).then(() => new Promise(requestAnimationFrame)));
+  assert.equal(await tab.locator('script[src*="picture-dialog"]').count(), 0);
+
+  await tab.setViewportSize(PHONE.viewport);
+  assert.equal(await tab.locator('img[role="button"]').getAttribute('alt'), 'Medium');
+
+  await tab.setViewportSize(DESKTOP.viewport);
+  await tab.waitForSelector('img[tabindex]', { state: 'detached' });
+});
+
+onPage('a tall image fits one printed sheet', 'tall', DESKTOP, async (tab) => {
+  await tab.locator('.prose img').evaluate((image) => image.decode());
+  const sheets = (await tab.pdf({ format: 'Letter' })).toString('latin1').match(/\/Type \/Page\b/g).length;
+  assert.ok(sheets <= 2, `the title and the image take ${sheets} sheets`);
+});
+
+onPage('a raw pre element scrolls instead of widening the page', 'raw', PHONE, async (tab) => {
+  assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
+  await tab.press('.prose pre', 'ArrowRight');
+  await tab.waitForFunction(() => document.querySelector('.prose pre').scrollLeft > 0);
+});
+
+onPage('plurals and the labels in the style sheet follow the language', 'ru', DESKTOP, async (tab) => {
+  const counts = await tab.evaluate(() => [1, 3, 11, 21].map((count) => globalThis.bookSay('{count} test|{count} tests', { count })));
+  assert.deepEqual(counts, ['1 тест', '3 теста', '11 тестов', '21 тест']);
+
+  assert.match(await tab.locator('.question').evaluate((question) => getComputedStyle(question, '::before').content), /Вопрос/);
+});
+
+/** Types code, saves it with the button in `place`, and loads the file in a page that has lost its storage. */
+async function saveAndLoad(tab, place) {
+  await tab.fill('textarea', '// Mine.');
+  const [download] = await Promise.all([tab.waitForEvent('download'), tab.locator(place).getByText('Save to a file').click()]);
+  await tab.getByText('Saved as relay-progress.json: 1 exercise.').waitFor();
+
+  await tab.evaluate(() => globalThis.isBlocked || localStorage.clear());
+  await tab.reload();
+  assert.notEqual(await tab.inputValue('textarea'), '// Mine.');
+  await tab.setInputFiles('.exercise-backup input', await download.path());
+  await tab.getByText('Added to your progress').waitFor();
+  assert.equal(await tab.inputValue('textarea'), '// Mine.');
+}
+
+for (const page of ['relay', 'all']) {
+  onPage(`code is saved to a file and loaded beside the exercise at ${page}/`, page, PHONE, async (tab) => {
+    assert.equal(await tab.textContent('.exercise-notice'), '');
+    await saveAndLoad(tab, '.exercise-backup');
+    await assertAccessible(tab);
+  });
+}
+
+onPage('blocked storage is reported before any edit, and the code still reaches a file', 'relay', DESKTOP, async (tab) => {
+  await tab.addInitScript(() => {
+    globalThis.isBlocked = true;
+    Object.defineProperty(globalThis, 'localStorage', { get() { throw new DOMException('Blocked', 'SecurityError'); } });
+  });
+  await tab.reload();
+  assert.match(await tab.textContent('.exercise-notice'), /can’t be saved/);
+
+  await tab.click('[data-action="expand"]');
+  await saveAndLoad(tab, '.exercise-notice');
+});
