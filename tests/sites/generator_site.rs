@@ -410,6 +410,7 @@ fn a_page_with_nothing_to_say_at_its_end_has_no_footer() {
 fn a_link_to_a_pages_own_title_finds_it_on_its_page_and_on_the_whole_track() {
     let built = Project::of(&[
         ("site.toml", "one_page = true\nlanguage = \"ar\"\n"),
+        ("templates/words/ar.toml", ""),
         ("content/README.md", "# Track\n\n[One](module-1-one.md) [Two](module-2-two.md)\n"),
         ("content/module-1-one.md", "# My Guide\n\n[Back to top](#my-guide)\n"),
         ("content/module-2-two.md", "# Two\n"),

@@ -55,7 +55,7 @@ fn a_dead_link_that_translations_share_is_reported_once_with_its_other_places() 
 fn norwegian_trees_of_files_and_templates_are_known() {
     let text = "[a](/a)\n\n```tree\na\n```\n\n```yaml+jinja\na: 1\n```\n";
     let site = project(&[("en/_index.md", text), ("en/a.md", "# A"), ("no/_index.md", text)]);
-    assert_eq!(rules(&site), [""; 0]);
+    assert_eq!(rules(&site), ["ignored-setting"], "only the interface is untranslated");
     assert!(site.output.files.contains_key("no/a/index.html"));
 }
 
