@@ -201,11 +201,12 @@ globalThis.bookSay = (english, values = {}) => {
   let zoomFiles = document.currentScript.dataset.zoom?.split(' ');
   const markReduced = ({ target: box }) => {
     const svg = box.querySelector('svg');
-    const { width } = (svg ?? box).getBoundingClientRect();
-    // Diagrams are normally drawn at 90% or more.
-    const fullWidth = svg ? svg.viewBox.baseVal.width * 0.85 : Math.max(box.naturalWidth, Number(box.getAttribute('width')) || 0);
-    const isIcon = width < 48;
-    const isReduced = !isIcon && (width + 1 < fullWidth || box.scrollWidth > box.clientWidth);
+    // Diagrams are normally drawn at 90% or more. Their box is measured, because WebKit's sizes ignore `zoom`.
+    const isScaled = svg
+      ? box.clientHeight < 0.85 * svg.viewBox.baseVal.height
+      : box.clientWidth + 1 < Math.max(box.naturalWidth, Number(box.getAttribute('width')) || 0);
+    const isIcon = box.clientWidth < 48;
+    const isReduced = !isIcon && (isScaled || box.scrollWidth > box.clientWidth);
     (svg ?? box).toggleAttribute('data-reduced', isReduced);
     if (!isReduced || !zoomFiles) return;
     const [src, href] = zoomFiles;
