@@ -54,7 +54,7 @@ pub struct Config {
     pub footer: String,
     /// The URL prefix for editing a page's source, if any. The page's path is appended, or replaces `{path}`.
     pub edit_url: Option<String>,
-    /// Whether each track gets a page with all of its modules.
+    /// Whether the site and each track get a printable page.
     pub one_page: bool,
     /// Whether the site has a playground: an overview of its demos, and a full-window page for each.
     pub(crate) playground: bool,
