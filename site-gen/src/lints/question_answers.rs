@@ -5,7 +5,7 @@ use std::ops::Range;
 use crate::Diagnostic;
 use crate::base::parallel;
 use crate::base::words::Tables;
-use crate::markdown::grading::{self, Locale, Question, Ungraded};
+use crate::markdown::grading::{self, Locale, Question, SecondReading, Ungraded};
 use crate::markdown::{Document, Piece, QUESTION};
 use crate::site::config::Config;
 use crate::site::frame::PageLayout;
@@ -94,6 +94,7 @@ fn diagnostic(document: &Document, span: Range<usize>, answer: &str, reason: Ung
         Ungraded::Text => {
             ("is neither a number nor a choice", "add choices, or label an open-ended answer `Answer:`")
         }
+        Ungraded::Doubtful(reading) => doubt(reading),
         Ungraded::Unlabeled => {
             let message =
                 "this answer has no `Correct answer:` label, so readers must grade themselves".to_owned();
@@ -107,6 +108,28 @@ fn diagnostic(document: &Document, span: Range<usize>, answer: &str, reason: Ung
     };
     let message = format!("the answer `{answer}` {problem}, so readers must grade themselves");
     let warning = document.warning(QUESTION, span, message).hint(hint);
-    // An answer in words is probably meant to be open-ended.
-    if reason == Ungraded::Text { warning.note() } else { warning }
+    // An answer in words is probably meant to be open-ended, and a doubtful one may have no mistake.
+    if matches!(reason, Ungraded::Text | Ungraded::Doubtful(_)) { warning.note() } else { warning }
+}
+
+/// Returns the problem and the hint for an answer that has a second reading.
+fn doubt(reading: SecondReading) -> (&'static str, &'static str) {
+    match reading {
+        SecondReading::Parts => (
+            "seems to have more parts",
+            "give one number or all correct choices, as in `Correct answer: A and C`, and explain them in a new paragraph",
+        ),
+        SecondReading::Task => (
+            "is not what the question asks for",
+            "name as many choices as the question asks for; for an order or pairs, list each possibility as a choice",
+        ),
+        SecondReading::Value => (
+            "could be a position or a value",
+            "give the text of the correct choice, or put a list of facts before the question",
+        ),
+        SecondReading::Explanation => (
+            "seems to disagree with its explanation",
+            "correct one of them, or give everything that is accepted, as in `1 or 3` or `60 to 66`",
+        ),
+    }
 }

@@ -72,3 +72,13 @@ fn only_a_list_of_nothing_but_tasks_loses_its_markers() {
     let site = native("", "1. Moor.\n2. [ ] Check the lines.\n\nThen:\n\n- [ ] Rest.\n  - Sleep.", &[]);
     assert_contains(site.text("index.html"), &["<ol>\n<li>Moor.", "<ul class=\"tasks\">"]);
 }
+
+#[test]
+fn a_doubtful_answer_gets_a_note_and_keeps_its_position() {
+    let page = ["Answer: 2", "Answer: B"].map(|it| question("How many?\n\nA) 2 boats\nB) 3 boats", it));
+    let site = native("", &page.concat(), &[]).passing_strict();
+    assert_eq!(line(site.problem("could be a position or a value")), 11);
+
+    let (first, second) = site.text("index.html").split_once("id=\"_ask-2\"").unwrap();
+    assert!(!first.contains("data-correct") && second.contains("data-correct=\"2\""));
+}

@@ -61,6 +61,8 @@ pub(super) struct Choice {
 pub(super) struct Choices {
     pub(super) items: Vec<Choice>,
     pub(super) style: Style,
+    /// The number that the author gave to the first item of a numbered list, and otherwise 1.
+    pub(super) first_number: u64,
     /// The range of their pieces.
     pub(super) range: Range<usize>,
     /// The last text with a question mark outside the choices, in lowercase.
@@ -99,7 +101,8 @@ impl Choices {
 
     /// Returns the choices, if there are at least two.
     fn new(items: Vec<Choice>, style: Style, range: Range<usize>) -> Option<Self> {
-        let choices = Self { items, style, range, question: String::new(), precedes_question: false };
+        let choices =
+            Self { items, style, first_number: 1, range, question: String::new(), precedes_question: false };
         (choices.items.len() > 1).then_some(choices)
     }
 
@@ -125,7 +128,11 @@ impl Choices {
             text: normalized(lettered(text).filter(|_| is_lettered).map_or(text.as_str(), |(_, text)| text)),
             is_checked: mark(item) == Some(true),
         });
-        Self::new(choices.collect(), style, list.start..list.end)
+        let mut choices = Self::new(choices.collect(), style, list.start..list.end)?;
+        if let Piece::Markdown(Event::Start(Tag::List(Some(first)))) = pieces[list.start] {
+            choices.first_number = first;
+        }
+        Some(choices)
     }
 
     fn of_lines(pieces: &[Piece], prompt: &[Block]) -> Option<Self> {
@@ -315,7 +322,7 @@ fn continues_list(mut rest: Cursor<'_>) -> bool {
 }
 
 /// Whether the text after a number or letter shows that it is a name, unlike in "3 nodes" or "A majority".
-fn ends_name(rest: &str) -> bool {
+pub(super) fn ends_name(rest: &str) -> bool {
     let rest = Cursor(rest);
     rest.is_at_edge()
         || rest.sees(EXPLANATION)
@@ -365,7 +372,7 @@ fn lettered(line: &str) -> Option<(usize, &str)> {
 }
 
 /// Returns a text in lowercase, without quotes, check marks, repeated whitespace or a final period.
-fn normalized(text: &str) -> String {
+pub(super) fn normalized(text: &str) -> String {
     let text = text.replace([BOLD_EDGE, '"', '“', '”', '✅'], "").to_lowercase();
     Vec::from_iter(text.split_whitespace()).join(" ").trim_end_matches(['.', '。']).to_owned()
 }

@@ -7,6 +7,7 @@ mod cursor;
 mod numbers;
 mod reasons;
 mod runs;
+mod second_reading;
 mod statement;
 #[cfg(test)]
 mod tests;
@@ -21,9 +22,11 @@ use self::numbers::Accepted;
 use self::reasons::Reason;
 pub(crate) use self::runs::Position;
 use self::runs::Run;
+use self::second_reading::Context;
+pub(crate) use self::second_reading::SecondReading;
 use self::statement::{Statement, admits_another};
 use super::Mark;
-use super::blocks::{Block, blocks, end_of_question};
+use super::blocks::{Block, blocks, end_of_question, text};
 use crate::base::words::Words;
 use crate::markdown::Piece;
 
@@ -73,6 +76,8 @@ pub(crate) enum Ungraded {
     Text,
     /// The question has choices or a numeric answer, but no label such as `Correct answer:`.
     Unlabeled,
+    /// The answer starts with a valid key, but may mean something else.
+    Doubtful(SecondReading),
 }
 
 /// Returns the questions among a page's pieces that are not open-ended.
@@ -120,6 +125,7 @@ fn read(pieces: &[Piece], prompt: &[Block], details: &Block, locale: Locale<'_>)
         (first.is_explicit || response.is_ok()).then_some(response)
     });
     let statement = statements.into_iter().next().or_else(|| runs.first().map(Statement::unlabeled));
+    let is_checked = checked.is_some();
     let response = match (stated, checked) {
         (Some(Ok(Response::Choices(named))), Some(checked)) if named.choices != checked.choices => {
             Err(Ungraded::ContradictsTasks)
@@ -132,6 +138,22 @@ fn read(pieces: &[Piece], prompt: &[Block], details: &Block, locale: Locale<'_>)
             is_closed.then_some(Err(Ungraded::Unlabeled))?
         }
     };
+
+    // This check comes last so that a doubtful answer still counts as stated. Otherwise, the later questions would lose the
+    // positions under which readers' answers are saved.
+    let response = response.and_then(|response| {
+        let Some(statement) = statement.as_ref().filter(|_| !is_checked) else { return Ok(response) };
+        let context =
+            Context { prompt: prompt_text(pieces, prompt, choices.as_ref()), statement, answer: &runs };
+        let reading = match &response {
+            Response::Number(key) => context.of_number(key),
+            Response::Choices(key) => choices.as_ref().and_then(|choices| {
+                context.of_choices(key, choices, key.choices.iter().all(|at| is_explained(*at)))
+            }),
+        };
+        reading.map_or(Ok(response), |reading| Err(Ungraded::Doubtful(reading)))
+    });
+
     let key = response.map(|response| match response {
         Response::Number(accepted) => Key::Number(accepted),
         Response::Choices(correct) => {
@@ -141,6 +163,16 @@ fn read(pieces: &[Piece], prompt: &[Block], details: &Block, locale: Locale<'_>)
     });
     let (label, answer) = statement.map(|it| (it.label.clone(), it.first_line())).unwrap_or_default();
     Some(Question { details: details.start, label, answer, key })
+}
+
+/// Returns the lowercase text of a question without its choices, with a line for each block.
+fn prompt_text(pieces: &[Piece], prompt: &[Block], choices: Option<&Choices>) -> String {
+    let is_outside = |at: &usize| choices.is_none_or(|choices| !choices.range.contains(at));
+    let lines = prompt.iter().map(|block| {
+        let parts = (block.start..block.end).filter(is_outside).map(|at| text(&pieces[at..=at]));
+        String::from_iter(parts).to_lowercase()
+    });
+    Vec::from_iter(lines).join("\n")
 }
 
 enum Response {

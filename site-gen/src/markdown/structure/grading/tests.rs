@@ -299,3 +299,65 @@ fn no_sequence_of_answer_fragments_causes_a_panic() {
         }
     }
 }
+
+/// Checks rows of the form `prompt ~ answer`, in which `ABC` and `123` stand for three choices.
+#[track_caller]
+fn check_questions(table: &str) {
+    check(table, |row| {
+        let (prompt, answer) = row.split_once(" ~ ").unwrap();
+        let prompt = prompt.replace(" ABC", "\n\nA) Frost\nB) Shade\nC) Silt");
+        key_in("en", &prompt.replace(" 123", "\n\n1. Frost\n2. Shade\n3. Silt"), answer)
+    });
+}
+
+#[test]
+fn an_answer_with_a_second_reading_is_not_graded() {
+    check_questions(
+        r"
+        Which? ABC ~ **Correct answers:**\n\n- **A)** It cracks.\n- **C)** It clogs. => Doubtful(Parts)
+        Which? ABC ~ Correct answer:\n\n- A: it cracks\n- C: it clogs => Doubtful(Parts)
+        Which? ABC ~ Answer: **Frost** and **Silt** => Doubtful(Parts)
+        Which? 123 ~ Correct answer: 1 (it cracks) and 3 (it clogs) => Doubtful(Parts)
+        Match them. 123 ~ **Answer:** 1 - b, 2 - a, 3 - c => Doubtful(Parts)
+        Harmful or not? 123 ~ Answer: 1. Yes 2. No 3. Yes => Doubtful(Parts)
+        Define these. ABC ~ Answer: A) Ice.\nB) No sun.\nC) Mud. => Doubtful(Parts)
+        What happens? 123 ~ Answer: **2** → **1** → **3** => Doubtful(Parts)
+        Define these. ABC ~ Answer: (a) Ice.\n\n(b) No sun. => Doubtful(Parts)
+        Which rows have plums and pears? ~ Answer: 4/7 => Doubtful(Parts)
+        Solve it. ~ Correct answer: 3. Or -3. => Doubtful(Parts)
+        Solve it. ~ Correct answer: x = 3, y = 4 => Doubtful(Parts)
+        How many? ~ Correct answer: 3 for reads; 2 for writes => Doubtful(Parts)
+        How many? ~ Correct answer:\n\n- 3 pumps\n- 2 valves => Doubtful(Parts)
+        How many? ~ Correct answer: 5 or more => Doubtful(Parts)
+        What now? ~ Answer: 1. Drain it. 2. Cover it. => Doubtful(Parts)
+        Which? (Choose two.) ABC ~ Correct answer: A => Doubtful(Task)
+        Which two stop it? ABC ~ Answer: A. Mud does too. => Doubtful(Task)
+        Rank them. ABC ~ Correct answer: A, B, C => Doubtful(Task)
+        How many?\n\nA) 2 pumps\nB) 3 pumps\nC) 4 pumps ~ **Answer: 3** => Doubtful(Value)
+        How many?\n\n1. One\n2. Three\n3. Five ~ Correct answer: 3 => Doubtful(Value)
+        Which?\n\n1. Layer 2\n2. Layer 3 ~ Correct answer: 2 => Doubtful(Value)
+        Which?\n\n1. Row B\n2. Row C ~ Correct answer: B => Doubtful(Value)
+        Which?\n\n0. Frost\n1. Silt ~ Correct answer: 1 => Doubtful(Value)
+        Which zone? ABC ~ Answer: 3, the shade zone => Doubtful(Value)
+        What is the result?\n\n1. Start with 4\n2. Halve it ~ Answer: 2 => Doubtful(Value)
+        How many of these stop a pump? 123 ~ Correct answer: 2 => Doubtful(Value)
+        Which? 123 ~ Correct answer: 2\n\nOption 3 is correct because it clogs. => Doubtful(Explanation)
+        Which? ABC ~ Correct answer: A\n\nWe also accept C. => Doubtful(Explanation)
+        How long? ~ Correct answer: 3.14 (3.1 is fine) => Doubtful(Explanation)",
+    );
+}
+
+#[test]
+fn an_explanation_may_mention_other_choices_and_numbers() {
+    check_questions(
+        r"
+        Which? ABC ~ Correct answer: C) Silt\n\n- A) It melts.\n- B) It is harmless. => #3
+        Which? Choose two. ABC ~ Correct answers: A and C\n\nB is wrong. => #1&#3
+        Which is not a risk? ABC ~ Correct answer: B\n\nA is correct. => #2
+        Which? 123\n4. Both 1 and 3 ~ Correct answer: 4 (both 1 and 3) => #4
+        Which? 123\n4. Both 1 and 3 ~ Correct answer: 3 => #3
+        How many?\n\nA) 2 pumps\nB) 3 pumps\nC) 4 pumps ~ Correct answer: 3 pumps => #2
+        How many?\n\n1. 2 pumps\n2. 3 pumps ~ Correct answer: Option 2 => #2
+        How many? ~ Correct answer: 3 (rows 1, 2 and 5) => 3..3",
+    );
+}
