@@ -6,8 +6,10 @@
 //! includes, so it is reported only if the visible content takes longer, or if all of the content takes less than a
 //! third of the stated time.
 //!
-//! An upgrade must not break a site's build, so a finding is a warning only if it also holds at [`Rates::FORMER`].
+//! An upgrade must not break a site's build, so a finding is a warning only if it also holds at [`Rates::FORMER`], and
+//! without the prose in plain text blocks.
 
+use std::cell::LazyCell;
 use std::fmt;
 
 use crate::base::hash::{Key, Parts};
@@ -57,11 +59,16 @@ fn measured(page: &Page, document: &Document, cache: &Cache) -> (Option<ModuleTi
         return (None, Vec::new());
     }
     let (work, folds) = cache.result(key("way", document), || way(document));
-    let timed_folds: Vec<_> = folds.iter().filter(|fold| fold.minutes().is_some()).collect();
-    let check_fold = |fold: &&Fold| {
-        at_both_rates(|rates| {
-            check_section_time(fold, Time::at(rates, &fold.work, document, cache), document)
-        })
+    let former = LazyCell::new(|| {
+        cache.result(key("former way", document), || document.workloads_without_text_blocks())
+    });
+    let timed_folds: Vec<_> = folds.iter().enumerate().filter(|(_, fold)| fold.minutes().is_some()).collect();
+    let check_fold = |&(index, fold): &(usize, &Fold)| {
+        let check =
+            |rates, work: &Work| check_section_time(fold, Time::at(rates, work, document, cache), document);
+        Some(with_former_severity(check(Rates::CURRENT, &fold.work)?, |rates| {
+            check(rates, &former.1[index].work)
+        }))
     };
     let mut problems: Vec<_> = timed_folds.iter().filter_map(check_fold).collect();
     let Some((field, promised)) = stated else { return (None, problems) };
@@ -71,21 +78,21 @@ fn measured(page: &Page, document: &Document, cache: &Cache) -> (Option<ModuleTi
         return (None, problems);
     }
     let is_marked = !timed_folds.is_empty();
-    let check = |rates| {
-        let open = Time::at(rates, &work, document, cache);
+    let check = |rates, work: &Work| {
+        let open = Time::at(rates, work, document, cache);
         let all =
             || Time::at(rates, &cache.result(key("work", document), || Work::of(document)), document, cache);
         check_module_time(field, promised, is_marked, open, all, document)
     };
-    problems.extend(at_both_rates(check));
+    let finding = check(Rates::CURRENT, &work);
+    problems.extend(finding.map(|finding| with_former_severity(finding, |rates| check(rates, &former.0))));
     (Some(ModuleTime { file: document.path.as_str().to_owned(), promised, open }), problems)
 }
 
-/// Runs a check at the current rates. Its finding becomes a note unless the former rates also give a warning.
-fn at_both_rates(check: impl Fn(Rates) -> Option<Diagnostic>) -> Option<Diagnostic> {
-    let finding = check(Rates::CURRENT)?;
-    let was_warning = check(Rates::FORMER).is_some_and(|former| former.severity == Severity::Warning);
-    Some(if was_warning { finding } else { finding.note() })
+/// Makes a finding a note unless `check`, which measures as earlier versions did, gives a warning at both rates.
+fn with_former_severity(finding: Diagnostic, check: impl Fn(Rates) -> Option<Diagnostic>) -> Diagnostic {
+    let warns = |rates| check(rates).is_some_and(|former| former.severity == Severity::Warning);
+    if warns(Rates::CURRENT) && warns(Rates::FORMER) { finding } else { finding.note() }
 }
 
 /// Returns the cache key for a measurement of a document. The key includes the title's ID, because a heading that is

@@ -5,10 +5,14 @@ use std::ops::Range;
 use pulldown_cmark::{CodeBlockKind, Event};
 
 use super::Walker;
+use super::word_count::prose_words;
 use crate::markdown::fences::package_managers::{MANAGERS, translated};
 use crate::markdown::mapped_text::MappedText;
 use crate::markdown::metadata::Located;
 use crate::markdown::{Fence, Piece, Problem, TAB_LINK, attributes, fence, hidden_lines};
+
+/// The labels of the fenced blocks that may contain prose.
+const PLAIN_LABELS: [&str; 6] = ["", "none", "plain", "plaintext", "text", "txt"];
 
 impl Walker<'_> {
     pub(super) fn fence(&mut self, kind: &CodeBlockKind<'_>, inside: &[Located], span: &Range<usize>) {
@@ -57,6 +61,10 @@ impl Walker<'_> {
         }
         let mut fence = Fence::new(info, span.clone(), self.source, text);
         fence.included_from = self.included_from(span);
+        if kind.is_fenced() && PLAIN_LABELS.iter().any(|label| label.eq_ignore_ascii_case(&fence.label)) {
+            fence.prose_words = prose_words(fence.code());
+            self.body.words += fence.prose_words;
+        }
         let is_tab = self.is_code_tab() || attributes::value(info, "tab").is_some();
         attributes::title(info).filter(|_| !is_tab).unwrap_or_default().clone_into(&mut fence.title);
         self.body.fences.push(fence);

@@ -35,6 +35,21 @@ pub fn words(text: &str) -> usize {
     words
 }
 
+/// Counts the words of a plain text block in the lines that read as prose, unlike code, logs and rows of numbers.
+pub(super) fn prose_words(block: &str) -> usize {
+    const MIN_WORDS: usize = 3;
+    const MIN_LETTERS_PER_SYMBOL: usize = 4;
+
+    let is_prose = |line: &&str| {
+        let symbols = line.bytes().filter(|byte| byte.is_ascii_graphic() & !byte.is_ascii_alphabetic());
+        // In UTF-8, 0xE2 starts arrows and box-drawing characters. Other leading bytes mostly start letters.
+        let letters =
+            line.bytes().filter(|byte| byte.is_ascii_alphabetic() | ((*byte >= 0xC3) & (*byte != 0xE2)));
+        letters.count() > MIN_LETTERS_PER_SYMBOL * symbols.count() && !line.ends_with(['{', ';', '\\'])
+    };
+    block.lines().filter(is_prose).map(words).filter(|count| *count >= MIN_WORDS).sum()
+}
+
 #[cfg(test)]
 mod tests {
     use super::words;

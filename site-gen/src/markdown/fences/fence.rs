@@ -26,6 +26,8 @@ pub struct Fence {
     pub marks: Marks,
     pub(crate) line_numbers: LineNumbers,
     text: MappedText,
+    /// The number of words that count toward the reading time.
+    pub(in crate::markdown) prose_words: usize,
     /// The span of the whole block.
     pub span: Range<usize>,
     /// The span of the label.
@@ -71,6 +73,7 @@ impl Fence {
             demo_faults,
             provided,
             text,
+            prose_words: 0,
             widget: None,
             exercise: None,
             included_from: None,

@@ -47,7 +47,8 @@ impl Work {
         let fences = document.fences.iter().enumerate();
         let (demos, code): (Vec<_>, Vec<_>) = fences.partition(|(_, fence)| fence.is_demo());
         Self {
-            words: document.words + code.iter().map(|(_, fence)| words(fence.code())).sum::<usize>(),
+            words: document.words
+                + code.iter().map(|(_, fence)| words(fence.code()) - fence.prose_words).sum::<usize>(),
             demos: demos.into_iter().map(|(index, _)| index).collect(),
             questions: document.pieces().iter().filter(|piece| is_question(piece)).count(),
         }
@@ -56,6 +57,7 @@ impl Work {
     fn add(&mut self, piece: &Piece, document: &Document) {
         match piece {
             Piece::Fence(index) if document.fences[*index].is_demo() => self.demos.push(*index),
+            Piece::Fence(index) => self.words += document.fences[*index].prose_words,
             _ if is_question(piece) => self.questions += 1,
             Piece::Markdown(Event::Text(text)) => self.words += words(text),
             _ => self.words += words(&text(std::slice::from_ref(piece))),
@@ -70,6 +72,19 @@ fn is_question(piece: &Piece) -> bool {
 /// Returns the workload of a page's visible content, and its collapsed sections.
 #[must_use]
 pub fn way(document: &Document) -> (Work, Vec<Fold>) {
+    workloads(&document.pieces(), document)
+}
+
+impl Document {
+    /// Like [`way`], but without the prose in plain text blocks.
+    pub(crate) fn workloads_without_text_blocks(&self) -> (Work, Vec<Fold>) {
+        let mut pieces = self.pieces();
+        pieces.retain(|piece| !matches!(piece, Piece::Fence(index) if self.fences[*index].prose_words > 0));
+        workloads(&pieces, self)
+    }
+}
+
+fn workloads(pieces: &[Piece], document: &Document) -> (Work, Vec<Fold>) {
     let mut open = Work::default();
     let mut folds: Vec<Fold> = Vec::new();
     // For each enclosing `<details>`, the index in `folds` of the section that its content counts toward. A `<details>`
@@ -80,7 +95,7 @@ pub fn way(document: &Document) -> (Work, Vec<Fold>) {
     // The level of the enclosing heading that states its own duration, if any. Its section is excluded from the visible
     // workload.
     let mut timed: Option<u8> = None;
-    for piece in &document.pieces() {
+    for piece in pieces {
         let fold = around.last().copied().flatten();
         match piece {
             Piece::Html(html) if html.starts_with("<details") => {
