@@ -18,6 +18,7 @@ pub(crate) mod images;
 pub(crate) mod javascript;
 pub(crate) mod language;
 pub(crate) mod lookalikes;
+pub(crate) mod media;
 pub(crate) mod memo;
 pub(crate) mod minify;
 pub(crate) mod options;

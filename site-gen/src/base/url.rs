@@ -25,3 +25,15 @@ pub(crate) fn decoded(text: &str) -> String {
     }
     String::from_utf8(bytes).unwrap_or_else(|_| text.to_owned())
 }
+
+/// Returns a URL's fragment with its `#`, or an empty string. The result can be written in a Markdown link.
+pub(crate) fn fragment(url: &str) -> String {
+    url.find('#').map_or_else(String::new, |at| for_markdown(&url[at..]))
+}
+
+/// Percent-encodes the characters that would end the destination of a Markdown link.
+pub(crate) fn for_markdown(url: &str) -> String {
+    let is_balanced = url.matches('(').count() == url.matches(')').count();
+    let url = url.replace(' ', "%20");
+    if is_balanced { url } else { url.replace('(', "%28").replace(')', "%29") }
+}

@@ -6,6 +6,7 @@ use foldhash::HashMap;
 
 use crate::Diagnostic;
 use crate::base::allow_list::{AllowList, Resource};
+use crate::base::media::MediaKind;
 use crate::markdown::{Document, Piece, Value};
 use crate::site::{Site, Target};
 
@@ -36,7 +37,8 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         let roles = LazyCell::new(|| roles(document));
         for (number, (link, target)) in document.links.iter().zip(&page.targets).enumerate() {
             let Target::Blocked(_) = target else { continue };
-            let blocked = AllowList::default().blocked(Resource::Images, &link.destination, false);
+            let resource = MediaKind::of(&link.destination).resource();
+            let blocked = AllowList::default().blocked(resource, &link.destination, false);
             // A blocked badge still shows its alt text, and a local copy would go stale, so this is only a note.
             let url = link.destination.to_lowercase().replace('_', "-");
             if BADGES.iter().any(|marker| url.contains(marker)) {
@@ -49,6 +51,12 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let message = match roles.get(&number) {
                 Some(Role::Source) => {
                     format!("`{}` is omitted because its host is not in `allow.images`", link.destination)
+                }
+                _ if resource == Resource::Media => {
+                    format!(
+                        "`{}` is shown as a link because its host is not in `allow.media`",
+                        link.destination
+                    )
                 }
                 _ => format!(
                     "image `{}` is hosted on another site that is not in `allow.images`, so it is shown as a link",

@@ -9,7 +9,8 @@ use crate::base::diagnostic::SIMPLIFIED;
 use crate::base::hash::{Key, Parts};
 use crate::base::output::Destination;
 use crate::base::parallel;
-use crate::markdown::{Document, Edit, ExerciseFence, edited};
+use crate::base::url::fragment;
+use crate::markdown::{Document, Edit, ExerciseFence, Link, edited};
 use crate::site::config::Config;
 use crate::site::publication::Visibility;
 use crate::site::{AnchorState, Page, Site, Target, relative_url};
@@ -148,7 +149,7 @@ fn edits(site: &Site, config: &Config, page: &Page, document: &Document, url: &s
     // The new destination of each link in each included file.
     let mut moved = vec![BTreeMap::new(); document.inclusions.len()];
     for (link, target) in document.links.iter().zip(&page.targets) {
-        let Some(to) = destination(site, target, url) else { continue };
+        let Some(to) = destination(site, link, target, url) else { continue };
         let next = document.inclusions.partition_point(|(span, _)| span.end <= link.span.start);
         if let Some(links) = moved.get_mut(next).filter(|_| link.span.is_empty()) {
             links.insert(link.destination.as_str(), to);
@@ -196,7 +197,7 @@ fn exercise_text(site: &Site, config: &Config, page: &Page, fence: &ExerciseFenc
 }
 
 /// Returns the destination of a link to `target` from the copy at `url`, or `None` if the link needs no change.
-fn destination(site: &Site, target: &Target, url: &str) -> Option<String> {
+fn destination(site: &Site, link: &Link, target: &Target, url: &str) -> Option<String> {
     match target {
         Target::Page { page, anchor } => {
             let anchor = anchor.as_ref().filter(|anchor| anchor.state != AnchorState::Dead);
@@ -205,7 +206,7 @@ fn destination(site: &Site, target: &Target, url: &str) -> Option<String> {
             let to = if has_copy(site, page) { self::url(page) } else { page.url.clone() };
             Some(relative_url(url, &to) + &fragment)
         }
-        Target::File(path) => Some(relative_url(url, path)),
+        Target::File(path) => Some(relative_url(url, path) + &fragment(&link.destination)),
         _ => None,
     }
 }

@@ -7,6 +7,7 @@ use super::{Page, PageKind, Site, Target, relative_url};
 use crate::Diagnostic;
 use crate::base::language;
 use crate::base::path::SourcePath;
+use crate::base::url::fragment;
 use crate::markdown::Document;
 
 const URL: &str = "404.html";
@@ -96,12 +97,13 @@ impl Site {
     /// of any depth.
     pub(crate) fn not_found_at(&self, root: &str) -> Option<Page> {
         let mut page = self.not_found.clone()?;
-        for target in &mut page.targets {
+        let links = page.document.iter().flat_map(|document| &document.links);
+        for (link, target) in links.zip(&mut page.targets) {
             let (file, fragment) = match &*target {
                 Target::Page { page, anchor } => {
                     (&self.pages[*page].url, anchor.as_ref().map(|anchor| format!("#{}", anchor.id)))
                 }
-                Target::File(file) => (file, None),
+                Target::File(file) => (file, Some(fragment(&link.destination))),
                 _ => continue,
             };
             *target =

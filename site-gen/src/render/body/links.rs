@@ -1,6 +1,8 @@
 //! Links, images and media elements.
 
 use super::Writer;
+use crate::base::media::MediaKind;
+use crate::base::url;
 use crate::markdown::{LINK_CLASS, Link, Piece, Value};
 use crate::render::text::escaped;
 use crate::render::{image_backdrop, image_size};
@@ -38,7 +40,52 @@ impl Writer<'_> {
         self.inline(start);
     }
 
+    /// Writes a file that is in image syntax as an image, a player or a link.
     pub(super) fn image(&mut self, index: usize, alternative: &str, attributes: &str) {
+        let kind = match self.sheet.page.targets.get(index) {
+            Some(Target::File(path)) => MediaKind::of(path),
+            // An image service may have the name of a document in its URL.
+            Some(Target::External(url)) if MediaKind::of(url) != MediaKind::Download => MediaKind::of(url),
+            Some(Target::Page { page, .. }) if self.sheet.site.pages[*page].url != self.sheet.page.url => {
+                MediaKind::Download
+            }
+            _ => MediaKind::Image,
+        };
+        match kind {
+            MediaKind::Image => self.image_element(index, alternative, attributes),
+            MediaKind::Video => self.player("video", index, alternative, attributes),
+            MediaKind::Audio => self.player("audio", index, alternative, ""),
+            MediaKind::Download => self.file_link(index, alternative),
+        }
+    }
+
+    fn player(&mut self, element: &str, index: usize, alternative: &str, attributes: &str) {
+        let (Url::Inside(url) | Url::Outside(url)) = self.url(index) else { return };
+        let Link { title, destination, .. } = &self.sheet.document.links[index];
+        let class = scheme(destination).unwrap_or_default();
+        let values =
+            [("class", class), ("src", url.as_str()), ("aria-label", alternative), ("title", title.as_str())];
+        let values = values.into_iter().filter(|(_, value)| !value.is_empty());
+        let values = String::from_iter(values.map(|(name, value)| format!(" {name}=\"{}\"", escaped(value))));
+
+        self.inline(format!("<{element}{values}{attributes} controls preload=\"metadata\">"));
+        self.file_link(index, alternative);
+        self.inline(format!("</{element}>"));
+    }
+
+    /// Writes a link to a file, or only its text inside another link.
+    fn file_link(&mut self, index: usize, text: &str) {
+        let destination = &self.sheet.document.links[index].destination;
+        let text = if text.trim().is_empty() { escaped(&url::decoded(destination)) } else { escaped(text) };
+        if !self.links.is_empty() {
+            return self.inline(text);
+        }
+        self.link_start(index, None);
+        let end = self.links.pop().unwrap_or_default();
+        self.inline(text + end);
+    }
+
+    fn image_element(&mut self, index: usize, alternative: &str, attributes: &str) {
         let Link { title, destination, .. } = &self.sheet.document.links[index];
         let scheme = scheme(destination);
         let class = scheme.map_or(String::new(), |scheme| format!(" class=\"{scheme}\""));
@@ -112,7 +159,11 @@ impl Writer<'_> {
                     _ => Url::Inside(inside(target) + &fragment),
                 }
             }
-            Some(Target::File(path)) => Url::Inside(inside(path)),
+            Some(Target::File(path)) => {
+                let destination = &self.sheet.document.links[index].destination;
+                let fragment = scheme(destination).is_none().then(|| url::fragment(destination));
+                Url::Inside(inside(path) + &fragment.unwrap_or_default())
+            }
             Some(Target::External(url)) => Url::Outside(url.clone()),
             Some(Target::Blocked(url)) => Url::Blocked(url.clone()),
             Some(Target::Other(url)) => Url::Inside(url.clone()),

@@ -139,7 +139,9 @@ fn destination<'a>(site: &'a Site, link: &'a MenuLink, home: &str) -> Destinatio
             let fragment = anchor.map(|anchor| format!("#{}", anchor.id)).unwrap_or_default();
             Destination::Inside { path: &site.pages[translated].url, fragment }
         }
-        Target::File(path) | Target::Dead(path) => Destination::Inside { path, fragment: String::new() },
+        Target::File(path) | Target::Dead(path) => {
+            Destination::Inside { path, fragment: link.fragment.clone() }
+        }
         Target::External(url) | Target::Blocked(url) | Target::Other(url) => {
             Destination::Outside(with_scheme(url))
         }

@@ -3,6 +3,7 @@
 use super::Link;
 use crate::Diagnostic;
 use crate::base::path::normal;
+use crate::base::url::fragment;
 use crate::site::config::Config;
 use crate::site::links::{self, LinkIndex};
 use crate::site::{AnchorState, PageIndex, Site, Target};
@@ -12,6 +13,8 @@ use crate::site::{AnchorState, PageIndex, Site, Target};
 pub(crate) struct MenuLink {
     pub(crate) label: String,
     pub(crate) target: Target,
+    /// The fragment as written, with its `#`. It applies if the target is a file.
+    pub(crate) fragment: String,
 }
 
 /// The resolved links in a site's header and footer.
@@ -36,7 +39,11 @@ impl Menus {
                         "use the path of a page, such as `guide.md`, or a URL that starts with `https://`";
                     problems.push(link.source.invalid(key, &message, hint));
                 });
-                Some(MenuLink { label: link.label.clone(), target: target.ok()? })
+                Some(MenuLink {
+                    label: link.label.clone(),
+                    target: target.ok()?,
+                    fragment: fragment(&link.url),
+                })
             });
             resolved.collect()
         };

@@ -9,8 +9,9 @@ use foldhash::HashSet;
 use super::index::{LinkIndex, as_served, canonical_old_url, without_routes};
 use super::{Anchor, AnchorState, Target, encoded, has_scheme, missions};
 use crate::Diagnostic;
-use crate::base::allow_list::{Resource, with_scheme};
+use crate::base::allow_list::with_scheme;
 use crate::base::images::{outside_url, shared_url};
+use crate::base::media::MediaKind;
 use crate::base::path::{SourcePath, linked_path, normal};
 use crate::base::url::decoded;
 use crate::markdown::{Link, is_safe_url};
@@ -69,7 +70,9 @@ pub(in crate::site) fn targets<'a>(
                 target => target,
             }
         }
-        Target::External(url) if link.is_image && config.allow.permits(Resource::Images, &url) => {
+        Target::External(url)
+            if link.is_image && config.allow.permits(MediaKind::of(&url).resource(), &url) =>
+        {
             Target::External(with_scheme(&url))
         }
         Target::External(url) if link.is_image && !(config.trust_raw_html && url.starts_with("https://")) => {
@@ -211,10 +214,16 @@ impl<'a, 's> Resolver<'a, 's> {
         let from_address =
             || self.page_by_url(&normal(self.page.url.trim_end_matches("index.html"), &written));
         if let Some(page) = is_by_browser.then(from_address).flatten().or_else(|| self.page_at(&path)) {
+            if self.switches_language(&path, page, &fragment) {
+                return Target::Page { page, anchor: self.named.anchor(self.site, page, &fragment) };
+            }
             return self.in_page(page, &fragment);
         }
         if let Some(file) = self.site.file_of(outside_url(&path).as_deref().unwrap_or(&path)) {
             return Target::File(file.to_owned());
+        }
+        if let Some(target) = self.back_in_content(&path).and_then(|path| self.at(&path, &fragment)) {
+            return target;
         }
         if let Some(target) = self.published_elsewhere(&path, written.ends_with('/'), &fragment) {
             return target;
@@ -246,6 +255,25 @@ impl<'a, 's> Resolver<'a, 's> {
                     .map_or_else(|| self.named.respelled(path), |rest| normal("", rest)),
             )
         })
+    }
+
+    /// Shortens a path that leaves the content folder and enters it again: in `docs`, `../docs/a.md` is `a.md`.
+    fn back_in_content(&self, path: &str) -> Option<String> {
+        let content = self.project.layout.content_path.as_deref().filter(|_| path.starts_with("../"))?;
+        let from_root = format!("{}/", normal(content, path));
+        Some(normal("", from_root.strip_prefix(content)?.strip_prefix('/')?))
+    }
+
+    /// Whether a link asks for a particular language, because its `path` is the file of a translation, or of the linking
+    /// page's own original. A link to a section of the original is usually just copied from there.
+    fn switches_language(&self, path: &str, target: PageIndex, fragment: &str) -> bool {
+        let page = &self.site.pages[target];
+        if self.site.homes.is_empty() || page.file() != path {
+            return false;
+        }
+        let is_translation = self.site.original(page).is_some_and(|original| original != target);
+        let is_own_original = !self.page.is_borrowed && self.site.original(self.page) == Some(target);
+        is_translation || is_own_original && ["", "readme"].contains(&fragment)
     }
 
     /// Whether the original generator left this link unchanged, so that browsers resolved it against the page's URL.
