@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use crate::adapters::{self, Discovery, Rules};
 use crate::base::output;
-use crate::base::path::{displayed, is_hidden};
+use crate::base::path::{displayed, is_hidden, real_path};
 use crate::base::rules::RuleId;
 use crate::base::text::{self, ReadError};
 use crate::site::config::Config;
@@ -98,13 +98,16 @@ fn site_toml(options: &BuildOptions) -> Result<(Config, Vec<Diagnostic>), Error>
 }
 
 fn complete(options: &BuildOptions, config: Config, mut diagnostics: Vec<Diagnostic>) -> Found {
-    let Discovery { project, rules, content, diagnostics: of_tools, files } =
+    let Discovery { mut project, rules, content, diagnostics: of_tools, files } =
         adapters::discover(options, &config);
     let is_incomplete =
         diagnostics.iter().any(|problem| problem.is(RuleId::Encoding) || may_withhold(problem))
             || of_tools.iter().any(|problem| problem.severity == Severity::Error);
     diagnostics.extend(of_tools);
     let folders = folders(options, &config, &project, content);
+    let content = real_path(&folders.content);
+    let inside = content.strip_prefix(real_path(options.root())).ok();
+    project.layout.content_path = inside.map(|path| path.to_string_lossy().replace('\\', "/"));
     let config = config.with_project(project, options);
     Found { config, folders, rules, date: None, diagnostics, is_incomplete, files }
 }
