@@ -45,6 +45,7 @@ rules! {
     IgnoredSetting = "ignored-setting",
     ImageAlternative = "image-alternative",
     LargeFile = "large-file",
+    LinkSyntax = "link-syntax",
     LongLine = "long-line",
     LostUrl = "lost-url",
     Math = "math",

@@ -11,6 +11,7 @@ mod headings;
 pub(crate) mod ignored_front_matter;
 mod image_alternative;
 pub(crate) mod large_file;
+mod link_syntax;
 mod long_line;
 pub(crate) mod malformed_entry;
 mod orphan_page;
@@ -45,6 +46,7 @@ pub fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
         external_image::check,
         headings::check,
         image_alternative::check,
+        link_syntax::check,
         long_line::check,
         orphan_page::check,
         pack_run::check,

@@ -25,12 +25,13 @@ const ADVICE: [RuleId; 5] = [
 
 /// Rules whose notes can appear after a generator upgrade, without any change to the site. These notes never become
 /// warnings by default.
-const UPGRADE_NOTES: [RuleId; 10] = [
+const UPGRADE_NOTES: [RuleId; 11] = [
     RuleId::AbsoluteLink,
     RuleId::AccessRule,
     RuleId::BlockedResource,
     RuleId::HostFile,
     RuleId::IgnoredSetting,
+    RuleId::LinkSyntax,
     RuleId::LongLine,
     RuleId::LostUrl,
     RuleId::PromisedTime,

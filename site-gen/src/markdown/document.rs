@@ -6,6 +6,7 @@ use std::sync::{Arc, OnceLock};
 use pulldown_cmark::{Event, Tag};
 use serde::{Deserialize, Serialize};
 
+use super::body::UnparsedLink;
 use super::packed::Packed;
 use super::text::title_of_file;
 use super::{Asked, Fence, FrontMatter, Piece, QuestionId, front_matter, structure};
@@ -39,6 +40,8 @@ pub struct Document {
     pub headings: Vec<Heading>,
     /// Every link and image, in order.
     pub links: Vec<Link>,
+    /// The texts that look like links but are not valid Markdown.
+    pub(crate) unparsed_links: Vec<UnparsedLink>,
     /// Every code block, in order.
     pub fences: Vec<Fence>,
     /// Fields such as complexity, time and prerequisites, with the author's labels.
@@ -62,7 +65,7 @@ pub struct Document {
     pub(crate) comments: Vec<Range<usize>>,
     /// The span of each `<summary>`, in order.
     pub summaries: Vec<Range<usize>>,
-    /// The number of words of prose, excluding code.
+    /// The number of words of prose, including the sentences in plain text blocks.
     pub words: usize,
     /// Whether the original generator would add sections whose anchors are unknown.
     pub is_incomplete: bool,

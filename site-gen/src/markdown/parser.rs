@@ -116,6 +116,7 @@ pub(crate) fn parse_for_site(
         question_ids,
         headings: body.headings,
         links: body.links,
+        unparsed_links: body.unparsed_links,
         fences: body.fences,
         metadata: body.metadata,
         ids: body.ids,

@@ -12,6 +12,7 @@ mod links;
 mod outline;
 mod tables;
 mod text;
+mod unparsed_links;
 mod word_count;
 
 use std::cell::OnceCell;
@@ -26,6 +27,7 @@ use self::events::{contents, events};
 use self::headings::title_events;
 use self::tables::table_label;
 pub(super) use self::text::joins_without_space;
+pub(crate) use self::unparsed_links::UnparsedLink;
 pub use self::word_count::words;
 use super::abbreviations::{ABBREVIATIONS, Abbreviations};
 use super::equations::Labels;
@@ -50,6 +52,7 @@ pub(super) struct Body {
     pub(super) pieces: Vec<Piece>,
     pub(super) headings: Vec<Heading>,
     pub(super) links: Vec<Link>,
+    pub(super) unparsed_links: Vec<UnparsedLink>,
     pub(super) fences: Vec<Fence>,
     pub(super) metadata: Vec<Field>,
     pub(super) ids: Vec<String>,
@@ -284,6 +287,7 @@ impl<'a> Walker<'a> {
                 self.body.words += words(text);
                 self.report_macro(text, span);
                 self.report_missing_dollars(text, span);
+                self.record_unparsed_links(text, span);
                 self.text(text, span);
             }
             Event::SoftBreak if self.is_break_between_ideographs(events) => {}

@@ -11,7 +11,8 @@ pub(super) use index::LinkIndex;
 pub(crate) use missions::{MISSION_PREFIX, mission_targets};
 pub(super) use resolver::{from_page, from_root, moved, targets};
 
-use super::PageIndex;
+use super::{PageIndex, Site};
+use crate::base::path::SourcePath;
 use crate::base::url::decoded;
 
 /// The target of a link.
@@ -56,6 +57,13 @@ pub enum AnchorState {
     OtherDialect,
     /// The anchor does not exist.
     Dead,
+}
+
+impl Site {
+    /// Returns the pages and the other files in the content folder, including those that are published only if linked.
+    pub(crate) fn linkable_sources(&self) -> impl Iterator<Item = &SourcePath> {
+        self.sources().chain(self.selection.verdicts.keys().filter(|path| !path.is_markdown()))
+    }
 }
 
 /// Returns the first path segment of a relative link. Returns `None` if the link is absolute, is only a fragment, or
