@@ -156,7 +156,7 @@ fn all_problems_are_reported_in_one_run() {
     assert_eq!((place(config), config.hint.as_deref()), ((2, 1), Some("did you mean `language`?")));
     let link = only(&report, "dead-link");
     assert_eq!((link.severity, place(link)), (Severity::Warning, (3, 5)));
-    assert_eq!(link.hint.as_deref(), Some("did you mean `module-1-rafts.md`?"));
+    assert!(link.hint.as_deref().unwrap().starts_with("did you mean `module-1-rafts.md`?"));
     assert!(only(&report, "same-url").message.contains("twice/index.html"));
     let demo = only(&report, "demo");
     assert_eq!((place(demo), demo.hint.as_deref()), ((4, 6), Some("did you mean `raft-election`?")));
@@ -284,7 +284,7 @@ fn only_templates_are_compiled_and_one_that_nothing_uses_is_reported_with_the_na
 
 #[test]
 fn a_rule_can_be_an_error_or_off() {
-    let page = ("content/README.md", "# Home\n\n[a](nowhere.md)\n\n```promql\nx\n```\n");
+    let page = ("content/README.md", "# Home\n\n[a](nowhere.md)\n\n```zzzz\nx\n```\n");
     let rules = "[rules]\ndead-link = \"error\"\nunknown-language = \"off\"\n";
     let report = sandbox(&[page, ("site.toml", rules)]).build_to_disk();
     assert_eq!((report.errors(), report.warnings(), report.files_written), (1, 0, 0));
@@ -459,7 +459,8 @@ fn a_link_with_the_wrong_case_gets_the_correct_path_as_a_hint() {
         ("content/a/guide.md", "# A\n"),
         ("content/t/guide.md", "# T\n"),
     ]);
-    assert_eq!(only(&site.build_to_disk(), "dead-link").hint.as_deref(), Some("did you mean `t/guide.md`?"));
+    let hint = only(&site.build_to_disk(), "dead-link").hint.clone().unwrap();
+    assert!(hint.starts_with("did you mean `t/guide.md`?"), "{hint}");
 }
 
 #[test]

@@ -16,6 +16,8 @@ const ANCHORS_MAX: usize = 500;
 
 const ELSEWHERE: &str = "if it is published on another site, add its URL to `[external]` in `site.toml`";
 
+const RENAMED: &str = "if the page was renamed, update this link and add the old URL to the page's `aliases`";
+
 /// The well-known URL schemes that browsers or other programs on a reader's machine can open, separated by spaces.
 const SCHEMES: &str = "about bitcoin blob callto chrome cid cursor data did doi edge ethereum facetime fax feed file ftp ftps geo \
     git gopher http https im intent irc ircs itms jabber javascript ldap magnet mailto maps market matrix monero mumble news nntp nostr \
@@ -226,6 +228,12 @@ fn dead_link_diagnostic(
         return warning(&format!("is broken: `{path}` is not published"))
             .hint("another diagnostic says why; `site-gen check --format json` lists them all");
     }
-    warning(&format!("is broken: `{path}` does not exist"))
-        .hint(guess.unwrap_or_else(|| ELSEWHERE.to_owned()))
+    let is_page = SourcePath::new(path).is_markdown() && !link.is_image;
+    let hint = match guess {
+        Some(guess) if is_page => format!("{guess} {RENAMED}"),
+        Some(guess) => guess,
+        None if is_page => format!("{RENAMED}; {ELSEWHERE}"),
+        None => ELSEWHERE.to_owned(),
+    };
+    warning(&format!("is broken: `{path}` does not exist")).hint(hint)
 }

@@ -5,12 +5,16 @@ use foldhash::HashMap;
 use crate::base::diagnostic::nearest;
 use crate::base::images::OUTSIDE;
 use crate::base::path::SourcePath;
+use crate::markdown::slug;
 use crate::site::Site;
 
 /// The maximum number of edit distance comparisons for one lint rule; a long name counts as several. Moving a folder
 /// can leave thousands of dead links, and that many suggestions aren't useful. Past this limit, only direct lookups are
 /// used.
 const COMPARED_MAX: usize = 1_000_000;
+
+/// The number of letters that the old and new names of a renamed page must share.
+const SHARED_LETTERS_MIN: usize = 4;
 
 /// File names that are too common to identify a moved file, because many folders have a file with that name.
 const COMMON: [&str; 5] = ["README", "index", "_index", "LICENSE", "LICENCE"];
@@ -89,10 +93,33 @@ impl<'a> Files<'a> {
                 && strsim::normalized_damerau_levenshtein(stem(path), stem(other)) >= 0.7
         };
         let found = found.or_else(|| self.guesses.nearest(path, self.all.iter().copied()).filter(is_similar));
+        let found = found.or_else(|| self.renamed(path));
         let found =
             found.filter(|other| versions(path).next().is_none() || versions(path).eq(versions(other)));
         self.known.insert(path.to_owned(), found);
         found
+    }
+
+    /// Returns the only page in the folder of a missing page that has a longer or shorter form of its name, or has that
+    /// name as its title.
+    fn renamed(&mut self, path: &str) -> Option<&'a str> {
+        let missing = SourcePath::new(path);
+        if !missing.is_markdown() || missing.is_index() || self.guesses.compared >= COMPARED_MAX {
+            return None;
+        }
+        self.guesses.compared += self.site.pages.len();
+
+        let old = slug(missing.stem());
+        let is_part = |part: &str, whole: &str| {
+            part.matches(char::is_alphabetic).count() >= SHARED_LETTERS_MIN && whole.contains(part)
+        };
+        let pages = self.site.pages.iter().filter(|page| !page.is_borrowed);
+        let mut similar = pages.filter_map(|page| page.document.as_deref()).filter(|page| {
+            let new = page.path.stem();
+            page.path.folder() == missing.folder()
+                && (is_part(&old, new) || is_part(new, &old) || slug(&page.title) == old)
+        });
+        similar.next().filter(|_| similar.next().is_none()).map(|page| page.path.as_str())
     }
 }
 
