@@ -9,6 +9,14 @@ use crate::render::{highlight, tokens};
 use crate::site::Site;
 use crate::site::cache::Cache;
 
+/// Real languages that have no grammar. Their blocks are shown as plain text, and their authors have nothing to correct.
+const WITHOUT_GRAMMAR: &str = "abap abnf agda alloy antlr apex apl aql autohotkey avro bicep bnf bpftrace caddy caddyfile \
+    cairo capnp cedar cel cobol coq cucumber cue cypher dafny datalog dax dbml dhall dtrace earthfile ebnf eql esql flatbuffers \
+    flux forth gherkin gleam gremlin grok haproxy haxe hlsl hocon http idris influxql jmespath jq jsonnet jsonpath just justfile \
+    kdl kql ksql kusto logql logsql logstash lucene mathematica meson metricsql mojo move ninja nrql nushell pkl pluscal prisma \
+    prolog promela prometheus promql prql pseudo pseudocode raku rego river ron sas sentinel smalltalk smithy soql sparql spl \
+    splunk stata thrift tla tla+ tlaplus traceql turtle vba vbnet vcl vrl wasm wat wit xpath xquery yang yara";
+
 pub(super) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
     let mut hints = HashMap::default();
     let mut found = Vec::new();
@@ -31,6 +39,9 @@ pub(super) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
 
 /// Returns the hint for a code block label that can't be highlighted, or `None` if the label is a known language.
 fn hint(label: &str) -> Option<String> {
+    if WITHOUT_GRAMMAR.split(' ').any(|name| name.eq_ignore_ascii_case(label)) {
+        return None;
+    }
     (!highlight::knows(label)).then(|| match highlight::nearest_label(label) {
         _ if label == WIDGET => "to show a widget, enable it with `[widgets.NAME]` in `site.toml`".to_owned(),
         _ if label == EXERCISE => {

@@ -1,5 +1,6 @@
 //! ```` ```demo ```` fences: TOML that names a demo, with settings that are checked against the site's catalog.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use demos::figure::{Settings, SettingsError, Value};
@@ -99,14 +100,30 @@ fn is_showcase_key(name: &str, manifest: &Manifest) -> bool {
 pub(in crate::markdown) fn read(code: &str, catalog: &Catalog) -> (Option<DemoFence>, Vec<Fault>) {
     let (table, problems) = DeTable::parse_recoverable(code);
     let mut reader = Reader { faults: Vec::new() };
+    let mut reported_lines = BTreeSet::new();
     for problem in problems {
-        reader.fault(problem.span(), format!("invalid TOML: {}", problem.message()), None);
+        let at = code.floor_char_boundary(problem.span().map_or(0, |span| span.start));
+        let line_start = code[..at].rfind('\n').map_or(0, |end| end + 1);
+        // One mistake often causes several errors in its line.
+        if reported_lines.insert(line_start) {
+            let hint = corrected(code[line_start..].lines().next().unwrap_or_default());
+            let hint = hint.map(|line| format!("a demo's settings are TOML, so write `{line}`"));
+            reader.fault(problem.span(), format!("invalid TOML: {}", problem.message()), hint);
+        }
     }
     if !reader.faults.is_empty() {
         return (None, reader.faults);
     }
     let demo = reader.demo(table.get_ref(), catalog);
     (demo.filter(|_| reader.is_valid()), reader.faults)
+}
+
+/// Rewrites an invalid line such as `id: crdt` or `id = crdt` as TOML.
+fn corrected(line: &str) -> Option<String> {
+    let is_valid = |line: &str| DeTable::parse(line).is_ok();
+    let (key, value) = line.split_once([':', '=']).filter(|_| !is_valid(line))?;
+    let candidates = ["", "\""].map(|quote| format!("{} = {quote}{}{quote}", key.trim(), value.trim()));
+    candidates.into_iter().find(|line| is_valid(line))
 }
 
 struct Reader {
