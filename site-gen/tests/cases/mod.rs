@@ -1,15 +1,18 @@
 //! Regression tests for inputs from real projects that produced an incorrect site or an unhelpful message.
 
+mod block_hints;
 mod code_blocks;
 mod components;
 mod dialects;
 mod host_files;
 mod hosting;
+mod links;
 mod messages;
 mod output_folder;
 mod page_content;
 mod publication;
 mod questions;
+mod reading_time;
 
 use crate::built::{Built, assert_contains, line};
 use crate::project::Project;
