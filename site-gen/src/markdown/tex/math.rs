@@ -1,6 +1,6 @@
 //! Converts TeX to MathML, which browsers render natively.
 
-use math_core::{LatexToMathML, MathDisplay};
+use math_core::{LatexToMathML, MathCoreConfig, MathDisplay};
 
 use crate::base::guard::catch_panic_on_stack;
 use crate::markdown::equations;
@@ -45,7 +45,9 @@ const STYLES: [(&str, &str); 12] = [
 impl Converter {
     /// Creates a converter with the site's macro definitions.
     pub(in crate::markdown) fn new(definitions: &str) -> Self {
-        Self { macros: Macros::new(definitions), library: LatexToMathML::default() }
+        // This enables `\widetilde`, `\widecheck` and `\utilde`, whose accents some browsers don't stretch.
+        let config = MathCoreConfig { allow_unreliable_rendering: true, ..MathCoreConfig::default() };
+        Self { macros: Macros::new(definitions), library: LatexToMathML::new(config).unwrap_or_default() }
     }
 
     /// Converts a formula to MathML, or returns an error message. A formula that only defines macros gives an empty string.
@@ -237,6 +239,13 @@ mod tests {
 
     fn block(tex: &str) -> Result<String, String> {
         Converter::new("").mathml(tex, true)
+    }
+
+    #[test]
+    fn wide_accents_are_rendered() {
+        for (command, element) in [("widetilde", "<mover"), ("widecheck", "<mover"), ("utilde", "<munder")] {
+            assert!(block(&format!(r"\{command}{{xy}}")).unwrap().contains(element), "{command}");
+        }
     }
 
     #[test]
