@@ -211,3 +211,14 @@ fn a_run_that_cannot_be_regenerated_is_kept_and_reported() {
     );
     assert_eq!(fs::read_to_string(site.join("content/README.md")).unwrap(), page);
 }
+
+#[test]
+fn the_list_of_demos_can_be_limited_to_one() {
+    let site = site("# Home\n");
+    let listed = lines(&run(site.path(), &["demos", "raft-log", "--format", "json"]));
+    assert_eq!(Vec::from_iter(listed.iter().map(|demo| demo["id"].as_str())), [Some("raft-log")]);
+
+    let misspelled = run(site.path(), &["demos", "raft-lgo"]);
+    assert_eq!(code(&misspelled), 2);
+    assert!(String::from_utf8_lossy(&misspelled.stderr).contains("did you mean `raft-log`?"));
+}

@@ -4,6 +4,18 @@ use std::fmt::Write as _;
 
 use demos::pack::provider::{Manifest, OptionValues};
 use serde_json::{Value, json};
+use site_gen::Error;
+use site_gen::diagnostic::nearest;
+
+/// Returns the error for an ID that none of the demos has.
+pub(crate) fn unknown(id: &str, demos: &[Manifest]) -> Error {
+    let ids = demos.iter().map(|demo| demo.id.as_str());
+    let hint = match nearest(id, ids.clone()) {
+        Some(similar) => format!("did you mean `{similar}`?"),
+        None => format!("available demos: {}", Vec::from_iter(ids).join(", ")),
+    };
+    Error::Environment(format!("unknown demo `{id}`; {hint}"))
+}
 
 /// Lists every demo with its options and scenarios, as text.
 pub(crate) fn for_people(demos: &[Manifest]) -> String {

@@ -127,6 +127,8 @@ enum Command {
     },
     /// List the available demos with their options and scenarios
     Demos {
+        /// Show only the demo with this ID
+        id: Option<String>,
         /// Configuration file whose packs are listed too [default: site.toml, if it exists]
         #[arg(long, value_name = "FILE")]
         config: Option<PathBuf>,
@@ -239,9 +241,11 @@ pub(crate) fn run() -> ExitCode {
             list_files(&BuildOptions { drafts, ..source.options() }, date.date, format)
         }
         Command::Renew { source } => migrate_links(&source.options()),
-        Command::Demos { config, format } => {
-            print_demo_list(&SourceArguments { config, ..SourceArguments::default() }.options(), format)
-        }
+        Command::Demos { id, config, format } => print_demo_list(
+            id.as_deref(),
+            &SourceArguments { config, ..SourceArguments::default() }.options(),
+            format,
+        ),
         Command::Export(export) => export.run(),
         Command::Completions { shell } => print_completions(shell),
         Command::Template { name, config, theme } => {
@@ -393,8 +397,15 @@ fn migrate_links(options: &BuildOptions) -> Result<ExitCode, Error> {
     Ok(ExitCode::from(if is_done { 0 } else { CONTENT_FAULT }))
 }
 
-fn print_demo_list(options: &BuildOptions, format: Format) -> Result<ExitCode, Error> {
-    let list = site_gen::list_demos(options, &ProgressLine::default())?;
+fn print_demo_list(id: Option<&str>, options: &BuildOptions, format: Format) -> Result<ExitCode, Error> {
+    let mut list = site_gen::list_demos(options, &ProgressLine::default())?;
+    if let Some(id) = id {
+        // A missing demo may be in a pack that failed to load, which is reported below.
+        if list.diagnostics.is_empty() && list.demos.iter().all(|demo| demo.id != id) {
+            return Err(demo_list::unknown(id, &list.demos));
+        }
+        list.demos.retain(|demo| demo.id == id);
+    }
     print_stdout(&match format {
         Format::Human => demo_list::for_people(&list.demos),
         Format::Json => demo_list::for_programs(&list.demos),
