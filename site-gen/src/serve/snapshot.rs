@@ -7,9 +7,10 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use walkdir::WalkDir;
+use walkdir::{DirEntry, WalkDir};
 
 use super::sources::Sources;
+use crate::site::source::is_generated;
 
 /// A file's length in bytes and its modification time.
 type Stamp = (u64, Option<SystemTime>);
@@ -21,9 +22,13 @@ pub(super) struct Snapshot(BTreeMap<PathBuf, Option<Stamp>>);
 impl Snapshot {
     pub(super) fn of(sources: &Sources) -> Self {
         let entries = sources.folders.iter().flat_map(|folder| {
+            // A build skips folders such as `node_modules` in the content, but may publish them from elsewhere.
+            let is_read = move |entry: &DirEntry| {
+                sources.may_contain_sources(entry.path())
+                    && !(*folder == sources.content && is_generated(entry))
+            };
             let walk = WalkDir::new(folder).into_iter();
-            walk.filter_entry(|entry| entry.depth() == 0 || sources.may_contain_sources(entry.path()))
-                .flatten()
+            walk.filter_entry(move |entry| entry.depth() == 0 || is_read(entry)).flatten()
         });
         let mut snapshot = Self::of_entries(sources);
         snapshot.0.extend(entries.filter_map(|entry| {
@@ -64,4 +69,29 @@ fn stamp(path: &Path) -> Option<Stamp> {
     let target = own.is_symlink().then(|| path.metadata().ok()).flatten();
     let metadata = target.filter(|target| target.is_file()).unwrap_or(own);
     Some((metadata.len(), metadata.modified().ok()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::BuildOptions;
+    use crate::pipeline::discover::discover;
+
+    #[test]
+    fn only_the_included_files_of_generated_folders_are_polled() {
+        let project = tempfile::tempdir().unwrap();
+        let root = project.path().canonicalize().unwrap();
+        let names = ["README.md", "node_modules/included.js", "node_modules/a.js", "target/CACHEDIR.TAG"];
+        let files = names.map(|name| root.join(name));
+        for file in &files {
+            std::fs::create_dir_all(file.parent().unwrap()).unwrap();
+            std::fs::write(file, "text").unwrap();
+        }
+
+        let options = BuildOptions { config_required: false, ..BuildOptions::new(root.join("site.toml")) };
+        let mut sources = Sources::of(&discover(&options).unwrap(), &options, None);
+        sources.set_requested(&files[1..2]);
+        let snapshot = Snapshot::of(&sources);
+        assert_eq!(files.map(|file| snapshot.0.contains_key(&file)), [true, true, false, false]);
+    }
 }

@@ -22,6 +22,8 @@ const LINKS_MAX: usize = 40;
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sources {
     root: PathBuf,
+    /// The content folder, which is one of `folders`.
+    pub(super) content: PathBuf,
     /// The folders in which every file that isn't hidden or temporary is a source. The folders need not exist.
     pub(super) folders: Vec<PathBuf>,
     /// The configuration files, and the individual files that they name. These files need not exist.
@@ -77,6 +79,7 @@ impl Sources {
         let out = real_path(&options.out_dir());
         Self {
             root: real_path(root),
+            content: real_path(&found.folders.content),
             folders: folders.iter().map(|folder| real_path(folder)).collect(),
             configured: resolved(&files),
             requested: BTreeSet::new(),
@@ -187,6 +190,7 @@ mod tests {
     fn sources() -> Sources {
         Sources {
             root: "/book".into(),
+            content: "/book/content".into(),
             folders: vec!["/book/content".into(), "/book/demos-wasm".into()],
             configured: ["/book/site.toml".into()].into(),
             requested: ["/book/code/new/a.rs".into(), "/book/content/build/dist/a.png".into()].into(),

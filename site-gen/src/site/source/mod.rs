@@ -136,7 +136,7 @@ impl SourceTree {
 }
 
 /// Whether a folder is generated: installed packages, a compiler's cache, or an earlier output of this program.
-pub(super) fn is_generated(entry: &DirEntry) -> bool {
+pub(crate) fn is_generated(entry: &DirEntry) -> bool {
     let has = |mark: &str| entry.path().join(mark).exists();
     entry.file_type().is_dir()
         && (entry.file_name() == "node_modules"
