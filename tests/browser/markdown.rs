@@ -164,3 +164,20 @@ fn copy_leaves_out_line_numbers_prompts_and_output() {
         assert_eq!(browser.script(script).await, json!([["a\nb", "tide"], "\"1\""]));
     });
 }
+
+#[test]
+fn tabs_after_a_line_number_are_equally_wide() {
+    let (_server, url) = serve("# Title\n\n```text linenums\na\n\ta\n\t\ta\n```\n");
+    in_browser(|browser| async move {
+        browser.open(&url).await;
+        let script =
+            "const [zero, one, two] = [...document.querySelectorAll('[data-line]')].map((number, tabs) => {
+               const range = new Range();
+               range.setStart(number.nextSibling, tabs);
+               range.setEnd(number.nextSibling, tabs + 1);
+               return range.getBoundingClientRect().left;
+             });
+             return one > zero && Math.abs(one - zero - (two - one)) < 1";
+        assert_eq!(browser.script(script).await, true);
+    });
+}
