@@ -205,6 +205,8 @@
     const choices = all('[data-choice]', question);
     const correct = answer.dataset.correct.split(' ');
     const count = 'any' in answer.dataset ? 1 : correct.length;
+    // Only a numbered list has a start.
+    let number = choices[0].parentElement.start;
     const list = listOf(choices);
     list.className = 'choices';
     for (const choice of choices) {
@@ -220,6 +222,7 @@
         const rest = open > 0 ? [`${word('{right} of {count} right, {open} to go', { right, count, open })}. `] : [];
         report(isRight, [...rest, ...reason(answer, choice.dataset.choice)], open <= 0);
       });
+      if (number >= 0) pick.dataset.number = number++;
       pick.append(...(choice.querySelector(':scope > p:only-child') ?? choice).childNodes);
       choice.replaceChildren(pick);
     }

@@ -104,3 +104,16 @@ fn several_correct_choices_must_all_be_picked_and_starting_over_allows_a_new_att
         assert_eq!(browser.script(MARKS).await, json!(["right", ""]));
     });
 }
+
+#[test]
+fn choices_and_lists_keep_their_numbers() {
+    let questions =
+        [("Which?\n\n3. x\n4. y", "Correct answer: y"), ("Sort these:\n\n1. x\n2. y", "First y.")];
+    let server = quiz(&questions, &[]);
+    in_browser(|browser| async move {
+        browser.open(&server.url()).await;
+        let script = "const style = (selector, part) => getComputedStyle(document.querySelector(selector), part);
+             return [style('li + li .pick', '::before').content, style('.family-quiz > ol > li').listStyleType]";
+        assert_eq!(browser.script(script).await, json!(["\"4.\"", "decimal"]));
+    });
+}
