@@ -58,32 +58,16 @@ impl Context<'_> {
 
     /// Checks a numeric key.
     pub(super) fn of_number(&self, key: &Accepted) -> Option<SecondReading> {
-        // After `Answer:`, `80/443` may be a pair instead of a fraction.
-        let line = self.first_line();
-        let asks_for_pair = self.asks(&[" and "]) && !self.asks(&["/", "fraction", "probability", "chance"]);
-        if asks_for_pair && !self.statement.is_explicit && before(&line, " ").contains('/') {
+        if self.may_be_pair() || self.lists_another_number(key) {
             return Some(SecondReading::Parts);
         }
         if key.min < key.max {
             return None;
         }
-
-        let stated =
-            [". ", " because ", " since ", "—"].iter().fold(line.as_str(), |text, end| before(text, end));
-        let is_value = |text: &str| {
-            let value = if stated.contains('=') { text.split_once('=').map(|it| it.1) } else { Some(text) };
-            value.is_some_and(|it| {
-                it.trim_start_matches([' ', '-']).starts_with(char::is_numeric) && !it.contains('=')
-            })
-        };
-        let is_outside_remark =
-            |at: usize| stated[..at].matches('(').count() == stated[..at].matches(')').count();
-        let mut separators = [", ", "; ", " and "].into_iter().flat_map(|it| stated.match_indices(it));
-        let continues =
-            separators.any(|(at, it)| is_outside_remark(at) && is_value(&stated[at + it.len()..]));
-        let next_line = self.statement.further_lines.first().filter(|next| is_short(&line) && is_short(next));
-        let has_alternative = words(&key.unit).any(|word| word == "or") || line.contains(". or ");
-        if self.has_parts(1) || continues || has_alternative || next_line.is_some_and(|next| is_value(next)) {
+        if self.has_parts(1)
+            || words(&key.unit).any(|word| word == "or")
+            || self.first_line().contains(". or ")
+        {
             return Some(SecondReading::Parts);
         }
 
@@ -93,6 +77,37 @@ impl Context<'_> {
                 || after_acceptance(&sentence).is_some_and(|rest| rest.starts_with(char::is_numeric))
         };
         self.sentences().any(approves_another).then_some(SecondReading::Explanation)
+    }
+
+    /// Whether an answer such as `Answer: 80/443` may be a pair instead of a fraction.
+    fn may_be_pair(&self) -> bool {
+        let asks_for_pair = self.asks(&[" and "]) && !self.asks(&["/", "fraction", "probability", "chance"]);
+        asks_for_pair && !self.statement.is_explicit && before(&self.first_line(), " ").contains('/')
+    }
+
+    /// Whether another value follows the key, before any explanation or on a line of its own.
+    fn lists_another_number(&self, key: &Accepted) -> bool {
+        let line = before(&self.statement.value, "\n");
+        let mut edges = line.match_indices(BOLD_EDGE).map(|(at, _)| at);
+        let next_sentence = edges.find(|at| line[*at..].trim_start().starts_with(char::is_uppercase));
+        let line = normalized(&line[..next_sentence.unwrap_or(line.len())]);
+        let stated = [". ", ": ", " because ", " since ", "—"].into_iter().fold(line.as_str(), before);
+
+        let is_value = |text: &str| {
+            let value = if stated.contains('=') { text.split_once('=').map(|it| it.1) } else { Some(text) };
+            value.is_some_and(|it| {
+                it.trim_start_matches([' ', '-']).starts_with(char::is_numeric) && !it.contains('=')
+            })
+        };
+        let is_outside_remark =
+            |at: usize| stated[..at].matches('(').count() == stated[..at].matches(')').count();
+
+        // A range may have a comma or "and" of its own.
+        let separators: &[&str] = if key.min < key.max { &["; "] } else { &["; ", ", ", " and "] };
+        let mut found = separators.iter().flat_map(|it| stated.match_indices(*it));
+        let next_line = self.statement.further_lines.first().filter(|next| is_short(&line) && is_short(next));
+        found.any(|(at, it)| is_outside_remark(at) && is_value(&stated[at + it.len()..]))
+            || next_line.is_some_and(|next| is_value(next))
     }
 
     /// Whether a key of one response has a plural label, or is the first marker of a list such as `1. Yes 2. No`.
@@ -128,7 +143,9 @@ impl Context<'_> {
         });
 
         // After a line with only the key, the lines about other choices are their explanations.
-        let is_item = choices.repeated_by(&line).is_none() || self.asks(&["all that apply"]);
+        let is_below_label = self.statement.value == self.statement.next_block && line.contains(' ');
+        let is_item =
+            is_below_label || choices.repeated_by(&line).is_none() || self.asks(&["all that apply"]);
         let mut further = self
             .statement
             .further_lines
@@ -144,8 +161,9 @@ impl Context<'_> {
 
     fn asks_for_another_task(&self, key: &Selection, choices: &Choices) -> bool {
         let picks = if key.is_any { 1 } else { key.choices.len() };
-        let mut sentences = self.prompt.split(['.', '?', ':', '(', '\n']).map(Cursor);
-        let is_arrangement = self.asks(&["what order", "which order", "correct order", "first to last"])
+        let mut sentences = self.prompt.split(['.', '?', '(', '\n']).map(Cursor);
+        let is_arrangement = picks == choices.items.len() && !self.asks(&["which", "all that apply"])
+            || self.asks(&["what order", "which order"])
             || sentences.clone().any(|it| it.sees(&["put", "order", "sort", "rank", "arrange", "match"]));
 
         // One choice answers "Which two?" if it is a pair.
@@ -177,13 +195,12 @@ impl Context<'_> {
             return false;
         }
 
-        let asks_amount = is_numeric && self.asks(&["how many"]);
         let is_shown = choices.style == if is_numeric { Style::Numbered } else { Style::Lettered };
         let has_value = |text: &str| {
             let has_word = words(text.trim_start_matches("a ")).any(|word| word == written);
-            let has_number = is_numeric && words(text).filter_map(number).eq(number(written));
+            let has_number = is_numeric && words(text).find_map(number) == number(written);
             if is_shown {
-                has_number && (asks_amount || has_word && is_short(text))
+                has_number && (has_word || is_short(text) && !self.asks(&["which"]))
             } else {
                 has_word || has_number || is_numeric && line.contains(text)
             }
@@ -245,13 +262,25 @@ enum Verdict {
 fn verdict(text: &str) -> Option<Verdict> {
     let mut rest = Cursor(text);
     while rest.skip(&[":", ".", "-", "–", "—", "is", "are", "would", "be", "also", "equally", "the"]) {}
-    if rest.sees(&["wrong", "incorrect", "❌"]) {
-        return Some(Verdict::Wrong);
-    }
-    let approves = rest.skip(&["correct", "right", "valid", "acceptable", "accepted", "fine", "works", "✅"]);
-    let is_qualified = rest.sees(&["about", "that", "for", "if", "when", "in"])
-        || words(text).any(|it| it == "but" || it == "only");
-    (approves && !is_qualified).then_some(Verdict::Right)
+    let word = rest.take(&[
+        "wrong",
+        "incorrect",
+        "❌",
+        "correct",
+        "right",
+        "valid",
+        "acceptable",
+        "accepted",
+        "fine",
+        "works",
+        "✅",
+    ])?;
+    let verdict = if ["wrong", "incorrect", "❌"].contains(&word) { Verdict::Wrong } else { Verdict::Right };
+
+    // In "A correct node never lies", the word is only an adjective.
+    let ends_clause = !word.is_ascii() || ends_name(rest.0) || rest.sees(&[")", "too"]);
+    let is_qualified = verdict == Verdict::Right && words(text).any(|it| it == "but" || it == "only");
+    (ends_clause && !is_qualified).then_some(verdict)
 }
 
 /// Returns the text after an opening such as "we also accept".

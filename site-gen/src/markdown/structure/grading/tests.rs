@@ -329,15 +329,20 @@ fn an_answer_with_a_second_reading_is_not_graded() {
         How many? ~ Correct answer: 3 for reads; 2 for writes => Doubtful(Parts)
         How many? ~ Correct answer:\n\n- 3 pumps\n- 2 valves => Doubtful(Parts)
         How many? ~ Correct answer: 5 or more => Doubtful(Parts)
+        How many? ~ Correct answer: 2-3 in May; 4-5 in June => Doubtful(Parts)
+        Which? ABC ~ Correct answer:\n\n- A) Frost\n- C) Silt, which clogs => Doubtful(Parts)
         What now? ~ Answer: 1. Drain it. 2. Cover it. => Doubtful(Parts)
         Which? (Choose two.) ABC ~ Correct answer: A => Doubtful(Task)
         Which two stop it? ABC ~ Answer: A. Mud does too. => Doubtful(Task)
+        List them by date. ABC ~ Correct answer: A, B, C => Doubtful(Task)
         Rank them. ABC ~ Correct answer: A, B, C => Doubtful(Task)
         How many?\n\nA) 2 pumps\nB) 3 pumps\nC) 4 pumps ~ **Answer: 3** => Doubtful(Value)
         How many?\n\n1. One\n2. Three\n3. Five ~ Correct answer: 3 => Doubtful(Value)
         Which?\n\n1. Layer 2\n2. Layer 3 ~ Correct answer: 2 => Doubtful(Value)
         Which?\n\n1. Row B\n2. Row C ~ Correct answer: B => Doubtful(Value)
         Which?\n\n0. Frost\n1. Silt ~ Correct answer: 1 => Doubtful(Value)
+        What is enough?\n\n1. Two\n2. Three\n3. Four ~ Correct answer: 3 => Doubtful(Value)
+        What is enough?\n\n1. At least 2 of the 5\n2. All ~ Correct answer: 2 => Doubtful(Value)
         Which zone? ABC ~ Answer: 3, the shade zone => Doubtful(Value)
         What is the result?\n\n1. Start with 4\n2. Halve it ~ Answer: 2 => Doubtful(Value)
         How many of these stop a pump? 123 ~ Correct answer: 2 => Doubtful(Value)
@@ -353,6 +358,10 @@ fn an_explanation_may_mention_other_choices_and_numbers() {
         r"
         Which? ABC ~ Correct answer: C) Silt\n\n- A) It melts.\n- B) It is harmless. => #3
         Which? Choose two. ABC ~ Correct answers: A and C\n\nB is wrong. => #1&#3
+        Which? 123 ~ Correct answer: 2\n\nA correct gauge never lies. => #2
+        They say: pick two. What is lost? ABC ~ Correct answer: A => #1
+        3 are red and 1 is not. What share? ~ Correct answer: 3/4 => 0.75..0.75
+        How many? ~ **Correct answer: 3** With 5 pumps, 2 may fail. => 3..3
         Which is not a risk? ABC ~ Correct answer: B\n\nA is correct. => #2
         Which? 123\n4. Both 1 and 3 ~ Correct answer: 4 (both 1 and 3) => #4
         Which? 123\n4. Both 1 and 3 ~ Correct answer: 3 => #3
