@@ -1,12 +1,13 @@
 //! `link-syntax`: text such as `[[Page]]` or `[Plan](old plan.pdf)` names an existing file, but is not a Markdown link.
 
 use std::cell::LazyCell;
+use std::path::Path;
 
 use foldhash::HashMap;
 
 use crate::Diagnostic;
 use crate::base::path::{SourcePath, case_folded, normal};
-use crate::base::url::{decoded, for_markdown};
+use crate::base::url::{decoded, for_markdown, fragment};
 use crate::markdown::slug;
 use crate::site::{Site, relative_url};
 
@@ -18,7 +19,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     for document in pages.filter_map(|page| page.document.as_deref()) {
         for link in &document.unparsed_links {
             let (corrected, reason) = if link.text.starts_with('(') {
-                (without_spaces(&link.text, &files), "its path has a space")
+                (without_spaces(&link.text, &document.path, &files), "its path has a space")
             } else {
                 (from_wiki_link(&link.text, &document.path, &files), "wiki links are not supported")
             };
@@ -32,11 +33,14 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
 }
 
 /// Corrects a destination such as `(a b.png "Title")`, if a file has that name.
-fn without_spaces(written: &str, files: &FilesByName<'_>) -> Option<String> {
+fn without_spaces(written: &str, page: &SourcePath, files: &FilesByName<'_>) -> Option<String> {
     let inside = written.strip_prefix('(')?.strip_suffix(')')?.trim();
-    let (url, title) = inside.split_at(inside.find(" \"").unwrap_or(inside.len()));
-    let name = url.split(['#', '?']).next()?.rsplit('/').next()?;
-    files.find("", &decoded(name)).map(|_| format!("({}{title})", for_markdown(url)))
+    let (url, title) =
+        inside.split_at(inside.find(" \"").or_else(|| inside.find(" '")).unwrap_or(inside.len()));
+    let path = decoded(url.split(['#', '?']).next()?);
+    let by_name = || files.find(page.folder(), path.rsplit('/').next()?);
+    let file = files.find(page.folder(), &path).or_else(by_name).filter(|_| !url.contains("://"))?;
+    Some(format!("({}{}{title})", for_markdown(&relative_url(page.as_str(), file.as_str())), fragment(url)))
 }
 
 /// Converts a link such as `[[Page#Section|text]]` on `page` to Markdown, if its target exists.
@@ -73,7 +77,9 @@ impl<'a> FilesByName<'a> {
         let exact = comparable(&normal(folder, path));
         let ending = comparable(&normal("", path));
         let beside = named.iter().find(|(path, _)| *path == exact);
-        beside.or_else(|| named.iter().find(|(path, _)| path.ends_with(&ending))).map(|(_, file)| *file)
+        beside
+            .or_else(|| named.iter().find(|(path, _)| Path::new(path).ends_with(&ending)))
+            .map(|(_, file)| *file)
     }
 }
 

@@ -74,10 +74,11 @@ fn text_that_names_a_file_gets_a_note_with_the_corrected_link() {
         ("[[tide tables]]", "[tide tables](sea/Tide-Tables.md)"),
         ("[[Tide Tables#In May|May]]", "[May](sea/Tide-Tables.md#in-may)"),
         ("[[tides|Tide Tables]]", "[tides](sea/Tide-Tables.md)"),
+        ("[a](tide tables.md 'May')", "(sea/Tide-Tables.md 'May')"),
         ("![[Pier (1).png]]", "![Pier (1).png](Pier%20(1).png)"),
         ("![The *pier*](Pier (1).png \"At dawn\")", "(Pier%20(1).png \"At dawn\")"),
     ];
-    let other = r"[[1, 2], [3]] [[Gone]] [a](no such.png) `[[Tide Tables]]` \[[Tide Tables]]";
+    let other = r"[[1, 2], [3]] [[a/Tide Tables]] [a](no such.png) `[[Tide Tables]]` \[[Tide Tables]]";
     let page = format!("{}\n{other}", cases.map(|(text, _)| text).join("\n"));
     let files = [
         ("site.toml", "content = '.'"),
