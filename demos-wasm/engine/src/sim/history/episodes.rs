@@ -178,7 +178,8 @@ where
     /// The status of an episode for which the demo has none. The latest beat is the outcome once the network is quiet,
     /// or once the episode has been full for a while. A quiet network doesn't end the wait for a reply.
     fn generic_status(&self, episode: &Episode) -> Beat {
-        let flights = self.scheduler().unordered_journeys().filter_map(|(id, _)| self.flights.get(id.index()));
+        let flights =
+            self.scheduler().unordered_journeys().filter_map(|(id, _)| self.flights.get(id.index()));
         let in_flight = flights.filter(|flight| !flight.mark.is_routine()).count();
         if let Some(wait) = self.wait_for_reply(episode).filter(|_| in_flight == 0) {
             return wait;
