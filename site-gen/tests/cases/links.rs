@@ -103,3 +103,11 @@ fn a_link_to_a_renamed_page_suggests_its_new_name_and_an_alias() {
         assert_contains(site.problem(old).hint.as_deref().unwrap(), &[advice, "`aliases`"]);
     }
 }
+
+#[test]
+fn the_terminal_shows_the_corrected_form_of_a_wiki_link() {
+    let site =
+        crate::project::Project::of(&[("README.md", "# Home\n\n[[tides]]\n"), ("tides.md", "# Tides\n")]);
+    let output = site.command(&["check"]).output().unwrap();
+    assert_contains(&String::from_utf8_lossy(&output.stderr), &["README.md:3", "write `[tides](tides.md)`"]);
+}

@@ -368,12 +368,21 @@ fn repeats_line(count: usize, severity: Severity) -> String {
 
 /// Formats one line per diagnostic, each preceded by a line break.
 fn listed<'a>(found: impl Iterator<Item = &'a Diagnostic>) -> String {
-    let lines = found.take(KINDS_LISTED).map(|Diagnostic { file, place, message, .. }| {
+    // An author's text must not be able to send control sequences to the terminal.
+    let plain = |text: &str| text.replace(char::is_control, " ");
+    let mut list = String::new();
+    let mut previous_hint = &None;
+
+    for Diagnostic { file, place, message, hint, .. } in found.take(KINDS_LISTED) {
         let line = place.as_ref().map_or(String::new(), |place| format!(":{}", place.line));
-        // An author's text must not be able to send control sequences to the terminal.
-        format!("\n  {}", format!("{file}{line}: {message}").replace(char::is_control, " "))
-    });
-    lines.collect()
+        list += &format!("\n  {}{line}: {}", plain(file), plain(message));
+
+        if let Some(text) = hint.as_ref().filter(|_| hint != previous_hint) {
+            list += &format!("\n    help: {}", plain(text));
+        }
+        previous_hint = hint;
+    }
+    list
 }
 
 /// Formats a number with thousands separators, as in `4,438`.
