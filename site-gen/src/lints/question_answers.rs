@@ -67,7 +67,7 @@ fn diagnostic(document: &Document, span: Range<usize>, answer: &str, reason: Ung
         ),
         Ungraded::AmbiguousChoice => (
             "could mean more than one choice",
-            "give only the positions, as in `Correct answer: Option 2` or `Correct answer: A and C`",
+            "give only the positions, as in `Correct answer: Option 2`, or `Correct answer: A and C` if readers must pick two",
         ),
         Ungraded::NumberOrChoice => (
             "could be a number or an item of the list",
@@ -126,6 +126,10 @@ fn doubt(reading: SecondReading) -> (&'static str, &'static str) {
         SecondReading::Value => (
             "could be a position or a value",
             "give the text of the correct choice, or put a list of facts before the question",
+        ),
+        SecondReading::NotQuantity => (
+            "could be a version or a period rather than a quantity",
+            "list choices, or give a value with its tolerance, as in `63 (60 to 66)`",
         ),
         SecondReading::Explanation => (
             "seems to disagree with its explanation",

@@ -25,6 +25,8 @@ pub(crate) enum SecondReading {
     Task,
     /// The answer is a value, not the position of a choice.
     Value,
+    /// The answer looks like a quantity, but may be a version or a period.
+    NotQuantity,
     /// The explanation approves of a response outside the key, or rejects one in it.
     Explanation,
 }
@@ -61,22 +63,33 @@ impl Context<'_> {
         if self.may_be_pair() || self.lists_another_number(key) {
             return Some(SecondReading::Parts);
         }
+        if self.may_not_be_quantity(key) {
+            return Some(SecondReading::NotQuantity);
+        }
         if key.min < key.max {
             return None;
         }
-        if self.has_parts(1)
-            || words(&key.unit).any(|word| word == "or")
-            || self.first_line().contains(". or ")
-        {
+        if self.has_parts(1) || words(&key.unit).any(|word| word == "or") {
             return Some(SecondReading::Parts);
         }
 
         let approves_another = |sentence: String| {
             let (number, rest) = sentence.split_once(' ').unwrap_or_default();
             number.parse().is_ok_and(|it: f64| it != key.min) && verdict(rest) == Some(Verdict::Right)
-                || after_acceptance(&sentence).is_some_and(|rest| rest.starts_with(char::is_numeric))
+                || after_acceptance(&sentence)
+                    .is_some_and(|rest| rest.trim_start_matches(['-', '−']).starts_with(char::is_numeric))
         };
         self.sentences().any(approves_another).then_some(SecondReading::Explanation)
+    }
+
+    /// Whether the key may be a version such as `3.10`, or a span such as `1939-1945` that readers must give whole.
+    fn may_not_be_quantity(&self, key: &Accepted) -> bool {
+        let line = self.first_line();
+        let is_span = key.min < key.max && !line.contains(['(', '±', '+', '/']);
+        let asks_for_span =
+            self.asks(&["when did", "when was", "which years", "what years", "range", "period"]);
+        let is_version = self.asks(&["version", "release"]) && key.min.fract() != 0.0 && key.unit.is_empty();
+        is_span && asks_for_span || is_version
     }
 
     /// Whether an answer such as `Answer: 80/443` may be a pair instead of a fraction.
@@ -283,11 +296,17 @@ fn verdict(text: &str) -> Option<Verdict> {
     (ends_clause && !is_qualified).then_some(verdict)
 }
 
-/// Returns the text after an opening such as "we also accept".
+/// Returns the text after the words that offer another response, such as "or" and "we also accept".
 fn after_acceptance(sentence: &str) -> Option<&str> {
     let mut rest = Cursor(sentence);
-    while rest.skip(&["we", "also"]) {}
-    rest.skip(&["accept", "so is", "so does"]).then(|| rest.0.trim_start())
+    while rest.skip(&["we", "i", "also"]) {}
+    if rest.skip(OR) || rest.skip(&["accept", "so is", "so does"]) {
+        return Some(rest.0.trim_start());
+    }
+
+    let phrases =
+        ["d accept ", "also accept ", "marks for ", "credit for ", "other root is ", "other solution is "];
+    phrases.iter().find_map(|phrase| Some(sentence.split_once(phrase)?.1))
 }
 
 /// Returns the choice whose name or text starts a lowercase text, and the rest of that text.
