@@ -1,6 +1,7 @@
 // Opens an image or a diagram in a dialog that fills the window. site.js marks the pictures with `data-reduced`.
 (() => {
   /** @typedef {HTMLImageElement | SVGSVGElement} Picture */
+  /** @typedef {{ x: number, y: number }} Point In fractions of a picture's width and height. */
 
   const ZOOM_STEP = 1.5;
   /** The space around a picture that fits the window, in pixels. */
@@ -20,6 +21,8 @@
     /** @type {(name: string, value: string | false) => void} */
     const set = (name, value) => (value ? picture.setAttribute(name, value) : picture.removeAttribute(name));
     set('tabindex', isReduced && '0');
+    // The arrow keys scroll a diagram's box from the diagram too, so one tab stop is enough.
+    if (isReduced) picture.closest('.diagram-scroll')?.removeAttribute('tabindex');
     // On iOS, a tap is a click only if the element has a listener.
     picture.addEventListener('click', activate);
 
@@ -85,8 +88,19 @@
     return { min: Math.min(fitted, initial), initial, max: 2 * full };
   }
 
-  /** @param {Picture} picture */
-  function open(picture) {
+  /**
+   * @param {Element} view the dialog's scrolling area
+   * @returns {Point}
+   */
+  function centerOf(view) {
+    return { x: (view.scrollLeft + view.clientWidth / 2) / view.scrollWidth, y: (view.scrollTop + view.clientHeight / 2) / view.scrollHeight };
+  }
+
+  /**
+   * @param {Picture} picture
+   * @param {Point} point the part to show first
+   */
+  function open(picture, point) {
     const copy = copyOf(picture);
     const view = Object.assign(document.createElement('div'), { className: picture.closest('.diagram')?.className ?? '', tabIndex: 0 });
     const dialog = Object.assign(document.createElement('dialog'), { className: 'picture-dialog' });
@@ -97,23 +111,28 @@
     document.body.append(dialog);
     dialog.showModal();
 
+    const zoomOut = iconButton('Zoom out', 'M5 12h14', () => zoom(1 / ZOOM_STEP));
+    const zoomIn = iconButton('Zoom in', 'M5 12h14M12 5v14', () => zoom(ZOOM_STEP));
+    toolbar.append(zoomOut, zoomIn, iconButton('Close', 'M6 6l12 12M18 6L6 18', () => dialog.close()));
+
     const { min, initial, max } = widthsOf(picture, view);
     let width = initial;
-    /** Scales the picture around the center of the window. */
-    const zoom = (/** @type {number} */ factor) => {
-      const x = (view.scrollLeft + view.clientWidth / 2) / view.scrollWidth;
-      const y = (view.scrollTop + view.clientHeight / 2) / view.scrollHeight;
+    /** Scales the picture, and centers a point of it. */
+    const zoom = (/** @type {number} */ factor, { x, y } = centerOf(view)) => {
       width = Math.max(min, Math.min(max, width * factor));
       copy.style.width = `${width}px`;
       view.scrollTo(x * view.scrollWidth - view.clientWidth / 2, y * view.scrollHeight - view.clientHeight / 2);
+      // Unlike `disabled`, this leaves the focus on the button.
+      zoomOut.setAttribute('aria-disabled', String(width === min));
+      zoomIn.setAttribute('aria-disabled', String(width === max));
     };
-    copy.style.width = `${width}px`;
+    zoom(1, point);
 
-    toolbar.append(
-      iconButton('Zoom out', 'M5 12h14', () => zoom(1 / ZOOM_STEP)),
-      iconButton('Zoom in', 'M5 12h14M12 5v14', () => zoom(ZOOM_STEP)),
-      iconButton('Close', 'M6 6l12 12M18 6L6 18', () => dialog.close()),
-    );
+    dialog.addEventListener('keydown', ({ key, ctrlKey, metaKey }) => {
+      if (ctrlKey || metaKey) return;
+      if (key === '-') zoomOut.click();
+      if (key === '+' || key === '=') zoomIn.click();
+    });
     view.addEventListener('click', () => dialog.close());
     dialog.addEventListener('close', () => dialog.remove());
   }
@@ -123,7 +142,10 @@
     const picture = event.target instanceof Element && event.target.closest('a, [data-reduced]');
     if (event.defaultPrevented || !(picture instanceof HTMLImageElement || picture instanceof SVGSVGElement)) return;
     event.preventDefault();
-    open(picture);
+
+    const { left, top, width, height } = picture.getBoundingClientRect();
+    const { clientX, clientY } = event instanceof MouseEvent ? event : { clientX: left, clientY: top };
+    open(picture, { x: (clientX - left) / width, y: (clientY - top) / height });
   }
 
   addEventListener('keydown', (event) => ['Enter', ' '].includes(event.key) && activate(event));
