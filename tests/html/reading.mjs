@@ -39,6 +39,7 @@ await writeFiles(folder, {
   'content/wide.md': '# Wide\n\n![The pumps](wide.svg)\n',
   'content/fitting.md': '# Fitting\n\n[![Link](wide.svg)](wide.md) <img src="wide.svg" width="20" alt="Icon">\n\n![Medium](medium.svg)\n',
   'content/diagram.md': `# Diagram\n\n\`\`\`text\n┌${'─'.repeat(60)}┐\n│${' pump'.repeat(12)}│\n└${'─'.repeat(60)}┘\n\`\`\`\n`,
+  'content/code.md': `# Code\n\n~~~sh\n${'pump | '.repeat(10)}reservoir\n~~~\n`,
   'content/tall.md': '# Tall\n\n![The app](tall.svg)\n',
   'content/raw.md': `# Raw\n\n<pre>${'WATER <b>row</b> '.repeat(12)}</pre>\n`,
   ...Object.fromEntries(['small', 'logout', 'site-logo'].map((name) => [`content/${name}.svg`, svg(80, 80)])),
@@ -115,6 +116,30 @@ for (const page of ['wide', 'diagram']) {
     await assertAccessible(tab);
   });
 }
+
+onPage('the viewer opens at the tapped point, and keys zoom it to its limit', 'wide', PHONE, async (tab) => {
+  await tab.tap('.prose [role="button"]');
+  const { x, width } = await tab.locator(ENLARGED).boundingBox();
+  assert.ok(Math.abs(x + width / 2 - PHONE.viewport.width / 2) < 10, `${x}`);
+
+  for (const key of '---') await tab.keyboard.press(key);
+  assert.ok(await widthOf(tab, ENLARGED) < PHONE.viewport.width);
+  assert.equal(await tab.getByRole('button', { name: 'Zoom out' }).getAttribute('aria-disabled'), 'true');
+});
+
+onPage('a long word in the site title is not split', 'raw', PHONE, async (tab) => {
+  const title = tab.locator('.site-title span');
+  const { height } = await title.boundingBox();
+  await title.evaluate((span) => (span.textContent = 'Relay'.repeat(10)));
+  assert.equal((await title.boundingBox()).height, height);
+});
+
+onPage('an excerpt shows a match at the end of a long line of code', 'raw', PHONE, async (tab) => {
+  await tab.keyboard.press('/');
+  await tab.getByRole('combobox').fill('reservoir');
+  const { x, width } = await tab.locator('.search-excerpt mark').boundingBox();
+  assert.ok(x + width < PHONE.viewport.width, `${x}`);
+});
 
 onPage('the viewer is loaded only once an image is scaled down, and never for links and icons', 'fitting', DESKTOP, async (tab) => {
   await tab.evaluate(() => Promise.all([...document.images].map((image) => image.decode())).then(() => new Promise(requestAnimationFrame)));
