@@ -125,7 +125,7 @@ fn the_marker_does_not_reveal_the_names_of_pages() {
 fn a_repositorys_settings_are_kept_and_other_hidden_files_get_advice_that_works() {
     let site = site();
     build(&site);
-    let kept = ["dist/.gitattributes", "dist/.gitlab-ci.yml", "dist/.github/workflows/deploy.yml"];
+    let kept = ["dist/.gitattributes", "dist/.gitlab-ci.yml"];
     kept.iter().chain(&["dist/.domains", "dist/old/.htaccess"]).for_each(|name| site.write(name, "mine"));
     let report = build(&site);
     assert_contains(&report, &["removed `.domains`, `old/.htaccess` from", "`static/`"]);

@@ -20,8 +20,8 @@ const VERSION_CONTROL: [&str; 10] =
     [".git", ".hg", ".svn", ".jj", ".sl", ".bzr", ".pijul", "_darcs", ".fslckout", "_FOSSIL_"];
 
 /// The settings of a repository and of its host. They count as version control data, because a build can't publish them.
-const REPOSITORY_SETTINGS: [&str; 5] =
-    [".gitattributes", ".github", ".gitignore", ".gitlab-ci.yml", ".gitmodules"];
+/// `.github` is not one, because pages may show images from it.
+const REPOSITORY_SETTINGS: [&str; 4] = [".gitattributes", ".gitignore", ".gitlab-ci.yml", ".gitmodules"];
 
 /// The file that GitHub commits to a `gh-pages` branch when its owner sets a domain.
 pub(super) const DOMAIN: &str = "CNAME";
