@@ -185,6 +185,7 @@ fn the_workflow_prefers_a_verified_archive_and_compiles_otherwise() {
     let bash = |script: &str| {
         let mut command = std::process::Command::new("bash");
         command.args(["-eo", "pipefail", "-c", script]).current_dir(home).env("HOME", home);
+        command.env("GIT_CONFIG_GLOBAL", home.join(".gitconfig")).env("GIT_CONFIG_NOSYSTEM", "1");
         let repository = format!("file://{}/repository", home.display());
         command.env("RUNNER_TEMP", home.join("temp")).env("SITE_GEN_REPOSITORY", repository).output().unwrap()
     };
