@@ -51,6 +51,7 @@ fn an_old_response_is_not_mistaken_for_a_new_one() {
 /// The conformance suite injects stale messages with the same search settings. That check would prove little if the
 /// demos went idle.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_demo_stays_busy_while_old_messages_arrive_again() {
     let faults = &[Fault::Request, Fault::Request, Fault::Lose, Fault::Reboot];
     let hint = Hint::NONE.with_faults(faults).with_stale_percent(100).with_quiet_max(80);

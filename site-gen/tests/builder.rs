@@ -256,6 +256,7 @@ fn a_translation_that_has_hardly_begun_does_not_double_the_site() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_search_of_several_segments_with_equal_texts_follows_every_edit() {
     let root = Project::of(&[]);
     let write = |number: usize, title: &str| {

@@ -74,6 +74,7 @@ fn a_pack_still_validates_its_fences_and_saved_runs() {
 
 /// A run that differs from its link's fingerprint would get a diagnostic.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn free_play_links_replay_in_the_released_pack_and_in_the_books_current_one() {
     let current = repository().join("docs/examples/two-phase-commit/pack.wasm");
     for (release, pack) in [("bbd4cd05", "containers"), ("87423787", "buttons"), ("1a235731", "episodes")] {

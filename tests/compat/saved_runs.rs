@@ -17,6 +17,7 @@ fn notes(root: &Project) -> Vec<Diagnostic> {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_fence_of_each_released_book_builds_under_strict_and_can_be_renewed() {
     // The book of 0.5.0 added no fence.
     for release in RELEASES.into_iter().filter(|release| *release != "1a235731") {
@@ -38,6 +39,7 @@ fn every_fence_of_each_released_book_builds_under_strict_and_can_be_renewed() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_released_link_builds_as_a_saved_run_under_strict() {
     for release in RELEASES {
         let links = fixture(&format!("{release}/links.txt"));

@@ -170,6 +170,7 @@ fn report(problems: &[String]) {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_guess_is_judged_by_what_happened_with_every_seed() {
     let mut problems = Vec::new();
     for (figure, scenario) in runs() {

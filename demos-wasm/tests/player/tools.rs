@@ -157,6 +157,7 @@ fn a_tool_for_messages_lets_heartbeats_pass() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn playing_to_the_next_message_and_dropping_it_respects_pause() {
     let mut player = free_play("raft-election");
     run_commands(&mut player, &["play", "tool:drop"]);

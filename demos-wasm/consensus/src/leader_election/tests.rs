@@ -74,6 +74,7 @@ fn while_the_assumptions_hold_there_is_one_leader_despite_crashes() {
 
 /// A lease requires accurate clocks and no pauses, but makes no assumptions about the network.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn however_late_messages_are_a_lease_has_one_holder_at_a_time() {
     let harms = &[
         Fault::Crash,

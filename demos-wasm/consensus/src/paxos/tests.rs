@@ -162,6 +162,7 @@ fn the_drawing_traces_the_chosen_value_through_both_ballots() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn labels_fit_with_any_number_of_servers() {
     for (scenario, nodes) in ["minority", "duel"].into_iter().flat_map(|id| [(id, 4), (id, 7)]) {
         let settings = demos_engine::player::parse_settings(&format!("scenario={scenario};nodes={nodes}"));

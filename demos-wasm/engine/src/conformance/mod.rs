@@ -75,33 +75,33 @@ macro_rules! conformance {
             option_defaults_are_in_range
             invariant_names_fit_the_violation_message
             hints_and_models_use_declared_options
-            runs_are_deterministic
+            $(#[$slow])? runs_are_deterministic
             $(#[$slow])? rewinding_restores_earlier_states
             $(#[$slow])? share_links_restore_the_run
             $(#[$slow])? share_links_restore_comparisons
             links_with_only_settings_open_the_scenario
-            exported_traces_can_be_imported
+            $(#[$slow])? exported_traces_can_be_imported
             $(#[$slow])? changing_options_keeps_the_player_working
             $(#[$slow])? invariants_hold_under_random_faults
             invariants_hold_in_random_schedules
             $(#[$slow])? invariants_hold_when_old_messages_arrive_again
             $(#[$slow])? disabling_a_rule_breaks_an_invariant
-            progress_resumes_after_faults
+            $(#[$slow])? progress_resumes_after_faults
             guided_runs_finish_and_pause_at_every_note
             $(#[$slow])? conclusions_are_omitted_when_options_change
             free_play_keeps_its_controls_and_respects_pause
             mission_solutions_complete_their_missions
-            missions_are_not_completed_by_waiting
+            $(#[$slow])? missions_are_not_completed_by_waiting
             mission_solutions_need_no_lab
             $(#[$slow])? impossible_missions_have_no_counterexample
             previews_are_inert
             previews_show_every_node
             every_node_can_be_selected
-            labels_fit_during_guided_runs
+            $(#[$slow])? labels_fit_during_guided_runs
             labels_fit_under_random_faults
-            pictures_match_the_simulation
+            $(#[$slow])? pictures_match_the_simulation
             $(#[$slow])? messages_are_visible_long_enough
-            beats_can_be_read
+            $(#[$slow])? beats_can_be_read
             $(#[$slow])? actors_and_buttons_stay_in_place
             $(#[$slow])? clients_can_send_again_after_repairs
             scenes_depend_only_on_the_past

@@ -8,6 +8,7 @@ fn hunt(arguments: &str) -> Answer {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn hunt_finds_that_a_removed_head_overwrites_the_chain() {
     for first in [0, 1_000, 2_000] {
         let answer = hunt(&format!("--set accepts-stale=true --seed {first} --seeds 1000"));

@@ -150,6 +150,7 @@ fn random_intervention(random: &mut Rng) -> Intervention {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn under_any_outage_no_name_runs_twice_and_the_pod_count_converges() {
     for seed in 0..cases(200, 200) {
         let mut random = Rng::new(seed);

@@ -25,6 +25,7 @@ fn play_in(figure: &dyn Figure, scenario: &str, seed: u64, options: &[(&str, Val
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_guided_run_reaches_its_end_with_every_seed_and_breaks_nothing() {
     for figure in crate::DEMOS.iter().copied().filter(|figure| figure.info().id.starts_with("raft-")) {
         for scenario in figure.scenarios() {

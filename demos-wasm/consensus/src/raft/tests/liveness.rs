@@ -10,6 +10,7 @@ fn claims_liveness(demo: &str, settings: &Settings) -> bool {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_cluster_recovers_with_each_extension() {
     for (demo, options) in [
         ("raft-election", "nodes=3;pre-vote=true"),

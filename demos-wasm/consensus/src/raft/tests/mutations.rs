@@ -112,6 +112,7 @@ fn with_entries_of_old_terms_counted_a_leader_lacks_committed_entries() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn without_a_commit_before_the_change_two_majorities_do_not_overlap() {
     let epochs = Epochs { reconfigure: 50, ..EPOCHS };
     let search =
