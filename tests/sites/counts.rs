@@ -41,6 +41,7 @@ fn generated_markup_is_not_counted() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_book_loses_no_content_when_it_is_built() {
     for folder in ["content", "tests/fixtures/counts"] {
         let comparison =

@@ -158,6 +158,7 @@ fn symbols_elisions_single_characters_and_topics_find_their_page_first() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_first_answer_of_the_book_fetches_at_most_60_kilobytes() {
     let of = |name: &str| sizes(static_book(), name);
     let scripts: usize =

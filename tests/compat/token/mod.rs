@@ -45,6 +45,7 @@ fn the_tutorial_demo_is_drawn_and_shared() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_search_finds_what_the_tutorial_rule_prevents() {
     let settings =
         Settings { options: vec![("count".to_owned(), Value::Flag(false))], ..Settings::default() };
