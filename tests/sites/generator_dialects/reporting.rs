@@ -383,9 +383,9 @@ fn lost_styling_is_a_note_but_a_warning_in_a_track() {
 #[test]
 fn the_most_frequent_losses_are_reported_first_and_in_the_original() {
     let text = "<A />\n\n<B />\n\n<C />\n\n<D />\n\n<D />\n";
-    let site = project(&[("ar/x.mdx", text), ("x.mdx", text)]);
+    let site = project(&[("de/x.mdx", text), ("x.mdx", text)]);
     let first = &site_gen::diagnostic::for_people(&site.report.diagnostics, false)[0];
-    assert!(first.contains("`<D>`") && !first.contains("ar/x"), "{first}");
+    assert!(first.contains("`<D>`") && !first.contains("de/x"), "{first}");
 }
 
 #[test]
