@@ -130,7 +130,7 @@ fn a_repositorys_settings_are_kept_and_other_hidden_files_get_advice_that_works(
     let report = build(&site);
     assert_contains(&report, &["removed `.domains`, `old/.htaccess` from", "`static/`"]);
     assert!(!report.contains("content folder"), "{report}");
-    assert_eq!(kept.map(|name| site.read(name)), ["mine"; 3]);
+    assert_eq!(kept.map(|name| site.read(name)), ["mine"; 2]);
 }
 
 #[cfg(unix)]

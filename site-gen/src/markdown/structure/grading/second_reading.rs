@@ -300,12 +300,19 @@ fn verdict(text: &str) -> Option<Verdict> {
 fn after_acceptance(sentence: &str) -> Option<&str> {
     let mut rest = Cursor(sentence);
     while rest.skip(&["we", "i", "also"]) {}
-    if rest.skip(OR) || rest.skip(&["accept", "so is", "so does"]) {
+    // A remark such as "(or 75%)" may restate the key, and is read with it.
+    if !sentence.contains(')') && rest.skip(OR) || rest.skip(&["accept", "so is", "so does"]) {
         return Some(rest.0.trim_start());
     }
 
-    let phrases =
-        ["d accept ", "also accept ", "marks for ", "credit for ", "other root is ", "other solution is "];
+    let phrases = [
+        "would accept ",
+        "also accept ",
+        "marks for ",
+        "credit for ",
+        "other root is ",
+        "other solution is ",
+    ];
     phrases.iter().find_map(|phrase| Some(sentence.split_once(phrase)?.1))
 }
 
