@@ -94,8 +94,12 @@ impl Context<'_> {
 
     /// Whether an answer such as `Answer: 80/443` may be a pair instead of a fraction.
     fn may_be_pair(&self) -> bool {
-        let asks_for_pair = self.asks(&[" and "]) && !self.asks(&["/", "fraction", "probability", "chance"]);
-        asks_for_pair && !self.statement.is_explicit && before(&self.first_line(), " ").contains('/')
+        let line = self.first_line();
+        let Some((_, divisor)) = before(&line, " ").split_once('/') else { return false };
+        let has_large_divisor = words(divisor).next().and_then(number).is_some_and(|it| it > 100);
+        let asks_for_two = self.asks(&[" and "]) && !self.asks(&["/"]);
+        (has_large_divisor || asks_for_two)
+            && !self.asks(&["fraction", "probability", "chance", "share", "ratio"])
     }
 
     /// Whether another value follows the key, before any explanation or on a line of its own.

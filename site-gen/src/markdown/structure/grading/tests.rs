@@ -323,6 +323,7 @@ fn an_answer_with_a_second_reading_is_not_graded() {
         Define these. ABC ~ Answer: A) Ice.\nB) No sun.\nC) Mud. => Doubtful(Parts)
         What happens? 123 ~ Answer: **2** → **1** → **3** => Doubtful(Parts)
         Define these. ABC ~ Answer: (a) Ice.\n\n(b) No sun. => Doubtful(Parts)
+        Which HTTP/HTTPS ports? ~ Correct answer: 80/443 => Doubtful(Parts)
         Which rows have plums and pears? ~ Answer: 4/7 => Doubtful(Parts)
         Solve it. ~ Correct answer: 3. Or -3. => Doubtful(Explanation)
         Solve it. ~ **Answer:** 3\n\nor -3, since both square to 9. => Doubtful(Explanation)
