@@ -305,3 +305,9 @@ fn an_undefined_component_in_a_title_is_treated_as_in_text() {
     assert_contains(&site.words("index.html"), &["Careful 2.1"]);
     assert_eq!(line(site.problem("`<Since>`")), 3);
 }
+
+#[test]
+fn a_closing_br_tag_breaks_the_line() {
+    let site = crate::project::Project::of(&[("README.md", "# Home\n\none</br>two\n")]).generate();
+    assert!(String::from_utf8_lossy(&site.output.files["index.html"]).contains("one<br>two"));
+}

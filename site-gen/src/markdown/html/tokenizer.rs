@@ -164,6 +164,13 @@ fn first_token(html: &str) -> Option<(Token<'_>, usize)> {
                     span.end,
                 ));
             }
+            // Browsers read `</br>` as `<br>`.
+            Event::EndTag(name) if name == "br" => {
+                return Some((
+                    Token::Open(Tag { name, attributes, source: html.get(..span.end)? }),
+                    span.end,
+                ));
+            }
             Event::EndTag(name) => return Some((Token::Close(name), span.end)),
             Event::Comment => return Some((Token::Comment, html.ceil_char_boundary(span.end))),
         }
