@@ -57,7 +57,8 @@ impl Location {
         } else if !flags.is_empty() {
             steps.push(format!(
                 "Complete the workflow by running `site-gen init {flags}` in the site's folder.\n  \
-                 This selects the source of site-gen itself, not your site's repository."
+                 This selects the source of site-gen itself, not your site's repository.\n  \
+                 If that source isn't hosted, see \"Publishing from a branch\" in the manual instead."
             ));
         }
 
