@@ -19,6 +19,7 @@ const FURNITURE = [
   // Only an exercise's title and task are indexed, so that a result can't reveal a hint or the solution.
   /(?<=<p class="exercise-title">[^<]*<\/p>).*?<\/section>/gs,
   /<details class="exercise-(?:hint|solution)">.*?<\/details>/gs,
+  /<div class="exercise-backup".*?<\/div>/gs,
   /<svg.*?<\/svg>/gs,
   /<p class="moved" [^>]*hidden>.*?<\/p>/g,
   /<span class="label">Reading<\/span> <span class="value">about \d+ min<\/span>/g,
