@@ -26,12 +26,11 @@
     // On iOS, a tap is a click only if the element has a listener.
     picture.addEventListener('click', activate);
 
-    // A button would hide a diagram's links from screen readers.
-    if (picture.querySelector('a')) return;
-    const isImage = picture instanceof HTMLImageElement;
-    set('role', isReduced ? 'button' : !isImage && 'img');
+    // A diagram keeps its role, because a button's name must include all of its text, and a button can't contain links.
+    if (!(picture instanceof HTMLImageElement)) return;
+    set('role', isReduced && 'button');
     set('aria-haspopup', isReduced && 'dialog');
-    if (isImage && !picture.alt) set('aria-label', isReduced && translate('Zoom in'));
+    if (!picture.alt) set('aria-label', isReduced && translate('Zoom in'));
   }
 
   /**

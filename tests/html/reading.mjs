@@ -108,7 +108,7 @@ onPage('a scaled-down image is enlarged by mouse and keyboard', 'wide', DESKTOP,
 
 for (const page of ['wide', 'diagram']) {
   onPage(`a tap enlarges the picture of the ${page} page, and another closes it`, page, PHONE, async (tab) => {
-    const picture = '.prose [role="button"]';
+    const picture = '.prose [data-reduced][tabindex]';
     await tab.tap(picture);
     assert.ok(await widthOf(tab, ENLARGED) > 1.4 * await widthOf(tab, picture));
     await tab.touchscreen.tap(200, 350);
