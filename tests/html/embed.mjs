@@ -12,7 +12,7 @@ import { chromium } from 'playwright-core';
 import { CHROMIUM } from '../chromium.mjs';
 import { MANUAL, fitted, frameOf, inWindow, instructions, liveFrame, play, run, serve, themed, writeFiles } from './embedding.mjs';
 
-const [WIDE, NARROW] = [{ width: 1440, height: 900 }, { width: 390, height: 844 }];
+const [WIDE, NARROW] = [{ width: 1440, height: 900 }, { width: 390, height: 664 }];
 const STYLE = '<style>body { max-width: 56rem; margin: 1rem auto } .night { color: #eee; background: #111 }</style>';
 
 const [program] = process.argv.slice(2);
@@ -165,9 +165,9 @@ test('elements work after client-side navigation, and follow changes to their at
     await fitted(await liveFrame(page));
     await navigate(page, raftWith('nodes="3"'));
     const frame = await liveFrame(page);
-    assert.match(await frame.getAttribute('.picture svg', 'aria-label'), /S3(?!.*S4)/);
+    assert.match(await frame.getAttribute('.picture [role=img]', 'aria-label'), /S3(?!.*S4)/);
     await page.$eval('site-gen-demo', (element) => element.setAttribute('nodes', '4'));
-    await frame.waitForSelector('[data-live] .picture svg[aria-label*=S4]');
+    await frame.waitForSelector('[data-live] .picture [role=img][aria-label*=S4]');
     await fitted(frame);
     assert.equal(await page.evaluate(() => history.length), 2);
   }));
@@ -248,7 +248,7 @@ test('Share copies a link that opens the run alone and in `run`, and the Lab off
       await (await liveFrame(page)).waitForSelector('[data-phase=free]');
     }
     await navigate(page, raftWith(`run="${link.replace(/#.*/, '#demo:raft-election:seed=2;nodes=3;scenario=election;at=1;do=0.0.c2')}"`));
-    await (await liveFrame(page)).waitForSelector('.picture svg[aria-label*="S2: crashed"]');
+    await (await liveFrame(page)).waitForSelector('.picture [role=img][aria-label*="S2: crashed"]');
     await page.goto(link);
     await page.waitForSelector('[data-live] [data-phase=free]');
     const title = await page.locator('h1').boundingBox();

@@ -88,10 +88,9 @@ impl TextSnapshot {
     pub fn record_html(&mut self, what: &str, html: &str) {
         for tag in html.split('<').skip(1) {
             let (tag, text) = tag.split_once('>').unwrap();
-            // Skip the `aria-label` of an `<svg>` element, because the drawing's description is recorded separately.
-            for attribute in
-                ["class", "aria-label"].into_iter().take(if tag.starts_with("svg") { 1 } else { 2 })
-            {
+            // The drawing's description is recorded separately.
+            let is_description = tag.starts_with("svg") || tag.starts_with("g class=\"tokens\"");
+            for attribute in ["class", "aria-label"].into_iter().take(if is_description { 1 } else { 2 }) {
                 let value = tag
                     .split_once(&format!(" {attribute}=\""))
                     .and_then(|(_, value)| value.split('"').next());

@@ -1,9 +1,13 @@
 //! The context in which a scene is drawn.
 
 use super::{EventLog, join};
+use crate::names::listed;
 use crate::put;
 use crate::sim::{CommandId, MessageId, NodeId};
 use crate::view::{Html, RenderContext, ring};
+
+/// The maximum number of other nodes that a node's label names.
+const NAMED_MAX: usize = 4;
 
 /// What a scene needs to know about the nodes, besides their protocol's state.
 pub(crate) trait Nodes {
@@ -96,13 +100,29 @@ impl Stage<'_> {
         if view.live {
             put!(
                 html,
-                " role=\"button\" tabindex=\"0\" aria-pressed=\"{}\" aria-label=\"{}\" data-do=\"select:{}\"",
+                " role=\"button\" tabindex=\"0\" aria-pressed=\"{}\" aria-label=\"{}{}\" data-do=\"select:{}\"",
                 is_selected,
                 words,
+                self.connectivity(node),
                 node.code()
             );
         }
         put!(html, ">");
+    }
+
+    /// The end of a node's label that says which nodes it is cut off from, such as `, isolated`.
+    fn connectivity(&self, node: NodeId) -> String {
+        let others = || self.log.scheduler.links().roster.ids().filter(|other| *other != node);
+        let cut_off =
+            || others().filter(|other| self.is_blocked(node, *other) || self.is_blocked(*other, node));
+        match cut_off().count() {
+            0 => String::new(),
+            count if count == others().count() => ", isolated".to_owned(),
+            1..=NAMED_MAX => {
+                format!(", cut off from {}", listed(cut_off().map(|id| self.title(id)).collect(), "and"))
+            }
+            count => format!(", cut off from {count} nodes"),
+        }
     }
 
     /// A short description of a node's faults.

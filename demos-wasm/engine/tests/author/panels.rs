@@ -157,7 +157,7 @@ impl Picture {
     }
 
     fn description(&self) -> &str {
-        attribute(&self.0, "aria-label")
+        attribute(self.0.split_once("role=\"img\"").unwrap().1, "aria-label")
     }
 
     /// The position of the first label with this text.

@@ -98,7 +98,7 @@ fn cheapest(walls: impl Iterator<Item = Wall>, cost: impl Fn(&Wall) -> usize) ->
 
 impl Stage<'_> {
     /// Whether readers may see that messages can't travel from one node to another.
-    pub(super) fn is_blocked(&self, from: NodeId, to: NodeId) -> bool {
+    pub(in crate::scene) fn is_blocked(&self, from: NodeId, to: NodeId) -> bool {
         !self.hides(from, to) && !self.log.scheduler.links().get(from, to).up
     }
 }

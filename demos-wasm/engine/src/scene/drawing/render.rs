@@ -28,7 +28,8 @@ impl Drawing {
             painter.bounds.width,
             painter.bounds.height,
             if stage.view.live { "group" } else { "img" },
-            description
+            // A group's name is spoken whenever the focus enters it, so a live scene has its description inside.
+            if stage.view.live { "Scene" } else { description }
         );
         svg
     }
@@ -87,7 +88,13 @@ impl Drawing {
         svg.add(&actors);
         put!(svg, "</g>");
         hidden_layer(&mut svg, "back", &inner_lines);
-        hidden_layer(&mut svg, "tokens", &tokens);
+        if stage.view.live && !description.is_empty() {
+            put!(svg, "<g class=\"tokens\" role=\"img\" aria-label=\"{}\">", description);
+            svg.add(&tokens);
+            put!(svg, "</g>");
+        } else {
+            hidden_layer(&mut svg, "tokens", &tokens);
+        }
         if !painter.controls.as_str().is_empty() {
             put!(svg, "<g class=\"controls\" data-key=\"controls\">");
             svg.add(&painter.controls);
