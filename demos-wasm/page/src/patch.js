@@ -298,8 +298,8 @@ function demoWish(event) {
     return control?.matches("[data-at]") ? `${command} ${demoPlace(event, control)}` : command;
   }
   if (type === "keydown") {
-    // Fields keep their keys; what looks like a button is pressed by Space and Enter.
-    if (isField || event.ctrlKey || event.metaKey || event.altKey) return "";
+    // Fields keep their keys, except that the slider has no use for characters; what looks like a button is pressed by Space and Enter.
+    if ((isField && !(key.length === 1 && target.matches("[data-do=seek]"))) || event.ctrlKey || event.metaKey || event.altKey) return "";
     if (key !== " " && key !== "Enter") return "key " + key;
     if (target.matches("button, summary")) return "";
     if (!target.matches("[role=button]")) return "key " + key;
@@ -386,10 +386,13 @@ function demoFacts({ id, dataset: { demo, settings, ask, solved, predict } }) {
 // Opens the collapsed sections and tabs around a figure, and scrolls to it.
 function demoReveal(figure) {
   for (let parent = figure.parentElement; parent; parent = parent.parentElement) if (parent.matches("details")) parent.open = true;
+  const root = figure.querySelector(".demo-shell");
+  // After a reload or Back, the browser restores the reader's own place.
+  if (history.state?.isDemoSeen) return void (Math.abs(root.getBoundingClientRect().top) < 2 && demoHideHeader(true));
+  demoReplaceState();
   // In a frame, `scrollIntoView` would also scroll the page that embeds it.
   if (window.parent === window) figure.scrollIntoView({ behavior: "instant" });
   else demoScroll(figure, figure.getBoundingClientRect().top - demoHeaderHeight(figure), "instant");
-  const root = figure.querySelector(".demo-shell");
   demoFit(root, root.firstElementChild, "instant");
 }
 
@@ -430,8 +433,8 @@ function demoLeave(event) {
   // A key that the demo took is none of the page's.
   if (event.defaultPrevented) return;
   demoWatched = null;
-  // A press inside a demo must not bring the header back under the finger.
-  if (event.type !== "pointerdown" || !event.target.closest?.(".demo-stage")) demoHideHeader(false);
+  // Pressing or typing inside a demo must not bring the header back over its controls.
+  if (!/^(pointer|key)down$/.test(event.type) || !event.target.closest?.(".demo-stage")) demoHideHeader(false);
 }
 
 function demoHideHeader(isHidden) {
@@ -497,8 +500,8 @@ function demoWatchArrangement(root) {
   };
   // Redrawing inside the observer's callback would resize what it observes.
   new ResizeObserver(() => requestAnimationFrame(check)).observe(root.querySelector(":scope > .picture"));
-  // A showcase that was out of view continues when it hears from the page.
-  if (root.dataset.phase === "showcase") new IntersectionObserver(() => root.dispatchEvent(new Event("arrange"))).observe(root);
+  // Free play and showcases that were out of view continue when they hear from the page.
+  new IntersectionObserver(() => /free|showcase/.test(root.dataset.phase) && root.dispatchEvent(new Event("arrange"))).observe(root);
 }
 
 function demoFit(root, first, behavior) {
@@ -535,8 +538,10 @@ function demoWatch(root) {
     // A new run starts with its question or task in view.
     first = /^(mission:|again|reset)/.test(command) ? ask : picture;
     demoWatched = picture.contains(target) || strip.contains(target) ? root : null;
-    // The page stays still under a reader who is using the Lab.
-    if (!root.matches(".player[data-lab=open]")) requestAnimationFrame(follow);
+    // The page stays still under a reader who is using the Lab, or acting in the scene until that opens another mode.
+    const { phase } = root.dataset;
+    const isActing = /free|mission/.test(phase) && target.closest(".picture, .menu");
+    if (!root.matches(".player[data-lab=open]")) requestAnimationFrame(() => (isActing && root.dataset.phase === phase) || follow());
     if (command === "lab") requestAnimationFrame(() => (root.dataset.lab ? demoFitLab(root, behavior()) : follow()));
   }, true);
   // The same listener twice is one. A touch that turns into scrolling is canceled.
@@ -624,8 +629,9 @@ function demoListen(root, call) {
   demoClicker(root);
 }
 
-// When the address was changed last, and what will change it.
-let demoNoted = -400;
+// Safari throws after 100 calls to `replaceState` in 30 s (10 s in later versions), so all modules on a page share this interval.
+const DEMO_URL_INTERVAL = 400;
+// What will change the address.
 let demoNoting;
 
 // Not every address can be changed, a change costs milliseconds, and browsers refuse more than a few a second. With nothing to
@@ -635,13 +641,22 @@ function demoNote(fragment) {
   if (fragment) demoMarkRun(fragment);
   const hash = fragment && "#" + fragment;
   if (location.hash === hash || !(hash || location.hash.startsWith("#demo:"))) return;
-  const wait = demoNoted + 400 - performance.now();
+  const wait = (window.demoNoted ?? -Infinity) + DEMO_URL_INTERVAL - performance.now();
   if (wait > 0) {
     demoNoting = setTimeout(demoNote, wait, fragment);
     return;
   }
-  demoNoted = performance.now();
+  window.demoNoted = performance.now();
+  // A link that is being opened must reach `demoReveal` before its history entry is marked.
+  queueMicrotask(() => demoReplaceState(hash || location.pathname + location.search));
+}
+
+/**
+ * Marks the history entry as one whose demo the reader has seen, unlike that of a link that was just opened.
+ * @param {string} [url]
+ */
+function demoReplaceState(url) {
   try {
-    history.replaceState(null, "", hash || location.pathname + location.search);
+    history.replaceState({ isDemoSeen: true }, "", url);
   } catch {}
 }

@@ -105,6 +105,7 @@ impl<H: Host> LiveDemo<H> {
             self.widget.handle("wait", "");
         }
         let before = self.widget.position();
+        let checkpoint = self.widget.checkpoint();
         let elapsed = elapsed.min(FRAME_TIME_MAX);
         if self.host.prefers_reduced_motion() {
             self.widget.stride(elapsed);
@@ -119,6 +120,8 @@ impl<H: Host> LiveDemo<H> {
             self.request_frame();
         } else {
             self.last_frame = None;
+        }
+        if !is_busy || self.widget.checkpoint() > checkpoint {
             self.host.set_fragment(&self.widget.fragment());
         }
     }
@@ -140,12 +143,14 @@ impl<H: Host> LiveDemo<H> {
 
     fn pause_offscreen(&mut self) {
         self.last_frame = None;
-        // A showcase only stops asking for frames. The page sends `arrangement` when it is in view again.
-        if self.widget.phase() == Some("showcase") {
-            return;
-        }
         if self.widget.is_playing() {
-            self.widget.handle("play", "");
+            match self.widget.phase() {
+                // These only stop asking for frames. The page sends `arrangement` when they are in view again.
+                Some("showcase" | "free") => return,
+                // Unlike the reader's own pause, this one ends with the next action.
+                Some(_) => self.widget.handle("wait", ""),
+                None => self.widget.handle("play", ""),
+            };
             self.show(true);
         }
         // Check visibility on every following frame, so that a search resumes as soon as the demo is visible again.
@@ -168,6 +173,11 @@ impl<H: Host> LiveDemo<H> {
 
     fn fulfill(&mut self, request: PageRequest) {
         self.refresh();
+        // These may never pause, so the URL is updated after each action.
+        if self.widget.is_playing() && matches!(self.widget.phase(), Some("free" | "mission")) {
+            self.host.set_fragment(&self.widget.fragment());
+        }
+
         match request {
             PageRequest::None => {}
             PageRequest::CopyLink => self.host.copy_link(&self.widget.fragment()),

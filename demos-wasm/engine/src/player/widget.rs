@@ -1,6 +1,7 @@
 //! The interface between the page and a player, for simulations and editors alike.
 
 use super::editor::EditorPlayer;
+use super::mode::Phase;
 use super::{PageRequest, Place, Player, REGIONS};
 use crate::editor::{DemoEntry, Editor};
 use crate::figure::{Figure, Settings, SettingsError};
@@ -63,6 +64,11 @@ pub trait Widget {
     fn set_arrangement(&mut self, _arrangement: Arrangement) {}
     /// The number of steps taken.
     fn position(&self) -> usize {
+        0
+    }
+    /// A number that changes when playback reaches an outcome that a reload shouldn't lose.
+    #[doc(hidden)]
+    fn checkpoint(&self) -> usize {
         0
     }
     /// The virtual time shown, in microseconds.
@@ -173,6 +179,11 @@ impl Widget for Player {
 
     fn phase(&self) -> Option<&'static str> {
         Some(Self::phase(self).name())
+    }
+
+    fn checkpoint(&self) -> usize {
+        let is_free = Self::phase(self) == Phase::Free;
+        self.episode().filter(|it| is_free && !it.is_open()).map_or(0, |it| it.latest_beat)
     }
 
     fn set_arrangement(&mut self, arrangement: Arrangement) {
