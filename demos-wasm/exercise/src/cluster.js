@@ -112,7 +112,7 @@ class ExerciseFigure extends PackFigure {
     for (const element of this.root.querySelectorAll('[data-do="find:"], .share label')) {
       /** @type {HTMLElement} */ (element).style.display = "none";
     }
-    const mode = this.root.querySelector('[data-do="guided-run"]');
+    const mode = this.root.querySelector('.bar [data-do="guided-run"]');
     if (mode && mode.textContent !== "Result") mode.textContent = "Result";
   }
 }

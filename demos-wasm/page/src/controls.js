@@ -37,6 +37,11 @@ function placeMenu(root, menu, anchor) {
   root.style.setProperty("--menu-y", `${y - box.top}px`);
 }
 
+/** @param {Element} menu */
+function menuItems(menu) {
+  return [...menu.querySelectorAll("button:enabled, select, input, dl")].filter((item) => item.getClientRects().length > 0);
+}
+
 /**
  * Places and focuses each menu that opens, and returns the focus when it closes.
  * @param {HTMLElement} root
@@ -50,6 +55,8 @@ function followMenu(root) {
   let current = null;
   /** @type {string | undefined} The command of the control that opened the first of a series of menus. */
   let opener;
+  /** @type {Element | null} */
+  let focusedBefore = null;
   /** @param {string | undefined} command */
   const find = (command) => root.querySelector(`:is(.picture, .bar) [data-do="${command}"]`);
   root.addEventListener("pointerdown", ({ clientX, clientY }) => (pointer = new DOMRect(clientX, clientY)), true);
@@ -60,30 +67,32 @@ function followMenu(root) {
     if (menu === current) return;
     if (menu && !current) {
       opener = menu.dataset.anchor;
+      focusedBefore = document.activeElement;
       const element = find(opener);
       // Under a finger, a menu at the pointer would cover most of its node.
       const isBeside = element?.matches(matchMedia("(pointer: coarse)").matches ? "button, .node" : "button");
-      anchor = (isBeside ? undefined : pointer) ?? (element ?? root).getBoundingClientRect();
+      anchor = (isBeside ? undefined : pointer) ?? (element ?? focusedBefore ?? root).getBoundingClientRect();
     }
     current = menu;
     if (menu && anchor) placeMenu(root, menu, anchor);
     // After a click, the menu itself takes the focus, so that Space doesn't apply its first action.
-    const target = menu ? (pointer ? menu : menu.querySelector("button:enabled")) : !pointer && find(opener);
+    const target = menu ? (pointer ? menu : menuItems(menu)[0]) : !pointer && (find(opener) ?? focusedBefore);
     if (target instanceof HTMLElement || target instanceof SVGElement) target.focus({ preventScroll: true });
   };
   new MutationObserver(update).observe(root.querySelector(".tools") ?? root, { childList: true });
 }
 
 /**
- * Moves the focus through an open menu with the up and down arrow keys.
+ * Moves the focus through an open menu with the up and down arrow keys. They pass over a field without changing it.
  * @param {KeyboardEvent} event
  */
 function navigateMenu(event) {
-  const { target, key } = event;
-  const menu = target instanceof HTMLElement && !target.matches("select") && target.closest(".menu");
+  const { target, key, altKey } = event;
+  // Alt+Down opens a field's list, and the list of shortcuts may need scrolling.
+  const menu = target instanceof HTMLElement && !altKey && !target.matches("dl") && target.closest(".menu");
   if (!menu || !/^Arrow(Up|Down)$/.test(key)) return;
   event.preventDefault();
-  const items = [...menu.querySelectorAll("button:enabled, select")];
+  const items = menuItems(menu);
   const index = items.indexOf(target);
   const next = items.at(key === "ArrowUp" ? Math.max(index, 0) - 1 : (index + 1) % items.length);
   if (next instanceof HTMLElement) next.focus();
@@ -138,6 +147,19 @@ function stopWhileAiming(root, send) {
 }
 
 /**
+ * Stops the clock while the slider has the keyboard focus, because screen readers would announce each of its values.
+ * @param {HTMLElement} root
+ * @param {(command: string) => void} send
+ */
+function stopOnSlider(root, send) {
+  for (const kind of ["focusin", "focusout"]) {
+    root.addEventListener(kind, ({ target }) => {
+      if (target instanceof Element && target.matches("[data-do=seek]")) send(`aim ${kind === "focusin"}`);
+    });
+  }
+}
+
+/**
  * Starts the pointer's features in a player that has menus. The players in earlier packs have none.
  * @param {Element} figure
  */
@@ -153,10 +175,11 @@ function operateControls(figure) {
     if (root.querySelector(".menu") && !isControl) send("deselect");
   });
   stopWhileAiming(root, send);
+  stopOnSlider(root, send);
   root.addEventListener("keydown", navigateMenu);
   root.addEventListener("keydown", ({ key, target }) => {
     // Elsewhere, a field keeps all of its keys.
-    if (key === "Escape" && target instanceof Element && target.matches(".menu select")) send("deselect");
+    if (key === "Escape" && target instanceof Element && target.matches(".menu :is(select, input)")) send("deselect");
   });
   followMenu(root);
   holdToDraw(root);

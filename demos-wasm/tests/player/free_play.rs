@@ -119,31 +119,32 @@ fn a_write_takes_three_presses_of_the_step_button() {
 }
 
 #[test]
-fn try_it_leads_to_where_the_suggestion_begins_and_keeps_it_visible() {
-    let mut destinations = std::collections::BTreeSet::new();
-    let figure = find_run("paxos").unwrap();
-    for (scenario, command) in
-        figure.scenarios().iter().flat_map(|it| [(it.id, "try-it"), (it.id, "free-play")])
-    {
-        let mut player = open(figure, scenario);
-        finish(&mut player);
-        assert_eq!(controls(&player, "bar")[0], "try-it", "{scenario}");
-        player.handle(command, "");
-        let page = text(&player, "story") + &text(&player, "tools");
-        assert_eq!(page.matches("Try it:").count(), 1, "{scenario}, {command}");
-        destinations.extend((command == "try-it").then(|| (player.phase().unwrap(), player.is_lab())));
-    }
-    assert_eq!(destinations, [("answered", true), ("asking", false), ("free", false)].into());
+fn four_keys_separate_two_servers_and_each_node_states_its_condition() {
+    let mut player = free_play("raft-log");
+    let label = |player: &Player, server: u8| {
+        let picture = text(player, "picture");
+        let (before, _) = picture.split_once(&format!("\" data-do=\"select:{server}\"")).unwrap();
+        before.rsplit('"').next().unwrap().to_owned()
+    };
+
+    player.key("1");
+    player.key("i");
+    assert!(label(&player, 1).ends_with(", isolated"));
+    assert!(label(&player, 3).ends_with(", cut off from S1"));
+
+    player.key("2");
+    player.key("m");
+    assert!(label(&player, 3).ends_with(", cut off from S1 and S2"));
+    assert!(player.run().links().get(NodeId(0), NodeId(1)).up);
 }
 
 #[test]
-fn try_it_opens_the_lab_if_the_suggestion_is_to_change_the_seed() {
-    let figure = find_run("raft-election").unwrap();
-    let mut player = open(figure, figure.scenarios()[0].id);
-    finish(&mut player);
-    assert!(text(&player, "story").contains("other seeds"));
-    player.handle("try-it", "");
-    assert!(player.is_lab());
+fn the_lab_has_no_empty_list_of_settings() {
+    for (demo, has_settings) in [("vector-clocks", false), ("raft-log", true)] {
+        let mut player = free_play(demo);
+        player.handle("lab", "");
+        assert_eq!(text(&player, "settings").contains("Settings"), has_settings, "{demo}");
+    }
 }
 
 #[test]

@@ -77,17 +77,6 @@ fn the_question_names_the_settings_that_differ_from_its_premise() {
 }
 
 #[test]
-fn a_suggestion_that_names_a_setting_points_to_the_lab() {
-    for (scenario, names_setting) in [("looked", true), ("refused", false)] {
-        let mut player = open(find_run("lock").unwrap(), scenario);
-        finish(&mut player);
-        let story = text(&player, "story");
-        assert!(story.contains("Try it:"), "{story}");
-        assert_eq!(story.contains("Settings are in the Lab."), names_setting, "{story}");
-    }
-}
-
-#[test]
 fn a_run_with_changed_settings_ends_with_its_own_outcome() {
     let mut player = Player::new(find_run("quorum").unwrap(), "f", Settings::default(), None).unwrap();
     player.handle("option:r", "3");

@@ -6,6 +6,7 @@ mod guided;
 mod narration;
 mod refusals;
 mod tools;
+mod try_it;
 
 use demos::figure::{Figure, OptionKind, Settings, find_run};
 use demos::lesson::Solution;

@@ -39,6 +39,7 @@ impl Player {
                 let [server, client] = [server, client].map(|id| roster.has(id).then(|| roster.position(id)));
                 self.partition(Partition::alone(server?).with(client?, 1));
             }
+            Action::SwitchSides(id) => self.switch_sides(id),
             Action::ToggleOnline(id) => self.toggle_online(id),
             Action::PartitionGroups => self.partition(self.input.groups),
             Action::CutLink(a, b) => self.both_ways(Intervention::Cut, a, b),
@@ -100,6 +101,29 @@ impl Player {
         if self.page.notice.is_empty() {
             self.page.notice = isolation_warning(&self.run, id).unwrap_or_default();
         }
+    }
+
+    /// The nodes that a partition into exactly two groups separates from this one. Empty without such a partition.
+    pub(super) fn other_side(&self, id: NodeId) -> Vec<NodeId> {
+        if !self.run.roster().has(id) {
+            return Vec::new();
+        }
+        let reaches = |from, to| from == to || self.run.links().get(from, to).up;
+        let is_split =
+            self.nodes().all(|a| self.nodes().all(|b| reaches(a, b) == (reaches(id, a) == reaches(id, b))));
+        let is_revealed = self.run.cluster().hidden().is_none();
+        self.nodes().filter(|other| is_split && is_revealed && !reaches(id, *other)).collect()
+    }
+
+    fn switch_sides(&mut self, id: NodeId) {
+        let others = self.other_side(id);
+        if others.is_empty() {
+            return self.explain_refusal("The network isn’t split in two. Isolate a node first.");
+        }
+
+        let roster = self.run.roster();
+        let alone = Partition::alone(roster.position(id));
+        self.partition(others.iter().fold(alone, |groups, other| groups.with(roster.position(*other), 1)));
     }
 
     fn partition(&mut self, partition: Partition) {

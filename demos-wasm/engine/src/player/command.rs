@@ -97,6 +97,8 @@ commands! {
         "isolate" => Isolate(node: NodeId),
         /// Separates a server and one of its clients from the other nodes.
         "isolate-with" => IsolateWith(server: NodeId, client: NodeId),
+        /// Moves a node to the other side of a partition.
+        "switch-sides" => SwitchSides(node: NodeId),
         /// Disconnects a node from all others, or reconnects it.
         "online" => ToggleOnline(node: NodeId),
         /// Partitions the network into the groups that the reader assigned in the Lab.
@@ -177,6 +179,12 @@ commands! {
         "start-over" => StartOver,
         /// Follows the suggestion at the end of a guided run.
         "try-it" => Suggestion,
+        /// Replays the guided run at once, with another value of an option.
+        "try" => TryOption(name: &'a str),
+        /// Replays the guided run at once, with the next seed.
+        "try-seed" => TrySeed,
+        /// Replays the same guided run at once.
+        "try-again" => TryAgain,
         /// Restarts free play with another value of an option.
         "vary" => Vary(name: &'a str),
         /// Leaves free play and returns to the guided run.
@@ -200,6 +208,7 @@ commands! {
         "more" => More,
         "lab" => Lab,
         "help" => Help,
+        "shortcuts" => Shortcuts,
         /// Has no effect, because drawings have no legend.
         "legend" => Legend,
         /// The routine events in the timeline.

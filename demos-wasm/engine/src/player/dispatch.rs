@@ -33,13 +33,14 @@ impl Player {
             "-" => Transport::Slower.into(),
             "r" => Open::Reset.into(),
             "n" => Open::NewSeed.into(),
-            "?" => Toggle::Help.into(),
+            "?" => Toggle::Shortcuts.into(),
             "escape" => Select::Nothing.into(),
             "h" => Intervention::Heal.into(),
             "w" => Action::Request(selected?, CommandId::USUAL).into(),
             "t" => Intervention::fire_timer(selected?, None).into(),
             "c" => Action::CrashOrRestart(selected?).into(),
             "i" => Action::Isolate(selected?).into(),
+            "m" => Action::SwitchSides(selected?).into(),
             _ => Action::PickNode(NodeId::parse_word(key).filter(|id| id.index() < self.run.nodes())?).into(),
         };
         let request = self.execute(self.mode.translate(command)?, "");
@@ -47,7 +48,9 @@ impl Player {
         if let (
             Some(id),
             Command::Intervene(_)
-            | Command::Action(Action::CrashOrRestart(_) | Action::Isolate(_) | Action::Request(..)),
+            | Command::Action(
+                Action::CrashOrRestart(_) | Action::Isolate(_) | Action::SwitchSides(_) | Action::Request(..),
+            ),
         ) = (selected, command)
         {
             self.input.selection = Selection::Node(id);
@@ -110,6 +113,7 @@ impl Player {
             Command::Toggle(Toggle::More) => {
                 (self.input.menu, self.input.selection) = (Some(Menu::More), Selection::None)
             }
+            Command::Toggle(Toggle::Shortcuts) => self.input.menu = Some(Menu::Shortcuts),
             Command::Toggle(Toggle::Lab) => self.panels.lab ^= true,
             Command::Toggle(Toggle::Help) => self.panels.help ^= true,
             Command::Toggle(Toggle::Legend) => {}

@@ -2,6 +2,7 @@
 
 use super::PageRequest;
 use super::share::TOO_LARGE;
+use super::suggestion::Suggestion;
 use crate::scene::Arrangement;
 
 #[derive(Default)]
@@ -21,8 +22,8 @@ pub(super) struct Embedding {
     pub(super) arrangement: Option<Arrangement>,
     /// The latest status message, such as the reason that an action was rejected.
     pub(super) notice: String,
-    /// The suggestion of the guided run that the reader has just finished.
-    pub(super) suggestion: Option<String>,
+    /// The suggestion that the reader is following.
+    pub(super) suggestion: Option<Suggestion>,
     /// The IDs of the missions that the reader has completed.
     pub(super) solved: Vec<String>,
 }

@@ -18,6 +18,7 @@ pub(crate) fn layout_attribute(region: &str, html: &str) -> Option<(&'static str
             Some(false) => Some(("data-compare", "first")),
             Some(true) => Some(("data-compare", "second")),
         },
+        "tools" if html.contains("<div class=\"experiment\"") => Some(("data-try", "settings")),
         "tools" => Some(("data-try", if html.contains("<p class=\"try\"") { "on" } else { "off" })),
         _ => None,
     }

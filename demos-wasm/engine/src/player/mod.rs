@@ -99,6 +99,8 @@ enum Menu {
     Stack(NodeId, NodeId),
     /// The controls that don't fit in the bar.
     More,
+    /// The list of keyboard shortcuts.
+    Shortcuts,
 }
 
 /// The reader's current selection and pending action.

@@ -32,7 +32,7 @@ impl Player {
     pub(super) fn open(&mut self, open: Open<'_>, value: &str) -> PageRequest {
         let seeded = |seed| Settings { seed, ..self.settings.clone() };
         let next_seed = self.settings.seed.wrapping_add(1);
-        if matches!(open, Open::Scenario | Open::Import | Open::GuidedRun) {
+        if matches!(open, Open::Scenario | Open::GuidedRun | Open::Mission(_)) {
             self.page.suggestion = None;
         }
         match open {
@@ -53,8 +53,11 @@ impl Player {
             Open::Mission(id) => _ = self.reopen(Settings::default().with_scenario(id)),
             Open::Solution => self.show_solution(),
             Open::Suggestion => self.try_suggestion(),
+            Open::TryOption(name) => self.replay_with(self.settings_with(name, value)),
+            Open::TrySeed => self.replay_with(seeded(next_seed)),
+            Open::TryAgain => self.replay_with(self.settings.clone()),
             Open::FreePlay => {
-                self.page.suggestion = self.offered_suggestion();
+                self.page.suggestion = self.offered_suggestion().filter(|it| !it.names_setting());
                 self.enter_free_play();
             }
             Open::StartOver if self.run.mission().is_some() => self.restart(self.settings.clone()),

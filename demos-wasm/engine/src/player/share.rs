@@ -16,6 +16,7 @@ use super::command::{Command, General, Open};
 use super::compare::Comparison;
 use super::mode::{FREE_PLAY, FreePlay, Mission, Recorded};
 use super::regions::controls::button;
+use super::suggestion::TRY_IT;
 use crate::figure::{Figure, Info, Settings, SettingsError, Value};
 use crate::put;
 use crate::sim::history::TimedIntervention;
@@ -158,7 +159,7 @@ impl Player {
             text.push_str(";do=");
             text.push_str(&actions_text(self.run.interventions()));
         }
-        Some(text + &self.mode.link_fields())
+        Some(text + &self.suggestion_field() + &self.mode.link_fields())
     }
 
     /// Opens the run in a shared link, with a notice unless it is the [same run](Replay) that was shared.
@@ -238,6 +239,10 @@ impl Player {
                 self.run.seek(self.run.position() - 1);
             }
             self.show_time(time);
+        }
+        self.page.suggestion = None;
+        if state.split(';').any(|field| field == TRY_IT) {
+            self.restore_suggestion();
         }
         if state.split(';').any(|field| field == FREE_PLAY) {
             if self.run.interventions().is_empty() {

@@ -3,43 +3,121 @@
 use super::Player;
 use super::command::Open;
 use super::mode::{Phase, guided};
+use super::outline::{pauses, play_to_end};
+use crate::figure::{OptionSpec, Settings};
 use crate::sim::{Intervention, Tick};
 
+/// The field of a link in which the reader is following the scenario's suggestion. It has no value.
+pub(super) const TRY_IT: &str = "try";
+
+/// A scenario's suggestion for what to try next.
+pub(super) struct Suggestion {
+    pub(super) text: String,
+    /// The options that the text names.
+    pub(super) options: Vec<&'static OptionSpec>,
+    pub(super) names_seed: bool,
+    /// The outcome that the current run is compared with. `None` until the reader has changed a setting.
+    pub(super) earlier_outcome: Option<String>,
+}
+
+impl Suggestion {
+    /// Whether the reader follows it by changing a setting, rather than by acting in the scene.
+    pub(super) fn names_setting(&self) -> bool {
+        self.names_seed || !self.options.is_empty()
+    }
+}
+
 impl Player {
-    /// The scenario's suggestion for what to try next, if it has one.
-    pub(super) fn suggestion(&self) -> Option<String> {
+    /// The scenario's suggestion, if it has one.
+    pub(super) fn suggestion(&self) -> Option<Suggestion> {
         let (_, text) = self.run.lesson();
-        let pointer = if self.names_setting(&text) { " Settings are in the Lab." } else { "" };
-        (!text.is_empty()).then(|| text + pointer)
+        let options = self.options_named_in(&text);
+        let names_seed = text.contains(" seed");
+        (!text.is_empty()).then_some(Suggestion { text, options, names_seed, earlier_outcome: None })
+    }
+
+    /// The options whose labels a text quotes or, if there are none, those of which it quotes a choice.
+    fn options_named_in(&self, text: &str) -> Vec<&'static OptionSpec> {
+        let is_quoted = |label: &str| text.contains(&format!("“{label}”"));
+        let options = self.figure.options().iter();
+        let named: Vec<_> = options.clone().filter(|spec| is_quoted(&self.label(spec.name))).collect();
+        if !named.is_empty() {
+            return named;
+        }
+
+        let has_quoted_choice = |spec: &&OptionSpec| {
+            let mut labels = self.figure.labels().iter().filter(|label| label.option == spec.name);
+            labels.any(|label| label.choices.iter().any(|choice| is_quoted(choice)))
+        };
+        options.filter(has_quoted_choice).collect()
     }
 
     /// The suggestion, if a guided run has ended with the settings that it was written for.
-    pub(super) fn offered_suggestion(&self) -> Option<String> {
+    pub(super) fn offered_suggestion(&self) -> Option<Suggestion> {
         (self.phase() == Phase::Answered && guided::changed_options(self).is_empty())
             .then(|| self.suggestion())?
     }
 
-    /// Takes the reader to where the suggestion begins: the Lab's settings, the start of the run, or free play from here.
+    /// The suggestion that the reader is following, if its settings are shown below the scene.
+    pub(super) fn experiment(&self) -> Option<&Suggestion> {
+        let is_guided = || matches!(self.phase(), Phase::Asking | Phase::Guided | Phase::Answered);
+        self.page.suggestion.as_ref().filter(|it| it.names_setting() && is_guided())
+    }
+
+    /// Shows the settings that the suggestion names. Without any, restarts the run if the suggestion says “Replay”, and
+    /// otherwise continues it as free play.
     pub(super) fn try_suggestion(&mut self) {
-        let Some(text) = self.offered_suggestion() else { return };
-        if self.names_setting(&text) {
-            self.panels.lab = true;
-        } else if text.contains("Replay") {
+        let Some(suggestion) = self.offered_suggestion() else { return };
+
+        if suggestion.names_setting() {
+            self.playback.is_playing = false;
+        } else if suggestion.text.contains("Replay") {
             self.open(Open::Again, "");
         } else {
             self.run.intervene(Tick(self.playback.cursor / 1_000), Intervention::TakeOver);
             self.playback.is_paused = false;
             self.resume();
         }
-        self.page.suggestion = Some(text);
+        self.page.suggestion = Some(suggestion);
     }
 
-    /// Whether a suggestion starts with “Set”, mentions the seed, or quotes the label of an option or of one of its choices.
-    fn names_setting(&self, suggestion: &str) -> bool {
-        let is_quoted = |label: &&str| suggestion.contains(&format!("“{label}”"));
-        let mut labels = self.figure.labels().iter();
-        suggestion.starts_with("Set ")
-            || suggestion.contains(" seed")
-            || labels.any(|label| is_quoted(&label.text) || label.choices.iter().any(is_quoted))
+    /// Plays the guided run again with these settings. The prediction was about the original run, so it is withdrawn.
+    pub(super) fn replay_with(&mut self, settings: Settings) {
+        let previous = self.settings.clone();
+        if !self.reopen(settings) {
+            return;
+        }
+        self.mode.choose(&self.run, None);
+        self.playback.is_playing = true;
+
+        if self.settings != previous {
+            self.compare_outcome_with(&previous);
+        }
+    }
+
+    /// Shows the suggestion again in a run that was opened from a link.
+    pub(super) fn restore_suggestion(&mut self) {
+        self.page.suggestion = self.suggestion();
+        if !guided::changed_options(self).is_empty() {
+            self.compare_outcome_with(&Settings { options: Vec::new(), ..self.settings.clone() });
+        }
+    }
+
+    /// The field that [`Player::restore_suggestion`] needs in a link, with its semicolon.
+    pub(super) fn suggestion_field(&self) -> String {
+        let is_followed = self.page.suggestion.as_ref().is_some_and(|it| it.text == self.run.lesson().1);
+        if is_followed { format!(";{TRY_IT}") } else { String::new() }
+    }
+
+    /// Plays a copy of the guided run with these settings, and keeps its outcome.
+    fn compare_outcome_with(&mut self, settings: &Settings) {
+        let Some(suggestion) = &mut self.page.suggestion else { return };
+        let Ok(mut run) = self.figure.open(settings) else { return };
+
+        play_to_end(&mut run);
+        suggestion.earlier_outcome = pauses(&run).last().and_then(|&end| {
+            run.seek(end);
+            guided::describe_outcome(&run, &self.page.question)
+        });
     }
 }

@@ -5,10 +5,9 @@ use crate::figure::{Figure, OptionKind, OptionSpec, Settings};
 use crate::player::Player;
 use crate::player::command::{Compare, Open};
 use crate::player::regions::bar::{Bar, step_button, wait_button};
-use crate::player::regions::controls::{Button, button, field};
+use crate::player::regions::controls::{Button, button, labeled_field};
 use crate::player::regions::lesson::heading;
 use crate::player::regions::{episode, story};
-use crate::put;
 use crate::run::DemoRun;
 use crate::view::Html;
 
@@ -43,16 +42,14 @@ impl Mode for FreePlay {
     }
 
     fn options(&self, player: &Player, html: &mut Html) {
-        let Some(spec) = main_option(player.figure) else { return };
-        let label = player.label(spec.name);
-        put!(
-            html,
-            "<label class=\"option\" data-key=\"main\" title=\"{}\"><span>{}</span>",
-            spec.summary,
-            label
-        );
-        field(player, html, spec, player.run.values().get(spec.name), Open::Vary(spec.name));
-        put!(html, "</label>");
+        if let Some(spec) = main_option(player.figure) {
+            labeled_field(player, html, spec, Open::Vary(spec.name));
+        }
+    }
+
+    fn overflow(&self, player: &Player, html: &mut Html) {
+        self.options(player, html);
+        bar(player).write_overflow(html);
     }
 
     fn more_controls(&self, player: &Player, html: &mut Html) {
@@ -65,13 +62,17 @@ impl Mode for FreePlay {
     }
 
     fn bar(&self, player: &Player, html: &mut Html) {
-        let switch = if player.has_only_free_play() {
-            Button::new(Open::StartOver, "Start over")
-        } else {
-            Button::new(Open::GuidedRun, "Guided run")
-        };
-        Bar { second: step_button(player), switch, ..Bar::new(player) }.write(player, html);
+        bar(player).write(player, html);
     }
+}
+
+fn bar(player: &Player) -> Bar {
+    let switch = if player.has_only_free_play() {
+        Button::new(Open::StartOver, "Start over")
+    } else {
+        Button::new(Open::GuidedRun, "Guided run")
+    };
+    Bar { second: step_button(player), switch, ..Bar::new(player) }
 }
 
 /// The demo's main option, or else its first rule, its first choice option, or its first option of any kind.

@@ -10,7 +10,7 @@ use crate::player::Player;
 use crate::player::command::Open;
 use crate::player::regions::bar::Bar;
 use crate::player::regions::controls::{Button, value_label};
-use crate::player::regions::{lesson, story};
+use crate::player::regions::{experiment, lesson, story};
 use crate::put;
 use crate::run::DemoRun;
 use crate::view::Html;
@@ -83,6 +83,7 @@ impl Mode for Guided {
     fn is_choosing(&self, player: &Player) -> bool {
         let is_server = |question: QuestionInfo| matches!(question.choices, Choices::Server { .. });
         !player.playback.is_playing
+            && player.experiment().is_none()
             && player.phase() == Phase::Asking
             && question(player).is_some_and(is_server)
     }
@@ -153,15 +154,27 @@ impl Mode for Guided {
         }
         // Omit a violation's details once the notes explain it.
         story::violations(run, phase == Phase::Asking, html);
-        story::narration(player, phase != Phase::Asking, html);
-        if let Some(judgment) = self.verdict(run).filter(|_| phase == Phase::Answered) {
+
+        let is_over = phase == Phase::Answered;
+        let before = player.experiment().and_then(|it| it.earlier_outcome.as_ref()).filter(|_| is_over);
+        // Without a question, the last note is the outcome, which is written below.
+        if before.is_none() || self.outcome(run).is_some() {
+            story::narration(player, phase != Phase::Asking, html);
+        }
+
+        if let Some(before) = before {
+            let now = self.outcome(run).map(|judgment| &judgment.because).or_else(|| last_note(run));
+            experiment::outcomes(player, before, now.map_or("", String::as_str), html);
+        } else if let Some(judgment) = self.verdict(run).filter(|_| is_over) {
             lesson::judgment(judgment.right == self.prediction, &judgment.because, html);
         }
     }
 
     fn follow_up(&self, player: &Player, html: &mut Html) {
+        let is_experiment = player.experiment().is_some();
         match (player.phase(), question(player)) {
-            (Phase::Asking, Some(question)) => {
+            (Phase::Answered, _) if is_experiment => story::missions(player, html),
+            (Phase::Asking, Some(question)) if !is_experiment => {
                 let chosen =
                     if let Some(Choice::Answer(index)) = self.prediction { Some(index) } else { None };
                 lesson::answers(question.text, question.choices, chosen, None, html);
@@ -188,12 +201,17 @@ impl Mode for Guided {
     fn bar(&self, player: &Player, html: &mut Html) {
         let mut bar = Bar::new(player);
         match player.phase() {
+            Phase::Asking if player.experiment().is_some() => bar.main.label = "Play",
+            Phase::Answered if player.experiment().is_some() => {
+                bar.main = Button::new(Open::TryAgain, "Replay");
+                bar.is_main_primary = false;
+            }
             Phase::Asking if self.prediction.is_none() && question(player).is_some() => {
                 (bar.main.label, bar.is_main_primary) = ("Skip and play", false);
             }
             Phase::Guided => bar.main.label = "Continue",
             Phase::Answered
-                if self.changed_settings(player, "").is_empty() && player.suggestion().is_some() =>
+                if self.changed_settings(player, "").is_empty() && !player.run.lesson().1.is_empty() =>
             {
                 (bar.main, bar.has_replay) = (Button::new(Open::Suggestion, "Try it"), true);
             }
@@ -202,6 +220,16 @@ impl Mode for Guided {
         }
         bar.write(player, html);
     }
+}
+
+/// What happened in a run that is at its end: the explanation of its question's answer, or else its last note.
+pub(in crate::player) fn describe_outcome(run: &DemoRun, question: &str) -> Option<String> {
+    let judgment = run.judge(question_index(run, question), Choice::Answer(0));
+    judgment.map(|judgment| judgment.because).or_else(|| last_note(run).cloned())
+}
+
+fn last_note(run: &DemoRun) -> Option<&String> {
+    run.records()[..run.position()].iter().rev().find_map(|record| record.note.as_ref())
 }
 
 fn question_index(run: &DemoRun, id: &str) -> usize {

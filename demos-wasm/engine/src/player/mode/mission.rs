@@ -112,18 +112,26 @@ impl Mode for Mission {
         Button::new(Open::Reset, "Restart the mission").write(html);
     }
 
-    fn bar(&self, player: &Player, html: &mut Html) {
-        let mut bar = Bar::new(player);
-        bar.second = step_button(player);
-        if !player.is_mission_complete() {
-            bar.share = Button { icon: SOLUTION_ICON, ..Button::new(Open::Solution, "Show solution") };
-        } else if !player.panels.lab {
-            bar.main = Button::new(Open::Reset, "Replay");
-            bar.share.command = General::Challenge.into();
-            if !player.playback.is_playing {
-                bar.second = Button::new(Transport::PlayOrPause, "Resume");
-            }
-        }
-        bar.write(player, html);
+    fn overflow(&self, player: &Player, html: &mut Html) {
+        bar(player).write_overflow(html);
     }
+
+    fn bar(&self, player: &Player, html: &mut Html) {
+        bar(player).write(player, html);
+    }
+}
+
+fn bar(player: &Player) -> Bar {
+    let mut bar = Bar::new(player);
+    bar.second = step_button(player);
+    if !player.is_mission_complete() {
+        bar.share = Button { icon: SOLUTION_ICON, ..Button::new(Open::Solution, "Show solution") };
+    } else if !player.panels.lab {
+        bar.main = Button::new(Open::Reset, "Replay");
+        bar.share.command = General::Challenge.into();
+        if !player.playback.is_playing {
+            bar.second = Button::new(Transport::PlayOrPause, "Resume");
+        }
+    }
+    bar
 }

@@ -85,6 +85,8 @@ pub(super) trait Mode {
     }
     /// Writes the mode's items in the More menu.
     fn more_controls(&self, _player: &Player, _html: &mut Html) {}
+    /// Writes the controls that move to the More menu in a short window.
+    fn overflow(&self, _player: &Player, _html: &mut Html) {}
     /// Writes the playback bar.
     fn bar(&self, player: &Player, html: &mut Html);
 }

@@ -43,6 +43,13 @@ impl Bar {
         }
     }
 
+    /// Writes the buttons that a bar of one row has no room for, as items of a menu.
+    pub(in crate::player) fn write_overflow(self, html: &mut Html) {
+        for Button { command, label, .. } in [self.switch, self.share, Button::new(Toggle::Lab, "Lab")] {
+            Button::new(command, label).write(html);
+        }
+    }
+
     pub(in crate::player) fn write(mut self, player: &Player, html: &mut Html) {
         let (is_running, is_lab) = (player.is_running(), player.panels.lab);
         if is_running || is_lab {

@@ -100,13 +100,32 @@ pub(in crate::player) fn choice(html: &mut Html, value: &dyn Display, is_chosen:
 
 /// Writes an option's label, field, and summary.
 pub(in crate::player) fn setting(player: &Player, html: &mut Html, spec: &OptionSpec) {
-    put!(html, "<label class=\"setting\"><span class=\"name\">{}", player.label(spec.name));
-    if !spec.unit.is_empty() {
-        put!(html, " ({})", spec.unit);
-    }
+    put!(html, "<label class=\"setting\"><span class=\"name\">");
+    label_with_unit(player, html, spec);
     put!(html, "</span>");
     field(player, html, spec, player.run.values().get(spec.name), Open::Option(spec.name));
     put!(html, "<span class=\"meaning\">{}</span></label>", capital(spec.summary.to_owned()));
+}
+
+/// Writes an option's label and field, for use below the scene.
+pub(in crate::player) fn labeled_field(
+    player: &Player,
+    html: &mut Html,
+    spec: &OptionSpec,
+    command: Open<'_>,
+) {
+    put!(html, "<label class=\"option\" data-key=\"{}\" title=\"{}\"><span>", spec.name, spec.summary);
+    label_with_unit(player, html, spec);
+    put!(html, "</span>");
+    field(player, html, spec, player.run.values().get(spec.name), command);
+    put!(html, "</label>");
+}
+
+fn label_with_unit(player: &Player, html: &mut Html, spec: &OptionSpec) {
+    put!(html, "{}", player.label(spec.name));
+    if !spec.unit.is_empty() {
+        put!(html, " ({})", spec.unit);
+    }
 }
 
 /// Writes a field for an option's value.

@@ -7,7 +7,7 @@ use crate::put;
 use crate::scene::duration;
 use crate::sim::episode::{BeatKind, Deadline};
 use crate::sim::{Beat, Episode};
-use crate::view::Html;
+use crate::view::{Flag, Html};
 
 impl Player {
     /// The episode that the panel shows, unless a selection takes its place.
@@ -75,11 +75,7 @@ fn wait(player: &Player, wait: &Beat, html: &mut Html) {
     });
     // A count changes faster than it can be spoken, so screen readers hear only the waits that last.
     let lasts = deadline.is_some() || player.run.next_at().is_none();
-    put!(
-        html,
-        "<p class=\"beat is-waiting\" data-key=\"wait\" aria-live=\"{}\">",
-        if lasts { "polite" } else { "off" }
-    );
+    put!(html, "<p class=\"beat is-waiting\" data-key=\"wait\"{}>", Flag("data-silent", !lasts));
     phrase(player, &wait.text, html);
     put!(html, "…");
     if let Some(deadline) = deadline {

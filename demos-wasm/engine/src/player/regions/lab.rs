@@ -1,6 +1,7 @@
 //! The panels of the Lab, the player's advanced view: timeline, event log, invariants, rules and settings.
 
 use super::controls::{Button, button, choice, field, setting};
+use super::shortcuts;
 use crate::figure::OptionKind;
 use crate::names::capital;
 use crate::player::Player;
@@ -256,16 +257,18 @@ pub(super) fn share(player: &Player, html: &mut Html) {
 }
 
 pub(super) fn settings(player: &Player, html: &mut Html) {
+    // Flags are listed under “Protocol rules”.
+    let options = player.figure.options().iter().filter(|spec| !matches!(spec.kind, OptionKind::Flag { .. }));
+    if options.clone().next().is_none() {
+        return;
+    }
+
     put!(
         html,
         "<details class=\"settings\"><summary>Settings (changing one restarts the run)</summary>\
              <div class=\"fields\">"
     );
-    for spec in player.figure.options() {
-        // Flags are listed under “Protocol rules”.
-        if matches!(spec.kind, OptionKind::Flag { .. }) {
-            continue;
-        }
+    for spec in options {
         setting(player, html, spec);
     }
     put!(html, "</div></details>");
@@ -280,23 +283,11 @@ pub(super) fn help(player: &Player, html: &mut Html) {
     };
     Button::new(Toggle::Help, label).expanded(player.panels.help).write(html);
     if player.panels.help {
+        put!(html, "<dl>");
+        shortcuts::entries(html);
         put!(
             html,
-            "<dl>\
-                 <div><dt><kbd>Space</kbd></dt><dd>play or pause</dd></div>\
-                 <div><dt><kbd>← →</kbd></dt><dd>go to the previous or next event</dd></div>\
-                 <div><dt><kbd>Home End</kbd></dt><dd>go to the first or latest event</dd></div>\
-                 <div><dt><kbd>PgDn PgUp</kbd></dt><dd>continue or go back, in full screen or the playground with the Lab closed</dd></div>\
-                 <div><dt><kbd>1 … 9</kbd></dt><dd>select a server</dd></div>\
-                 <div><dt><kbd>C</kbd></dt><dd>crash or restart the selected server</dd></div>\
-                 <div><dt><kbd>W</kbd></dt><dd>send the default request to the selected server</dd></div>\
-                 <div><dt><kbd>T</kbd></dt><dd>force a timeout on the selected server</dd></div>\
-                 <div><dt><kbd>I</kbd></dt><dd>isolate the selected server</dd></div>\
-                 <div><dt><kbd>H</kbd></dt><dd>heal all links</dd></div>\
-                 <div><dt><kbd>+ −</kbd></dt><dd>play faster or slower</dd></div>\
-                 <div><dt><kbd>R N</kbd></dt><dd>reset the run, or restart it with a new seed</dd></div>\
-                 <div><dt><kbd>?</kbd></dt><dd>show or hide this list</dd></div>\
-                 <div><dt>●</dt><dd>a message arrives</dd></div>\
+            "<div><dt>●</dt><dd>a message arrives</dd></div>\
                  <div><dt>■</dt><dd>a node receives a request</dd></div>\
                  <div><dt>◆</dt><dd>a timer fires</dd></div>\
                  <div><dt>✕</dt><dd>a node crashes, or a message is lost</dd></div>\

@@ -1,6 +1,7 @@
 //! The menus. One opens at the pointer for a node, a link, or a message, and another holds what doesn't fit in the bar.
 
 use super::controls::{Button, button, choice};
+use super::shortcuts;
 use crate::lesson::FaultTool;
 use crate::player::command::{Action, Command, Select, Toggle, Transport};
 use crate::player::outline::solution;
@@ -28,6 +29,12 @@ pub(super) fn menu(player: &Player, html: &mut Html) {
         (Menu::Stack(from, to), _) => {
             message_buttons(player, &mut items, &|sender, receiver| (sender, receiver) == (from, to));
             (Select::Stack(from, to).into(), format!("In flight from {from} to {to}"))
+        }
+        (Menu::Shortcuts, _) => {
+            put!(items, "<dl tabindex=\"0\">");
+            shortcuts::entries(&mut items);
+            put!(items, "</dl>");
+            (Toggle::Shortcuts.into(), "Keyboard shortcuts".to_owned())
         }
         (Menu::More, _) | (_, Selection::None) => {
             more_controls(player, &mut items);
@@ -99,6 +106,12 @@ fn is_main(player: &Player, fault: FaultTool) -> bool {
 }
 
 fn more_controls(player: &Player, html: &mut Html) {
+    if !player.panels.lab {
+        put!(html, "<div class=\"overflow\">");
+        player.presenter().overflow(player, html);
+        put!(html, "</div>");
+    }
+
     put!(html, "<label>Speed <select class=\"speed\" data-do=\"{}\">", Command::from(Transport::Speed));
     for (index, (_, label)) in SPEEDS.iter().enumerate() {
         choice(html, &index, index == player.playback.speed, label);
@@ -151,6 +164,9 @@ fn node_actions(player: &Player, html: &mut Html, id: NodeId, is_complete: bool)
             button(html, Action::IsolateWith(id, client), &format!("Isolate with {client}"));
         }
         button(html, Action::Isolate(id), "Isolate");
+        if let Some(other) = player.other_side(id).first() {
+            button(html, Action::SwitchSides(id), &format!("Move to {other}’s side"));
+        }
     }
     let is_rare =
         |what| matches!(what, Intervention::Rate(..) | Intervention::Skew(..) | Intervention::Wipe(_));

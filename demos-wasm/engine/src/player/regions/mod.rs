@@ -4,12 +4,14 @@ pub(super) mod bar;
 mod comparison;
 pub(super) mod controls;
 pub(super) mod episode;
+pub(super) mod experiment;
 mod lab;
 pub(super) mod lesson;
 mod menu;
 mod messages;
 mod network;
 mod scene;
+mod shortcuts;
 pub(super) mod story;
 pub(super) mod toolbar;
 

@@ -16,7 +16,8 @@ use crate::sim::{Episode, Record};
 use crate::view::Html;
 
 pub(super) fn story(player: &Player, html: &mut Html) {
-    put!(html, "<div class=\"told\" aria-live=\"polite\">");
+    // This is no live region, because `page/src/speech.js` announces its paragraphs.
+    put!(html, "<div class=\"told\">");
     if player.is_searching() || player.disabled_rule().is_none() {
         search_report(player, html);
     }
@@ -116,8 +117,8 @@ fn caption(player: &Player, sentence: &str, html: &mut Html) {
 
 /// Writes the scenario's suggestion for what to try next, if it has one.
 pub(in crate::player) fn suggestion(player: &Player, html: &mut Html) {
-    if let Some(text) = player.suggestion() {
-        lesson::suggestion(&text, html);
+    if let Some(suggestion) = player.suggestion() {
+        lesson::suggestion(&suggestion.text, html);
     }
 }
 

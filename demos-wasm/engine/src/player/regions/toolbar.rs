@@ -2,7 +2,7 @@
 //! buttons for.
 
 use super::controls::{Button, button};
-use super::{bar, comparison, lesson, menu};
+use super::{bar, comparison, experiment, lesson, menu};
 use crate::names::listed;
 use crate::player::Player;
 use crate::player::command::{Action, Select};
@@ -11,7 +11,7 @@ use crate::player::refusals::{NO_NODE_ACCEPTS, nodes_accepting, request_label};
 use crate::player::tools::Tool;
 use crate::put;
 use crate::sim::{CommandId, Intervention, NodeId};
-use crate::view::Html;
+use crate::view::{Flag, Html};
 
 /// The maximum number of nodes that a hint names if all of them accept a request.
 const NAMED_MAX: usize = 3;
@@ -22,15 +22,22 @@ pub(in crate::player) fn tools(player: &Player, html: &mut Html) {
         return;
     }
     if player.is_in_control() || player.input.tool.is_some() {
-        put!(html, "<p class=\"hint\" role=\"status\">{}</p>", hint(player));
+        put!(
+            html,
+            "<p class=\"hint\"{}>{}</p>",
+            Flag("data-prompt", player.input.tool.is_some()),
+            hint(player)
+        );
     }
     if player.is_in_control() {
         bar::slider_marks(player, html);
     }
-    if let (Some(text), Phase::Free | Phase::Asking | Phase::Guided) =
-        (&player.page.suggestion, player.phase())
+    if let Some(suggestion) = player.experiment() {
+        experiment::controls(player, suggestion, html);
+    } else if let Some(suggestion) = player.page.suggestion.as_ref().filter(|it| !it.names_setting())
+        && matches!(player.phase(), Phase::Free | Phase::Asking | Phase::Guided)
     {
-        lesson::suggestion(text, html);
+        lesson::suggestion(&suggestion.text, html);
     }
     if let Some(tool) = player.input.tool {
         put!(html, "<div class=\"targets\" role=\"group\" aria-label=\"Targets\">");

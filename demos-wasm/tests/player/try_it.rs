@@ -1,0 +1,110 @@
+//! The challenge at the end of a guided run.
+
+use demos::figure::OptionLabel;
+use demos::player::Widget;
+
+use super::*;
+
+fn try_it(player: &mut Player) {
+    finish(player);
+    player.handle("try-it", "");
+}
+
+/// The text of the paragraph with this class, without its markup.
+fn paragraph(player: &Player, class: &str) -> String {
+    let story = text(player, "story");
+    let html = story.split_once(class).unwrap().1.split_once("</p>").unwrap().0;
+    html.split('<').map(|tag| tag.split_once('>').unwrap().1).collect()
+}
+
+fn with_idempotency_keys() -> Player {
+    let mut player =
+        Player::new(find_run("uncertain-call").unwrap(), "f", Settings::default(), None).unwrap();
+    player.handle("choose:0", "");
+    try_it(&mut player);
+    player.handle(&controls(&player, "tools")[0], "true");
+    assert!(player.is_playing());
+    finish(&mut player);
+    player
+}
+
+#[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
+fn every_challenge_shows_the_controls_that_it_names_without_the_lab() {
+    let mut problems = Vec::new();
+    for figure in selected().filter_map(|entry| entry.run()) {
+        for scenario in figure.scenarios() {
+            let mut player = open(figure, scenario.id);
+            let (_, challenge) = player.run().lesson();
+            if challenge.is_empty() {
+                continue;
+            }
+            try_it(&mut player);
+            let tools = text(&player, "tools");
+            let mut report =
+                |problem: &str| problems.push(format!("{}, {}: {problem}", figure.info().id, scenario.id));
+
+            if player.is_lab() || challenge.contains("Lab") || !tools.contains("Try it:") {
+                report("the challenge isn't below the scene");
+            }
+            let asks_for_setting =
+                ["Set ", "Turn o", "Choose ", "Change ", " seed"].iter().any(|it| challenge.contains(it));
+            if asks_for_setting && !tools.contains("data-do=\"try") {
+                report("no setting is shown");
+            }
+            for spec in figure.options() {
+                let label = format!("“{}”", OptionLabel::of_option(figure.labels(), spec.name));
+                if challenge.contains(&label) && !tools.contains(&format!("data-do=\"try:{}\"", spec.name)) {
+                    report(&format!("{label} has no control"));
+                }
+            }
+        }
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
+}
+
+#[test]
+fn changing_the_setting_replays_the_run_and_compares_the_outcomes() {
+    let mut player = with_idempotency_keys();
+    let without_keys = paragraph(&player, "is-earlier").replace("Before:", "");
+    let with_keys = paragraph(&player, "is-current").replace("Now:", "");
+    assert_ne!(without_keys, with_keys);
+    assert!(!text(&player, "story").contains("verdict"), "the prediction was about the original run");
+
+    player.handle(&controls(&player, "tools")[0], "false");
+    finish(&mut player);
+    assert_eq!(paragraph(&player, "is-earlier"), format!("Before:{with_keys}"));
+    assert_eq!(paragraph(&player, "is-current"), format!("Now:{without_keys}"));
+}
+
+#[test]
+fn a_link_keeps_the_challenge_and_its_outcomes() {
+    let player = with_idempotency_keys();
+    let mut reloaded = double_charge();
+    assert!(reloaded.restore(&player.fragment()));
+    for region in ["story", "tools"] {
+        assert_eq!(text(&reloaded, region), text(&player, region));
+    }
+}
+
+#[test]
+fn a_challenge_about_seeds_has_a_button_for_the_next_one() {
+    let mut player = open(find_run("raft-election").unwrap(), "election");
+    try_it(&mut player);
+    assert_eq!(controls(&player, "tools"), ["try-seed"]);
+    player.handle("try-seed", "");
+    assert!(player.is_playing() && player.fragment().contains("seed=1;"));
+}
+
+#[test]
+fn a_challenge_without_settings_continues_the_run_as_free_play() {
+    let mut player = election();
+    finish(&mut player);
+    let end = player.position();
+    player.handle("try-it", "");
+    assert!(player.phase() == Some("free") && player.is_playing() && player.position() > end);
+    assert_eq!((text(&player, "story") + &text(&player, "tools")).matches("Try it:").count(), 1);
+
+    player.handle("guided-run", "");
+    assert!(!text(&player, "tools").contains("Try it:"));
+}
