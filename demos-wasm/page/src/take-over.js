@@ -1,7 +1,7 @@
 // Hands what a reader did on a static preview, while its module was loading, to the live demo.
 // The loader only records it; the rest is here so that the loader stays small. `site-gen` adds this file to each module's script.
 
-/* global animateTokens, followTimeline, offerImages, operateControls, LIVE_STYLE */
+/* global animateTokens, announceNarration, followTimeline, offerImages, operateControls, LIVE_STYLE */
 
 /** @typedef {{ element: Element, pageX: number, pageY: number }} EarlyClick */
 
@@ -84,6 +84,7 @@ function markFreePlay(figure) {
 function enhanceFigure(figure) {
   styleLiveDemos();
   operateControls(figure);
+  announceNarration(figure);
   animateTokens(figure);
   followTimeline(figure);
   offerImages(figure);

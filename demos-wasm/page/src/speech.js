@@ -1,0 +1,59 @@
+// Announces the player's narration to screen readers. They may reorder paragraphs that are added to a live region together,
+// so each batch goes into a hidden region as one string.
+
+/** The time for which an announcement stays in the page, in milliseconds. */
+const ANNOUNCEMENT_TIME = 5000;
+/** The paragraphs to announce. Those with a role are live regions themselves. */
+const SPOKEN = ".told p:not([role], [data-silent], [aria-hidden=true] *), .tools .try, .tools > .hint";
+
+/**
+ * Returns a paragraph as a sentence, without its countdown.
+ * @param {Element} paragraph
+ */
+function spokenText(paragraph) {
+  const parts = [...paragraph.childNodes].filter((part) => !(part instanceof Element && part.matches(".countdown")));
+  return parts.map((part) => part.textContent).join("").trim().replace(/[^.?!…”]$/, "$&.");
+}
+
+/**
+ * Announces each paragraph when it appears, but each general hint only once. The players in earlier packs announce their own.
+ * @param {Element} figure
+ */
+// eslint-disable-next-line no-unused-vars -- called by take-over.js
+function announceNarration(figure) {
+  const root = figure.querySelector(".player[data-fits]");
+  if (!root) return;
+  const region = Object.assign(document.createElement("div"), { className: "visually-hidden" });
+  region.setAttribute("aria-live", "polite");
+  root.append(region);
+
+  /** @type {Set<string>} */
+  let shown = new Set();
+  /** @type {Set<string>} */
+  const heardHints = new Set();
+  const newSentences = () => {
+    const before = shown;
+    shown = new Set();
+    return [...root.querySelectorAll(SPOKEN)].flatMap((paragraph) => {
+      const text = spokenText(paragraph);
+      // The key tells a beat from the same words in the previous episode.
+      const id = `${paragraph.getAttribute("data-key")} ${text}`;
+      const isNew = text && !before.has(id) && !heardHints.has(id);
+      (paragraph.matches(".hint:not([data-prompt])") ? heardHints : shown).add(id);
+      return isNew ? [text] : [];
+    });
+  };
+  newSentences();
+
+  const observer = new MutationObserver((changes) => {
+    // A countdown changes in every frame.
+    if (changes.every(({ target }) => target.parentElement?.matches(".countdown"))) return;
+    const textContent = newSentences().join(" ");
+    if (!textContent) return;
+    const announcement = region.appendChild(Object.assign(document.createElement("p"), { textContent }));
+    setTimeout(() => announcement.remove(), ANNOUNCEMENT_TIME);
+  });
+  for (const part of root.querySelectorAll(".strip > :is(.story, .tools)")) {
+    observer.observe(part, { subtree: true, childList: true, characterData: true });
+  }
+}
