@@ -31,6 +31,7 @@ pub(crate) const DEMO_SHEET: ThemeAsset = ThemeAsset {
         "player/comparison.css",
         "player/side-panel.css",
         "player/showcase.css",
+        "player/short-window.css",
         "drawing.css",
         "clocks.css",
     ],
@@ -99,7 +100,9 @@ const LIVE_STYLE: &str = concat!(
         "menus.css",
         "free-play.css",
         "episode.css",
+        "experiment.css",
         "bar.css",
+        "short-window.css",
         "surroundings.css"
     ),
 );
@@ -110,9 +113,16 @@ pub(crate) const PAGE_SCRIPT: &str = embedded!("demos-wasm/page/src", "patch.js"
 pub(crate) const EDITOR_SCRIPT: &str = embedded!("demos-wasm/page/src", "sheet.js");
 /// Scrolls editors, and the players of the first packs, into view.
 const FIT_STRIP: &str = embedded!("demos-wasm/page/src", "fit-strip.js");
-/// Mounts a live demo, replays any clicks on its preview, and adds menus, motion and images.
-const LIVE_SCRIPT: &str =
-    embedded!("demos-wasm/page/src", "motion.js", "controls.js", "timeline.js", "image.js", "take-over.js");
+/// Mounts a live demo, replays any clicks on its preview, and adds menus, speech, motion and images.
+const LIVE_SCRIPT: &str = embedded!(
+    "demos-wasm/page/src",
+    "motion.js",
+    "controls.js",
+    "speech.js",
+    "timeline.js",
+    "image.js",
+    "take-over.js"
+);
 /// Runs a pack by calling its `page.*` operations.
 const PACK_RUNTIME: &str = embedded!("demos-wasm/page/src", "pack.js");
 
