@@ -284,6 +284,13 @@ step_layout-shift() {
   check node tests/html/images.mjs "$scratch/book"
 }
 
+# Check that the player fits the window, recovers from failed downloads and reloads, and works without a pointer.
+step_player() {
+  check check_pages tests/html/fit.mjs --sample
+  check node tests/html/player.mjs "$scratch/book"
+  check node tests/html/demo-loading.mjs "$scratch/book"
+}
+
 # Full tier: check the Lighthouse scores.
 step_lighthouse() {
   install_npm_packages tests/lighthouse

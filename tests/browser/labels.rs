@@ -89,7 +89,7 @@ async fn check_the_book(browser: &Browser) {
 #[ignore = "full tier: `sweep` checks a sample"]
 fn every_label_is_readable_at_every_pause_on_a_phone() {
     in_browser(|browser| async move {
-        browser.become_phone(390, 844).await;
+        browser.become_phone(390, 664).await;
         check_the_book(&browser).await;
     });
 }
@@ -107,7 +107,7 @@ fn every_label_is_readable_at_every_pause_on_a_desktop() {
 fn the_check_finds_small_clipped_and_covered_labels() {
     in_browser(|browser| async move {
         let server = served(book(), Mount::untouched(""));
-        browser.become_phone(390, 844).await;
+        browser.become_phone(390, 664).await;
         for (damage, expected) in [
             ("scene.style.width = '70%'", "is too small"),
             ("label.setAttribute('y', -900)", "is clipped"),

@@ -20,7 +20,7 @@ enum Screen {
 
 async fn take(browser: &Browser, screen: Screen) {
     match screen {
-        Screen::Phone => browser.become_phone(390, 844).await,
+        Screen::Phone => browser.become_phone(390, 664).await,
         Screen::Desk => browser.resize(1_440, 900).await,
     }
 }
@@ -653,7 +653,7 @@ fn long_names_break_in_navigation_contents_and_breadcrumbs() {
         assert_eq!(browser.script(fits).await, serde_json::json!([true, true]));
         let marked = browser.script("return document.querySelector('.toc [aria-current]')?.hash").await;
         assert_ne!(marked, "#hidden", "a heading in a tab that isn't shown");
-        browser.become_phone(390, 844).await;
+        browser.become_phone(390, 664).await;
         let below = "const link = document.querySelector('.breadcrumbs a');
             return link.parentElement.offsetHeight - link.offsetHeight";
         assert_eq!(browser.script(below).await, 0, "the slash stands on a line of its own");

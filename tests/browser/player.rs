@@ -75,7 +75,7 @@ async fn check_simulations(browser: &Browser, script: &str) {
 #[test]
 fn on_a_phone_the_next_controls_are_uncovered_after_every_action() {
     in_browser(|browser| async move {
-        browser.become_phone(390, 844).await;
+        browser.become_phone(390, 664).await;
         let script = "
           await press('.answers button, .choosing .node:not(.client)');
           expectSeen('answered', '.answers button, .bar .main');
@@ -120,7 +120,7 @@ fn opening_the_lab_brings_scene_timeline_and_state_into_the_window() {
 fn a_notice_that_is_out_of_view_is_repeated_in_the_window() {
     in_browser(|browser| async move {
         let server = serve();
-        browser.become_phone(390, 844).await;
+        browser.become_phone(390, 664).await;
         browser.open(&format!("{}embed/raft-election/index.html", server.url())).await;
         browser.until("document.querySelector('figure[data-live]')").await;
         browser.open_lab().await;
@@ -159,7 +159,7 @@ fn the_playground_shows_the_title_and_the_controls_in_the_first_screen() {
     in_browser(|browser| async move {
         let server = serve();
         // These demos have the longest title and the tallest stage.
-        for (demo, width, height) in [("cap", 390, 844), ("crdt-text", 1_440, 900)] {
+        for (demo, width, height) in [("cap", 390, 664), ("crdt-text", 1_440, 900)] {
             browser.become_phone(width, height).await;
             browser.open(&format!("{}playground/{demo}/index.html", server.url())).await;
             browser.until("document.querySelector('figure[data-live]')").await;

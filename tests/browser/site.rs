@@ -97,7 +97,7 @@ fn no_test_finds_what_another_has_left_in_the_browser() {
                     "const found = localStorage.left; localStorage.left = 1; return [found, innerWidth]";
                 assert_eq!(browser.script(left).await, serde_json::json!([null, 1_280]), "{root}");
             }
-            browser.become_phone(390, 844).await;
+            browser.become_phone(390, 664).await;
         });
     }
 }

@@ -142,10 +142,10 @@ async fn open(browser: &Browser, server: &Server, demo: &str) {
         .await;
 }
 
-/// Sets the viewport to 390 × 844 pixels for a phone, and otherwise to 1440 × 900.
+/// Sets the viewport to 390 × 664 pixels for a phone, and otherwise to 1440 × 900.
 async fn use_screen(browser: &Browser, is_phone: bool) {
     if is_phone {
-        return browser.become_phone(390, 844).await;
+        return browser.become_phone(390, 664).await;
     }
     // The window's size includes the browser's toolbars, so add their height to get a viewport of 900 pixels.
     let toolbars = browser.script("return outerHeight - innerHeight").await.as_u64().unwrap();

@@ -13,7 +13,7 @@ import { chromium } from 'playwright-core';
 import { CHROMIUM } from '../chromium.mjs';
 import { MANUAL, fitted, inWindow, instructions, liveFrame, play, run, serve, themed, writeFiles } from './embedding.mjs';
 
-const [WIDE, NARROW] = [{ width: 1440, height: 800 }, { width: 390, height: 844 }];
+const [WIDE, NARROW] = [{ width: 1440, height: 800 }, { width: 390, height: 664 }];
 const BASE = '/my-project/';
 
 /**

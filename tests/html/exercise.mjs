@@ -17,7 +17,7 @@ const source = (name) => readFileSync(new URL(`../exercises/site/${name}.js`, im
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const STAGE = '.exercise-stage figure[data-live]';
 const DESKTOP = { viewport: { width: 1440, height: 900 } };
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' };
+const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, colorScheme: 'dark' };
 /** Passes the first stage of the series, and fails the second. Line 3 never runs. */
 const FORGETFUL = 'function count(state) {\n  if (!state) {\n    return 0;\n  }\n  state.last = (state.last ?? 0) + 1;\n  console.log("now", state.last);\n  return state.last;\n}\n';
 

@@ -17,7 +17,7 @@ import { chromium } from 'playwright-core';
 import { CHROMIUM } from '../chromium.mjs';
 
 const WIDE = { viewport: { width: 1440, height: 900 }, colorScheme: 'light' };
-const NARROW = { viewport: { width: 390, height: 844 }, colorScheme: 'dark' };
+const NARROW = { viewport: { width: 390, height: 664 }, colorScheme: 'dark' };
 const TYPES = { '.html': 'text/html', '.css': 'text/css', '.js': 'text/javascript', '.svg': 'image/svg+xml' };
 const IMAGE = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 8 8"><circle cx="4" cy="4" r="4" fill="teal"/></svg>';
 const CONFIG = 'title = "Relay"\nlayout = "reference"\nversions = true\nannouncement = { text = "Version 2 is out", url = "guide/" }\n';

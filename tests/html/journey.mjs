@@ -16,7 +16,7 @@ const isFull = process.env.SITE_GEN_TEST_DEPTH === 'full';
 const ENGINES = isFull ? ['webkit', 'firefox'] : ['webkit'];
 const LAYOUTS = isFull ? ['book', 'reference'] : ['book'];
 // Desktop browsers have no narrower windows.
-const WINDOWS = [{ width: 1440, height: 900 }, { width: 500, height: 844 }];
+const WINDOWS = [{ width: 1440, height: 900 }, { width: 500, height: 664 }];
 
 const PAGE = `# Module 1.1: Pumps
 

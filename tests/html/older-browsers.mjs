@@ -47,7 +47,7 @@ test('without light-dark(), text and previews have the light colors, even on a d
 
 for (const [path, width] of [['glossary/', 390], ['glossary/', 1100], ['', 1440]]) {
   test(`without popover, no menu covers /${path} at ${width} px, and the navigation works`, async () => {
-    const page = await openWithout(path, ['light-dark', 'popover'], { viewport: { width, height: 844 } });
+    const page = await openWithout(path, ['light-dark', 'popover'], { viewport: { width, height: 664 } });
     const covering = await page.$$eval('[unknownpopover]', (menus) => {
       scrollTo(0, 600);
       const text = document.querySelector('main').getBoundingClientRect();

@@ -27,7 +27,7 @@ import { chromium } from 'playwright-core';
 
 const SIZES = {
   small: { width: 320, height: 640, isMobile: true, hasTouch: true },
-  phone: { width: 390, height: 844, isMobile: true, hasTouch: true },
+  phone: { width: 390, height: 664, isMobile: true, hasTouch: true },
   tablet: { width: 820, height: 1180, isMobile: true, hasTouch: true },
   desktop: { width: 1440, height: 900 },
   wide: { width: 1920, height: 1080 },

@@ -1,0 +1,126 @@
+// Plays the simulations of the book's modules, and checks that in every mode the scene, the words and the controls are inside
+// the window together.
+//
+//   node tests/html/fit.mjs DIST [--sample]    (the book; a sample has three figures of each module)
+
+import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { after, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { chromium } from 'playwright-core';
+import { CHROMIUM } from '../chromium.mjs';
+
+const book = resolve(process.argv[2]);
+const isSample = process.argv.includes('--sample');
+/** Each window, with the size of the smallest label that its scenes may have, in pixels. */
+const WINDOWS = [
+  { width: 390, height: 664, labelMin: 12 },
+  { width: 360, height: 640, labelMin: 12 },
+  { width: 844, height: 340, labelMin: 10 },
+  { width: 1440, height: 900, labelMin: 12 },
+];
+
+const browser = await chromium.launch(CHROMIUM);
+after(() => browser.close());
+
+/** Runs in the page. Takes a figure through its modes, and returns the problems. */
+async function visitModes(figure, labelMin) {
+  const problems = [];
+  const find = (selector) => figure.querySelector(selector);
+  const phase = () => find('.player').dataset.phase;
+  const frame = () => new Promise(requestAnimationFrame);
+  const key = (key) => find('.player').dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+  const press = async (selector) => {
+    find(selector).dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    await frame();
+  };
+  const skipToEnd = () => {
+    key('ArrowRight');
+    const slider = find('[data-do=seek]');
+    slider.value = slider.max;
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+  };
+
+  const expectInWindow = (when, ...selectors) => {
+    const report = (problem) => problems.push(`${figure.id}, ${when}: ${problem}`);
+    const header = Math.max(0, document.querySelector('.site-header').getBoundingClientRect().bottom);
+    for (const selector of ['.picture > svg', '.bar > .main', ...selectors]) {
+      const boxes = [...figure.querySelectorAll(selector)].map((part) => part.getBoundingClientRect());
+      const isInside = ({ top, bottom, left, right }) =>
+        top < bottom && top > header - 2 && bottom < innerHeight + 2 && left > -1 && right < innerWidth + 1;
+      if (boxes.length === 0 || !boxes.every(isInside)) report(`${selector} is not in the window`);
+    }
+
+    if (innerWidth < 1000 && find('.told').scrollHeight > find('.told').clientHeight + 1) report('the words are cut off');
+    const scale = find('.picture > svg').getScreenCTM().a;
+    const sizes = [...figure.querySelectorAll('.picture text')].map((text) => parseFloat(getComputedStyle(text).fontSize) * scale);
+    if (Math.min(...sizes) < labelMin - 0.05) report(`a label has ${Math.min(...sizes).toFixed(1)} px`);
+  };
+
+  const makeRequest = async (when) => {
+    const request = '.picture .request[aria-disabled=false]';
+    if (!find(request)) return;
+    const before = scrollY;
+    await press(request);
+    for (let step = 0; step < 30 && !find('.is-outcome'); step++) key('ArrowRight');
+    expectInWindow(when, '.told p');
+    if (scrollY !== before) problems.push(`${figure.id}, ${when}: the page scrolled`);
+  };
+
+  while (!figure.dataset.live) {
+    figure.scrollIntoView({ behavior: 'instant' });
+    await frame();
+  }
+  await press('.answers button, .choosing .node:not(.client)');
+  expectInWindow('question', '.ask .question, .answers button');
+
+  skipToEnd();
+  expectInWindow('verdict', '.verdict');
+  for (await press('[data-do=back]'); phase() !== 'asking'; await press('[data-do=back]')) expectInWindow('step', '.told p');
+
+  skipToEnd();
+  const mission = find('.offers button')?.dataset.do;
+  if (find('[data-do=try-it]')) {
+    await press('[data-do=try-it]');
+    expectInWindow('Try it', '.tools .try, .experiment :is(input, select, button)');
+    const field = find('.experiment :is([type=checkbox], select)');
+    if (field) {
+      if (field.options) field.value = [...field.options].find(({ text }) => find('.tools .try').textContent.includes(`“${text}”`)).value;
+      else field.checked = !field.checked;
+      field.dispatchEvent(new Event('change', { bubbles: true }));
+      skipToEnd();
+      expectInWindow('outcome', '.experiment > *', '.outcome');
+    }
+  }
+
+  if (phase() !== 'free') await press('[data-do=free-play]');
+  expectInWindow('free play', '.bar [data-do=more]');
+  await makeRequest('request');
+
+  if (mission) {
+    find('.player').dispatchEvent(new CustomEvent('command', { detail: mission }));
+    expectInWindow('mission', '.ask .hint', '.told p');
+    await makeRequest('request in a mission');
+  }
+  return problems;
+}
+
+for (const { width, height, labelMin } of WINDOWS) {
+  test(`every mode fits a window of ${width} by ${height}`, async () => {
+    const isMobile = width < 1000;
+    const page = await browser.newPage({ viewport: { width, height }, isMobile, hasTouch: isMobile, reducedMotion: 'reduce' });
+    const problems = [];
+    for (const name of readdirSync(book).filter((name) => name.startsWith('module-'))) {
+      await page.goto(pathToFileURL(join(book, name, 'index.html')).href);
+      await page.evaluate(() => document.fonts.ready);
+      const figures = await page.locator('figure.demo:visible:has(.player)').all();
+      assert.ok(figures.length > 5, name);
+      for (const figure of figures.filter((_, index) => !isSample || index % 3 === 0)) {
+        problems.push(...await figure.evaluate(visitModes, labelMin));
+      }
+    }
+    await page.close();
+    assert.equal(problems.join('\n'), '');
+  });
+}

@@ -1,0 +1,114 @@
+// Checks how the player behaves in a page: after a reload, out of view, with the keyboard, and with a screen reader.
+//
+//   node tests/html/player.mjs DIST    (the book)
+
+import assert from 'node:assert/strict';
+import { join, resolve } from 'node:path';
+import { after, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { chromium } from 'playwright-core';
+import { CHROMIUM } from '../chromium.mjs';
+
+const LESSON = 'module-5.2-consensus-and-coordination';
+
+const browser = await chromium.launch(CHROMIUM);
+after(() => browser.close());
+
+/** Opens a demo's free play on a phone. */
+async function freePlay(context, path, demo = 'raft-log') {
+  const page = await browser.newPage({ viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' });
+  context.after(() => page.close());
+  await page.goto(pathToFileURL(join(resolve(process.argv[2]), path, 'index.html')).href);
+
+  const figure = page.locator(`figure[data-demo=${demo}]`).first();
+  const button = (name) => figure.getByRole('button', { name }).first();
+  await figure.scrollIntoViewIfNeeded();
+  await figure.locator(':scope[data-live]').waitFor();
+  await button('Free play').click();
+  return { page, figure, button };
+}
+
+const frames = (page, count) => page.evaluate(async (count) => {
+  while (count--) await new Promise(requestAnimationFrame);
+}, count);
+
+test('a reload keeps the run and the place, but the same URL as a link opens at its demo', async (context) => {
+  const { page, figure, button } = await freePlay(context, LESSON);
+  await button(/^Write/).click();
+  const outcome = await figure.locator('.is-outcome').textContent();
+  await page.waitForTimeout(1000);
+  await page.evaluate(() => scrollTo(0, 900));
+  await frames(page, 3);
+
+  await page.reload();
+  assert.equal(await figure.locator('.is-outcome').textContent(), outcome);
+  assert.ok(Math.abs(await page.evaluate(() => scrollY) - 900) < 100);
+
+  const link = page.url();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await figure.locator('.is-outcome').waitFor();
+  assert.ok(Math.abs((await figure.boundingBox()).y) < 100);
+});
+
+test('free play stops out of view, and continues when the reader returns', async (context) => {
+  const { page, figure, button } = await freePlay(context, LESSON);
+  await button(/^Write/).click();
+  await page.evaluate(() => scrollBy(0, -1000));
+  await frames(page, 25);
+  const time = await figure.getAttribute('data-time');
+  await frames(page, 40);
+  assert.equal(await figure.getAttribute('data-time'), time);
+
+  await page.evaluate(() => scrollBy(0, 1000));
+  await figure.locator(`:scope:not([data-time="${time}"]) .is-outcome`).waitFor();
+});
+
+test('screen readers hear each beat once and in order, and no hint twice', async (context) => {
+  const { page, figure, button } = await freePlay(context, 'playground/raft-log');
+  await button('Pause').click();
+  await page.evaluate(() => {
+    window.heard = [];
+    const listen = (changes) => window.heard.push(...changes.flatMap(({ addedNodes }) => [...addedNodes].map((it) => it.textContent)));
+    for (const region of document.querySelectorAll('.player :is([aria-live], [role=status])')) {
+      new MutationObserver(listen).observe(region, { childList: true, subtree: true });
+    }
+  });
+
+  await button(/^Write/).click();
+  while (await figure.locator('.is-outcome').count() === 0) {
+    await button('Step').click();
+    await button(/^Play/).waitFor();
+  }
+  const beats = (await figure.locator('.beat').allTextContents()).map((beat) => `${beat}.`);
+  const sentences = (await page.evaluate(() => window.heard)).join(' ').split(/(?<=[.…]) /);
+  assert.deepEqual(sentences.filter((sentence) => beats.includes(sentence)), beats);
+  assert.deepEqual(sentences, [...new Set(sentences)]);
+});
+
+test('the keyboard shows the shortcuts, passes over fields, and holds the slider still', async (context) => {
+  const { page, figure, button } = await freePlay(context, 'playground/raft-log');
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await button('Pause').press('?');
+  await figure.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
+  await page.keyboard.press('?');
+  await figure.locator('.main:focus').waitFor();
+
+  await page.keyboard.press('2');
+  await button('More…').press('Enter');
+  await figure.getByLabel('Clock rate').press('ArrowDown');
+  assert.equal(await figure.getByLabel('Clock rate').inputValue(), '100');
+  assert.equal(await figure.locator('.menu button:focus').count(), 1);
+  await page.keyboard.press('Escape');
+
+  await figure.getByRole('slider', { disabled: false }).focus();
+  const time = await figure.getAttribute('data-time');
+  await frames(page, 40);
+  assert.equal(await figure.getAttribute('data-time'), time);
+});
+
+test('typing in a scene does not bring the header back over it', async (context) => {
+  const { page, figure } = await freePlay(context, 'deeper/crdt-catalog', 'crdt-text');
+  await figure.getByRole('textbox').first().pressSequentially('milk');
+  assert.ok((await page.locator('.site-header').boundingBox()).y < 0);
+});
