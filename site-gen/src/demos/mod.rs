@@ -40,6 +40,7 @@ pub use self::sources::write_engine;
 use self::workspace::fingerprint;
 pub use self::workspace::workspace;
 use crate::base::asset_manifest::{DEMO_LOADER, EDITOR_SCRIPT, PAGE_SCRIPT};
+use crate::base::minify;
 use crate::{BuildOptions, DemoMode, Error, Progress};
 
 /// The version of `wasm-bindgen` used for both the WebAssembly module and its JavaScript bindings. `Cargo.toml` pins
@@ -136,13 +137,16 @@ pub(crate) fn state(options: &BuildOptions, statics: Option<&Path>) -> Option<St
     ))
 }
 
-/// Returns the site's `demo-loader.js` if it has one, and otherwise the built-in loader script.
+/// Returns the site's `demo-loader.js` if it has one, and otherwise the built-in loader script. Only the
+/// built-in script is safe to minify.
 fn loader(statics: Option<&Path>) -> Result<Vec<u8>, Error> {
-    let Some(statics) = statics else { return Ok(DEMO_LOADER.as_bytes().to_vec()) };
+    let built_in = || minify::script(DEMO_LOADER).into_bytes();
+    let Some(statics) = statics else { return Ok(built_in()) };
     let path = statics.join("demo-loader.js");
     match fs::read(&path) {
+        Ok(bytes) if bytes == DEMO_LOADER.as_bytes() => Ok(built_in()),
         Ok(bytes) => Ok(bytes),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(DEMO_LOADER.as_bytes().to_vec()),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(built_in()),
         Err(error) => Err(Error::io("read", &path)(error)),
     }
 }
