@@ -3,7 +3,7 @@
 (() => {
   "use strict";
   const addresses = document.currentScript.dataset;
-  const figures = document.querySelectorAll("figure[data-demo]");
+  const figures = [...document.querySelectorAll("figure[data-demo]")];
   // The promise of each family's module.
   const runtimes = {};
 
@@ -28,11 +28,24 @@
     return bindgen;
   };
 
+  /**
+   * Whether the server no longer has a family's files. Their names contain hashes, so a deployment can remove them.
+   * @param {string} family
+   */
+  const isRemoved = async (family) => {
+    const requests = addresses[family].split(" ", 2).map((address) => fetch(address, { method: "HEAD" }));
+    const results = await Promise.allSettled(requests);
+    return results.some(({ value }) => value?.status === 404);
+  };
+
+  /** @param {string} className */
+  const createStatus = (className) => Object.assign(document.createElement("p"), { className, role: "status" });
+
   // Records clicks on a preview until `stop`. Its buttons are enabled for keyboard use.
   const record = (figure) => {
     const shell = figure.querySelector(".demo-shell");
     const buttons = shell.querySelectorAll("button:disabled");
-    const status = shell.appendChild(document.createElement("p"));
+    const status = shell.appendChild(createStatus("demo-loading"));
     const early = { clicks: [] };
     const note = ({ target, pageX, pageY }) => {
       const element = target.closest("button, g[class]");
@@ -41,8 +54,6 @@
       status.textContent = "Loading the demo…";
       status.style.top = `${Math.max(44, element.getBoundingClientRect().y - shell.getBoundingClientRect().y)}px`;
     };
-    status.className = "demo-loading";
-    status.setAttribute("role", "status");
     shell.addEventListener("click", note);
     for (const button of buttons) button.disabled = false;
     const stop = () => {
@@ -54,20 +65,49 @@
     return { early, stop };
   };
 
+  /**
+   * @param {HTMLElement} figure
+   * @param {string} text
+   */
+  const showFailure = (figure, text) => {
+    const message = createStatus("demo-failed");
+    message.textContent = text;
+    figure.prepend(message);
+    return message;
+  };
+
+  /**
+   * @param {HTMLElement} figure
+   * @param {Element | null} focused The element that had the focus before the preview's buttons were disabled.
+   */
+  const offerRetry = (figure, focused) => {
+    const message = showFailure(figure, "This demo could not be loaded.");
+    const button = message.appendChild(document.createElement("button"));
+    button.textContent = "Try again";
+    button.onclick = () => {
+      message.remove();
+      mount(figure);
+      figure.querySelector(".demo-loading").textContent = "Loading the demo…";
+      figure.querySelector("button")?.focus();
+    };
+    if (figure.contains(focused)) button.focus({ preventScroll: true });
+  };
+
   const mount = async (figure) => {
     try {
       const { family } = figure.dataset;
       const { early, stop } = record(figure);
-      const bindgen = await (runtimes[family] ??= load(family)).finally(stop);
-      await bindgen.takeOver(figure, early);
+      const bindgen = await (runtimes[family] ??= load(family)).catch(console.error);
+      stop();
+      if (bindgen) return await bindgen.takeOver(figure, early);
+
+      // A retry or a later demo of this family starts a new download.
+      delete runtimes[family];
+      if (await isRemoved(family)) showFailure(figure, "This site has been updated. Reload the page.");
+      else offerRetry(figure, early.focused);
     } catch (error) {
       console.error(error);
-      const message = document.createElement("p");
-      message.className = "demo-failed";
-      message.dataset.reason = error;
-      message.setAttribute("role", "status");
-      message.textContent = "This demo could not be started; the picture shows its initial state.";
-      figure.querySelector(".demo-stage")?.after(message);
+      showFailure(figure, "This demo could not be started.").dataset.reason = error;
     }
   };
 
@@ -88,8 +128,7 @@
   };
   const startNamed = () => {
     const [, name, run] = /^#demo:([^:]+)(:.*)/.exec(location.hash) ?? [];
-    const all = [...figures];
-    const figure = all.find(({ id }) => id === name) ?? all.find(({ dataset }) => dataset.demo === name);
+    const figure = figures.find(({ id }) => id === name) ?? figures.find(({ dataset }) => dataset.demo === name);
     if (!figure) return;
     if (figure.id !== name) history.replaceState(history.state, "", `#demo:${figure.id}${run}`);
     start(figure);

@@ -59,6 +59,9 @@
     return { init: isModule ? exports.default : exports, mount: exports.mount };
   };
 
+  /** @param {string} text */
+  const translate = (text) => Reflect.get(globalThis, "bookSay")?.(text) ?? text;
+
   /**
    * Returns a figure to its fallback.
    * @param {HTMLElement} figure
@@ -69,8 +72,28 @@
     figure.dataset.state = "failed";
     figure.querySelector(".widget-mount")?.remove();
     const message = Object.assign(document.createElement("p"), { className: "widget-failed", role: "status" });
-    message.textContent = Reflect.get(globalThis, "bookSay")?.(text) ?? text;
+    message.textContent = translate(text);
     figure.querySelector(".widget-stage")?.append(message);
+  };
+
+  /**
+   * Reports a failed download. The files' names contain hashes, so a missing file means that the page is out of date.
+   * @param {HTMLElement} figure
+   */
+  const offerRetry = async (figure) => {
+    const { script = "", wasm = "" } = figure.dataset;
+    const requests = [script, wasm].map((name) => fetch(new URL(name, loaderUrl), { method: "HEAD" }).catch(() => null));
+    const isRemoved = (await Promise.all(requests)).some((response) => response?.status === 404);
+    if (isRemoved) return fail(figure, "This site has been updated. Reload the page.");
+
+    fail(figure);
+    const message = figure.querySelector(".widget-failed");
+    const button = Object.assign(document.createElement("button"), { textContent: translate("Try again") });
+    button.addEventListener("click", () => {
+      message?.remove();
+      start(figure);
+    });
+    message?.append(" ", button);
   };
 
   /** @param {HTMLElement} figure */
@@ -79,7 +102,13 @@
     if (target === "web" && location.protocol === "file:") return fail(figure, "This widget needs a web server.");
     const url = new URL(wasm, loaderUrl).href;
     if (!modules.has(url)) modules.set(url, compile(url));
-    const [bindings, module] = await Promise.all([loadBindings(figure), modules.get(url)]);
+    const loaded = await Promise.all([loadBindings(figure), modules.get(url)]).catch(console.error);
+    if (!loaded) {
+      modules.delete(url);
+      return offerRetry(figure);
+    }
+
+    const [bindings, module] = loaded;
     // wasm-bindgen before 0.2.93 takes the module itself.
     await bindings.init(String(bindings.init).includes("module_or_path") ? { module_or_path: module } : module);
 
@@ -92,6 +121,15 @@
     figure.dataset.state = "running";
     // An asynchronous `mount` may run for as long as the page is open, so it is awaited only for its errors.
     await result;
+  };
+
+  /** @param {HTMLElement} figure */
+  const start = (figure) => {
+    figure.dataset.state = "loading";
+    mount(figure).catch((error) => {
+      console.error(error);
+      fail(figure);
+    });
   };
 
   /** The widget that the reader last pressed. @type {Element | null} */
@@ -133,11 +171,7 @@
         const figure = /** @type {HTMLElement} */ (target);
         if (!isIntersecting || figure.dataset.state !== "waiting") continue;
         observer.unobserve(figure);
-        figure.dataset.state = "loading";
-        mount(figure).catch((error) => {
-          console.error(error);
-          fail(figure);
-        });
+        start(figure);
       }
     },
     { rootMargin: "50% 0px" },

@@ -133,7 +133,8 @@ fn the_preview_is_inert_again_if_the_module_cannot_be_loaded() {
         browser.click("button.main").await;
         server.release(false);
         browser.until("document.querySelector('.demo-failed')").await;
-        let remains = format!("return {FIGURE}.querySelectorAll('.demo-loading, button:enabled').length");
+        let remains =
+            format!("return {FIGURE}.querySelectorAll('.demo-loading, .demo-stage button:enabled').length");
         assert_eq!(browser.script(&remains).await, 0);
     });
 }

@@ -9,7 +9,7 @@ use whole_site_tests::book;
 /// The budget for HTML, styles, fonts and scripts, excluding the demo bundle.
 const VISIT_BYTES_MAX: usize = 175_000;
 /// The budget, in compressed bytes, for the scripts that a page loads before any demo nears the viewport.
-const SCRIPT_BYTES_MAX: usize = 12_850;
+const SCRIPT_BYTES_MAX: usize = 12_860;
 const FONT_BYTES_MAX: usize = 120_000;
 /// The budget for HTML and style sheets, which a phone needs before it can lay out a page. It is measured with gzip,
 /// which most hosts use.
