@@ -40,6 +40,7 @@ await writeFiles(folder, {
   'content/fitting.md': '# Fitting\n\n[![Link](wide.svg)](wide.md) <img src="wide.svg" width="20" alt="Icon">\n\n![Medium](medium.svg)\n',
   'content/diagram.md': `# Diagram\n\n\`\`\`text\n┌${'─'.repeat(60)}┐\n│${' pump'.repeat(12)}│\n└${'─'.repeat(60)}┘\n\`\`\`\n`,
   'content/code.md': `# Code\n\n~~~sh\n${'pump | '.repeat(10)}reservoir\n~~~\n`,
+  'content/sections.md': '# Sections\n\n## The `main` valve\n\nOpen it.\n',
   'content/tall.md': '# Tall\n\n![The app](tall.svg)\n',
   'content/raw.md': `# Raw\n\n<pre>${'WATER <b>row</b> '.repeat(12)}</pre>\n`,
   ...Object.fromEntries(['small', 'logout', 'site-logo'].map((name) => [`content/${name}.svg`, svg(80, 80)])),
@@ -77,6 +78,15 @@ async function assertAccessible(tab) {
   await tab.evaluate(AXE);
   assert.deepEqual(await tab.evaluate(async () => (await globalThis.axe.run({ preload: false })).violations.map(({ id }) => id)), []);
 }
+
+onPage('a heading is named by its text alone, and has a link to itself', 'sections', DESKTOP, async (tab) => {
+  const heading = tab.getByRole('heading', { name: 'The main valve', exact: true });
+  assert.equal(await heading.count(), 1);
+  await assertAccessible(tab);
+
+  await heading.getByTitle('Link to this section').click();
+  await tab.waitForURL(/#the-main-valve$/);
+});
 
 onPage('images get a light backdrop in the dark theme, except logos and those made for it', 'backdrops', DESKTOP, async (tab) => {
   const backed = () => tab.locator('.prose img').evaluateAll((images) =>

@@ -260,10 +260,12 @@ impl<'a> Writer<'a> {
         }
     }
 
+    /// Closes a heading with a link to it. The link is hidden from screen readers, which would otherwise include it in
+    /// the heading's name, so it must not be a tab stop either.
     fn heading_end(&mut self, index: usize) {
         let heading = &self.sheet.document.headings[index];
         self.block(format!(
-            "<a class=\"anchor\" href=\"#{}\" aria-label=\"{}\">#</a></h{}>\n",
+            "<a class=\"anchor\" href=\"#{}\" title=\"{}\" aria-hidden=\"true\" tabindex=\"-1\">#</a></h{}>\n",
             escaped(&heading.id),
             escaped(say(self.sheet.words, "Link to this section")),
             heading.level
