@@ -1,6 +1,8 @@
 //! Measures the contrast of the colors in `static/style.css` in both schemes, according to WCAG 2.2 (§1.4.3 and
 //! §1.4.11).
 
+mod palette;
+
 use std::collections::BTreeMap;
 use std::fs;
 
@@ -67,11 +69,13 @@ fn code(style: &str) -> BTreeMap<&str, [Color; 2]> {
         .collect()
 }
 
+/// Converts an sRGB channel to linear light, from 0 to 1.
+fn linear(channel: u8) -> f64 {
+    let value = f64::from(channel) / 255.0;
+    if value <= 0.04045 { value / 12.92 } else { ((value + 0.055) / 1.055).powf(2.4) }
+}
+
 fn luminance(color: Color) -> f64 {
-    let linear = |part: u8| {
-        let part = f64::from(part) / 255.0;
-        if part <= 0.04045 { part / 12.92 } else { ((part + 0.055) / 1.055).powf(2.4) }
-    };
     let [red, green, blue] = color.map(linear);
     0.2126 * red + 0.7152 * green + 0.0722 * blue
 }
