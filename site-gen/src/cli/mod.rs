@@ -468,7 +468,40 @@ impl BuildArguments {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeMap;
+
     use clap_markdown::{MarkdownOptions, help_markdown_custom};
+
+    /// Replaces each option that an earlier command describes in the same words with a link to that command.
+    fn link_repeated_options(page: &str) -> String {
+        let mut first_commands: BTreeMap<&str, &str> = BTreeMap::new();
+        let mut sections = Vec::new();
+        for section in page.split("\n## ") {
+            let Some((introduction, options)) = section.split_once("**Options:**\n") else {
+                sections.push(section.to_owned());
+                continue;
+            };
+            let command = introduction.split('`').nth(1).unwrap();
+
+            let mut items = Vec::new();
+            let mut repeated: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+            for option in options.split("\n* ").skip(1).map(str::trim_end) {
+                let first = *first_commands.entry(option).or_insert(command);
+                if first == command {
+                    items.push(option.to_owned());
+                } else {
+                    repeated.entry(first).or_default().push(option.split(['`', ' ']).nth(1).unwrap());
+                }
+            }
+
+            for (first, flags) in repeated {
+                let anchor = first.replace(' ', "-");
+                items.push(format!("`{}` — See [`{first}`](#{anchor})", flags.join("`, `")));
+            }
+            sections.push(format!("{introduction}**Options:**\n\n* {}\n", items.join("\n* ")));
+        }
+        sections.join("\n## ")
+    }
 
     /// `UPDATE_EXPECT=1` rewrites the page.
     #[test]
@@ -479,6 +512,7 @@ mod tests {
         );
         // The labels of lists would be sixth-level headings.
         let page = page.replace("###### ", "");
+        let page = link_repeated_options(&page);
         expect_test::expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/site-gen-commands.md")]
             .assert_eq(&format!("{}\n", page.trim_end()));
     }
