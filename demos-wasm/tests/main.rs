@@ -20,6 +20,7 @@ mod narration;
 mod pace;
 mod picture_style;
 mod player;
+mod raft_terms;
 mod scenes;
 mod shiviz;
 mod showcase;

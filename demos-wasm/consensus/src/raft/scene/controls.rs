@@ -24,7 +24,7 @@ const CHANGE_SIZE: i64 = 44;
 /// Places the buttons in `area`, and returns the part of it that remains for the ring.
 ///
 /// The last client is at the ring's upper left, so its buttons go in that corner, and those of other clients go below.
-/// Without clients, requests go directly to the latest leader.
+/// On a phone, two clients share the top row. Without clients, requests go directly to the latest leader.
 pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, button: Button<'_>) -> Rect {
     let own =
         |id| Vec::from_iter([button(id, WRITE, "Write"), button(id, READ, "Read")].into_iter().flatten());
@@ -38,20 +38,29 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
 
     let mut clients: Vec<NodeId> = cluster.world.ids().filter(|id| id.is_client()).collect();
     let is_crowded = clients.len() > 1 || cluster.world.nodes().len() > CORNER_NODES_MAX;
-    let corner = match clients.pop() {
+    let mut corner = match clients.pop() {
         None => Vec::from_iter(button(latest_leader(cluster), WRITE, "Write")),
         Some(id) if clients.is_empty() => own(id),
         Some(id) => Vec::from_iter(named(id)),
     };
-    let side = if cluster.focus == Focus::Membership && !corner.is_empty() { CHANGE_SIZE - 6 } else { 0 };
+    if drawing.pick(false, clients.len() == 1) {
+        corner.extend(clients.pop().and_then(named).map(|it| it.align(Align::End, Align::Center).grow(1)));
+    }
+    let side = if cluster.focus == Focus::Membership && !corner.is_empty() {
+        CHANGE_SIZE - drawing.pick(6, 18)
+    } else {
+        0
+    };
 
     let corner = Part::row(corner).gap(BUTTON_GAP);
     let below = Part::row(clients.into_iter().rev().filter_map(named))
         .gap(BUTTON_GAP)
         .align(Align::Start, Align::Center);
     let [top, bottom] = [&corner, &below].map(|part| drawing.size_within(area.width, part).1);
-    drawing
-        .arrange_in(Rect::new(area.x, area.y + 4, area.width, top), corner.align(Align::Start, Align::Start));
+    drawing.arrange_in(
+        Rect::new(area.x, area.y + drawing.pick(4, -2), area.width, top),
+        corner.align(Align::Start, Align::Start),
+    );
     drawing.arrange_in(Rect::new(area.x, area.bottom() - bottom - 2, area.width, bottom), below);
 
     let top = if is_crowded { top } else { 0 };
@@ -87,6 +96,8 @@ pub(super) fn draw_changes(drawing: &mut Drawing, cluster: &Cluster<'_>, button:
             center if body == top && cluster.world.nodes().len() > CORNER_NODES_MAX => {
                 center.offset(0, -distance)
             }
+            // In a flat ring, a level button would cover the link to the next server.
+            center if body == top => center.offset(distance, drawing.pick(0, -4)),
             center => center.offset(if body.x < top.x { -distance } else { distance }, 0),
         };
         drawing.arrange_in(Rect::around(center, CHANGE_SIZE, CHANGE_SIZE), part);

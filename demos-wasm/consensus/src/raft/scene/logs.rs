@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::headline::Headline;
 use super::tally::{Kind as TallyKind, Tally};
+use super::terms::{self, Span};
 use super::view::label;
 use super::{Cluster, Event, Focus, majorities, ring, tokens};
 use crate::raft::node::log::{Entry, LogIndex, Payload, Term};
@@ -24,6 +25,9 @@ const ENLARGED_ENTRIES_MAX: u32 = 4;
 /// The width of most headlines.
 const HEADLINE_WIDTH: i64 = 120;
 
+/// The name of the columns that label terms.
+const TERMS: &str = "terms";
+
 /// A heading, and at most one token for each server.
 #[derive(Clone)]
 struct Column {
@@ -32,6 +36,8 @@ struct Column {
     heading: Token,
     tokens: Vec<Option<Token>>,
     width: i64,
+    /// The indexes of the entries in the column, if it has entries.
+    span: Option<Span>,
 }
 
 struct Table<'a> {
@@ -62,7 +68,7 @@ pub(super) fn heights(drawing: &Drawing, cluster: &Cluster<'_>) -> Heights {
         let bands = majorities::height(drawing);
         return drawing.pick(
             Heights { heading: 24, row: (180 / rows).min(40), legend: bands + 14, headline: 44 },
-            Heights { heading: 18, row: 24, legend: bands, headline: 24 },
+            Heights { heading: 18, row: 23, legend: bands, headline: 24 },
         );
     }
 
@@ -235,7 +241,10 @@ impl Table<'_> {
 
         let key = self.key(panel_width);
         let rows = [table, key.min_size((0, legend)), Part::from(below).min_size((0, footer))];
-        (Part::column(rows).gap(0), logs.into_iter().map(|column| column.name).collect())
+        (
+            Part::column(rows).gap(0),
+            logs.into_iter().filter(|it| it.span.is_some()).map(|it| it.name).collect(),
+        )
     }
 
     /// The bands of a membership scene, or else the legend.
@@ -255,14 +264,29 @@ impl Table<'_> {
         let tokens: Vec<Option<Token>> = self.cluster.servers().map(token).collect();
         let widest =
             tokens.iter().flatten().chain([&heading]).map(|it| self.drawing.size_of(it).0).max().unwrap_or(0);
-        let margin = if self.cluster.focus == Focus::Terms {
+        let margin = if self.cluster.focus == Focus::Terms || name == TERMS {
             self.drawing.pick(2, 1)
         } else if name.ends_with('…') {
             7
         } else {
             self.drawing.pick(13, 9) * self.scale / 100
         };
-        Column { name: name.to_owned(), heading, tokens, width: widest + margin }
+        Column { name: name.to_owned(), heading, tokens, width: widest + margin, span: None }
+    }
+
+    /// Inserts a column of labels wherever the term changes.
+    fn with_terms(&self, entries: Vec<Column>) -> Vec<Column> {
+        let mut columns = Vec::<Column>::new();
+        for column in entries {
+            let previous = columns.last().and_then(|it| it.span.as_ref());
+            if let Some(span) =
+                column.span.as_ref().filter(|it| terms::needs_labels(self.cluster, previous, it))
+            {
+                columns.push(self.column(TERMS, Token::note(""), |it| terms::label(self.cluster, it, span)));
+            }
+            columns.push(column);
+        }
+        columns
     }
 
     /// The columns of the logs that fit in `room`. Violations and the counted and narrated entries come first, then the
@@ -301,6 +325,7 @@ impl Table<'_> {
                 next = index + 1;
             }
             columns.extend(self.gap(next, last, unfolded, is_detailed));
+            let columns = self.with_terms(columns);
 
             if width(&columns) <= room {
                 return columns;
@@ -347,7 +372,7 @@ impl Table<'_> {
         let (width, height) = self.drawing.size_of(&Token::chip("x=0").scaled(self.scale));
         let is_mismatch = is_failed_swap(cluster, index);
 
-        self.column(&index.to_string(), Token::note(heading), |server| {
+        let column = self.column(&index.to_string(), Token::note(heading), |server| {
             let Some(entry) = server.log().get(index) else {
                 let empty = Token::block(width, height).color(Color::Gray).style(Style::Outline).faded(true);
                 return (index.0 == 1 && cluster.focus != Focus::Terms).then_some(empty);
@@ -366,7 +391,8 @@ impl Table<'_> {
 
             let token = if is_unaware(cluster, server, index) { token.style(Style::Outline) } else { token };
             Some(token.scaled(self.scale))
-        })
+        });
+        Column { span: Some(index.0..=index.0), ..column }
     }
 
     /// One column for several indexes, in the style of each log's last entry among them. It shows where a log ends, and
@@ -374,7 +400,7 @@ impl Table<'_> {
     fn folded(&self, first: u32, last: u32) -> Column {
         let cluster = self.cluster;
         let range = |from: u32, to: u32| if from == to { from.to_string() } else { format!("{from}–{to}") };
-        self.column(&format!("{first}…"), Token::note(range(first, last)), |server| {
+        let column = self.column(&format!("{first}…"), Token::note(range(first, last)), |server| {
             let log = server.log();
             let end = log.last_index().min(LogIndex(last));
             let is_hollow = is_unaware(cluster, server, end);
@@ -404,7 +430,8 @@ impl Table<'_> {
                 _ => chip.style(Style::Solid),
             };
             Some(token.scaled(self.scale))
-        })
+        });
+        Column { span: Some(first..=last), ..column }
     }
 
     /// The columns after the logs: the recently deleted entries and, once a client has requested a read, the

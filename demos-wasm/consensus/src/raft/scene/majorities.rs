@@ -36,7 +36,7 @@ fn bands<'a>(cluster: &'a Cluster<'a>) -> Vec<Band<'a>> {
 
 /// The height of the voters' names and two bands.
 pub(super) fn height(drawing: &Drawing) -> i64 {
-    drawing.pick(160, 90)
+    drawing.pick(160, 86)
 }
 
 /// The bands below the names of their voters. The voters of both are in the middle, so that each band is one box.
@@ -58,9 +58,9 @@ pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>, width: i64) -> Part
             slot_width * super::units(order.iter().take_while(|id| !band.group.voters.has(**id)).count());
         let scale = drawing.pick(140, 100).min(slot_width * 7 / 2);
         let slots = order.iter().filter_map(|id| band.slot(*id, scale));
-        let slots = slots.map(|token| Part::from(token).min_size((slot_width, drawing.pick(48, 30))));
+        let slots = slots.map(|token| Part::from(token).min_size((slot_width, drawing.pick(48, 28))));
         Part::row(parts![
-            Part::from(band.title(drawing)).min_size((title_width + indent, drawing.pick(66, 34))),
+            Part::from(band.title(drawing)).min_size((title_width + indent, drawing.pick(66, 32))),
             Part::row(slots).gap(0).framed(band.group.color, Style::Outline).padding(0, 0),
             Part::from(band.verdict(drawing)).padding(6, 0)
         ])

@@ -3,6 +3,7 @@
 //! | Mark | Meaning |
 //! |---|---|
 //! | Blue, gold, purple, pink | The term of a vote, an entry, a heartbeat, or a server. Beside configurations, terms are blue, pink, or teal |
+//! | `t2` in a log | The entries from here on are from term 2 |
 //! | Dot, hollow dot | A heartbeat, and its reply |
 //! | Dashed entry | Not committed |
 //! | Hollow entry | Committed, but this server doesn't know that yet. Only the demo with clients draws this distinction |
@@ -25,6 +26,7 @@ mod ring;
 pub(super) mod showcase;
 mod slots;
 pub(super) mod tally;
+mod terms;
 pub(super) mod tokens;
 mod traffic;
 pub(super) mod view;
@@ -138,6 +140,15 @@ impl<'a> Cluster<'a> {
 
     pub(super) fn size(&self) -> i64 {
         units(self.servers().count())
+    }
+
+    /// Whether the cluster has too many nodes or buttons for a phone's window. No scenario has such a cluster by default.
+    fn is_large(&self) -> bool {
+        let clients = units(self.world.nodes().len()) - self.size();
+        match self.focus {
+            Focus::Membership => self.size() > 5,
+            _ => self.is_free && (clients > 2 || self.size() + clients > 8),
+        }
     }
 
     /// The latest leader, if it is running and hasn't stepped down.
@@ -261,10 +272,9 @@ pub(super) fn draw<'a>(
     messages: impl Iterator<Item = Transit<'a, Message>>,
     button: controls::Button<'_>,
 ) -> Scene {
-    let mut drawing = match cluster.focus {
-        Focus::Membership => drawing.with_height(430, 475).with_room_for_buttons(20, 85),
-        _ => drawing.with_height(420, 440).with_room_for_buttons(20, 100),
-    };
+    let wide_height = if cluster.focus == Focus::Membership { 430 } else { 420 };
+    let narrow_height = if cluster.is_large() { 560 } else { 440 };
+    let mut drawing = drawing.with_height(wide_height, narrow_height).with_room_for_buttons(20, 0);
 
     // The panel's size is fixed, so that the ring stays in place while the logs grow.
     let size = if cluster.is_free { slots::size(&drawing, cluster) } else { logs::size(&drawing, cluster) };
@@ -273,7 +283,7 @@ pub(super) fn draw<'a>(
     let [ring, panel] = ["ring", "panel"].map(|name| drawing.area(name).unwrap_or(drawing.bounds()));
 
     let ring = controls::draw(&mut drawing, cluster, ring, button);
-    drawing.arrange_in(ring, ring::part(&drawing, cluster));
+    ring::draw(&mut drawing, cluster, ring);
     controls::draw_changes(&mut drawing, cluster, button);
 
     if cluster.is_free {

@@ -12,14 +12,16 @@ use crate::raft::node::server::{Role, Server};
 use crate::raft::node::store::Operation;
 use crate::raft::node::{Member, Timer};
 use demos_engine::check::linearizability::{Kind, Outcome};
-use demos_engine::scene::drawing::{Actor, Color, Drawing, Icon, Part, Side, Silhouette, Style, Token, Wire};
+use demos_engine::scene::drawing::{
+    Actor, Color, Drawing, Icon, Part, Rect, Side, Silhouette, Style, Token, Wire,
+};
 use demos_engine::sim::NodeId;
 use demos_engine::sim::world::place_of;
 
-/// All nodes on a ring, so that no link passes through a third node.
-pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>) -> Part {
+/// Places all nodes on a ring, so that no link passes through a third node.
+pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect) {
     let disc = match cluster.world.nodes().len() {
-        ..=5 if cluster.is_free => drawing.pick(58, 44),
+        ..=5 if cluster.is_free => drawing.pick(58, 38),
         ..=5 if cluster.focus == Focus::Elections => drawing.pick(66, 46),
         ..=5 => drawing.pick(62, 44),
         6 => drawing.pick(56, 38),
@@ -32,10 +34,16 @@ pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>) -> Part {
         None => client(drawing, cluster, id, disc * 4 / 5),
     };
 
-    // The padding is for the captions.
-    let horizontal = drawing.pick(14, 22);
-    let vertical = drawing.pick(24, 19);
-    Part::ring(cluster.world.ids().map(actor), 0).padding(horizontal, vertical).fill()
+    // The margins are for the captions. On a phone, the bands of a guided run leave no room for one above the ring.
+    let narrow_margins = match cluster.focus {
+        _ if cluster.is_free => (15, 16),
+        Focus::Membership => (6, 19),
+        _ => (19, 19),
+    };
+    let (top, bottom) = drawing.pick((24, 24), narrow_margins);
+
+    let ring = Part::ring(cluster.world.ids().map(actor), 0).padding(drawing.pick(14, 22), 0).fill();
+    drawing.arrange_in(Rect::new(area.x, area.y + top, area.width, area.height - top - bottom), ring);
 }
 
 /// A short name for the server's role, such as `old leader`. A server is joining if only the leader knows that it is a member.

@@ -1,10 +1,9 @@
 //! The logs in free play: a table with a fixed slot for each entry, so that nothing moves as the logs grow.
 
-use std::ops::RangeInclusive;
-
 use super::election::Election;
 use super::headline::Headline;
 use super::logs::{self, cell};
+use super::terms::{self, Span};
 use super::{Cluster, Event, Focus, majorities, ring, tokens};
 use crate::raft::node::log::{Entry, LogIndex, Payload, count};
 use crate::raft::node::server::Server;
@@ -19,9 +18,6 @@ const VOTES_GAP: i64 = 4;
 /// The number of slots in a log, as long as its numbers have at most two digits.
 const SLOTS: i64 = 12;
 
-/// The indexes in one column. A column with several is folded.
-type Span = RangeInclusive<u32>;
-
 struct Table<'a> {
     drawing: &'a Drawing,
     cluster: &'a Cluster<'a>,
@@ -33,10 +29,11 @@ struct Table<'a> {
 /// The heights of a row and of the legend or the bands below the table.
 fn heights(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
     let logs::Heights { row, legend, .. } = logs::heights(drawing, cluster);
+    let narrow_row = (105 / cluster.size()).clamp(19, 26);
     match cluster.focus {
-        Focus::Membership => (row, legend),
-        Focus::Elections => (drawing.pick((230 / cluster.size()).min(50), row), drawing.pick(48, 34)),
-        Focus::Clients | Focus::Terms => (row.min(50), drawing.pick(48, 34)),
+        Focus::Membership => (drawing.pick(row, 19), legend),
+        Focus::Elections => drawing.pick(((230 / cluster.size()).min(50), 48), (narrow_row, 34)),
+        Focus::Clients | Focus::Terms => drawing.pick((row.min(50), 48), (narrow_row, 34)),
     }
 }
 
@@ -105,7 +102,16 @@ fn columns(cluster: &Cluster<'_>, limit: usize) -> Vec<Span> {
     wanted.extend(forks);
     wanted.extend((1..last).filter(|index| is_conflict(cluster, *index)).take(4));
     wanted.extend((1..last).rev().take(limit));
-    spans(last, &wanted, limit)
+
+    // Each column of term labels takes a slot too.
+    let mut candidates = (1..=limit).rev().map(|count| spans(last, &wanted, count));
+    let labels = |spans: &[Span]| (0..spans.len()).filter(|it| has_labels(cluster, spans, *it)).count();
+    candidates.find(|it| it.len() + labels(it) <= limit).unwrap_or_default()
+}
+
+/// Whether term labels precede the column at `place`.
+fn has_labels(cluster: &Cluster<'_>, spans: &[Span], place: usize) -> bool {
+    terms::needs_labels(cluster, spans[..place].last(), &spans[place])
 }
 
 /// The one or two characters that stand for an entry, and their explanation in the legend.
@@ -155,7 +161,7 @@ impl<'a> Table<'a> {
     fn part(drawing: &'a Drawing, cluster: &'a Cluster<'a>, width: i64) -> Part {
         let election = (cluster.focus == Focus::Elections).then(|| Election::new(drawing, cluster));
         let (row, legend) = heights(drawing, cluster);
-        let name_width = drawing.pick(28, 20);
+        let name_width = drawing.pick(28, 22);
         let aside_width = drawing.pick(44, 35);
         let state_width = if cluster.focus == Focus::Clients { drawing.pick(52, 42) } else { 0 };
         let room = width - name_width - state_width - if election.is_some() { 2 * aside_width } else { 0 };
@@ -170,7 +176,7 @@ impl<'a> Table<'a> {
         })];
 
         if let Some(election) = &election {
-            let scale = drawing.pick(row * 3, 105);
+            let scale = drawing.pick(row * 3, (row * 9 / 2).min(105));
             let (color, style) = election.votes_frame();
             let votes =
                 table.column(Token::note("vote"), aside_width - VOTES_GAP, &|it| election.vote(it, scale));
@@ -178,9 +184,7 @@ impl<'a> Table<'a> {
             parts.extend([votes.framed(color, style).padding(0, 0), Part::space().min_size((VOTES_GAP, 0))]);
         }
 
-        let logs = Part::row(table.spans.iter().map(|span| table.entries(span)))
-            .gap(0)
-            .align(Align::Start, Align::Center);
+        let logs = Part::row(table.logs()).gap(0).align(Align::Start, Align::Center);
         parts.push(Part::stack([table.tracks(table.slot.0 * slots), logs]));
         parts.extend((state_width > 0).then(|| table.states(state_width)));
 
@@ -214,7 +218,7 @@ impl<'a> Table<'a> {
     }
 
     fn chip_size(&self) -> (i64, i64) {
-        (self.slot.0 - self.drawing.pick(3, 2), (self.slot.1 - 4).min(30))
+        (self.slot.0 - self.drawing.pick(3, 2), (self.slot.1 - self.drawing.pick(4, 2)).min(30))
     }
 
     /// The room for each log.
@@ -224,6 +228,19 @@ impl<'a> Table<'a> {
             .framed(Color::Gray, Style::Soft)
             .padding(0, 0);
         self.column(Token::note(""), width, &|_| Part::stack([track.clone()]))
+    }
+
+    /// The columns of entries, with labels wherever the term changes.
+    fn logs(&self) -> Vec<Part> {
+        let mut columns = Vec::new();
+        for (place, span) in self.spans.iter().enumerate() {
+            if has_labels(self.cluster, &self.spans, place) {
+                let label = |it: &Server| Part::from(terms::label(self.cluster, it, span)).held_by(it.id);
+                columns.push(self.column(Token::note(""), self.slot.0, &label));
+            }
+            columns.push(self.entries(span));
+        }
+        columns
     }
 
     /// The column for a span of indexes. Its heading is red if the logs conflict in it, even if it is folded.
