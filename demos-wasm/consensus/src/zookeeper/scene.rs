@@ -37,7 +37,7 @@ struct View<'a, 'b> {
 
 pub(super) fn draw(rules: Rules, moment: &Moment<'_, ZooKeeper>) -> Scene {
     let Some(server) = moment.world.node(SERVER).process.server() else { return Scene::new() };
-    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, 50);
+    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, 0);
     let mut clients = Vec::new();
     for id in moment.log.events::<Created>().map(|fact| fact.node).chain(moment.world.ids()) {
         if id != SERVER && !clients.contains(&id) {
@@ -92,19 +92,23 @@ impl View<'_, '_> {
             !is_local
         });
         let outcome = outcome.map(|(words, color)| Part::headline(Token::text(words).color(color)));
+        let holder = holders(self.moment.world).first().copied().unwrap_or(self.clients[0]);
+        let button = self.moment.button(holder, LEAVE, "Release the lock").map(|it| it.min_size((0, 50)));
+        // On a phone, the button shares the headline's row.
+        let (above, below) = if drawing.pick(true, false) { (None, button) } else { (button, None) };
         let rows = [
-            Part::from(outcome).min_size((0, 28)),
+            Part::row(above.into_iter().chain([Part::from(outcome).grow(1)])).min_size((0, 28)),
             server.fill().grow(1),
             Part::space().named("clients").grow(1),
         ];
-        let holder = holders(self.moment.world).first().copied().unwrap_or(self.clients[0]);
-        let button = self.moment.button(holder, LEAVE, "Release the lock").map(|it| it.min_size((0, 50)));
-        drawing.arrange(Part::column(rows.into_iter().chain(button)).gap(0));
+        drawing.arrange(Part::column(rows.into_iter().chain(below)).gap(0));
+        let link_length = drawing.pick(60, 44);
         // A caption can be wider than its column. Each client gets a cell as wide as the row, so that no caption moves it.
         let Some(area) = drawing.area("clients") else { return };
         for (client, id) in clients {
             let x = drawing.area(slot(id)).map_or(0, |znode| znode.center().x);
-            let cell = Rect::new(x - area.width / 2, area.y + 60, area.width, area.height - 60);
+            let cell =
+                Rect::new(x - area.width / 2, area.y + link_length, area.width, area.height - link_length);
             drawing.arrange_in(cell, client);
         }
     }

@@ -40,7 +40,7 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Etcd>) -> Scene {
     let (server, shop) = (moment.world.node(STORE).process.server(), moment.world.node(SHOP).process.shop());
     let (Some(server), Some(shop)) = (server, shop) else { return Scene::new() };
     let (drawing, all) =
-        (moment.drawing().with_height(420, 440).with_room_for_buttons(80, 110), &moment.ghost.changes);
+        (moment.drawing().with_height(420, 440).with_room_for_buttons(80, 0), &moment.ghost.changes);
     let mut picture = Picture {
         drawing,
         moment,
@@ -163,9 +163,7 @@ impl<'a> Picture<'a> {
     fn layout(&mut self) {
         let (drawing, wide) = (&self.drawing, self.drawing.pick(true, false));
         let [first, second] = DESKS.map(|id| Part::from(self.client(id)));
-        let headline = self.outcome().map(|(words, color)| {
-            Part::headline(Token::text(if wide { words } else { words.replace('\n', " ") }).color(color))
-        });
+        let headline = self.outcome().map(|(words, color)| Part::headline(Token::text(words).color(color)));
         let (store, shop, gap) = (self.store(), self.watcher(), || Part::space().grow(1));
         let buttons = self.buttons();
         let rows = if wide {
@@ -196,9 +194,13 @@ impl<'a> Picture<'a> {
                 clients,
                 gap().grow(2),
                 store,
-                gap().grow(3),
-                shop,
-                Part::from(headline).min_size((0, 24)),
+                gap().grow(5),
+                // The headline is beside the shop's caption.
+                Part::stack([
+                    shop.align(Align::Center, Align::Start),
+                    Part::from(headline).align(Align::End, Align::End),
+                ])
+                .min_size((0, 102)),
             ]
         };
         self.drawing.arrange(Part::column(rows).gap(0));

@@ -19,7 +19,7 @@ type View<'a> = Moment<'a, LeaderElection>;
 const SILENCE: u64 = 130;
 
 pub(super) fn draw(demo: &LeaderElection, moment: &View<'_>) -> Scene {
-    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, 100);
+    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, 0);
     let servers: Vec<NodeId> = NodeId::all(demo.servers).collect();
     let leaders = believers(moment.world);
     drawing.describe(describe_leaders(&leaders));
@@ -156,7 +156,7 @@ fn with_election(
         Part::row([Part::stack([ring, rule]).grow(4), side.grow(3)]).gap(92)
     } else {
         let cluster = Part::stack([ring, rule, headline.align(Align::End, Align::Start)]);
-        Part::column([cluster.grow(8), history.grow(3)]).gap(20)
+        Part::column([cluster.grow(8), history.grow(3)]).gap(8)
     };
     drawing.arrange(with_buttons(content, moment, servers, "Start an\nelection at"));
     for (index, &id) in servers.iter().enumerate() {
@@ -182,7 +182,7 @@ fn with_election(
 /// may write the data has an arrow to it.
 fn with_lease(drawing: &mut Drawing, moment: &View<'_>, servers: &[NodeId], headline: Part) {
     let (store_id, leaders) = (NodeId(servers[servers.len() - 1].0 + 1), believers(moment.world));
-    let size = if servers.len() == 3 { drawing.pick(76, 52) } else { drawing.pick(42, 44) };
+    let size = if servers.len() == 3 { drawing.pick(76, 44) } else { drawing.pick(42, 44) };
     let seat = |id: &NodeId| {
         let actor = server(moment, *id, size).caption(drawing.pick(Side::Right, Side::Below));
         Part::stack([actor]).named(id.to_string())
@@ -201,8 +201,8 @@ fn with_lease(drawing: &mut Drawing, moment: &View<'_>, servers: &[NodeId], head
         Part::space().grow(drawing.pick(3, 1)),
         data,
     ]);
-    let history = Part::space().named("history").min_size((0, drawing.pick(108, 96)));
-    let content = Part::column([top.gap(0).grow(1), history]).gap(12);
+    let history = Part::space().named("history").min_size((0, drawing.pick(108, 88)));
+    let content = Part::column([top.gap(0).grow(1), history]).gap(drawing.pick(12, 6));
     drawing.arrange(with_buttons(content, moment, servers, "Request the\nlease for"));
     for &id in servers {
         let is_holder = leaders.contains(&id) && leader_color(moment, id) == Color::Teal;
@@ -229,7 +229,7 @@ fn with_lease(drawing: &mut Drawing, moment: &View<'_>, servers: &[NodeId], head
 fn shared_data(drawing: &Drawing, writers: &[Color]) -> [Part; 2] {
     let (label, color) =
         if writers.len() > 1 { ("conflicting writes", Color::Red) } else { ("shared data", Color::Gray) };
-    let (unit, height) = drawing.pick((13, 16), (5, 5));
+    let (unit, height) = drawing.pick((13, 16), (4, 4));
     let line = |(row, split): (usize, i64)| {
         let part = |index: usize, length| {
             let color = writers.iter().cycle().nth(row + index).copied().unwrap_or(Color::Gray);
@@ -244,7 +244,7 @@ fn shared_data(drawing: &Drawing, writers: &[Color]) -> [Part; 2] {
 
 fn store(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Part {
     let actor = Actor::of(id, Silhouette::Store)
-        .size(drawing.pick((172, 176), (150, 76)))
+        .size(drawing.pick((172, 176), (150, 68)))
         .short_name(format!("Lease store ({id})"));
     let actor = actor.caption(drawing.pick(Side::Below, Side::Right));
     let Some((holder, lease)) = holder(&moment.world.node(id).process.store) else {

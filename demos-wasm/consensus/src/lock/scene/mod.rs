@@ -56,7 +56,7 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Lock>) -> Scene {
         _ => None,
     });
     let mut picture = Picture {
-        drawing: moment.drawing().with_height(420, 440).with_room_for_buttons(50, 90),
+        drawing: moment.drawing().with_height(420, 440).with_room_for_buttons(50, 0),
         moment,
         rules,
         holder,
@@ -185,14 +185,24 @@ impl Picture<'_> {
         let history = Part::space().named("history").min_size((0, self.drawing.pick(136, 92)));
         let top = Part::row([left_lock, service.align(Align::Center, Align::Start).grow(1), right_lock]);
         let top = top.min_size((0, self.drawing.pick(88, 84)));
-        let mut rows = if self.drawing.pick(true, false) {
-            vec![top, Part::row([left, storage, right]).grow(1)]
+
+        let label = self.drawing.pick("New order", "New\norder");
+        let [first, second] = CLIENTS.map(|id| self.moment.button(id, TAKE_ORDER, label));
+        let buttons = first.zip(second);
+        let mut rows = vec![top];
+        if self.drawing.pick(true, false) {
+            rows.push(Part::row([left, storage, right]).grow(1));
+            rows.extend(buttons.map(|(first, second)| Part::row([first, Part::space(), second])));
         } else {
-            vec![top, Part::row([left, Part::space(), right]), storage.grow(1)]
-        };
-        let [first, second] = CLIENTS.map(|id| self.moment.button(id, TAKE_ORDER, "New order"));
-        rows.extend(first.zip(second).map(|(first, second)| Part::row([first, Part::space(), second])));
+            // Each button is below its client, in a corner beside the storage.
+            let buttons = buttons.map(|(first, second)| {
+                Part::column([Part::space().grow(1), Part::row([first, Part::space().grow(1), second])])
+            });
+            rows.push(Part::row([left, Part::space(), right]));
+            rows.push(Part::stack(parts![storage, buttons]).grow(1));
+        }
         rows.push(history);
+
         self.drawing.arrange(Part::grid(rows));
         if let Some((word, area)) = self.fault(LOCK).zip(self.drawing.area(LOCK)) {
             self.drawing.put(word.align(Align::Start), (area.right() + 16, area.y + 6));

@@ -32,7 +32,9 @@ struct Picture<'a> {
 
 pub(super) fn draw(rules: Rules, moment: &Moment<'_, Paxos>) -> Scene {
     let servers: Vec<NodeId> = moment.world.servers().collect();
-    let drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, 70);
+    // A phone's window has room for five lanes above the buttons.
+    let extra_height = if servers.len() > 5 { 70 } else { 0 };
+    let drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, extra_height);
     let focus = &Focus::of(moment);
     let (ballots, is_dense) = (&focus.ballots, servers.len() > 3);
     let mut picture = Picture { drawing, moment, servers: &servers, ballots, focus, is_dense };
@@ -261,7 +263,8 @@ impl<'a> Picture<'a> {
             };
             phases(ballot, parts![promise, decision.unwrap_or(Token::note("accept"))])
         });
-        let rows = [header.min_size((0, self.drawing.pick(112, 106)))]
+        let header_height = self.drawing.pick(112, self.drawing.quiet(86).unwrap_or(106));
+        let rows = [header.min_size((0, header_height))]
             .into_iter()
             .chain(lanes)
             .chain([self.reserved(footer, 20, 32)]);
@@ -287,7 +290,7 @@ impl<'a> Picture<'a> {
             self.moment.button(*id, request(value), &format!("Propose {}\nat {id}", name(value)))
         };
         let buttons: Option<Vec<Part>> = self.servers.iter().zip(VALUES).map(button).collect();
-        Some(Part::row(buttons?).gap(6).min_size((0, 50)))
+        Some(Part::row(buttons?).gap(6).min_size((0, self.drawing.pick(50, 46))))
     }
 
     fn decision_label(&self, history: &History, (words, color): (&str, Color)) -> Token {

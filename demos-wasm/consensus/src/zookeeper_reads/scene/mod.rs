@@ -19,7 +19,7 @@ pub(super) fn draw(moment: &View<'_>) -> Scene {
     else {
         return Scene::new();
     };
-    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, 100);
+    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, 0);
     let read = history::latest_read(&moment.log);
     let is_stale = read.is_some_and(|(_, is_stale)| is_stale);
     let zxids = [leader.zxid(), follower.zxid()];
@@ -52,7 +52,7 @@ pub(super) fn draw(moment: &View<'_>) -> Scene {
     };
     let top =
         Part::grid([Part::row(above).min_size((0, drawing.pick(28, 20)))].into_iter().chain(actors)).gap(0);
-    let timeline = history::rows(&drawing).min_size((0, drawing.pick(224, 146)));
+    let timeline = history::rows(&drawing).min_size((0, drawing.pick(224, 140)));
     drawing.arrange(Part::column(parts![top.grow(1), buttons(moment), timeline]).gap(0));
     for link in [(LEADER, FOLLOWER), (OFFICE, LEADER), (SHOP, FOLLOWER)] {
         drawing.wire(link);
@@ -110,7 +110,7 @@ fn server(drawing: &mut Drawing, id: NodeId, server: &Server, lag: u32) -> Part 
         server.price(),
         server.zxid()
     ));
-    let actor = Actor::of(id, Silhouette::Store).size(drawing.pick((116, 100), (100, 80)));
+    let actor = Actor::of(id, Silhouette::Store).size(drawing.pick((116, 100), (100, 72)));
     if is_leader { actor.icon(Icon::CROWN) } else { actor }.holding(price(server.price()).scaled(140))
 }
 
@@ -137,7 +137,7 @@ fn shop(drawing: &Drawing, moment: &View<'_>, is_stale: bool) -> Part {
         Phase::Reads => "reading",
     };
     let shown = shop.seen.last().map(|(_, euros)| price(*euros).scaled(135));
-    let actor = Actor::of(SHOP, Silhouette::Laptop).size(drawing.pick((116, 84), (100, 62)));
+    let actor = Actor::of(SHOP, Silhouette::Laptop).size(drawing.pick((116, 84), (100, 56)));
     actor.status(status).holding(shown.map(|shown| if is_stale { shown.color(Color::Red) } else { shown }))
 }
 
