@@ -18,6 +18,7 @@ mod liveness;
 mod missions;
 mod narration;
 mod pace;
+mod phone_height;
 mod picture_style;
 mod player;
 mod raft_terms;
