@@ -8,7 +8,7 @@ import { CHROMIUM } from '../chromium.mjs';
 const DEMO = process.env.DEMO ?? 'raft-log';
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
 const PAGES = { module: 'module-5.2-consensus-and-coordination', playground: `playground/${DEMO}` };
-const PHONE = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
+const PHONE = { viewport: { width: 390, height: 664 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
 const FRAMES = 300;
 
 /** Runs in the page. Every frame advances the demo by 1/60 s, so that a slow book draws the same pictures as a fast one. */
