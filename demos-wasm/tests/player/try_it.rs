@@ -49,12 +49,13 @@ fn every_challenge_shows_the_controls_that_it_names_without_the_lab() {
             }
             let asks_for_setting =
                 ["Set ", "Turn o", "Choose ", "Change ", " seed"].iter().any(|it| challenge.contains(it));
-            if asks_for_setting && !tools.contains("data-do=\"try") {
+            if asks_for_setting && !tools.contains("class=\"experiment") {
                 report("no setting is shown");
             }
             for spec in figure.options() {
                 let label = format!("“{}”", OptionLabel::of_option(figure.labels(), spec.name));
-                if challenge.contains(&label) && !tools.contains(&format!("data-do=\"try:{}\"", spec.name)) {
+                if challenge.contains(&label) && !tools.contains(&format!("data-do=\"option:{}\"", spec.name))
+                {
                     report(&format!("{label} has no control"));
                 }
             }
@@ -78,6 +79,14 @@ fn changing_the_setting_replays_the_run_and_compares_the_outcomes() {
 }
 
 #[test]
+fn leaving_a_challenge_restores_its_setting_so_that_it_is_offered_again() {
+    let mut player = with_idempotency_keys();
+    run_commands(&mut player, &["free-play", "guided-run"]);
+    finish(&mut player);
+    assert_eq!(controls(&player, "bar")[0], "try-it");
+}
+
+#[test]
 fn a_link_keeps_the_challenge_and_its_outcomes() {
     let player = with_idempotency_keys();
     let mut reloaded = double_charge();
@@ -91,8 +100,8 @@ fn a_link_keeps_the_challenge_and_its_outcomes() {
 fn a_challenge_about_seeds_has_a_button_for_the_next_one() {
     let mut player = open(find_run("raft-election").unwrap(), "election");
     try_it(&mut player);
-    assert_eq!(controls(&player, "tools"), ["try-seed"]);
-    player.handle("try-seed", "");
+    assert_eq!(controls(&player, "tools"), ["new-seed"]);
+    player.handle("new-seed", "");
     assert!(player.is_playing() && player.fragment().contains("seed=1;"));
 }
 

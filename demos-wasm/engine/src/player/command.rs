@@ -179,12 +179,6 @@ commands! {
         "start-over" => StartOver,
         /// Follows the suggestion at the end of a guided run.
         "try-it" => Suggestion,
-        /// Replays the guided run at once, with another value of an option.
-        "try" => TryOption(name: &'a str),
-        /// Replays the guided run at once, with the next seed.
-        "try-seed" => TrySeed,
-        /// Replays the same guided run at once.
-        "try-again" => TryAgain,
         /// Restarts free play with another value of an option.
         "vary" => Vary(name: &'a str),
         /// Leaves free play and returns to the guided run.

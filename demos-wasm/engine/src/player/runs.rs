@@ -30,11 +30,12 @@ pub(super) fn has_actions(run: &DemoRun) -> bool {
 
 impl Player {
     pub(super) fn open(&mut self, open: Open<'_>, value: &str) -> PageRequest {
+        if matches!(open, Open::Scenario | Open::GuidedRun | Open::FreePlay | Open::Mission(_)) {
+            self.leave_suggestion();
+        }
+
         let seeded = |seed| Settings { seed, ..self.settings.clone() };
         let next_seed = self.settings.seed.wrapping_add(1);
-        if matches!(open, Open::Scenario | Open::GuidedRun | Open::Mission(_)) {
-            self.page.suggestion = None;
-        }
         match open {
             Open::Reset => self.restart(self.settings.clone()),
             Open::NewSeed => self.restart(seeded(next_seed)),
@@ -53,9 +54,6 @@ impl Player {
             Open::Mission(id) => _ = self.reopen(Settings::default().with_scenario(id)),
             Open::Solution => self.show_solution(),
             Open::Suggestion => self.try_suggestion(),
-            Open::TryOption(name) => self.replay_with(self.settings_with(name, value)),
-            Open::TrySeed => self.replay_with(seeded(next_seed)),
-            Open::TryAgain => self.replay_with(self.settings.clone()),
             Open::FreePlay => {
                 self.page.suggestion = self.offered_suggestion().filter(|it| !it.names_setting());
                 self.enter_free_play();
@@ -169,6 +167,7 @@ impl Player {
 
     pub(super) fn return_to(&mut self, index: usize) {
         let StoredRun { run, settings, mode, .. } = self.earlier_runs.remove(index);
+        self.page.suggestion.take_if(|it| it.names_setting() || run.scenario() != self.run.scenario());
         self.begin(run, settings);
         self.mode = mode;
     }
@@ -189,10 +188,12 @@ impl Player {
         self.mode = mode;
     }
 
-    /// Restarts with these settings, staying in free play if the player is in that mode.
+    /// Restarts with these settings, staying in free play if the player is in that mode. An experiment plays at once.
     fn restart(&mut self, settings: Settings) {
         if self.mode.guided_settings().is_some() {
             self.restart_free_play(settings);
+        } else if self.experiment().is_some() {
+            self.replay_with(settings);
         } else {
             self.reopen(settings);
         }

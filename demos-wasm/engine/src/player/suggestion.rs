@@ -88,18 +88,30 @@ impl Player {
             return;
         }
         self.mode.choose(&self.run, None);
-        self.playback.is_playing = true;
+        self.playback.is_playing = !self.panels.lab;
 
         if self.settings != previous {
             self.compare_outcome_with(&previous);
         }
     }
 
+    /// Hides the suggestion. Its settings are restored, because their controls disappear with it.
+    pub(super) fn leave_suggestion(&mut self) {
+        if self.page.suggestion.take().is_some_and(|it| it.names_setting()) {
+            self.reopen(self.original_settings());
+        }
+    }
+
+    /// The settings with the scenario's own options.
+    fn original_settings(&self) -> Settings {
+        Settings { options: Vec::new(), ..self.settings.clone() }
+    }
+
     /// Shows the suggestion again in a run that was opened from a link.
     pub(super) fn restore_suggestion(&mut self) {
         self.page.suggestion = self.suggestion();
         if !guided::changed_options(self).is_empty() {
-            self.compare_outcome_with(&Settings { options: Vec::new(), ..self.settings.clone() });
+            self.compare_outcome_with(&self.original_settings());
         }
     }
 

@@ -203,7 +203,7 @@ impl Mode for Guided {
         match player.phase() {
             Phase::Asking if player.experiment().is_some() => bar.main.label = "Play",
             Phase::Answered if player.experiment().is_some() => {
-                bar.main = Button::new(Open::TryAgain, "Replay");
+                bar.main = Button::new(Open::Reset, "Replay");
                 bar.is_main_primary = false;
             }
             Phase::Asking if self.prediction.is_none() && question(player).is_some() => {

@@ -13,10 +13,10 @@ pub(super) fn controls(player: &Player, suggestion: &Suggestion, html: &mut Html
     put!(html, "<div class=\"experiment\" data-key=\"experiment\">");
     lesson::suggestion(&suggestion.text, html);
     for spec in &suggestion.options {
-        labeled_field(player, html, spec, Open::TryOption(spec.name));
+        labeled_field(player, html, spec, Open::Option(spec.name));
     }
     if suggestion.names_seed {
-        button(html, Open::TrySeed, "New seed");
+        button(html, Open::NewSeed, "New seed");
     }
     put!(html, "</div>");
 }
