@@ -349,7 +349,8 @@ fn screen_readers_get_one_sentence_per_step_and_an_explanation_per_pause() {
             .script(
                 "window.heard = [];
                  new MutationObserver((changes) => {
-                   const regions = new Set(changes.map(({ target }) =>
+                   const additions = changes.filter(({ type, addedNodes }) => type === 'characterData' || addedNodes.length);
+                   const regions = new Set(additions.map(({ target }) =>
                      (target.nodeType === 1 ? target : target.parentElement)?.closest('[aria-live=polite]')).filter(Boolean));
                    for (const region of regions) heard.push(region.textContent.trim());
                  }).observe(document.querySelector('.demo-shell'), { subtree: true, childList: true, characterData: true })",

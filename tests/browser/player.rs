@@ -19,9 +19,9 @@ const HELPERS: &str = r"
   const problems = [];
   const expectSeen = (when, selector) => {
     for (const part of figure.querySelectorAll(selector)) {
-      const { left, right, top, bottom } = part.getBoundingClientRect();
-      const isSeen = (y) => part.contains(document.elementFromPoint((left + Math.min(right, innerWidth)) / 2, y));
-      if (bottom > top && !(isSeen(top + 3) && isSeen(bottom - 3)))
+      const isSeen = ({ left, right, top, bottom }) => bottom === top || [top + 3, bottom - 3].every((y) =>
+        part.contains(document.elementFromPoint((left + Math.min(right, innerWidth)) / 2, y)));
+      if (![...part.getClientRects()].every(isSeen))
         problems.push(`${figure.id}, ${when}: ${part.getAttribute('class') ?? part.textContent}`);
     }
   };
@@ -93,7 +93,7 @@ fn on_a_phone_the_next_controls_are_uncovered_after_every_action() {
           await press('[data-do=\"tool:cut\"]');
           await press('[data-do=step]');
           expectSeen('tool', '.tools :is(button, .hint), .bar :is(button, input, span)');
-          if (find('.strip > .bar').offsetHeight > 110) problems.push(`${figure.id}: the bar has more than two rows`)";
+          if (find('.strip > .bar').offsetHeight > 60) problems.push(`${figure.id}: the bar has more than one row`)";
         check_simulations(&browser, script).await;
     });
 }

@@ -25,16 +25,19 @@ const UNSEEN_PARTS: &str = r"
   const unseen = (selectors) => selectors.filter((selector) => {
     const parts = [...figure.querySelectorAll(selector)];
     return parts.length === 0 || parts.some((part) => {
-      const { left, right, top, bottom } = part.getBoundingClientRect();
-      return [top + 3, bottom - 3].some((y) => !part.contains(document.elementFromPoint((left + right) / 2, y)));
+      const lines = [...part.getClientRects()];
+      return lines.length === 0 || lines.some(({ left, right, top, bottom }) =>
+        [top + 3, bottom - 3].some((y) => !part.contains(document.elementFromPoint((left + right) / 2, y))));
     });
   });
-  const always = ['.picture > .demo-drawing', '.strip > .bar > .main', '.strip > .bar > .mode'];
-  const asking = unseen([...always, '.ask .question', '.answers button, .ask .hint']);
+  const always = ['.picture > .demo-drawing', '.strip > .bar > .main'];
+  const asking = unseen([...always, '.strip > .bar > .mode', '.ask .question', '.answers button, .ask .hint']);
   // The player may take the whole window, without the page's title.
   await press('free-play');
-  scrollTo({ top: document.querySelector('h1').offsetHeight, behavior: 'instant' });
-  return { asking, free: unseen([...always, '.strip > .bar > *', '.told p']) }";
+  figure.querySelector('.player').scrollIntoView({ block: 'end', behavior: 'instant' });
+  // A phone has the other controls under More.
+  const controls = innerWidth < 500 ? '.strip > .bar > :is(.second, .tool)' : '.strip > .bar > *';
+  return { asking, free: unseen([...always, controls, '.told p']) }";
 
 /// A script that uses the free-play tools while the run is paused. It returns the commands that moved a control or
 /// advanced the clock, and the crashed nodes.

@@ -154,7 +154,7 @@ function stopWhileAiming(root, send) {
 function stopOnSlider(root, send) {
   for (const kind of ["focusin", "focusout"]) {
     root.addEventListener(kind, ({ target }) => {
-      if (target instanceof Element && target.matches("[data-do=seek]")) send(`aim ${kind === "focusin"}`);
+      if (target instanceof Element && target.matches("[data-do=seek]")) send(`aim ${target.matches(":focus-visible")}`);
     });
   }
 }

@@ -299,7 +299,7 @@ function demoWish(event) {
   }
   if (type === "keydown") {
     // Fields keep their keys, except that the slider has no use for characters; what looks like a button is pressed by Space and Enter.
-    if ((isField && !(key.length === 1 && target.matches("[data-do=seek]"))) || event.ctrlKey || event.metaKey || event.altKey) return "";
+    if ((isField && !(target.matches("[data-do=seek]") && key.length === 1)) || event.ctrlKey || event.metaKey || event.altKey) return "";
     if (key !== " " && key !== "Enter") return "key " + key;
     if (target.matches("button, summary")) return "";
     if (!target.matches("[role=button]")) return "key " + key;
@@ -542,6 +542,8 @@ function demoWatch(root) {
     const { phase } = root.dataset;
     const isActing = /free|mission/.test(phase) && target.closest(".picture, .menu");
     if (!root.matches(".player[data-lab=open]")) requestAnimationFrame(() => (isActing && root.dataset.phase === phase) || follow());
+    // In a short window, closing the Lab moves its button to the More menu.
+    if (command === "lab") requestAnimationFrame(() => target.offsetWidth || root.querySelector("[data-do=more]")?.focus({ preventScroll: true }));
     if (command === "lab") requestAnimationFrame(() => (root.dataset.lab ? demoFitLab(root, behavior()) : follow()));
   }, true);
   // The same listener twice is one. A touch that turns into scrolling is canceled.
