@@ -50,7 +50,7 @@ const COMMIT: Scenario<Node, ()> = Scenario {
         },
     ],
     answer: "The order is committed as soon as the coordinator logs its decision.",
-    now_try: "Rewind, and crash a participant after it votes. Does it still commit when it restarts?",
+    now_try: "Crash a participant, and then restart it. Does it remember that the order committed?",
     ..Scenario::new("commit", "An order commits")
 };
 
