@@ -1,8 +1,10 @@
-//! Tests the pacing of guided runs at 1× speed: events last long enough to be seen, and there are no long idle
-//! stretches.
+//! Tests the pacing of guided runs and free play at 1× speed: events last long enough to be seen, and there are no long
+//! idle stretches.
 
-use demos::figure::{Figure, Settings};
+use demos::conformance::free_play::Trial;
+use demos::figure::{Figure, Settings, find_run};
 use demos::player::pace::{self, CALM, FLIGHT, GAP, HOLD, Show, is_stop, stretches};
+use demos::player::{Player, parse_settings};
 use demos::run::DemoRun;
 
 use crate::selected;
@@ -13,6 +15,12 @@ const IDLE_MAX: u64 = 6_000_000;
 /// The maximum wall-clock delay before playback reaches the events that the question asks about, in microseconds. A
 /// reader who has made a prediction shouldn't wait long for the result.
 const FIRST_MAX: u64 = 6_000_000;
+
+/// The maximum wall-clock time for which free play may show the same wait, in milliseconds.
+const WAIT_MAX: u64 = 8_500;
+
+/// The wall-clock time between two observations of free play, in milliseconds.
+const FRAME: u64 = 100;
 
 /// Plays every guided run with two seeds until its answer is shown, and returns the runs with their names.
 fn guided() -> Vec<(String, DemoRun)> {
@@ -134,4 +142,83 @@ fn the_subject_of_the_question_begins_soon_after_the_prediction() {
         }
     }
     assert_eq!(late, Vec::<String>::new());
+}
+
+/// Plays a guided run to its end, from where an action continues it as free play.
+fn finished(figure: &'static dyn Figure, settings: &str) -> Trial {
+    let mut trial = Trial::new(figure, "", 0).unwrap();
+    trial.player = Player::new(figure, "f", parse_settings(settings), None).unwrap();
+    while trial.player.run().is_guided() {
+        trial.player.handle("play", "");
+        trial.player.advance(3_600_000_000);
+    }
+    trial
+}
+
+/// The markup of the episode's waiting line, without its countdown.
+fn waiting_line(player: &Player) -> Option<String> {
+    let story = player.region("story").into_string();
+    let (_, line) = story.split_once("data-key=\"wait\"")?.1.split_once('>')?;
+    Some(line.split_once('…')?.0.to_owned())
+}
+
+/// Plays the current episode for up to 20 s, and returns a wait that lasts too long although it will end.
+fn overlong_wait(trial: &mut Trial) -> Option<String> {
+    let mut shown = waiting_line(&trial.player)?;
+    let mut age = 0;
+    for _ in 0..20_000 / FRAME {
+        trial.act(&format!("play:{FRAME}"));
+        let line = waiting_line(&trial.player)?;
+        age = if line == shown { age + FRAME } else { 0 };
+        shown = line;
+
+        if age > WAIT_MAX {
+            let ends = (0..6).any(|_| {
+                trial.act("pass");
+                waiting_line(&trial.player).as_ref() != Some(&shown)
+            });
+            return ends.then_some(shown);
+        }
+    }
+    None
+}
+
+#[test]
+fn retransmissions_to_a_crashed_server_do_not_prolong_an_election() {
+    let mut trial = finished(find_run("raft-log").unwrap(), "scenario=majority;seed=26");
+    trial.act("isolate:1");
+    assert!(waiting_line(&trial.player).is_some_and(|it| it.contains("will time out")));
+    assert_eq!(overlong_wait(&mut trial), None);
+}
+
+/// The commands that slow down every link, and then send the last node's first request.
+fn request_over_slow_links(run: &DemoRun) -> Vec<String> {
+    let ids = || run.roster().ids();
+    let links = ids().flat_map(|from| ids().filter(move |to| *to != from).map(move |to| (from, to)));
+    let faults = links.map(|(from, to)| format!("trouble:{}:{}:0", from.code(), to.code()));
+    let requests =
+        ids().filter_map(|id| Some(format!("request:{}:{}", id.code(), run.requests(id).first()?.0)));
+    faults.chain(requests.max()).collect()
+}
+
+#[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
+fn no_wait_that_will_end_is_long_after_a_guided_run() {
+    let mut overlong = Vec::new();
+    for figure in selected().filter_map(|entry| entry.run()) {
+        for scenario in figure.scenarios() {
+            for fault in ["crash:1", "isolate:1", "isolate:2", "slow links"] {
+                let mut trial = finished(figure, &format!("scenario={}", scenario.id));
+                match fault {
+                    "slow links" => {
+                        request_over_slow_links(trial.player.run()).iter().for_each(|it| trial.act(it))
+                    }
+                    _ => trial.act(fault),
+                }
+                let name = format!("{} {}, {fault}", figure.info().id, scenario.id);
+                overlong.extend(overlong_wait(&mut trial).map(|wait| format!("{name}: {wait}")));
+            }
+        }
+    }
+    assert!(overlong.is_empty(), "{}", overlong.join("\n"));
 }

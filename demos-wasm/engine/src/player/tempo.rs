@@ -2,6 +2,9 @@
 //!
 //! A wait is the time between two notable steps, in which only periodic traffic is sent or received. In a long one, the
 //! speed grows with the distance to its nearer end, so that even a wait of minutes takes a few seconds.
+//!
+//! Retransmissions and retries are notable steps, and can divide a long wait into many short ones. So a *stall*, in which
+//! an episode shows the same waiting line for too long, speeds up in the same way, whatever is sent meanwhile.
 
 use super::Player;
 use super::playback::{NORMAL_SPEED, Playback, SPEEDS};
@@ -17,6 +20,11 @@ const LOSS_MARK: u64 = 900_000;
 const READING_TIME: u64 = 1_500_000;
 /// The real time in which the speed grows or shrinks by a factor of e during a long wait, in microseconds.
 const RAMP: u64 = 500_000;
+/// The most doublings of the speed that take their full time. A wait that needs more has a steeper ramp.
+const DOUBLINGS_MAX: u64 = 5;
+/// The real time after which an unchanged waiting line is a stall, and the longest that it may stay, in microseconds.
+const STALL_AFTER: u64 = 3_000_000;
+const STALL_MAX: u64 = 8_000_000;
 /// The longest real time that is played at one speed, in microseconds.
 const SLICE: u64 = 20_000;
 /// The real time between two frames for readers who prefer reduced motion. Every message appears in at least one.
@@ -30,18 +38,30 @@ const AHEAD_PER_SLICE: usize = 50;
 pub(super) struct Tempo {
     /// The time that a typical message takes, in simulated and in real microseconds.
     flight: (u64, u64),
-    /// The positions from which the current wait has been searched, and up to which no step is notable.
-    searched: (usize, usize),
-    /// The number of interventions that the run had when it was searched.
-    interventions: usize,
-    /// The start and the end of the current wait, in simulated microseconds. `None` until its end has been found.
-    wait: Option<(u64, u64)>,
-    /// The distance to the nearer end of a long wait, in simulated microseconds. Zero at the constant speed.
+    /// The wait for the next notable step.
+    quiet: Wait,
+    /// The wait for the next change to the episode's waiting line.
+    stall: Wait,
+    /// The step that wrote the episode's waiting line, and the real time for which it has been shown.
+    waiting_line: Option<usize>,
+    waited: u64,
+    /// The result of [`Tempo::depth_in`] for the current wait. Zero at the constant speed.
     depth: u64,
     /// The real time that has passed since the last still frame.
     unplayed: u64,
     /// The slices that were played in the last [`FLIGHT_MIN`] of real time, oldest first.
     recent: Vec<Slice>,
+}
+
+/// A wait, and the search for its end.
+#[derive(Clone, Copy, Default)]
+struct Wait {
+    /// The positions from which the wait has been searched, and up to which no step ends it.
+    searched: (usize, usize),
+    /// The number of interventions that the run had when it was searched.
+    interventions: usize,
+    /// The start and the end, in simulated microseconds. `None` until the end has been found.
+    span: Option<(u64, u64)>,
 }
 
 /// An interval of simulated time, and the real time in which it was played, in microseconds.
@@ -64,6 +84,18 @@ impl Tempo {
     /// The simulated time that passes in this much real time at the current speed.
     fn simulated(&self, real: u64) -> u64 {
         self.steady(real) + real.saturating_mul(self.depth) / RAMP
+    }
+
+    /// Whether a wait would take over `limit` real microseconds at the constant speed.
+    fn exceeds(&self, (start, end): (u64, u64), limit: u64) -> bool {
+        end.saturating_sub(start) > self.steady(limit)
+    }
+
+    /// The distance to the nearer end of a wait, in simulated microseconds, multiplied by the steepness of its ramp.
+    fn depth_in(&self, (start, end): (u64, u64), cursor: u64) -> u64 {
+        let peak_speed = end.saturating_sub(start) / self.steady(2 * RAMP).max(1) + 1;
+        let doublings = u64::from(peak_speed.ilog2()).max(DOUBLINGS_MAX);
+        cursor.saturating_sub(start).min(end.saturating_sub(cursor)) * doublings / DOUBLINGS_MAX
     }
 
     /// The minimum time for which a message is drawn, and the time for which a loss is, in simulated microseconds.
@@ -130,7 +162,7 @@ impl Player {
         while left > 0 && self.playback.is_playing {
             let slice = left.min(SLICE);
             left -= slice;
-            self.playback.tempo.depth = self.depth_of_wait();
+            self.playback.tempo.depth = self.depth_of_wait().max(self.depth_of_stall(slice));
             let from = self.playback.cursor;
             self.play_until(from + self.playback.tempo.simulated(slice).max(1));
             self.playback.tempo.record(Slice { from, to: self.playback.cursor, real: slice });
@@ -180,43 +212,67 @@ impl Player {
                 && self.playback.cursor < settled.max(self.run.latest_episode_shown_from())
     }
 
-    /// The distance to the nearer end of the current wait, or zero if the wait is short.
+    /// The depth in the wait for the next notable step, or zero if that wait is short.
     fn depth_of_wait(&mut self) -> u64 {
-        let (position, cursor, interventions) =
-            (self.run.position(), self.playback.cursor, self.run.interventions().len());
-        let tempo = &mut self.playback.tempo;
-        if tempo.interventions != interventions || !(tempo.searched.0..=tempo.searched.1).contains(&position)
-        {
-            (tempo.searched, tempo.interventions, tempo.wait) = ((position, position), interventions, None);
-        }
-        if tempo.wait.is_none() {
-            self.playback.tempo.wait = self.find_notable_step().map(|end| (cursor, end));
-        }
+        self.playback.tempo.quiet = self.search_wait(self.playback.tempo.quiet, is_notable);
+        let Playback { tempo, cursor, .. } = &self.playback;
+
         // If nothing notable is in sight, the gaps between periodic messages are the waits.
         let gap = || Some((self.run.now().0 * 1_000, self.run.next_at()?.0 * 1_000));
-        let Some((start, end)) = self.playback.tempo.wait.or_else(gap) else { return 0 };
-        let is_long = end.saturating_sub(start) > self.playback.tempo.steady(self.figure.pace().wait_max);
+        let span = tempo.quiet.span.or_else(gap).filter(|it| tempo.exceeds(*it, self.figure.pace().wait_max));
+        let Some((start, end)) = span else { return 0 };
+
         // The clock doesn't speed up while the reader is given time for an outcome.
         let start =
             self.episode().filter(|_| !self.run.is_showcase).map_or(start, |it| it.read_by.max(start));
-        if is_long { cursor.saturating_sub(start).min(end.saturating_sub(cursor)) } else { 0 }
+        tempo.depth_in((start, end), *cursor)
     }
 
-    /// Continues the search for the next notable step, and returns its time in microseconds once it is found.
-    fn find_notable_step(&mut self) -> Option<u64> {
-        let (first, limit) = (self.playback.tempo.searched.1, self.run.position() + AHEAD_MAX);
-        let scout = self.playback.scout.follow(self.figure, &self.settings, &self.run)?;
-        for step in first..limit.min(first + AHEAD_PER_SLICE) {
+    /// The depth in a stall after `elapsed` more real microseconds, or zero if it ends soon enough or never.
+    fn depth_of_stall(&mut self, elapsed: u64) -> u64 {
+        let line = self.episode().filter(|it| it.is_open()).map(|it| it.latest_status);
+        let tempo = &mut self.playback.tempo;
+        tempo.waited = if line.is_some() && line == tempo.waiting_line { tempo.waited + elapsed } else { 0 };
+        tempo.waiting_line = line;
+        if tempo.waited < STALL_AFTER {
+            return 0;
+        }
+
+        self.playback.tempo.stall = self.search_wait(self.playback.tempo.stall, |run, step| {
+            run.changes_status(step) || run.records()[step].solves
+        });
+        let Playback { tempo, cursor, .. } = &self.playback;
+        let span = tempo.stall.span.filter(|it| tempo.exceeds(*it, STALL_MAX - STALL_AFTER));
+        span.map_or(0, |it| tempo.depth_in(it, *cursor))
+    }
+
+    /// Continues the search for the step that ends a wait. Starts over if the run has left that wait.
+    fn search_wait(&mut self, mut wait: Wait, is_end: fn(&DemoRun, usize) -> bool) -> Wait {
+        let position = self.run.position();
+        let interventions = self.run.interventions().len();
+        if wait.interventions != interventions || !(wait.searched.0..=wait.searched.1).contains(&position) {
+            wait = Wait { searched: (position, position), interventions, span: None };
+        }
+        if wait.span.is_some() {
+            return wait;
+        }
+
+        let Some(scout) = self.playback.scout.follow(self.figure, &self.settings, &self.run) else {
+            return wait;
+        };
+        let first = wait.searched.1;
+        for step in first..(position + AHEAD_MAX).min(first + AHEAD_PER_SLICE) {
             if scout.records().len() <= step {
                 scout.seek(step + 1);
             }
-            let at = scout.records().get(step)?.at;
-            if is_notable(scout, step) {
-                return Some(at.0 * 1_000);
+            let Some(record) = scout.records().get(step) else { break };
+            if is_end(scout, step) {
+                wait.span = Some((self.playback.cursor, record.at.0 * 1_000));
+                break;
             }
-            self.playback.tempo.searched.1 = step + 1;
+            wait.searched.1 = step + 1;
         }
-        None
+        wait
     }
 
     /// The speed of the clock in words, such as “35× slower”.

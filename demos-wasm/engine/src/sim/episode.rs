@@ -115,6 +115,8 @@ pub struct Episode {
     peak: (u8, usize),
     /// The latest step that added a beat.
     pub(crate) latest_beat: usize,
+    /// The latest step that reworded or ended the wait.
+    pub(crate) latest_status: usize,
     /// The time from which the episode is shown, in microseconds.
     pub(crate) shown_from: u64,
     /// The time by which the outcome can have been read, in microseconds. Zero until there is an outcome.
@@ -131,6 +133,7 @@ impl Episode {
             overflow: None,
             peak: (0, start),
             latest_beat: start,
+            latest_status: start,
             shown_from,
             read_by: 0,
         }
@@ -167,6 +170,7 @@ impl Episode {
         if beat.kind == BeatKind::Outcome {
             self.beats.pop_if(|last| last.text == beat.text);
             self.wait = None;
+            self.latest_status = step;
         } else if self.beats.iter().any(|earlier| earlier.text == beat.text) {
             return;
         } else if self.beats.len() == LEADING_PLACES {
@@ -175,5 +179,16 @@ impl Episode {
         }
         self.beats.push(beat);
         self.latest_beat = step;
+    }
+
+    /// Ends the episode or replaces its wait, according to the status after `step`.
+    pub(super) fn set_status(&mut self, status: Beat, step: usize) {
+        if status.kind == BeatKind::Outcome {
+            return self.add(status, step);
+        }
+        if self.wait.as_ref().is_none_or(|wait| wait.text != status.text) {
+            self.latest_status = step;
+        }
+        self.wait = Some(status);
     }
 }

@@ -44,6 +44,11 @@ where
         self.episodes_before(step + 1).next().is_some_and(|episode| episode.latest_beat == step)
     }
 
+    /// Whether a recorded step reworded or ended the wait of an episode.
+    pub(crate) fn changes_status(&self, step: usize) -> bool {
+        self.episodes_before(step + 1).next().is_some_and(|episode| episode.latest_status == step)
+    }
+
     /// Updates the episode with the step that was just recorded, which `action` caused.
     pub(super) fn record_episode(&mut self, action: Option<Intervention>) {
         let (step, now) = (self.position, self.now().0 * 1_000);
@@ -66,10 +71,8 @@ where
             }
         }
         if episode.is_open() {
-            match self.status(&episode).unwrap_or_else(|| self.generic_status(&episode)) {
-                outcome if outcome.kind == BeatKind::Outcome => episode.add(outcome, step),
-                wait => episode.wait = Some(wait),
-            }
+            let status = self.status(&episode).unwrap_or_else(|| self.generic_status(&episode));
+            episode.set_status(status, step);
         }
         self.save_episode(&mut episode);
     }
