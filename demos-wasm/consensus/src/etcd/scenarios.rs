@@ -209,7 +209,7 @@ const AWAY: ScenarioOf<Etcd> = Scenario {
     }],
     answer: "Every change in etcd has a revision number, and old revisions are kept until compaction. A client that reconnects resumes its \
              watch from the revision after the last one that it received.",
-    now_try: "Turn off “Resume watches” and replay.",
+    now_try: "Turn off “Resume watches”. Which price does the shop show after it reconnects?",
     opening: is_ready,
     cues: &[
         RAISED,
@@ -256,7 +256,7 @@ const COMPACTED: ScenarioOf<Etcd> = Scenario {
     answer: "A watch never skips events silently. It either delivers every change or fails with an error. \
              After an error, the client must list the keys again. Kubernetes controllers recover in the \
              same way.",
-    now_try: "Turn off “Report compaction” and replay.",
+    now_try: "Turn off “Report compaction”. Does the shop learn that it missed changes?",
     opening: is_ready,
     cues: &[
         RAISED,
@@ -304,7 +304,7 @@ const RACE: ScenarioOf<Etcd> = Scenario {
     }],
     answer: "If both clients read €10 and write €11, one update is lost. To prevent that, each transaction names the revision that it \
              read, and fails if the key has changed since. This is compare-and-swap, a form of optimistic concurrency.",
-    now_try: "Turn off “Compare-and-swap” and replay.",
+    now_try: "Turn off “Compare-and-swap”. Do both increases still count?",
     opening: is_ready,
     cues: &[
         Cue {
@@ -363,7 +363,7 @@ const OWNER: ScenarioOf<Etcd> = Scenario {
     answer: "Lease expiry removes the keys of crashed clients, and sometimes those of clients that are \
              merely slow. A key with a lease shows that its owner sent a keep-alive recently, not that the \
              owner is alive now.",
-    now_try: "Crash the client instead of pausing it. Can the shop tell the difference?",
+    now_try: "Crash client 1. Does etcd treat its key any differently than during the pause?",
     opening: is_ready,
     cues: &[
         Cue {

@@ -58,7 +58,7 @@ const PARTITION: ScenarioOf<LeaderElection> = Scenario {
     answer: "A server can’t tell whether its peers have crashed or are only unreachable. The bully algorithm \
         assumes that they have crashed, so each side of a network partition ends up with its own leader. \
         This is called split brain.",
-    now_try: "Choose another algorithm, then replay.",
+    now_try: "Set “Algorithm” to “Lease”. Are there still two leaders at once?",
     cues: &[
         Cue {
             when: |now| agreed_leader(now.world).is_some(),
@@ -155,7 +155,7 @@ const PAUSE: ScenarioOf<LeaderElection> = Scenario {
     answer: "A paused leader can’t check its clock, so it still considers itself the leader when it \
              resumes. Any resource that the leader writes to must use the lease number as a fencing token \
              and reject lower numbers.",
-    now_try: "Replay, and resume the leader before its lease expires.",
+    now_try: "Pause the leader, and resume it before its lease expires. Does it still lead?",
     options: &[Options::algorithm.named("lease")],
     cues: &[
         Cue {
@@ -207,7 +207,7 @@ const NOBODY: ScenarioOf<LeaderElection> = Scenario {
     }],
     answer: "The ring algorithm never elects two leaders, but one broken link leaves the servers without \
              one. The algorithm preserves safety at the cost of liveness.",
-    now_try: "Restore the link, and watch which number makes it around the ring.",
+    now_try: "Select Heal. Whose number makes it around the ring?",
     options: &[Options::algorithm.named("ring")],
     cues: &[
         Cue {
@@ -299,7 +299,7 @@ pub(super) const MISSIONS: &[MissionOf<LeaderElection>] = &[
             options: &[Options::algorithm.named("ring")],
             ..scenario("no-leader", "Make every election fail")
         },
-        task: "Keep all servers running, but make every election fail.",
+        task: "Keep all servers running but leaderless, until six elections have failed.",
         standing: |now, _, _| {
             let is_up = |&id: &NodeId| now.world.is_up(id);
             let (evidence, tries) =

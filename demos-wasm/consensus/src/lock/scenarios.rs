@@ -153,8 +153,13 @@ const fn lost_order_question(
             (Some((order, by)), _) => Judgement::answer(
                 1,
                 format!(
-                    "The order from {} was lost: {by} overwrote it with an outdated copy of the file.",
-                    order.till
+                    "The order from {} was lost: {by} {}overwrote it with an outdated copy of the file.",
+                    order.till,
+                    if lock_clients(now).any(|(_, checks, _)| checks) {
+                        "paused after its lease check, and then "
+                    } else {
+                        ""
+                    }
                 ),
             ),
             (None, Some(late)) => {
@@ -183,7 +188,12 @@ const SHORTEST_PAUSE: QuestionOf<Lock> = Question {
         let mut since = past.iter().skip_while(|record| record.happening != EventKind::Network);
         let (frozen, read) = (since.next(), since.find(|record| record.node == Some(FILE)));
         let Some((frozen, read)) = frozen.zip(read).filter(|_| now.ghost.lost.is_some()) else {
-            return Judgement::answer(5, "No order was lost in this run, even though the lease expired.");
+            let reason = if now.ghost.refused.is_some() {
+                "Storage rejected the stale write"
+            } else {
+                "no stale write reached Storage"
+            };
+            return Judgement::answer(5, format!("No order was lost, because {reason}."));
         };
         let pause = read.at.0 - frozen.at.0;
         let place = [100, 500, 1_000, 5_000].into_iter().filter(|limit| pause >= *limit).count();
@@ -215,7 +225,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
         answer: "The lock service can’t wait forever for a client that may have crashed, so the lease expires \
             and another client gets the lock. The lock service has no way to stop the paused client from \
             writing.",
-        now_try: "Set “Lease check” to “Before each write”, then replay.",
+        now_try: "Set “Lease check” to “Before each write”. Is an order still lost?",
         options: &[Options::fencing.off(), Options::clock.named("ignores")],
         cues: LATE,
         ..scenario("frozen", "A lock holder pauses")
@@ -232,7 +242,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
         ],
         answer: "A client can pause between the check and the write. The pause only has to outlast the rest of the \
             lease and the next client’s write: a few hundred milliseconds.",
-        now_try: "Turn on “Fencing tokens”, then replay.",
+        now_try: "Turn on “Fencing tokens”. Can a pause still lose an order?",
         options: &[Options::fencing.off()],
         cues: LATE,
         ..scenario("looked", "Checking the lease before writing")
@@ -248,7 +258,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
                  write, but only the resource can enforce that decision. A resource that can’t compare \
                  tokens, such as a printer, can’t be fenced. Tokens must increase, but they don’t have \
                  to be consecutive.",
-        now_try: "Try to lose an order now: pause clients, partition the network, or slow down a clock.",
+        now_try: "Pause a client while it holds the lock, and resume it after its lease expires. Can you lose an order?",
         cues: LATE,
         ..scenario("refused", "Fencing tokens")
     },
@@ -262,7 +272,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
         answer: "Writes can arrive in token order and still cause a lost update, if the second client read the \
             file before the first one wrote. In a read-modify-write cycle, the read must present the token \
             too.",
-        now_try: "Turn “Fence on reads” back on, and watch when the highest token changes.",
+        now_try: "Turn on “Fence on reads”. What happens to the paused client’s write?",
         options: &[Options::reads.off()],
         cues: &[
             NORMAL,
@@ -285,6 +295,18 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
     },
 ];
 
+/// How far a client that acts as the holder is with its order, as the predicate of a sentence.
+fn activity(node: &Node) -> &'static str {
+    let Node::Till(rules, client) = node else { return "" };
+    match client.phase {
+        Phase::Reads => "is reading the order file",
+        Phase::Adds(_) if rules.looks => "has yet to check its lease",
+        Phase::Sends(_) if rules.looks => "has checked its lease, and is about to write",
+        Phase::Adds(_) | Phase::Sends(_) => "has read the file, and is about to write",
+        _ => "has sent its write",
+    }
+}
+
 /// Returns the status of a mission whose goal is to lose an order.
 fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> MissionStatus {
     if let Some((order, by)) = now.ghost.lost {
@@ -302,25 +324,19 @@ fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> MissionStatu
     };
     MissionStatus::Open(match &presumed_holders(now)[..] {
         [] => "No client holds the lock. Wait for one to acquire it and read the file.".to_owned(),
-        [(_, one)] => format!("Only {one} believes that it holds the lock. No order has been lost."),
-        [(_, one), ..] if !has_stale_copy(*one) => format!(
-            "{one}’s lease has expired, but that client has no write pending. Pause a client after it \
-             reads the file and before it writes."
-        ),
+        [(_, one)] => format!("{one} {}.", activity(&now.world.node(*one).process)),
+        [(_, one), ..] if !has_stale_copy(*one) => {
+            format!("{one} has no write pending. Pause a client between its read and its write.")
+        }
         [(_, one), ..]
             if lock_clients(now).any(|(id, checks, client)| {
                 id == *one && checks && matches!(client.phase, Phase::Adds(_))
             }) =>
         {
-            format!(
-                "Too early: {one} has yet to check its lease, and will see that the lease has expired. Pause the client after the check."
-            )
+            format!("Too early: {one} will find its lease expired. Pause it after its check.")
         }
         [(_, one), (_, other), ..] => {
-            format!(
-                "{one} and {other} both believe that they hold the lock. Let {other} write first, and then \
-                 let {one} write."
-            )
+            format!("Both clients act as the holder. Let {other} write first, and then {one}.")
         }
     })
 }
@@ -344,7 +360,7 @@ pub(super) const MISSIONS: &[MissionOf<Lock>] = &[
             options: &[Options::fencing.off()],
             ..scenario("in-spite-of-clocks", "Lose an order despite lease checks")
         },
-        task: "Each client checks its lease just before writing. Can you still make the system lose a saved order?",
+        task: "Each client checks its lease just before writing. Lose a saved order anyway.",
         standing: order_is_lost,
         solution: Solution::Run("seed=0;do=10.416.z4,27.910.a4"),
     },

@@ -128,7 +128,7 @@ pub(super) struct Attempt {
 /// A server.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Node {
-    rules: Rules,
+    pub(super) rules: Rules,
     /// The in-memory copy of the acceptor's durable state.
     pub disk: Disk,
     /// The chosen value, if this server has learned it.

@@ -168,7 +168,7 @@ const TWO_ROUNDS: ScenarioOf<Paxos> = Scenario {
     answer: "Paxos has two phases. The proposer first collects promises and learns of any accepted values, \
              and then asks the acceptors to accept a value. The value is chosen as soon as a majority \
              accepts it, even before any server learns the outcome.",
-    now_try: "Now propose Ben at S3. Can Ben still be chosen?",
+    now_try: "Propose Ben at S3. Can Ben still be chosen?",
     opening: all_started,
     cues: &[
         PROPOSE_A,
@@ -222,7 +222,7 @@ const OVERLAP: ScenarioOf<Paxos> = Scenario {
     }],
     answer: "Any two majorities share an acceptor. That acceptor reports the chosen value with its promise, \
              so every later proposer must adopt it.",
-    now_try: "Turn off “Adopt accepted values” and replay the run.",
+    now_try: "Turn off “Adopt accepted values”. Is Ann still the only value chosen?",
     requires: &[Options::nodes.is(3)],
     opening: all_started,
     cues: &[
@@ -304,7 +304,7 @@ const SECOND_VALUE: ScenarioOf<Paxos> = Scenario {
     }],
     answer: "S3 needs promises from a majority, and every majority includes an acceptor that accepted Ann. \
              That acceptor reports the value, and S3 must propose Ann too.",
-    now_try: "Turn off “Adopt accepted values” and replay the run.",
+    now_try: "Turn off “Adopt accepted values”. Is Ann still the only value chosen?",
     opening: all_started,
     cues: &[
         PROPOSE_A,
@@ -361,7 +361,7 @@ const MINORITY: ScenarioOf<Paxos> = Scenario {
     }],
     answer: "Only a minority accepted Ann, so Ann was never chosen. None of the promises that S2 receives \
              mentions Ann. When S1 restarts and retries, it must adopt Ben.",
-    now_try: "Replay the run, and restart S1 before S2 sends its prepare requests.",
+    now_try: "Turn off “Adopt accepted values”. What happens when S1 proposes Ann again?",
     opening: all_started,
     cues: &[
         PROPOSE_A,
@@ -459,8 +459,7 @@ const DUEL: ScenarioOf<Paxos> = Scenario {
     answer: "This is a livelock, and it can happen without any crash. Paxos never chooses two values, but \
              it cannot guarantee that a value is ever chosen (Fischer, Lynch, and Paterson, 1985). In \
              practice, random retry delays end the contest quickly.",
-    now_try: "Continue the livelock yourself: propose at S1 and S3 in turn, each time before the accept \
-              requests arrive.",
+    now_try: "Propose Ann at S1, and then Ben at S3. Can a new contest change the chosen value?",
     opening: all_started,
     cues: &[
         Cue {
@@ -490,13 +489,17 @@ const DISK: ScenarioOf<Paxos> = Scenario {
                reject a lower ballot from S1?",
         choices: Choices::Answers(&["Yes", "No: it has forgotten the promise"]),
         judge: |now, _, _| match now.ghost.violation_message() {
+            None if !now.world.node(S2).process.rules.durable => Judgement::answer(
+                0,
+                "S2 forgot its promise, but happened to accept no lower ballot in this run.",
+            ),
             None => Judgement::answer(0, "S2 never accepted a ballot lower than its promise."),
             Some(broken) => Judgement::answer(1, format!("The promise was lost: {broken}.")),
         },
     }],
     answer: "An acceptor must sync its promise to disk before it replies. Otherwise, it could accept a \
              ballot that it had promised to reject, and two values could be chosen.",
-    now_try: "Turn off “Durable acceptors” and search for a counterexample.",
+    now_try: "Turn off “Durable acceptors”. Does S2 still remember its promise?",
     opening: all_started,
     cues: &[
         Cue {

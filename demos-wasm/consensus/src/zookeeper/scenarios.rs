@@ -107,7 +107,7 @@ const NEXT: ScenarioOf<ZooKeeper> = Scenario {
     )],
     answer: "In ZooKeeper’s lock recipe, each client creates a sequential znode and watches only the znode \
              just ahead of its own. A release therefore wakes exactly one client, the next in line.",
-    now_try: "Turn off “Watch the predecessor” and count again.",
+    now_try: "Turn off “Watch the predecessor”. How many clients wake up now?",
     opening: is_held,
     cues: &[QUEUED, RELEASED, NOTIFIED, HANDED_OVER],
     ..Scenario::new("next", "Releasing the lock")
@@ -120,7 +120,7 @@ const HERD: ScenarioOf<ZooKeeper> = Scenario {
     )],
     answer: "If every client watches the whole queue, every change wakes them all, although only one can get the lock. With a thousand \
              clients, that means a thousand notifications and a thousand reads. This is called a thundering herd.",
-    now_try: "Increase “Clients” and replay.",
+    now_try: "Increase “Clients”. How many wake up now?",
     options: &[Options::predecessor.off()],
     opening: is_held,
     cues: &[QUEUED, RELEASED, NOTIFIED, HANDED_OVER],
@@ -148,7 +148,7 @@ const HOLDER_CRASHES: ScenarioOf<ZooKeeper> = Scenario {
     answer: "An ephemeral znode is deleted when its client’s session expires, so a crashed client can’t \
              hold a lock forever. The session timeout is 800 ms here; real timeouts are several seconds \
              long.",
-    now_try: "Pause the lock holder instead of crashing it. Which clients then believe that they hold the lock?",
+    now_try: "Isolate the new lock holder. Does it stop using the lock before the next client gets it?",
     opening: is_held,
     cues: &[
         QUEUED,
@@ -274,7 +274,7 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeper>] = &[
             opening: all_wait,
             ..Scenario::new("wake-one", "Stop the thundering herd")
         },
-        task: "Every client watches the whole queue. Hand over the lock so that only one client wakes up.",
+        task: "Every client watches the whole queue. Change that, so that a handover wakes only one.",
         standing: |now, _, _| match (now.ghost.woken, now.ghost.most) {
             (1, 1) if !is_held(now) => MissionStatus::Open("One client is waking up.".to_owned()),
             (1, 1) => MissionStatus::Done {

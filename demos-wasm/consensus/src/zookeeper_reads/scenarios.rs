@@ -81,7 +81,7 @@ const STALE: ScenarioOf<ZooKeeperReads> = Scenario {
     }],
     answer: "A ZooKeeper server answers reads from its own copy, without contacting the leader. Reads are therefore fast, but replication \
              lag can make them stale.",
-    now_try: "Raise the price again, then select “Sync, then read”.",
+    now_try: "Select Raise. Once the leader commits, select “Sync, then read”. Which price does the shop get?",
     opening: is_ready,
     cues: &[
         RAISED,
@@ -126,19 +126,20 @@ const SYNCED: ScenarioOf<ZooKeeperReads> = Scenario {
                does it get?",
         choices: Choices::Answers(&["€11, after a delay", "€10, immediately"]),
         judge: |now, _, _| match now.ghost.after_sync {
-            Some((read, committed)) if read < committed => {
-                Judgement::answer(1, "The follower completed the sync without contacting the leader.")
-            }
+            Some((read, committed)) if read < committed => Judgement::answer(
+                1,
+                format!("The follower didn’t contact the leader, and answered €{}.", FIRST_PRICE + read),
+            ),
             _ => Judgement::answer(
                 0,
-                "The follower caught up to the leader’s latest transaction before answering.",
+                format!("The follower caught up with the leader, and then answered €{}.", read(now).1),
             ),
         },
     }],
     answer: "A sync makes the follower catch up with the leader, at the cost of a round trip. A sync is \
              not a quorum operation, so in a real ensemble a read can still be stale in the rare case that \
              the leader has just been replaced.",
-    now_try: "Turn off “Sync waits for the leader” and replay.",
+    now_try: "Turn off “Sync waits for the leader”. Which price does the shop read?",
     opening: is_ready,
     cues: &[
         RAISED,
@@ -190,7 +191,7 @@ const TWICE: ScenarioOf<ZooKeeperReads> = Scenario {
     }],
     answer: "A notification says that a znode has changed, but doesn’t include the new value. A client that needs every change, not just the \
              latest state, needs a log.",
-    now_try: "Set “Watch type” to “Persistent” and replay. Does the shop now see both prices?",
+    now_try: "Set “Watch type” to “Persistent”. Does the shop now see both prices?",
     opening: is_ready,
     cues: &[
         Cue {

@@ -34,8 +34,7 @@ pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
     }],
     answer: "The first server to time out becomes a candidate and requests votes. It becomes the leader as \
              soon as a majority has voted for it.",
-    now_try: "Try a few other seeds. Does the same server always win? How long does the slowest election \
-              take?",
+    now_try: "Try another seed. Does the same server win?",
     options: &[],
     requires: &[],
     opening: all_started,
@@ -133,7 +132,7 @@ pub(super) const SPLIT_VOTE: ScenarioOf<Raft> = Scenario {
     }],
     answer: "Every election ends in a split vote. This is a livelock: safety holds, but the cluster makes \
              no progress. Raft randomizes election timeouts to break the tie.",
-    now_try: "Set “Timeout randomization” to 10 ms, and then to 150 ms. How many terms does it take to elect a leader?",
+    now_try: "Set “Timeout randomization” to 150 ms. In which term is a leader elected?",
     options: &[options::SPREAD.is(0)],
     requires: &[],
     opening: all_started,
@@ -222,7 +221,7 @@ pub(super) const LEADER_CRASH: ScenarioOf<Raft> = Scenario {
     answer: "Followers detect a crash only when heartbeats stop arriving. The new leader has every \
              committed write, because a majority stores each one and will not vote for a candidate that \
              lacks it.",
-    now_try: "Crash two of the five servers, and then a third. Can the remaining two commit a write?",
+    now_try: "Crash two followers and write. Can the cluster still commit if you crash a third?",
     options: &[],
     requires: &[],
     opening: opened_with_one_entry,
@@ -334,7 +333,7 @@ pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
     answer: "A server that returns with a higher term forces a needless election, and writes wait until \
              the election ends. With PreVote, a server starts a new term only if it could win \
              (section 9.6 of Ongaro’s dissertation).",
-    now_try: "Turn on “PreVote” and replay the run with the same seed.",
+    now_try: "Turn on “PreVote”. Does the leader still have to step down?",
     options: &[],
     requires: &[],
     opening: opened_with_one_entry,
@@ -446,8 +445,7 @@ pub(super) const ONE_WAY: ScenarioOf<Raft> = Scenario {
     }],
     answer: "Followers do not start an election while heartbeats arrive, even from a leader that cannot \
              commit. With CheckQuorum, a leader steps down when it stops hearing from a majority.",
-    now_try: "Turn on “CheckQuorum” and “PreVote”, and replay the run. Or block the other direction, so \
-              that the leader can receive but not send.",
+    now_try: "Turn on “CheckQuorum”. Does the leader keep its role?",
     options: &[],
     requires: &[],
     opening: opened_with_one_entry,

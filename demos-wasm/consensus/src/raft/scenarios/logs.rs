@@ -36,8 +36,7 @@ pub(super) const PARTITION: ScenarioOf<Raft> = Scenario {
     }],
     answer: "Only the side with a majority can commit. The write on the minority side was never \
              acknowledged, so discarding it breaks no guarantee.",
-    now_try: "Partition the cluster into three groups so that none has a majority. Can any server commit a \
-              write? What happens to the terms?",
+    now_try: "Crash two followers, and then isolate the leader. Can either side commit a write?",
     options: &[],
     requires: &[],
     opening: opened_with_one_entry,
@@ -119,7 +118,11 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
         choices: Choices::Answers(&["Yes: three of five is a majority", "No: it can still be lost"]),
         judge: |now, _, _| {
             if [S2, S3].iter().all(|&id| has(now, id, 2, 3)) {
-                Judgement::answer(1, "S5 was elected without that write and overwrote it on S2 and S3.")
+                let state = if now.ghost.breaches().is_empty() { "uncommitted" } else { "committed" };
+                Judgement::answer(
+                    1,
+                    format!("S5 was elected without that {state} write and overwrote it on S2 and S3."),
+                )
             } else {
                 Judgement::answer(0, "In this run, the write was not overwritten.")
             }
@@ -127,8 +130,7 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
     }],
     answer: "A majority is enough to commit an entry only if the entry is from the leader’s current term. \
              Committing that entry also commits all earlier ones (section 5.4.2 of the Raft paper).",
-    now_try: "Turn off “Commit rule” and replay the run. The entry is committed and then \
-              overwritten, which violates Leader Completeness.",
+    now_try: "Turn off “Commit rule”. Is a committed write lost?",
     options: &[options::NODES.is(5), options::TIMEOUT.is(3_000), options::SPREAD.is(500)],
     requires: &[
         options::NODES.is(5),
@@ -306,7 +308,7 @@ pub(super) const WRITE: ScenarioOf<Raft> = Scenario {
     }],
     answer: "As soon as a majority has stored the entry, the leader commits it, applies it, and responds. \
              Followers learn the new commit index from the next AppendEntries.",
-    now_try: "Pause the followers one at a time, and write after each. When does the leader stop responding?",
+    now_try: "Crash the followers one at a time, and write after each. When does the leader stop responding?",
     options: &[],
     requires: &[],
     opening: |now| settled(now) && is_quiet(now),
@@ -398,8 +400,7 @@ pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
     answer: "The leader searches backward for the last entry that it shares with each \
              follower. The follower deletes everything after that entry and copies the leader’s log \
              (section 5.3 of the Raft paper).",
-    now_try: "Turn off “Consistency check” and replay the run. Which invariant is violated \
-              first?",
+    now_try: "Turn off “Consistency check”. Do the logs still end up the same?",
     options: &[
         options::NODES.is(7),
         options::CLIENTS.is(1),
@@ -494,8 +495,7 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
     }],
     answer: "Before it serves a read from its own state, a leader must confirm with a majority that it is \
              still the leader. etcd calls this ReadIndex.",
-    now_try: "Turn off “Read confirmation” and replay the run. The response is immediate, but \
-              stale.",
+    now_try: "Turn off “Read confirmation”. Does the old leader answer the read?",
     options: &[
         options::NODES.is(3),
         options::CLIENTS.is(2),
@@ -610,7 +610,7 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
     answer: "The state machine stores each client’s latest serial number and response. A retry gets the \
              stored response and changes nothing (section 6.3 of Ongaro’s dissertation). In this model, \
              sessions never expire.",
-    now_try: "Turn off “Deduplicate retries” and replay the run. What does C2 read at the end?",
+    now_try: "Turn off “Deduplicate retries”. Does C2’s write survive the retry?",
     options: &[options::NODES.is(3), options::CLIENTS.is(2), options::RETRY.is(500)],
     requires: &[
         options::CLIENTS.is(2),

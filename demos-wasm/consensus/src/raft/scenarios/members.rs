@@ -50,8 +50,7 @@ pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
     }],
     answer: "A voter with an empty log makes the required majority larger, but cannot help commit entries \
              until it catches up. Adding the server as a non-voting learner first avoids that gap.",
-    now_try: "Crash two followers, and then add S5 directly as a voter. How many servers does a majority \
-              need before and after the change?",
+    now_try: "Add S5 directly as a voter, with its + button. How many servers does a majority need now?",
     options: &[
         options::NODES.is(5),
         options::MEMBERS.is(3),
@@ -125,13 +124,19 @@ pub(super) const RIVALS: ScenarioOf<Raft> = Scenario {
                one with the new configuration start elections. Can both win?",
         choices: Choices::Answers(&["Yes, each has its own majority", "No, they need the same vote"]),
         judge: |now, _, _| match now.ghost.leaders().iter().filter(|it| it.term.0 == 2).count() {
-            0 | 1 => Judgement::answer(1, "Both candidates needed S3, which votes only once in a term."),
+            0 | 1 => {
+                let winner = leader(now).map_or("Neither".to_owned(), |id| format!("Only {id}"));
+                Judgement::answer(
+                    1,
+                    format!("Both candidates needed S3, which votes only once in a term. {winner} won."),
+                )
+            }
             _ => Judgement::answer(0, "Both candidates were elected in term 2."),
         },
     }],
     answer: "When one server is added or removed, every majority of the old configuration overlaps every \
              majority of the new one. A term therefore still has at most one leader.",
-    now_try: "Crash S3 before the election. Can either candidate win?",
+    now_try: "Try another seed. Which candidate gets S3’s vote, and can the other still win?",
     options: &[options::NODES.is(4), options::MEMBERS.is(3), LONG_TIMEOUT],
     requires: &[
         options::NODES.is(4),
@@ -213,8 +218,7 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
     answer: "Two single-server changes that start from the same configuration can have disjoint \
              majorities. To prevent that, a leader must commit an entry from its own term before it \
              changes the membership.",
-    now_try: "Turn off “Commit before reconfiguring” and replay the run. A committed configuration is \
-              overwritten.",
+    now_try: "Turn off “Commit before reconfiguring”. Can two separate majorities form now?",
     options: &[options::NODES.is(5), options::MEMBERS.is(4), LONG_TIMEOUT, options::SPREAD.is(500)],
     requires: &[
         options::NODES.is(5),
@@ -329,8 +333,7 @@ pub(super) const JOINT: ScenarioOf<Raft> = Scenario {
     answer: "During joint consensus, every election and every commit needs a majority of the old \
              configuration and a majority of the new one (section 6 of the Raft paper). Two separate \
              groups can therefore never decide independently.",
-    now_try: "Partition S4 and S5 from the others before the change. Why does the cluster stop committing, \
-              and what lets it continue?",
+    now_try: "Crash S4, and then remove S5 with its − button. Why can’t the change commit?",
     options: &[
         options::NODES.is(5),
         options::MEMBERS.is(3),
@@ -400,7 +403,7 @@ pub(super) const SNAPSHOT: ScenarioOf<Raft> = Scenario {
              configuration, and the client sessions. Log replication continues from there (section 7 of \
              the Raft paper). This model sends the snapshot in one message; real systems send it in \
              chunks.",
-    now_try: "Set “Snapshot threshold” to 1 entry. How much of each log remains?",
+    now_try: "Set “Snapshot threshold” to 5 entries. How much of the log does S3’s snapshot cover?",
     options: &[
         options::NODES.is(3),
         options::MEMBERS.is(3),

@@ -106,7 +106,7 @@ const TWO_LEADERS: MissionOf<Raft> = Mission {
 
 const STOP_WRITES: MissionOf<Raft> = Mission {
     start: Scenario { id: "stop-writes", title: "Stop all writes", ..RUNNING_CLUSTER },
-    task: "Make it impossible to commit a write, using as few faults as you can.",
+    task: "Make it impossible to commit a write, with as few crashes or partitions as you can.",
     standing: |now, links, _| {
         let largest = up(now).map(|id| reach(now, links, id)).max_by_key(Vec::len).unwrap_or_default();
         let needed = majority(now);
@@ -132,7 +132,7 @@ const STOP_WRITES: MissionOf<Raft> = Mission {
 
 const DEPOSE: MissionOf<Raft> = Mission {
     start: Scenario { id: "depose", title: "Depose a healthy leader", ..RUNNING_CLUSTER },
-    task: "Make the leader step down while it is running and connected to a majority.",
+    task: "Without crashing the leader, make it step down while it is connected to a majority.",
     standing: |now, links, past| {
         let first = first_leader(now);
         let is_hurt = |record: &Record| record.node == Some(first) && record.happening == EventKind::Crash;
@@ -324,7 +324,7 @@ const APPLIED_TWICE: MissionOf<Raft> = Mission {
         options: &[options::CLIENTS.is(2), options::DEDUPLICATION.off(), options::RETRY.is(500)],
         ..SERVING
     },
-    task: "One rule is off: servers do not deduplicate retries. Make a retried write overwrite a newer one.",
+    task: "Servers don’t deduplicate retries here. Make one client’s retry overwrite the other’s newer write.",
     standing: |now, links, _| {
         let done = requests(now);
         let is_write = |request: &Request| matches!(request.operation.kind, Kind::Write(_));

@@ -298,9 +298,8 @@ pub(super) const BROKEN_PROMISE: MissionOf<Raft> = Mission {
         opening: |now| now.cues_given() == 5,
         ..SERVING
     },
-    task: "S1’s lease is safe only while S2 ignores vote requests. One rule is off: S2 stops ignoring them \
-           when it learns of a later term. Two vote requests are delayed: one from S3 to S2 (term 2) and \
-           one from S2 to S3 (term 1). Make a client read a stale value.",
+    task: "S1’s lease needs S2 to ignore vote requests, but here S2 stops once it sees a later term. \
+           Make a client read a stale value.",
     standing: |now, links, past| {
         match server(now, S3).role {
         Role::Candidate { .. } if links.get(S2, S1).up => open(
