@@ -5,6 +5,9 @@ use super::{Intervention, NodeId, Tick, TimerId};
 /// The number of places before the one that is kept for the wait and the outcome.
 const LEADING_PLACES: usize = 3;
 
+/// Marks the request of an episode that has resumed.
+const EARLIER: &str = "Earlier: ";
+
 /// One part of an [`Episode`]: a phrase of about eight words, without a period.
 ///
 /// ```
@@ -80,6 +83,9 @@ impl Beat {
     /// An episode takes the topic of its first beat. It then skips the beats of other topics, and treats an outcome
     /// without a topic as progress. An episode without a topic, such as that of a fault, accepts every beat, but doesn't
     /// end while its status is a wait.
+    ///
+    /// If the reader's next action interrupts a request's episode, the request's outcome appears in the new episode. If it
+    /// hasn't by the time that episode ends, the request's own episode resumes.
     #[must_use]
     pub fn topic(self, topic: u64) -> Self {
         Self { topic: Some(topic), ..self }
@@ -111,6 +117,8 @@ pub struct Episode {
     pub(crate) wait: Option<Beat>,
     /// The latest beat that found no room.
     pub(super) overflow: Option<Beat>,
+    /// The episode of the latest request whose outcome the reader has yet to see, because another action followed it.
+    pub(super) interrupted: Option<Box<Self>>,
     /// The highest significance so far, and the latest step that had it.
     peak: (u8, usize),
     /// The latest step that added a beat.
@@ -131,6 +139,7 @@ impl Episode {
             beats: Vec::new(),
             wait: None,
             overflow: None,
+            interrupted: None,
             peak: (0, start),
             latest_beat: start,
             latest_status: start,
@@ -164,6 +173,38 @@ impl Episode {
         self.beats.last().is_some_and(|beat| beat.kind != BeatKind::Outcome)
     }
 
+    pub(super) fn has_text(&self, text: &str) -> bool {
+        self.beats.iter().any(|beat| beat.text == text)
+    }
+
+    /// The episode to resume later if an action replaces this one at time `now`, in microseconds.
+    pub(super) fn unfinished(&self, now: u64) -> Option<Box<Self>> {
+        let is_request = matches!(self.action, Some(Intervention::Request(..))) && self.topic().is_some();
+        let is_told = !self.is_open() && self.shown_from <= now;
+        if !is_request || is_told {
+            return self.interrupted.clone();
+        }
+
+        // The progress will be out of date, so only the request and its outcome are kept.
+        let mut request = self.beats[0].clone();
+        request.text = format!("{EARLIER}{}", request.text.strip_prefix(EARLIER).unwrap_or(&request.text));
+        let mut episode = Self::new(self.start, self.action, now);
+        episode.beats.push(request);
+        episode.beats.extend(self.beats.last().filter(|_| !self.is_open()).cloned());
+        Some(Box::new(episode))
+    }
+
+    /// Ends the interrupted episode if `beat` is its outcome, and returns whether it is.
+    pub(super) fn end_interrupted(&mut self, beat: &Beat, step: usize) -> bool {
+        let Some(earlier) = &mut self.interrupted else { return false };
+        let is_its_outcome =
+            earlier.is_open() && beat.kind == BeatKind::Outcome && beat.topic == earlier.topic();
+        if is_its_outcome {
+            earlier.add(beat.clone(), step);
+        }
+        is_its_outcome
+    }
+
     /// Gives a beat of `step` the next place, unless it repeats an earlier beat or there is no room.
     pub(super) fn add(&mut self, beat: Beat, step: usize) {
         self.peak = self.peak.max((beat.significance, step));
@@ -171,12 +212,13 @@ impl Episode {
             self.beats.pop_if(|last| last.text == beat.text);
             self.wait = None;
             self.latest_status = step;
-        } else if self.beats.iter().any(|earlier| earlier.text == beat.text) {
+        } else if self.has_text(&beat.text) {
             return;
         } else if self.beats.len() == LEADING_PLACES {
             self.overflow = Some(beat);
             return;
         }
+        self.interrupted.take_if(|earlier| earlier.has_text(&beat.text));
         self.beats.push(beat);
         self.latest_beat = step;
     }

@@ -9,6 +9,7 @@ use crate::payment::{self, Payment};
 use crate::relay::{NO_FLAW, SINGLE_REQUEST, figure};
 
 const STORED: &str = "C1 asks › S1 stores it for C1 › C1 gets OK";
+const BOTH_STORED: &str = "C1 asks › S1 stores it for C1 › C2 gets OK › C1 gets OK";
 
 fn played(demo: &'static dyn Figure, actions: &str) -> Player {
     let mut trial = Trial::new(demo, "", 0).unwrap();
@@ -34,8 +35,8 @@ fn a_request_counts_down_until_its_outcome() {
 }
 
 #[test]
-fn a_request_skips_the_beats_of_an_earlier_one() {
-    assert_eq!(after("request:66:store,play:500,request:65:store,play:2500"), STORED);
+fn a_request_tells_only_the_outcome_of_the_one_that_it_interrupts() {
+    assert_eq!(after("request:66:store,play:500,request:65:store,play:2500"), BOTH_STORED);
 }
 
 #[test]
@@ -56,7 +57,7 @@ fn a_notable_event_waits_until_the_outcome_has_been_read() {
 
 #[test]
 fn the_step_button_plays_to_the_next_beat() {
-    assert_eq!(after("request:66:store,request:65:store,next-beat,next-beat"), STORED);
+    assert_eq!(after("request:66:store,request:65:store,next-beat,next-beat,next-beat"), BOTH_STORED);
     assert_eq!(after("request:65:store,next-beat,next-beat,next-beat"), "The value expires");
 }
 

@@ -60,13 +60,16 @@ where
             None => latest.cloned().unwrap_or_else(|| Episode::new(step, None, now)),
         };
         for beat in beats {
+            let ends_interrupted = episode.end_interrupted(&beat, step);
             if episode.is_open() {
-                self.continue_episode(&mut episode, beat);
+                self.continue_episode(&mut episode, beat, ends_interrupted);
             } else if beat.is_notable {
                 self.save_episode(&mut episode);
                 // An episode that has ended before its turn gives way to the newer one.
                 let turn = if episode.shown_from > now { episode.shown_from } else { episode.read_by };
+                let interrupted = episode.interrupted.take();
                 episode = Episode::new(step, None, turn.max(now));
+                episode.interrupted = interrupted;
                 episode.add(beat, step);
             }
         }
@@ -74,6 +77,24 @@ where
             let status = self.status(&episode).unwrap_or_else(|| self.generic_status(&episode));
             episode.set_status(status, step);
         }
+
+        let is_over = !episode.is_open();
+        let interrupted = episode.interrupted.take_if(|_| is_over);
+        self.save_episode(&mut episode);
+        if let Some(earlier) = interrupted {
+            self.resume_episode(*earlier, &episode);
+        }
+    }
+
+    /// Shows an interrupted episode again after the one that has `ended`, unless it has nothing to add.
+    fn resume_episode(&mut self, mut episode: Episode, ended: &Episode) {
+        if episode.is_open() {
+            let Some(status) = self.status(&episode).filter(|it| !ended.has_text(&it.text)) else { return };
+            episode.set_status(status, self.position);
+        }
+        episode.shown_from = ended.read_by;
+        episode.latest_beat = self.position;
+        episode.latest_status = self.position;
         self.save_episode(&mut episode);
     }
 
@@ -137,7 +158,7 @@ where
         use Intervention::{Deliver, Hurry, Mend, Request, TakeOver};
         let (step, now) = (self.position, self.now().0 * 1_000);
         // An online switch restores the links and then fires the timers, which is one action to the reader.
-        let reconnection = self.episodes.last().map(|(_, episode)| episode).filter(|episode| {
+        let reconnection = self.episode(now).filter(|episode| {
             matches!((episode.action(), action), (Some(Mend(..)), Hurry(..))) && episode.shown_from == now
         });
         let mut episode = Episode::new(step, Some(action), now);
@@ -147,7 +168,7 @@ where
                 episode.beats.pop_if(|last| last.kind == BeatKind::Outcome);
                 episode.read_by = 0;
             }
-            (_, TakeOver) => {}
+            (_, TakeOver) => return episode,
             (_, Request(..) | Hurry(..) | Deliver(_)) if !beats.is_empty() => {
                 episode.add(beats.remove(0), step)
             }
@@ -156,15 +177,19 @@ where
                 episode.add(Beat::new(self.cluster().in_words(text)), step);
             }
         }
+
+        // A request with the same topic takes the place of the earlier one.
+        let unfinished = self.episodes.last().and_then(|(_, latest)| latest.unfinished(now));
+        episode.interrupted = unfinished.filter(|earlier| earlier.topic() != episode.topic());
         episode
     }
 
     /// Adds a beat to an open episode, by the rules of [`Beat::topic`].
-    fn continue_episode(&self, episode: &mut Episode, mut beat: Beat) {
+    fn continue_episode(&self, episode: &mut Episode, mut beat: Beat, ends_interrupted: bool) {
         let is_outcome = beat.kind == BeatKind::Outcome;
         let ends_episode = match (episode.topic(), beat.topic) {
-            (Some(ours), Some(theirs)) if ours != theirs => return,
-            (Some(_), theirs) => is_outcome && theirs.is_some(),
+            (Some(ours), Some(theirs)) if ours != theirs && !ends_interrupted => return,
+            (Some(ours), theirs) => is_outcome && theirs == Some(ours),
             (None, _) => is_outcome && self.status(episode).is_none_or(|it| it.kind == BeatKind::Outcome),
         };
         if !ends_episode {
