@@ -21,6 +21,11 @@ pub(super) fn beat(step: &Step<'_, Node>) -> Option<Beat> {
         (Node::Till(rules, _), Some(Message::Write(token, _))) => {
             Beat::new(format!("{id} sends its write{}", rules.with_token(token))).notable()
         }
+        (Node::Till(rules, client), None)
+            if rules.looks && step.is_timeout && matches!(client.phase, Phase::Adds(_)) =>
+        {
+            Beat::new(format!("{id} checks its lease: still valid")).notable()
+        }
         (Node::Till(_, client), Some(Message::Acquire(_))) => Beat::new(match client.phase {
             Phase::Rests if !step.is_timeout => format!("{id} requests the lock to save an order"),
             Phase::Adds(_) => format!("{id} finds its lease expired, and starts over"),

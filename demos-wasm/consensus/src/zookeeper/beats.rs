@@ -1,7 +1,7 @@
 //! The beats of free play. An episode ends when the first client in the queue holds the lock.
 
 use super::ZooKeeper;
-use super::node::{Message, Node, Phase, QUEUE, SERVER, znode};
+use super::node::{Message, Node, Phase, QUEUE, SERVER, Till, znode};
 use crate::beats::{Step, is_active, obstacle};
 use demos_engine::figure::Moment;
 use demos_engine::prelude::Beat;
@@ -21,12 +21,20 @@ pub(super) fn beat(step: &Step<'_, Node>) -> Option<Beat> {
         (Phase::Holds, Phase::Looks) => {
             Beat::new(format!("{id} loses contact, and stops using the lock")).notable()
         }
+        (Phase::Joins, Phase::Looks) if is_newcomer(step.before.till()?) => {
+            Beat::new(format!("{id} joins the end of the queue, as {}", znode(&step.after.till()?.place)))
+        }
         (Phase::Waits(_), Phase::Looks) => Beat::new(format!("{id}’s watch wakes it")),
         _ if step.received.is_some() && step.sent == Some(&Message::Connect) => {
             Beat::new(format!("{id} finds its session expired, and starts over"))
         }
         _ => return None,
     })
+}
+
+/// Whether a client is joining the queue for the first time in its session.
+fn is_newcomer(client: &Till) -> bool {
+    client.phase == Phase::Joins && client.asked == 1
 }
 
 pub(super) fn status(moment: &Moment<'_, ZooKeeper>) -> Option<Beat> {
@@ -61,6 +69,9 @@ pub(super) fn status(moment: &Moment<'_, ZooKeeper>) -> Option<Beat> {
         .find(|it| it.1.is_disconnected || it.1.session.is_none_or(|it| !server.clients.contains_key(&it)))
     {
         return Some(Beat::waiting(format!("Waiting for {id} to reconnect")));
+    }
+    if let Some((id, _)) = clients().find(|it| is_newcomer(it.1)) {
+        return Some(Beat::waiting(format!("Waiting for {id} to join the queue")));
     }
     let queue = server.tree.children(QUEUE);
     let Some(first) = queue.first() else {

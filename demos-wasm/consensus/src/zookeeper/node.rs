@@ -289,7 +289,7 @@ pub struct Till {
     /// as a new connection would.
     pub(super) latest: Option<Session>,
     /// The number of znodes that the client has requested in this session.
-    asked: u32,
+    pub(super) asked: u32,
     /// Whether the server has been silent for [`READ_TIMEOUT`].
     pub(super) is_disconnected: bool,
 }

@@ -74,7 +74,7 @@ pub(super) fn beats(
         }
         (Member::Server(before), Member::Server(after)) => {
             let mut beats = Vec::from_iter(request(&step, before, after, change));
-            commits(before, after, change, &mut beats);
+            commits(step.from, before, after, ghost, change, &mut beats);
             beats.extend(election(world, &step, before, after));
             beats.extend(repair(&step, before, after, ghost));
             beats
@@ -171,23 +171,36 @@ fn request(
     }))
 }
 
-/// Adds a beat for each entry that a leader has committed, latest first.
-fn commits(before: &Server, after: &Server, change: &Change<Member>, beats: &mut Vec<Beat>) {
+/// Adds a beat for each entry that a leader has committed on hearing from `from`, latest first.
+fn commits(
+    from: NodeId,
+    before: &Server,
+    after: &Server,
+    ghost: &GhostState,
+    change: &Change<Member>,
+    beats: &mut Vec<Beat>,
+) {
     let electors = before.configuration.electors();
     let is_leader = before.is_leader() && before.term() == after.term();
 
     for index in (before.commit_index.0 + 1..=after.commit_index.0).rev().map(LogIndex).filter(|_| is_leader)
     {
         let Some(entry) = before.log().get(index).filter(|it| it.payload != Payload::NoOp) else { continue };
+        // A new leader's commit index may lag behind what its predecessor committed.
+        let first_commit = ghost.committed().get(index.previous().0 as usize);
+        if first_commit.is_some_and(|it| it.entry == *entry && it.term < after.term()) {
+            continue;
+        }
+
         let topic = Topic::of(index, entry);
         let name = name(before, index, entry);
         let known = confirmed_by(before, |it| it.match_index >= index);
-        let copies = change.envelope.as_ref().map_or(known, |it| known.with(it.from)).and(electors).count();
+        let copies = known.with(from).and(electors).count();
 
         beats.push(topic.beat(if before.configuration.is_joint() {
-            format!("Both majorities store {name}, so it commits")
+            format!("Both majorities acknowledge {name}, so it commits")
         } else {
-            format!("{copies} of {} store {name}, so it commits", electors.count())
+            format!("{from}’s acknowledgment makes {copies} of {}, so {name} commits", electors.count())
         }));
         if change.replies.contains(&Reply::Done { index, outcome: Outcome::Done }) {
             beats.push(

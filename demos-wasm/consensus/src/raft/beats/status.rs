@@ -49,13 +49,27 @@ impl<'a> Cluster<'a> {
     }
 
     fn commit_wait(&self, leader: &Server, index: LogIndex) -> Beat {
+        let id = leader.id;
+        let copies = self.copies(leader, index);
+        if leader.log().last_term() < leader.term() {
+            return Beat::waiting(format!("{copies}, but can’t commit until {id} writes in its own term"));
+        }
+
         let need = match leader.configuration.decides(self.holders(leader, index)) {
-            true if leader.log().term_at(index) < Some(leader.term()) => "an entry of its own term",
             true => "acknowledgments",
             false if leader.configuration.is_joint() => "both majorities",
             false => "a majority",
         };
-        Beat::waiting(format!("{}; {} needs {need}", self.copies(leader, index), leader.id))
+        Beat::waiting(match self.awaited_voter(leader, index) {
+            Some(voter) => format!("{copies}; {id} waits for {voter}"),
+            None => format!("{copies}; {id} needs {need}"),
+        })
+    }
+
+    /// The only voter whose acknowledgment can still commit the entry at `index`, if there is just one.
+    fn awaited_voter(&self, leader: &Server, index: LogIndex) -> Option<NodeId> {
+        let missing = self.reach(leader).except(confirmed_by(leader, |it| it.match_index >= index));
+        missing.iter().next().filter(|_| missing.count() == 1 && self.is_healthy_leader(leader))
     }
 
     /// What a client's pending request is waiting for. If the server can't answer it, that is the client's timeout.
