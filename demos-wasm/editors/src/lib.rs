@@ -19,3 +19,6 @@ pub static DEMOS: &[&dyn Editor] =
 #[cfg(test)]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
+#[cfg(test)]
+mod tests;

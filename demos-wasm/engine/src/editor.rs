@@ -93,7 +93,7 @@ pub struct Opening {
     pub about: &'static str,
     /// The conclusion that the reader should reach.
     pub answer: &'static str,
-    /// A suggestion for what to try next.
+    /// A suggestion for what to try next. It asks for one thing, which the reader can do with the Lab closed.
     pub now_try: &'static str,
     /// Option values that replace the editor's defaults. Options set in the page's `demo` code block take precedence.
     pub options: &'static [(&'static str, i64)],
@@ -167,7 +167,7 @@ pub trait Document {
     /// that drawing has been replaced.
     fn is_opening(&self) -> bool;
     /// Evaluates the reader's answer to the initial question against the current drawing. `answer` is an index into the
-    /// question's choices.
+    /// question's choices. The player keeps the first verdict, and shows later explanations as the outcome of an edit.
     fn judge(&self, answer: usize) -> Judgement;
     /// Whether the question is about an edit that the reader hasn't made yet. The answer is judged after that edit.
     fn awaits_change(&self) -> bool {

@@ -55,6 +55,9 @@ pub(super) enum Task {
     },
 }
 
+/// The index of the hybrid clock in [`ClockDocument::shows`].
+const HYBRID: usize = 3;
+
 /// The ID of the example about a shared photo.
 pub(super) const PHOTO: &str = "order";
 /// The caption of each event in the photo example, indexed by event ID.
@@ -81,7 +84,7 @@ pub(super) const EXAMPLES: &[Example] = &[
             compared: &[(EventId(0), EventId(7)), (EventId(2), EventId(7)), (EventId(6), EventId(7))],
             judge: influence,
             lesson: "An event can influence h if a path of lines and arrows leads from it to h. Events a, b, d, e, f and g have such a path. Event c doesn’t, even though it occurred before h in real time.",
-            now_try: "Draw one message so that c can influence h too.",
+            now_try: "Drag from event c to another line to send a message, so that c can influence h too.",
         },
     },
     Example {
@@ -98,7 +101,7 @@ pub(super) const EXAMPLES: &[Example] = &[
             judge: happened_before,
             lesson: "No. There is no path between events a and d, so they are concurrent. A Lamport clock orders every \
                      cause before its effect, but it also orders unrelated events.",
-            now_try: "Without moving any events, draw one message so that event a happens before d.",
+            now_try: "Drag from event a to another line to send a message, so that a happens before d.",
         },
     },
     Example {
@@ -115,7 +118,7 @@ pub(super) const EXAMPLES: &[Example] = &[
             judge: seems_early,
             lesson: "According to the physical timestamps, events b and c precede event a, which caused them both. A hybrid logical clock takes the \
                      maximum of the local and received times, so an effect is never stamped earlier than its cause.",
-            now_try: "Switch to the hybrid clock. Which timestamps differ from the local time?",
+            now_try: "Switch from “Physical clock” to “Hybrid clock”. Does event b still appear to precede its cause?",
         },
     },
     Example {
@@ -133,7 +136,7 @@ pub(super) const EXAMPLES: &[Example] = &[
             judge: was_possible,
             lesson: "No. The cut includes event c, which receives a message, but not event b, which sends that message. The message from d is not a \
                      problem, because it is simply in flight.",
-            now_try: "Make the cut consistent by dragging it along just one process’s line. For which processes does that work?",
+            now_try: "Make the cut consistent by dragging it along just one process’s line.",
         },
     },
     Example {
@@ -152,7 +155,7 @@ pub(super) const EXAMPLES: &[Example] = &[
             lesson: "The vector clocks say that c and d are concurrent, and a Lamport clock even gives d the smaller timestamp. Logical \
                      clocks can’t see communication outside the system (Lamport 1978). Closely synchronized physical clocks would \
                      order the events correctly.",
-            now_try: "Draw the phone call as a message, so that the clocks can track it.",
+            now_try: "Drag from event c to event d to draw the call as a message. What do the clocks say now?",
         },
     },
     Example {
@@ -169,7 +172,7 @@ pub(super) const EXAMPLES: &[Example] = &[
             judge: always_larger,
             lesson: "No. If you add two events to Ann’s line and then a later one to Ben’s, the last event gets timestamp 1, because Ben has \
                      received no messages.",
-            now_try: "Select a spot on a line to add an event. Drag from one line to another to send a message.",
+            now_try: "Select a spot on Ann’s line and a later one on Ben’s. Does the later event get a larger timestamp?",
         },
     },
     Example {
@@ -260,11 +263,15 @@ fn local_times(drawing: &ClockDocument, Message { send, receive }: Message) -> (
         drawing.diagram().place(event).map(|place| drawing.name(place.process)).unwrap_or_default()
     };
     let (sent, arrived) = (clock(send), clock(receive));
-    let told = format!(
+    let mut told = format!(
         "{}’s clock showed {sent} ms when event {send} sent a message, and {}’s clock showed {arrived} ms when event {receive} received it.",
         name(send),
         name(receive)
     );
+    if drawing.shows[HYBRID] {
+        let [cause, effect] = [send, receive].map(|event| drawing.label(HYBRID, event));
+        told.push_str(&format!(" The hybrid clock keeps them in order: {cause}, then {effect}."));
+    }
     (sent, arrived, told)
 }
 

@@ -22,7 +22,7 @@ use super::text;
 pub use demo::Clocks;
 use demos_engine::editor::{Document as _, Reply};
 use demos_engine::figure::{OptionKind, OptionSpec, Values};
-use demos_engine::lesson::{Judgement, MissionStatus};
+use demos_engine::lesson::MissionStatus;
 pub(super) use logs::Log;
 pub(super) use pointer::Drag;
 
@@ -56,8 +56,6 @@ pub(super) struct ClockDocument {
     is_revealed: bool,
     /// The index of the reader's answer to the example's question.
     answer: Option<usize>,
-    /// The verdict on the reader's answer at the time it was given. Later edits don't change the verdict.
-    verdict: Option<Judgement>,
     document: Document,
     /// The earlier drawings that logs and random diagrams replaced, with the most recent last.
     before: Vec<(Document, Option<Log>)>,
@@ -112,7 +110,6 @@ impl ClockDocument {
             example,
             is_revealed: false,
             answer: None,
-            verdict: None,
             stamps: Stamps::of(&diagram),
             document: Document::new(diagram),
             before: Vec::new(),

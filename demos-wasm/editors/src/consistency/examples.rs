@@ -82,7 +82,7 @@ pub(super) const EXAMPLES: &[Example] = &[
         task: Task::Drag {
             question: "Suppose the stock service reads after the other operations finish and still gets nil. Select the models that this would violate, and then drag the stock service’s read to the right.",
             lesson: "Only linearizability depends on real time. The other models allow a client to lag behind indefinitely.",
-            now_try: "To violate the other two models, give the cart service a second read that returns nil.",
+            now_try: "Select the end of the cart’s line to add a read, then select that read and make it return nil.",
         },
     },
     Example {

@@ -52,7 +52,7 @@ pub(super) const EXAMPLES: &[Example] = &[
             question: "A page makes 100 calls in parallel and waits for all of them. Each call has a 1% chance of being slow. \
                        What percentage of page loads are slow?",
             lesson: "About 63% of page loads are slow. A page is fast only if all of its calls are fast, and for independent calls, that probability is 0.99¹⁰⁰ = 37%. A delay that is rare for one server is common for a page that calls 100 servers.",
-            now_try: "Set the hedging delay to 30 ms, so that the page repeats any slower request on a second server. Then open the Lab and make the servers slow down together.",
+            now_try: "Set “Hedging delay” to about 30 ms, to resend slow calls to a second server. How many pages are slow now?",
         },
     },
     Example {

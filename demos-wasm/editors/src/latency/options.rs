@@ -26,9 +26,6 @@ demos_engine::options! {
 }
 
 pub(super) const OPTIONS: &[OptionSpec] = Options::SPECS;
-/// The options whose controls are always shown. The other controls appear in the Lab panel, unless a mission needs
-/// them.
-pub(super) const ASKING: [&str; 2] = [Options::in_turn.name, Options::hedge.name];
 
 const fn flag(name: &'static str, summary: &'static str) -> OptionSpec {
     OptionSpec { name, kind: OptionKind::Flag { default: false }, unit: "", summary }
@@ -86,8 +83,8 @@ fn label(option: &str, value: i64) -> String {
         _ if option == Options::calls.name => format!("Calls per page: {value}"),
         _ if option == Options::place.name => "Server location".to_owned(),
         _ if option == Options::in_turn.name => "Sequential calls".to_owned(),
-        _ if option == Options::hedge.name && value == 0 => "Hedged requests: off".to_owned(),
-        _ if option == Options::hedge.name => format!("Hedge after {value} ms"),
+        _ if option == Options::hedge.name && value == 0 => "Hedging delay: off".to_owned(),
+        _ if option == Options::hedge.name => format!("Hedging delay: {value} ms"),
         _ if option == Options::slow.name => format!("Slow requests: {value}%"),
         _ if option == Options::together.name => "Servers slow down together".to_owned(),
         _ => format!("Server utilization: {value}%"),

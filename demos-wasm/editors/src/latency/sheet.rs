@@ -1,7 +1,7 @@
 //! The latency editor's commands and descriptions.
 
 use super::examples::{EXAMPLES, Example, Task};
-use super::options::{self, OPTIONS};
+use super::options::{self, OPTIONS, Options};
 use super::page::{Call, Loaded, PAGES, Page, percentile, slow};
 use demos_engine::editor::{self, Document as _, Editor, Key, Layout, Opening, Reply};
 use demos_engine::figure::{Info, OptionSpec, ScenarioInfo, Values};
@@ -86,13 +86,10 @@ struct State {
     is_another: bool,
 }
 
-/// The reader's answer to the question and the actual result at that time. Later changes to the options affect neither.
+/// The reader's answer to the question, and the options that it applies to.
 struct Prediction {
     answer: usize,
     values: Values,
-    /// The share of slow pages, in parts per million.
-    share: u64,
-    reason: String,
 }
 
 /// The state of the latency demo while it is open.
@@ -251,8 +248,10 @@ impl LatencyDocument {
 
     /// Returns whether an option's control appears beside the drawing rather than in the Lab panel.
     fn is_main_option(&self, option: &str) -> bool {
-        options::ASKING.contains(&option)
-            || matches!(self.example.task, Task::Achieve { solution, .. } if solution.sets(option))
+        match self.example.task {
+            Task::Answer { .. } => [Options::calls.name, Options::hedge.name].contains(&option),
+            Task::Achieve { solution, .. } => solution.sets(option),
+        }
     }
 
     /// Describes the share of slow pages and explains its cause.
@@ -354,15 +353,11 @@ impl editor::Document for LatencyDocument {
     }
 
     fn judge(&self, answer: usize) -> Judgement {
-        let (share, because) = match &self.bet {
-            None => (slow(&self.pages), self.reason()),
-            Some(bet) if self.answer().is_some() => (bet.share, bet.reason.clone()),
-            Some(bet) => (bet.share, format!("When you answered, {}", bet.reason)),
-        };
+        let share = slow(&self.pages);
         let is_near = (answer as u64 * 10_000).abs_diff(share) <= TOLERANCE;
         let nearest = usize::try_from((share + 5_000) / 10_000).unwrap_or(0);
         let right = Some(Choice::Answer(if is_near { answer } else { nearest }));
-        Judgement { right, because }
+        Judgement { right, because: self.reason() }
     }
 
     fn reveal(&mut self) {
@@ -370,8 +365,7 @@ impl editor::Document for LatencyDocument {
     }
 
     fn play(&mut self, answer: Option<usize>) {
-        let (share, reason) = (slow(&self.pages), self.reason());
-        self.bet = answer.map(|answer| Prediction { answer, values: self.now.values.clone(), share, reason });
+        self.bet = answer.map(|answer| Prediction { answer, values: self.now.values.clone() });
         self.fall = Some(0);
     }
 

@@ -231,7 +231,7 @@ fn a_verdict_stays_whatever_is_set_afterwards() {
         for setting in ["set:hedge 30", "set:together true", "set:slow 0"] {
             act(&mut *demo, setting);
             let text = part(&*demo, "story");
-            assert!(text.contains(&format!("<strong>{verdict}</strong> When you answered, 6")), "{text}");
+            assert!(text.contains(&format!("<strong>{verdict}</strong> Before: 6")), "{text}");
             // The estimate is hidden after the options change, because it was made for the original options.
             assert!(!part(&*demo, "drawing").contains("your estimate: "), "{setting}");
         }

@@ -15,6 +15,16 @@ use crate::view::Html;
 /// The time for which each step of a mission's solution is shown, in microseconds.
 const STEP: u64 = 1_500_000;
 
+/// The outcome of the question when it was answered or skipped. Later edits don't change it.
+struct Outcome {
+    /// Whether the reader's answer was correct, or `None` if there was no answer or no correct one.
+    is_right: Option<bool>,
+    /// The index of the correct answer, or of the reader's if none was correct.
+    answer: usize,
+    /// The explanation of `answer`. An edit has changed the outcome if it has changed this text.
+    because: String,
+}
+
 /// The player for an editor on a page.
 pub(super) struct EditorPlayer {
     sheet: &'static dyn Editor,
@@ -23,8 +33,9 @@ pub(super) struct EditorPlayer {
     settings: Settings,
     pub(super) opening: Opening,
     pub(super) paper: Box<dyn Document>,
-    /// The index of the reader's answer, and whether the answer was correct when it was given.
-    choice: Option<(usize, bool)>,
+    /// The index of the reader's answer.
+    choice: Option<usize>,
+    outcome: Option<Outcome>,
     /// Whether the reader skipped the question.
     is_skipped: bool,
     /// The steps of the solution that remain to be shown; see [`Opening::mission`].
@@ -55,6 +66,7 @@ impl EditorPlayer {
             settings,
             opening,
             choice: None,
+            outcome: None,
             is_skipped: false,
             to_show: "",
             shown: (0, 0),
@@ -100,7 +112,9 @@ impl EditorPlayer {
         }
         (self.paper, self.opening, self.settings) = (paper, opening, settings);
         (self.choice, self.is_skipped, self.page.notice) = (None, false, self.paper.describe());
+        self.outcome = None;
         self.reveal_if_no_question();
+        self.record_outcome();
         true
     }
 
@@ -133,14 +147,12 @@ impl EditorPlayer {
             Some(Command::Select(Select::Answer(answer))) => self.choose(answer),
             Some(Command::Transport(Transport::PlayOrPause)) if self.choices().is_some() => {
                 (self.choice, self.is_skipped) = (None, true);
+                self.outcome = None;
                 self.paper.reveal();
                 self.paper.play(None);
             }
             Some(Command::Toggle(Toggle::Lab)) => self.panels.lab ^= true,
-            // The help is part of the Lab, so open the Lab too.
-            Some(Command::Toggle(Toggle::Help)) => {
-                (self.panels.help, self.panels.lab) = (!self.panels.help || !self.panels.lab, true);
-            }
+            Some(Command::Toggle(Toggle::Help)) => self.panels.help ^= true,
             _ => {
                 let mut words = text.split(':');
                 let reply = self.paper.command([(); 3].map(|()| words.next().unwrap_or_default()), value);
@@ -162,8 +174,35 @@ impl EditorPlayer {
             self.paper.reveal();
             self.paper.play(answer);
         }
-        self.choice =
-            answer.map(|place| (place, self.paper.judge(place).right == Some(Choice::Answer(place))));
+        self.choice = answer;
+        self.outcome = None;
+    }
+
+    /// The verdict on the reader's answer, if there is one.
+    fn is_right(&self) -> Option<bool> {
+        self.outcome.as_ref()?.is_right
+    }
+
+    /// Records the outcome as soon as the question can be judged.
+    fn record_outcome(&mut self) {
+        if self.paper.awaits_change() {
+            // Undoing the edit that the question is about gives a wrong answer another chance.
+            self.outcome.take_if(|outcome| outcome.is_right != Some(true));
+            return;
+        }
+
+        // A multiple-selection question is closed by the edit, with or without an answer.
+        let is_closed =
+            self.choice.is_some() || self.is_skipped || matches!(self.choices(), Some(Choices::Marks(_)));
+        if self.outcome.is_some() || !is_closed || !self.paper.is_opening() {
+            return;
+        }
+
+        let chosen = self.choice.unwrap_or(0);
+        let right = self.paper.judge(chosen).right;
+        let answer = if let Some(Choice::Answer(answer)) = right { answer } else { chosen };
+        let is_right = self.choice.and(right).map(|right| right == Choice::Answer(chosen));
+        self.outcome = Some(Outcome { is_right, answer, because: self.paper.judge(answer).because });
     }
 
     /// Restarts the mission and plays its solution step by step, or explains why the mission is impossible.
@@ -224,7 +263,7 @@ impl EditorPlayer {
             return put!(html, "<p class=\"hint\">{}</p>", mission.task);
         }
         put!(html, "<p class=\"kicker\">");
-        match self.choice.and_then(|(place, _)| self.answer(place)) {
+        match self.choice.and_then(|place| self.answer(place)) {
             Some(answer) => put!(html, "Your prediction: {}", answer),
             None => put!(html, "Predict"),
         }
@@ -242,14 +281,12 @@ impl EditorPlayer {
         if !self.paper.is_opening() {
             return;
         }
-        match (self.choices(), self.choice.map(|(place, _)| place)) {
+        match (self.choices(), self.choice) {
             (Some(marks @ Choices::Marks(_)), chosen) if self.paper.awaits_change() => {
                 lesson::answers("Answers", marks, chosen, None, html);
             }
             (Some(Choices::Answers(answers) | Choices::Line(answers)), chosen) => {
-                // Judge the answer against the current drawing, which the reader may have edited since answering.
-                let is_right = chosen.and_then(|it| Some(self.paper.judge(it).right? == Choice::Answer(it)));
-                lesson::answers("Answers", Choices::Answers(answers), chosen, is_right, html);
+                lesson::answers("Answers", Choices::Answers(answers), chosen, self.is_right(), html);
             }
             _ => {}
         }
@@ -270,36 +307,35 @@ impl EditorPlayer {
         }
     }
 
-    /// Renders the verdict on the reader's answer, based on the current drawing, which may have been edited since the
-    /// answer. If the reader skipped the question, renders the conclusion. Returns false if the question is still open
-    /// or its outcome hasn't been shown yet.
+    /// Renders the verdict on the reader's answer, or the conclusion if there is no answer, and then the challenge. After
+    /// an edit, it compares the original outcome with the current one. Returns false if the question is still open or
+    /// its outcome hasn't been shown yet.
     fn verdict(&self, html: &mut Html) -> bool {
+        let Some(outcome) = &self.outcome else { return false };
         if self.paper.is_playing() || self.paper.awaits_change() {
             return false;
         }
-        // For a multiple-selection question, the reader answers before making the edit that the question is about.
-        let is_marks = matches!(self.choices(), Some(Choices::Marks(_)));
-        let now_try = self.opening.now_try;
-        let Some((place, was_right)) = self.choice else {
-            if self.is_skipped || is_marks {
-                put!(html, "<p class=\"answer\">{}</p>", self.opening.answer);
-                lesson::suggestion(now_try, html);
-            }
-            return self.is_skipped || is_marks;
+
+        let now = self.paper.judge(outcome.answer).because;
+        let is_changed = now != outcome.because;
+        let because = match self.choice {
+            _ if is_changed => format!("Before: {}.", first_clause(&outcome.because)),
+            Some(place) => self.paper.judge(place).because,
+            None => self.opening.answer.to_owned(),
         };
-        let judgment = self.paper.judge(place);
-        let is_right = judgment.right == Some(Choice::Answer(place));
-        if judgment.right.is_none() || (is_right != was_right && !is_marks) {
-            let lead = match judgment.right {
-                None => "After your edit, none of the answers is correct.",
-                Some(_) if is_right => "After your edit, your answer is correct.",
-                Some(_) => "After your edit, your answer is no longer correct.",
-            };
-            put!(html, "<p class=\"verdict\"><strong>{}</strong> {}</p>", lead, judgment.because);
-            return true;
+        match outcome.is_right {
+            Some(is_right) => lesson::judgment(is_right, &because, html),
+            None if self.choice.is_some() && !is_changed => {
+                let lead = "After your edit, none of the answers is correct.";
+                put!(html, "<p class=\"verdict\"><strong>{}</strong> {}</p>", lead, because);
+            }
+            None => put!(html, "<p class=\"answer\">{}</p>", because),
         }
-        lesson::judgment(is_right, &judgment.because, html);
-        lesson::suggestion(now_try, html);
+
+        if is_changed {
+            put!(html, "<p class=\"note\"><strong>Now:</strong> {}</p>", now);
+        }
+        lesson::suggestion(self.opening.now_try, html);
         true
     }
 
@@ -349,6 +385,12 @@ impl EditorPlayer {
     }
 }
 
+/// Returns an explanation up to its first colon or the end of its first sentence, without that punctuation.
+fn first_clause(text: &str) -> &str {
+    let end = text.as_bytes().windows(2).position(|pair| matches!(pair, b". " | b": "));
+    end.map_or(text.trim_end_matches('.'), |end| &text[..end])
+}
+
 impl Widget for EditorPlayer {
     fn part(&self, place: usize) -> Option<Part> {
         let layout = self.sheet.layout();
@@ -375,7 +417,12 @@ impl Widget for EditorPlayer {
             "ask" => self.ask(html),
             "story" => self.story(html),
             // A live region that announces the latest status message to screen readers.
-            "said" => put!(html, "<p class=\"demo-now\" aria-live=\"polite\">{}</p>", self.page.notice),
+            "said" => {
+                put!(html, "<p class=\"demo-now\" aria-live=\"polite\">{}</p>", self.page.notice);
+                if self.panels.help && !self.panels.lab {
+                    self.keys(html);
+                }
+            }
             "bar" => self.bar(html),
             "head" => self.head(html),
             "share" => {
@@ -393,6 +440,7 @@ impl Widget for EditorPlayer {
             self.to_show = "";
         }
         let request = self.execute(command, value);
+        self.record_outcome();
         // Watching the solution doesn't complete the mission.
         let is_done = matches!(self.standing(), Some(MissionStatus::Done { .. }));
         self.is_shown &= is_done;

@@ -125,19 +125,7 @@ impl editor::Document for ClockDocument {
         let Task::Answer { judge, .. } = self.example.task else {
             return Judgement { right: None, because: String::new() };
         };
-        let current = judge(self, answer);
-        // Keep the original verdict. The examples invite edits that change the outcome, and an edit must not make a
-        // right answer wrong.
-        match self.verdict.as_ref().filter(|_| self.answer == Some(answer)) {
-            Some(verdict) if verdict.right.is_some() && verdict.right != current.right => Judgement {
-                right: verdict.right,
-                because: format!(
-                    "Since you answered, your edit has changed the outcome. {}",
-                    current.because
-                ),
-            },
-            _ => current,
-        }
+        judge(self, answer)
     }
 
     fn reveal(&mut self) {
@@ -145,8 +133,7 @@ impl editor::Document for ClockDocument {
     }
 
     fn play(&mut self, answer: Option<usize>) {
-        (self.answer, self.verdict) = (answer, None);
-        self.verdict = answer.map(|answer| self.judge(answer));
+        self.answer = answer;
     }
 
     fn standing(&self) -> Option<MissionStatus> {

@@ -226,7 +226,7 @@ fn a_verdict_outlasts_edits_and_its_explanation_follows_them() {
     says(
         &*sheet,
         "story",
-        "<strong>Correct.</strong> Since you answered, your edit has changed the outcome. A path leads from event c to event h: by message to i, along the line to h.",
+        "<strong>Now:</strong> A path leads from event c to event h: by message to i, along the line to h.",
     );
     act(&mut *sheet, &["let-go", "pick:7", "delete"]);
     says(&*sheet, "story", "Event h was deleted.");

@@ -100,11 +100,13 @@ impl HistoryDocument {
     }
 
     /// Computes the correct answer to the question of which of the three strongest models are violated. The explanation
-    /// says why the weakest violated model fails and why the next weaker model holds.
+    /// says why the weakest violated model fails and names the strongest of the three that holds.
     pub(super) fn judge_violated_models(&self) -> Judgement {
         let out = self.fits[..MARKED.len()].iter().filter(|fits| !**fits).count();
-        let around = Model::ALL[out.saturating_sub(1)..=out].iter();
-        let told: Vec<String> = around.map(|model| self.reason(*model)).collect();
+        let mut told = vec![self.reason(Model::ALL[out.saturating_sub(1)])];
+        if (1..MARKED.len()).contains(&out) {
+            told.push(format!("{} still holds.", property(Model::ALL[out])));
+        }
         Judgement::answer((1 << out) - 1, told.join(" "))
     }
 }

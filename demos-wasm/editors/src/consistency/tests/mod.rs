@@ -247,10 +247,7 @@ fn the_map_follows_a_call_while_it_is_dragged() {
     // Drag the read to the left until it overlaps the write, without releasing it.
     sheet.handle("pull:e1", "120 185");
     assert!(part(&*sheet, "models").contains("✓ Linearizable"));
-    assert!(
-        part(&*sheet, "story")
-            .contains("<strong>After your edit, your answer is no longer correct.</strong>")
-    );
+    assert!(part(&*sheet, "story").contains("<strong>Now:</strong> Linearizability holds."));
     sheet.handle("drop:e1", "");
     assert!(part(&*sheet, "models").contains("✗ Not linearizable"), "it was let go nowhere");
     // Dropping a write onto a read makes the read return its value.
