@@ -177,7 +177,7 @@ fn the_question_its_event_and_the_answers_are_initially_visible_together() {
         let server = serve();
         for is_phone in [false, true] {
             if is_phone {
-                browser.become_phone(390, 844).await;
+                browser.become_phone(390, 664).await;
             } else {
                 browser.resize(1_440, 900).await;
             }
@@ -205,9 +205,32 @@ fn the_question_its_event_and_the_answers_are_initially_visible_together() {
 }
 
 #[test]
+fn every_editor_shows_its_picture_challenge_and_controls_together() {
+    in_browser(|browser| async move {
+        let server = serve();
+        for (width, height) in [(390, 664), (360, 640), (844, 340)] {
+            browser.become_phone(width, height).await;
+            for (demo, answer) in [("latency", "play"), ("consistency", "choose:1"), ("clocks", "choose:1")] {
+                browser.open(&format!("{}playground/{demo}/index.html", server.url())).await;
+                browser.until("document.querySelector('figure[data-live=true]')").await;
+                browser.script(&format!("document.querySelector('[data-do=\"{answer}\"]').click()")).await;
+
+                let is_visible = "document.querySelector('.try') &&
+                    [...document.querySelectorAll('.layers, .told, .controls, .strip > .bar')].every((part) => {
+                      const { left, width, top, bottom } = part.getBoundingClientRect();
+                      return [top + 2, bottom - 2].every((y) => part.contains(document.elementFromPoint(left + width / 2, y)));
+                    })";
+                browser.until(is_visible).await;
+            }
+        }
+    });
+}
+
+#[test]
 fn a_wrong_answer_looks_wrong_and_a_mission_counts_when_it_is_done_and_not_only_shown() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
+        browser.resize(1_440, 900).await;
         let clocks = Clocks::at_rest(&browser, &page(&server)).await;
         let looks_like = |answer: u8, part: &str| {
             format!(
@@ -492,7 +515,7 @@ fn nothing_but_the_drawing_scrolls_sideways_and_everything_is_large_enough_to_pr
     in_browser(|browser| async move {
         let server = serve();
         for width in [320, 390] {
-            browser.resize(width, 844).await;
+            browser.resize(width, 664).await;
             let clocks = Clocks::at_rest(&browser, &page(&server)).await;
             browser.open_lab_of(FIGURE).await;
             for command in ["show:0", "show:2", "show:3", "cut", "ask", "help"] {

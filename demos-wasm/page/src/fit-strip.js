@@ -3,6 +3,47 @@
 /// <reference path="patch.d.ts" />
 /* global demoHeaderHeight, demoHideHeader, demoScroll */
 
+/** The height reserved for an editor's picture, challenge and outcome, in pixels, so that an edit needs no further scrolling. */
+const CHALLENGE_HEIGHT = 600;
+
+/**
+ * Scrolls an editor as little as possible to show everything from `first` to the bar. If that doesn't fit, the control that the
+ * reader just used comes first, then the picture, and then the text.
+ * @param {Element & {demoTouched?: Element}} root
+ * @param {Element} first
+ * @param {ScrollBehavior} behavior
+ */
+function fitEditor(root, first, behavior) {
+  const ask = root.querySelector(".ask");
+  const picture = root.querySelector(".layers");
+  const bar = root.querySelector(".strip > .bar");
+  if (!ask || !picture || !(bar instanceof HTMLElement) || root.querySelector(".help dl")) return;
+  /** @param {Element} part */
+  const box = (part) => part.getBoundingClientRect();
+
+  // On a desktop, only an answer scrolls the page, so that the diagram stays still while it is edited.
+  const used = root.querySelector(":focus-visible") ?? root.demoTouched;
+  const isLandscape = getComputedStyle(picture).position === "sticky";
+  if (!isLandscape && getComputedStyle(root).display !== "flex" && !used?.closest(".answers")) return;
+
+  // An answered question may leave the window, but a mission's task stays. Parts with a positive order follow the bar.
+  const isAnswered = root.querySelector("[data-about]") && root.querySelector(".try, .controls");
+  const parts = [picture, ...root.querySelectorAll(".strip > :not(.bar), .story > *")]
+    .filter((part) => part.clientHeight && Number(getComputedStyle(part).order) <= 0);
+  const top = isLandscape ? box(ask)[isAnswered ? "bottom" : "top"] : box(isAnswered ? picture : first).top;
+  const bottom = Math.max(isAnswered ? top + CHALLENGE_HEIGHT : top, ...parts.map((part) => box(part).bottom));
+  const foot = innerHeight - bar.offsetHeight;
+  const isTall = document.documentElement.matches(".demo-tall") || bottom - top > foot - demoHeaderHeight(root);
+  demoHideHeader(isTall);
+
+  const spare = top - (isTall ? 0 : demoHeaderHeight(root));
+  // In landscape, the picture is sticky, so it is whole until the editor's end pushes it out.
+  const slack = isLandscape ? box(root).bottom - box(picture).height : Infinity;
+  const distance = Math.min(Math.max(0, bottom - foot), spare, slack);
+  const staysInView = first !== ask && used?.clientHeight && !bar.contains(used);
+  demoScroll(root, staysInView ? Math.max(distance, Math.min(0, box(used).bottom - foot)) : distance, behavior);
+}
+
 /**
  * On a phone, the narration and the controls are below the picture, and the playback bar stays at the bottom of the window. This
  * scrolls so that everything from `first` down is between the header and the bar, and hides the header if the content wouldn't
@@ -14,6 +55,8 @@
  */
 // eslint-disable-next-line no-unused-vars -- called by patch.js
 function fitStrip(root, first, behavior) {
+  if (root.matches(".sheet:not([data-lab=open])")) return fitEditor(root, first, behavior);
+
   const strip = root.querySelector(":scope > .strip");
   const bar = strip?.querySelector(":scope > .bar");
   if (getComputedStyle(root).display !== "flex" || !strip || !(bar instanceof HTMLElement)) return;

@@ -15,6 +15,8 @@ function demoPlace({ clientX, clientY }, element) {
 function demoPull(event) {
   const { type, target, clientX, clientY, pointerId } = event;
   if (type === "pointerdown") {
+    // `fitEditor` keeps this element in the window.
+    if (event.currentTarget) event.currentTarget.demoTouched = target;
     const grip = event.button ? null : target.closest("[data-pull]");
     const scrolls = event.pointerType === "touch" && grip && getComputedStyle(grip).touchAction !== "none";
     demoPulled = grip && !scrolls ? { grip, what: grip.dataset.pull, x: clientX, y: clientY, far: false } : null;
@@ -49,6 +51,10 @@ function demoSeen(layers) {
 
 // Among things of which Tab reaches one, the focus goes along to the one that it reaches now.
 function demoFollow(host, at) {
+  // The list of shortcuts comes into view when it opens.
+  const help = host.querySelector(".help dl");
+  if (help && help !== host.demoHelp) help.scrollIntoView({ block: "nearest" });
+  host.demoHelp = help;
   const layers = host.closest(".layers");
   // The same listener twice is one.
   layers?.addEventListener("touchmove", demoHold, { passive: false });
