@@ -159,7 +159,9 @@ pub(in crate::player) fn violations(run: &DemoRun, with_evidence: bool, html: &m
 pub(in crate::player) fn violations_so_far(player: &Player, html: &mut Html) {
     let [earlier @ .., latest] = player.run.cluster().violations() else { return };
     let is_stall = latest.invariant == player.run.cluster().text().invariants.len();
-    let start = player.episode().map_or(0, Episode::start);
+    // An episode that has resumed started before the latest action.
+    let acted_at = player.run.logged().1.last().map_or(0, |action| action.step);
+    let start = player.episode().map_or(0, Episode::start).max(acted_at).min(player.run.position());
     if is_stall || player.run.records()[start..player.run.position()].iter().any(|it| it.violation.is_some())
     {
         return violations(&player.run, true, html);
