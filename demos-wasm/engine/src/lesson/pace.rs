@@ -54,7 +54,8 @@ impl Pace {
         Self { flight: milliseconds as u64 * 1_000, ..self }
     }
 
-    /// Lets free play speed up only if the next event would take longer than this to arrive, in milliseconds.
+    /// Lets free play speed up only if the next event would take longer than this to arrive, in milliseconds. An episode
+    /// that would wait for over eight seconds speeds up in any case.
     #[must_use]
     pub const fn with_speedup_after(self, milliseconds: u16) -> Self {
         Self { wait_max: milliseconds as u64 * 1_000, ..self }
