@@ -61,13 +61,14 @@ where
         };
         for beat in beats {
             let ends_interrupted = episode.end_interrupted(&beat, step);
-            if episode.is_open() {
+            let is_news = beat.is_notable && episode.is_resumed() && beat.topic != episode.topic();
+            if episode.is_open() && !is_news {
                 self.continue_episode(&mut episode, beat, ends_interrupted);
             } else if beat.is_notable {
                 self.save_episode(&mut episode);
                 // An episode that has ended before its turn gives way to the newer one.
                 let turn = if episode.shown_from > now { episode.shown_from } else { episode.read_by };
-                let interrupted = episode.interrupted.take();
+                let interrupted = episode.unfinished(now);
                 episode = Episode::new(step, None, turn.max(now));
                 episode.interrupted = interrupted;
                 episode.add(beat, step);
@@ -76,6 +77,17 @@ where
         if episode.is_open() {
             let status = self.status(&episode).unwrap_or_else(|| self.generic_status(&episode));
             episode.set_status(status, step);
+        }
+
+        // A status describes the current state, so an outcome is taken when it occurs, not when the episode resumes.
+        if let Some(earlier) = episode.interrupted.as_deref().filter(|it| it.is_open())
+            && let Some(status) = self.status(earlier)
+        {
+            let topic = earlier.topic();
+            let is_told = episode.has_text(&status.text);
+            if episode.end_interrupted(&Beat { topic, ..status }, step) && is_told {
+                episode.interrupted = None;
+            }
         }
 
         let is_over = !episode.is_open();
