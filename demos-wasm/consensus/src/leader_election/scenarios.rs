@@ -299,7 +299,7 @@ pub(super) const MISSIONS: &[MissionOf<LeaderElection>] = &[
             options: &[Options::algorithm.named("ring")],
             ..scenario("no-leader", "Make every election fail")
         },
-        task: "Keep all servers running but leaderless, until six elections have failed.",
+        task: "Make six elections fail, and end with all servers running but no leader.",
         standing: |now, _, _| {
             let is_up = |&id: &NodeId| now.world.is_up(id);
             let (evidence, tries) =

@@ -24,7 +24,7 @@ pub(super) fn beat(step: &Step<'_, Node>) -> Option<Beat> {
         (Node::Till(rules, client), None)
             if rules.looks && step.is_timeout && matches!(client.phase, Phase::Adds(_)) =>
         {
-            Beat::new(format!("{id} checks its lease: still valid")).notable()
+            Beat::new(format!("{id} checks its lease: valid by its clock")).notable()
         }
         (Node::Till(_, client), Some(Message::Acquire(_))) => Beat::new(match client.phase {
             Phase::Rests if !step.is_timeout => format!("{id} requests the lock to save an order"),

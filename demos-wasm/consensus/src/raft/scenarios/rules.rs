@@ -298,7 +298,7 @@ pub(super) const BROKEN_PROMISE: MissionOf<Raft> = Mission {
         opening: |now| now.cues_given() == 5,
         ..SERVING
     },
-    task: "S1’s lease needs S2 to ignore vote requests, but here S2 stops once it sees a later term. \
+    task: "S1’s lease needs S2 to ignore vote requests, but here S2 votes once it sees a later term. \
            Make a client read a stale value.",
     standing: |now, links, past| {
         match server(now, S3).role {
