@@ -146,17 +146,23 @@ fn question_picture_and_main_button_are_in_the_window_together_at_rest() {
 }
 
 #[test]
-fn on_a_phone_every_module_has_its_first_question_and_the_choices_on_the_first_screen() {
+fn on_a_phone_every_module_opens_on_its_first_scene_and_a_tall_one_also_shows_the_question() {
     in_browser(|browser| async move {
         let server = serve();
-        take(&browser, Screen::Phone).await;
         for page in
             book().files.keys().filter(|name| name.starts_with("module-") && name.ends_with("index.html"))
         {
+            take(&browser, Screen::Phone).await;
             open(&browser, &format!("{}{page}", server.url()), "").await;
             browser
                 .until("document.querySelector('.prose > figure:first-of-type[data-live] .answers')")
                 .await;
+            let share =
+                "const { top, height } = document.querySelector('.picture > svg').getBoundingClientRect();
+                return [(innerHeight - top) / height]";
+            assert!(numbers(&browser, share).await[0] > 0.9, "{page}");
+
+            browser.become_phone(390, 844).await;
             let seen = hidden(
                 "h1, .prose > figure:first-of-type :is(.ask .question, .picture > svg, .answers button)",
             );
