@@ -26,7 +26,7 @@ struct View<'a, 'b> {
 
 pub(super) fn draw(demo: &Cap, moment: &Moment<'_, Cap>) -> Scene {
     let view = View { moment, servers: demo.servers, requests: Request::all(&moment.log) };
-    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(0, 50);
+    let mut drawing = moment.drawing().with_height(420, 440);
     for id in moment.world.servers() {
         drawing.describe(format!("{id} stores €{}", moment.world.node(id).disk.version.price));
     }
@@ -83,7 +83,7 @@ impl View<'_, '_> {
         };
         let servers: Vec<Part> = order.iter().map(|id| self.server(drawing, NodeId(*id))).collect();
         let ring = Part::ring(servers, degrees)
-            .padding(drawing.pick(0, 12), drawing.pick(if self.servers == 3 { 60 } else { 44 }, 44))
+            .padding(drawing.pick(0, 12), drawing.pick(if self.servers == 3 { 60 } else { 44 }, 40))
             .grow(1);
         let [ann_buttons, ben_buttons] = [ANN, BEN].map(|id| {
             let labels = [
@@ -109,14 +109,14 @@ impl View<'_, '_> {
         } else {
             let clients = Part::row(ann.into_iter().chain(ben.into_iter().rev())).gap(0);
             let buttons = Part::row([ann_buttons, Part::space().grow(1), ben_buttons]);
-            Part::column([Part::column([buttons, clients.min_size((0, 112))]).gap(0), ring])
+            Part::column([Part::column([buttons, clients.min_size((0, 100))]).gap(0), ring])
         });
     }
 
     fn server(&self, drawing: &Drawing, id: NodeId) -> Part {
         let (size, scale) = match self.servers {
             5 => (drawing.pick((108, 84), (78, 60)), 115),
-            _ => (drawing.pick((120, 96), (92, 76)), 130),
+            _ => (drawing.pick((120, 96), (92, 66)), 130),
         };
         let price = self.moment.world.node(id).disk.version.price;
         Actor::of(id, Silhouette::Store).size(size).holding(self.price(price).scaled(scale))
