@@ -24,7 +24,7 @@ const UNWANTED: &str = "still running";
 const EXCLAMATION: Icon = Icon::stroked("warning", "M12 4v10M12 20v.01");
 
 pub(super) fn draw(moment: &View<'_>) -> Scene {
-    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(0, 50);
+    let mut drawing = moment.drawing().with_height(420, 440);
     let (controller, api) = (controller(&mut drawing, moment), api_server(&mut drawing, moment));
     let [first, second] = MACHINES.map(|id| worker(&mut drawing, moment, id));
     let (outcome, gap) = (Part::space().named("outcome").min_size((0, 32)), || Part::space().grow(1));
@@ -38,12 +38,17 @@ pub(super) fn draw(moment: &View<'_>) -> Scene {
         let workers = Part::column([first.grow(1), outcome, second.grow(1)]).gap(0);
         Part::row([controller, Part::space().grow(4), api, Part::space().grow(5), workers.padding(8, 0)])
     } else {
+        // The outcome shares the row of the buttons, if there are any.
+        let [top, bottom] = match moment.button(API, MORE, "") {
+            Some(_) => [Part::row([outcome.grow(1), buttons]).gap(0), Part::space()],
+            None => [Part::space(), outcome],
+        };
         Part::column([
-            Part::row([gap(), buttons]),
+            top,
             Part::row([controller, gap(), api]),
             gap(),
             Part::row([first, gap(), second]),
-            outcome,
+            bottom,
         ])
         .gap(0)
     });
@@ -218,7 +223,8 @@ fn records(drawing: &Drawing, moment: &View<'_>, scale: Option<i64>) -> Vec<Toke
         // The API server still lists a crashed node's pods as ready until the controller notices the silence.
         let is_stale = status(moment, record) == "ready" && !moment.world.is_up(record.machine);
         let word = if is_stale { Some("stale") } else { word };
-        let label = Token::note(word.unwrap_or(" ")).color(drawing.color_of(record.machine));
+        let label = Token::note(word.map_or(record.machine.to_string(), str::to_owned))
+            .color(drawing.color_of(record.machine));
         records.push(labeled(token, label).key(name.to_string()));
     }
     // A list has one row for all missing pods.
