@@ -104,11 +104,12 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
         let (orders, from) = (count(moment, Stage::Ordered, column), x(column * COLUMN));
         let stack = (0..orders + count(moment, Stage::Retried, column)).take(STACK_MAX);
         for (level, index) in (1..).zip(stack) {
-            let color = if index < orders { Color::Gold } else { Color::Purple };
+            let (color, style) =
+                if index < orders { (Color::Gold, Style::Solid) } else { (Color::Purple, Style::Outline) };
             drawing.region(
                 Rect::new(from + pitch / 10, base - unit * level, pitch * 8 / 10, unit - 2),
                 color,
-                Style::Solid,
+                style,
             );
         }
         let result = match (count(moment, Stage::Confirmed, column), count(moment, Stage::Failed, column)) {

@@ -81,7 +81,7 @@ pub(super) fn events(world: &World<Node>, change: &Change<Node>) -> Vec<Event> {
 }
 
 pub(super) fn draw(rules: Rules, moment: &View<'_>) -> Scene {
-    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(44, 44);
+    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(44, 0);
     if usize::from(rules.buyers) > NAMED_CUSTOMERS_MAX {
         load::draw(&mut drawing, moment);
     } else {
