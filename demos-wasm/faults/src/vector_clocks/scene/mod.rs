@@ -51,7 +51,7 @@ pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
     let selection = Selection::read(moment.selected(), ghost.events.len());
     let pair = selection.first.zip(selection.second).map(<[usize; 2]>::from);
     let mut diagram = Diagram {
-        drawing: moment.drawing().with_height(420, 440).with_room_for_buttons(80, 110),
+        drawing: moment.drawing().with_height(420, 440).with_room_for_buttons(80, 0),
         moment,
         ghost,
         is_compact: moment.button(ANN, WORK, "").is_some(),
@@ -115,9 +115,13 @@ impl Diagram<'_> {
         let diagram = Part::column([lanes, notes]).gap(0).grow(1);
 
         // The buttons take the panel's place at the end of the lanes.
-        let sheet = Sheet { is_upright: drawing.pick(!self.is_compact, false) };
+        let sheet = if self.is_compact {
+            drawing.pick(Sheet::Flat, Sheet::Strip)
+        } else {
+            drawing.pick(Sheet::Upright, Sheet::Flat)
+        };
         let panel = worksheet::panel(drawing, sheet, moment, self.selected, self.comparison);
-        self.drawing.arrange(if sheet.is_upright {
+        self.drawing.arrange(if sheet == Sheet::Upright {
             Part::row([diagram, panel]).gap(12)
         } else {
             Part::column([diagram, drawing.pick(panel.clone().align(Align::Center, Align::Center), panel)])

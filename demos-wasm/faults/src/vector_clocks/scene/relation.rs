@@ -117,5 +117,9 @@ pub(super) fn legend(sheet: Sheet, ghost: &GhostState, selected: usize) -> Part 
         sheet.along(parts).gap(sheet.pick(2, 10)).align(Align::Start, Align::Center)
     };
     let rows = Relation::ALL.into_iter().zip(rules).map(row);
-    Part::column([Part::from(title)].into_iter().chain(rows)).gap(sheet.pick(22, 8))
+    Part::column([Part::from(title)].into_iter().chain(rows)).gap(if sheet == Sheet::Strip {
+        2
+    } else {
+        sheet.pick(22, 8)
+    })
 }

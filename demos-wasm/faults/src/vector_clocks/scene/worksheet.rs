@@ -12,6 +12,8 @@ use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Line, Part, Styl
 use demos_engine::sim::Intervention;
 use demos_parts::signs;
 
+const ARROW: Icon = Icon::stroked("becomes", "M3 12h18M14 5l7 7-7 7");
+
 pub(super) fn panel(
     drawing: &Drawing,
     sheet: Sheet,
@@ -34,7 +36,11 @@ pub(super) fn panel(
     };
 
     // The panel always has room for a merge, so that the lanes stay in place.
-    let size = sheet.pick((208, 0), drawing.pick((420, 152), (342, 120)));
+    let size = match sheet {
+        Sheet::Upright => (208, 0),
+        Sheet::Flat => drawing.pick((420, 152), (342, 120)),
+        Sheet::Strip => (342, 78),
+    };
     contents.min_size(size).padding(8, sheet.pick(18, 6)).framed(color, Style::Soft)
 }
 
@@ -69,6 +75,9 @@ pub(super) fn annotate(drawing: &mut Drawing, sheet: Sheet, moment: &Moment<'_, 
         above = sheet.pick(rule, "");
     }
 
+    if sheet == Sheet::Strip {
+        return;
+    }
     let line = Line::connector().color(COLORS[own]).arrow();
     let line = sheet.pick(line.clone().label(Token::text("+1").bold().scaled(125)), line);
     drawing.connect(format!("{above} {own}"), format!("{} {own}", sheet.pick("now", "+1")), line);
@@ -78,20 +87,25 @@ fn compared(ghost: &GhostState, comparison: Comparison) -> [(String, Vector); 2]
     comparison.events.map(|event| (name(event), ghost.events[event].timestamp))
 }
 
-/// The shape of the panel: upright beside the diagram, or flat below it.
-#[derive(Clone, Copy)]
-pub(super) struct Sheet {
-    pub(super) is_upright: bool,
+/// The shape of the panel.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Sheet {
+    /// Beside the diagram.
+    Upright,
+    /// Below the diagram.
+    Flat,
+    /// A flat panel with only a title and two rows, which leaves room for the buttons on a phone.
+    Strip,
 }
 
 impl Sheet {
     pub(super) fn pick<T>(self, upright: T, flat: T) -> T {
-        if self.is_upright { upright } else { flat }
+        if self == Self::Upright { upright } else { flat }
     }
 
     /// Arranges parts along the panel's longer side.
     pub(super) fn along(self, parts: impl IntoIterator<Item = Part>) -> Part {
-        if self.is_upright { Part::column(parts) } else { Part::row(parts) }
+        if self == Self::Upright { Part::column(parts) } else { Part::row(parts) }
     }
 
     fn cell(self, entry: usize, count: u64) -> Token {
@@ -113,7 +127,8 @@ impl Sheet {
         let cells = vector.0.into_iter().enumerate().map(|(entry, count)| {
             Part::from(mark(entry, self.cell(entry, count))).named(format!("{label} {entry}"))
         });
-        Part::row([heading.align(Align::End, Align::Center)].into_iter().chain(cells)).gap(self.pick(6, 18))
+        Part::row([heading.align(Align::End, Align::Center)].into_iter().chain(cells))
+            .gap(if self == Self::Flat { 18 } else { 6 })
     }
 
     fn titled(self, title: Token, mut rows: Vec<Part>) -> Part {
@@ -132,7 +147,7 @@ impl Sheet {
         let id = event.process;
         let own = event.before;
 
-        let (verbs, mut rows) = if let Kind::Receive(send) = event.kind {
+        let (verbs, mut inputs, separator, mut results) = if let Kind::Receive(send) = event.kind {
             let got = ghost.events[send].timestamp;
             let merged = if takes_maximum { own.maximum(got) } else { own.overwritten(got, id) };
             let had = self.row("had", event.previous, own, |entry, cell| {
@@ -145,15 +160,16 @@ impl Sheet {
                 self.row("got", Some(send), got, |entry, cell| cell.faded(got.0[entry] != merged.0[entry]));
             let rule = Token::block(pick(176, 150), 2).into();
             let merged = self.row(if takes_maximum { "max" } else { "copy" }, None, merged, |_, cell| cell);
-            (["receives", "received"], vec![had, got, rule, merged, Part::space().min_size((0, pick(44, 0)))])
+            let space = (self != Self::Strip).then(|| Part::space().min_size((0, pick(44, 0))));
+            (["receives", "received"], vec![had, got], rule, [merged].into_iter().chain(space).collect())
         } else {
             let had = self.row("had", event.previous, own, |_, cell| cell);
             let verbs = if event.kind == Kind::Local { ["ticks", "ticked"] } else { ["sends", "sent"] };
-            (verbs, vec![had, Part::space().min_size((0, pick(148, 46)))])
+            (verbs, vec![had], Part::space().min_size((0, pick(148, 46))), Vec::new())
         };
 
         let label = self.pick("now", "+1");
-        rows.push(
+        results.push(
             self.row(label, Some(index), event.timestamp, |entry, cell| {
                 cell.highlighted(entry == id.index())
             }),
@@ -163,8 +179,18 @@ impl Sheet {
         let when = is_past.then(|| Token::note("earlier").scaled(87));
         let title = Token::text(format!("{id} {verb}")).bold().color(COLORS[id.index()]);
         let is_copy = !takes_maximum && matches!(event.kind, Kind::Receive(_));
+        if self == Self::Strip {
+            let rule = is_copy.then(|| Token::note("copies the others’ entries"));
+            let title = Token::row(when.into_iter().chain([title]).chain(rule)).gap(8);
+            let [inputs, results] = [inputs, results].map(|rows| Part::grid(rows).gap(5));
+            let steps = Part::row(parts![inputs, Token::icon(ARROW).color(Color::Gray), results]).gap(12);
+            return Part::column(parts![title, steps.grow(1)]).gap(2);
+        }
+
+        inputs.push(separator);
+        inputs.append(&mut results);
         let rule = is_copy.then(|| Token::note(format!("copies all entries\nexcept {id}’s")).scaled(87));
-        self.titled(Token::column(when.into_iter().chain([title]).chain(rule)), rows)
+        self.titled(Token::column(when.into_iter().chain([title]).chain(rule)), inputs)
     }
 
     fn comparison(self, ghost: &GhostState, comparison: Comparison) -> Part {
@@ -184,9 +210,13 @@ impl Sheet {
                 Token::icon(Icon::QUESTION).color(Color::Gray)
             };
             let name = Token::text(id.to_string()).bold().color(COLORS[entry]);
-            Part::row(parts![name, cell(left, right), sign, cell(right, left)])
+            let cells = [cell(left, right), sign, cell(right, left)];
+            if self == Self::Strip {
+                Token::column([name, Token::row(cells)]).into()
+            } else {
+                Part::row([name].into_iter().chain(cells))
+            }
         });
-        let grid = Part::grid([header].into_iter().chain(rows)).gap(self.pick(24, 9));
 
         let verdict = (comparison.entries == PROCESSES).then(|| match first.partial_cmp(&second) {
             Some(Ordering::Less) => format!("{a} before {b}"),
@@ -194,9 +224,15 @@ impl Sheet {
             Some(Ordering::Equal) => "equal".to_owned(),
             None => "concurrent".to_owned(),
         });
-        let verdict = Part::from(verdict.map(Part::headline)).min_size((0, 30));
+        let verdict = Part::from(verdict.map(Part::headline));
 
         let title = Part::from(Token::text(format!("Compare {a} and {b}")).bold().scaled(110));
+        if self == Self::Strip {
+            return Part::column([Part::row([title, verdict]).gap(24), Part::row(rows).evenly()]).gap(0);
+        }
+
+        let verdict = verdict.min_size((0, 30));
+        let grid = Part::grid([header].into_iter().chain(rows)).gap(self.pick(24, 9));
         self.pick(
             Part::column([title.clone(), grid.clone(), verdict.clone()]).gap(20),
             Part::row([Part::column([title, verdict]).grow(1), grid]),
