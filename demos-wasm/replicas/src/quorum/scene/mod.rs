@@ -46,7 +46,11 @@ struct Picture<'a> {
 }
 
 pub(super) fn draw(demo: &Quorum, moment: &Moment<'_, Quorum>) -> Scene {
-    let room = if demo.trees == TreesShown::Hidden { (20, 116) } else { (52, 100) };
+    let room = match demo.trees {
+        TreesShown::Hidden => (20, 0),
+        _ if demo.rules.strict => (52, 0),
+        _ => (52, 100),
+    };
     let drawing = moment.drawing().with_height(400, 440).with_room_for_buttons(room.0, room.1);
     let order = current_order(&moment.log);
     let mut picture = Picture { drawing, moment, rules: demo.rules, order, cards: Vec::new() };
@@ -95,6 +99,23 @@ fn style(message: &Message, shown: u16) -> MessageStyle {
             entry.map(|&(order, entry)| carried(order, entry).message_label("repair")).into()
         }
     }
+}
+
+/// A client's side on a phone. The client is at the edge of the drawing, between its buttons, and its two slots face the replicas.
+fn between_buttons(id: NodeId, [first, client, last]: [Part; 3], [left, right]: [Part; 2]) -> Part {
+    let flank = |buttons: Part, slot: Part, inward, outward| {
+        let mut parts = [buttons.align(inward, Align::Center), slot.align(outward, Align::Center).grow(1)];
+        parts.rotate_left(usize::from(id == BEN));
+        Part::column(parts).gap(0).grow(4)
+    };
+    let edge = if id == ANN { Align::Start } else { Align::End };
+    Part::row([
+        flank(left, first, Align::End, Align::Start),
+        client.align(Align::Center, edge).grow(3),
+        flank(right, last, Align::Start, Align::End),
+    ])
+    .gap(0)
+    .min_size((0, 134))
 }
 
 impl Card<'_> {
@@ -177,36 +198,42 @@ impl<'a> Picture<'a> {
                     own.len() > 1 || own.iter().any(|it| it.operation.members().contains(&OWNERS[0]));
                 let [first, last] = parts![is_first.then(|| slots.next()).flatten(), slots.next()];
                 let mut middle =
-                    [Part::column(buttons).gap(0), client.min_size((self.drawing.pick(116, 0), 0))];
+                    [Part::column(buttons.clone()).gap(0), client.min_size((self.drawing.pick(116, 0), 0))];
                 middle.rotate_left(usize::from(id == BEN));
                 let client =
                     if is_beside { Part::row(middle).gap(0) } else { middle[usize::from(id == ANN)].clone() };
                 [first, client, last]
             };
             let width = if id == ANN && !self.rules.strict { 410 } else { 170 };
+            if let [read, writes @ ..] = self.drawing.pick(&[][..], &buttons) {
+                return between_buttons(id, parts, [read.clone(), Part::row(writes.to_vec()).gap(0)]);
+            }
             let [first, middle, last] = parts;
             Part::cross_flow([first.grow(4), middle.grow(self.drawing.pick(5, 3)), last.grow(4)])
                 .gap(0)
                 .min_size(self.drawing.pick((width, 0), (0, 104)))
         };
         let replicas = Part::cross_flow(OWNERS.map(|id| self.replica(id))).evenly().grow(1);
-        // On a phone, the buttons are above Ann and below Ben.
-        let [above, below] = [ANN, BEN].map(|id| {
-            let buttons = self.drawing.pick(Vec::new(), self.buttons(id, &BUTTONS));
-            (!buttons.is_empty()).then(|| Part::row(buttons).gap(2))
-        });
         let sides = [side(ANN, Side::Above), replicas, side(BEN, Side::Below)];
-        self.drawing.arrange(Part::flow(above.into_iter().chain(sides).chain(below)));
+        self.drawing.arrange(Part::flow(sides));
     }
 
     fn layout_with_trees(&mut self, shown: TreesShown) {
-        let [ben, ann] = [BEN, ANN].map(|id| self.client(id, self.drawing.pick(Side::Below, Side::Above)));
-        let fallback = (!self.rules.strict).then(|| self.replica(HELPER));
-        let clients = Part::cross_flow(parts![ben, ann, fallback])
-            .evenly()
-            .min_size(self.drawing.pick((130, 0), (0, 84)));
+        let clients = if self.drawing.pick(false, self.rules.strict) {
+            // Captions at the sides leave the height to the wires.
+            let ben = self.client(BEN, Side::Left).align(Align::End, Align::Center);
+            let ann = self.client(ANN, Side::Right).align(Align::Start, Align::Center);
+            Part::row([ben, ann]).evenly().gap(80).padding(0, 8)
+        } else {
+            let [ben, ann] =
+                [BEN, ANN].map(|id| self.client(id, self.drawing.pick(Side::Below, Side::Above)));
+            let fallback = (!self.rules.strict).then(|| self.replica(HELPER));
+            Part::cross_flow(parts![ben, ann, fallback])
+                .evenly()
+                .min_size(self.drawing.pick((130, 0), (0, 84)))
+        };
         let replicas = Part::cross_flow(OWNERS.map(|id| self.replica(id))).evenly();
-        let trees = Part::space().named("trees").min_size(self.drawing.pick((418, 0), (0, 204)));
+        let trees = Part::space().named("trees").min_size(self.drawing.pick((418, 0), (0, 194)));
         let network =
             Part::flow([clients, Part::space().grow(1), replicas, trees]).gap(self.drawing.pick(20, 2));
         let mut rows = [self.named_buttons(&TREE_BUTTONS), network.grow(1)];
@@ -246,7 +273,7 @@ impl<'a> Picture<'a> {
     }
 
     fn replica(&self, id: NodeId) -> Part {
-        let mut actor = Actor::of(id, Silhouette::Store).size(self.drawing.pick((120, 80), (88, 68)));
+        let mut actor = Actor::of(id, Silhouette::Store).size(self.drawing.pick((120, 80), (88, 62)));
         let hints = &self.moment.world.node(id).disk.hints;
         if let Some((owner, _)) = hints.iter().find(|(_, order)| *order == self.order) {
             actor = actor.status(Token::note(format!("for {owner}")));
