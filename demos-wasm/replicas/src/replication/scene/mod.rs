@@ -81,7 +81,7 @@ pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
     }
     view.missing = missing;
 
-    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(30, 116);
+    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(30, 0);
     view.layout(&mut drawing);
     view.wires(&mut drawing);
     view.explain_numbers(&mut drawing);
@@ -222,7 +222,7 @@ impl<'a> View<'a, '_> {
         let margin = || Part::space().min_size((0, margin_height));
         let [ben_buttons, ann_buttons] = [BEN, ANN].map(|id| {
             let buttons = [(ORDER, "Order"), (READ_ORDERS, "Read")];
-            Part::row(
+            Part::flow(
                 buttons.into_iter().filter_map(|(request, label)| self.moment.button(id, request, label)),
             )
             .gap(0)
@@ -252,20 +252,18 @@ impl<'a> View<'a, '_> {
             let width = drawing.quiet(340).unwrap_or(210);
             Part::row([clients, gap(), middle.min_size((width, 0)), gap(), followers])
         } else {
-            let clients = Part::row(ben.into_iter().chain([gap()]).chain(ann.into_iter().rev()));
+            let buttons = [ben_buttons, gap(), ann_buttons];
+            let clients = Part::row(ben.into_iter().chain(buttons).chain(ann.into_iter().rev())).gap(0);
             let followers = Part::row([second, gap(), third]);
-            let [above, below] = match source {
-                Some(id) => {
-                    let side = if id == near(BEN) { Align::Start } else { Align::End };
-                    [Part::space().min_size((0, 24)), outcome.align(side, Align::Center)]
-                }
-                None => [Part::space().min_size((0, 40)), if has_outcome { outcome } else { timer }],
+            let below = match source {
+                Some(id) if id == near(BEN) => outcome.align(Align::Start, Align::Center),
+                Some(_) => outcome.align(Align::End, Align::Center),
+                None if has_outcome => outcome,
+                None => timer,
             };
-            let buttons = Part::row([ben_buttons, gap(), ann_buttons]);
             Part::column([
-                buttons,
                 clients.min_size((0, 76)),
-                above.grow(1),
+                gap(),
                 first,
                 gap().min_size((0, 60)),
                 followers,
@@ -297,11 +295,10 @@ impl<'a> View<'a, '_> {
             _ => "skipped numbers were reads".to_owned(),
         };
         let bounds = drawing.bounds();
-        let [bottom, top] = [bounds.bottom(), drawing.pick(30, 88)].map(|y| Point { y, ..bounds.center() });
-        // On a phone, the second place is between the clients' links.
-        let folded = drawing.pick(note.clone(), note.replacen(" w", "\nw", 1));
-        [(note, bottom), (folded, top)].into_iter().find_map(|(text, at)| {
-            drawing.label(Token::note(text).min_size(if at == bottom { 240 } else { 0 }, 0), at, Side::Above)
+        let [bottom, top] = [bounds.bottom(), drawing.pick(30, 122)].map(|y| Point { y, ..bounds.center() });
+        // On a phone, the second place is below the buttons.
+        [bottom, top].into_iter().find_map(|at| {
+            drawing.label(Token::note(&note).min_size(if at == bottom { 240 } else { 0 }, 0), at, Side::Above)
         });
     }
 
@@ -310,7 +307,7 @@ impl<'a> View<'a, '_> {
         let side = if id.0 == drawing.pick(1, 0) { Side::Above } else { Side::Below };
         let role = self.role(id);
         let mut actor = Actor::of(id, Silhouette::Store)
-            .size(drawing.pick((204, 140), (132, 92)))
+            .size(drawing.pick((204, 140), (132, 88)))
             .caption(side)
             .status(if matches!(role, "follower" | "peer") {
                 Token::note(role)
@@ -370,7 +367,7 @@ impl<'a> View<'a, '_> {
         let actor =
             Actor::of(id, Silhouette::Person).size(drawing.pick((68, 74), (42, 44))).caption(Side::Above);
         // Free play reserves room for two pending orders side by side.
-        let width = drawing.quiet(drawing.pick(108, 64)).unwrap_or(64);
+        let width = drawing.quiet(drawing.pick(108, 60)).unwrap_or(64);
         let place = |card: Option<Token>| Part::from(card).held_by(id).min_size((width, 0));
         let pending = self.pending(id);
         let (order, state) = match (pending.last(), self.acknowledged(id)) {
@@ -389,7 +386,9 @@ impl<'a> View<'a, '_> {
             let shown = if pending.len() > 4 { 3 } else { pending.len() };
             let (older, latest) = pending.split_at(pending.len() - shown);
             let more = older.first().map(|_| Token::note(format!("+{}", older.len())));
-            let chips = Vec::from_iter(latest.iter().map(|it| chip(it.0).style(Style::Dashed)).chain(more));
+            let chips =
+                latest.iter().map(|it| drawing.pick(chip(it.0), chip(it.0).compact()).style(Style::Dashed));
+            let chips = Vec::from_iter(chips.chain(more));
             lines = chips.chunks(2).map(|row| Token::row(row.to_vec()).gap(5)).collect();
         }
         let state = if *attempts > 1 { "retrying" } else { "waiting" };
