@@ -12,6 +12,9 @@ use crate::version_vectors::node::vector::VersionVector;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Line, Part, Rect, Style, Token, parts};
 use demos_engine::sim::NodeId;
 
+/// The height that a pair of vectors leaves on a phone for their captions, their frames, a note, and the outcome.
+const SURROUNDING_HEIGHT: i64 = 110;
+
 /// Draws the graph. `returned` is a removed item that a device shows again.
 pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>, returned: Option<Item>) {
     let (pending, area) = (comparison::pending(moment), drawing.area("graph").unwrap_or_default());
@@ -32,7 +35,8 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
             }
             _ => own_counters(tokens, version),
         });
-    let graph = Graph { tokens, moment, comparison, counters, pending: &pending, returned };
+    let vector_height = drawing.pick(104, (area.height - SURROUNDING_HEIGHT).min(92));
+    let graph = Graph { tokens, moment, comparison, counters, pending: &pending, returned, vector_height };
     match graph.comparison.outcome {
         Outcome::Kept(server, all) if all.versions.len() > 2 => {
             let title = Token::text(format!("{server} has {}", all.count())).bold().color(color(server));
@@ -78,6 +82,7 @@ struct Graph<'a> {
     counters: [Vec<Counter>; 2],
     pending: &'a [Version],
     returned: Option<Item>,
+    vector_height: i64,
 }
 
 impl Graph<'_> {
@@ -124,7 +129,7 @@ impl Graph<'_> {
             });
             let is_false = self.rival().is_none();
             let note = if is_false {
-                Some(Token::note("red: replaced by a later version, but still kept"))
+                Some(Token::note("dashed: replaced by a later version, but still kept"))
             } else {
                 dot_note(counters.iter().flatten().filter(|_| has_names))
             };
@@ -183,8 +188,9 @@ impl Graph<'_> {
         let cards =
             Part::row([column(0), signs.align(Align::Center, Align::End), column(1)]).gap(drawing.pick(8, 2));
         let is_merged = matches!(self.comparison.outcome, Outcome::Merged(_));
-        let note =
-            dot_note(self.counters.iter().flatten()).filter(|_| !is_merged).map(|it| it.min_size(0, 26));
+        let note = dot_note(self.counters.iter().flatten())
+            .filter(|_| !is_merged)
+            .map(|it| it.min_size(0, drawing.pick(26, 19)));
         let result = self.result(drawing).min_size((0, drawing.pick(50, 40)));
         let rows = parts![Part::space().grow(2), cards, Part::from(note).grow(2), result];
         drawing.arrange_in(area, Part::column(rows).gap(0));
@@ -208,8 +214,8 @@ impl Graph<'_> {
     }
 
     /// The height of each entry of a vector.
-    fn pitch(&self, drawing: &Drawing) -> i64 {
-        drawing.pick(104, 92) / i64::try_from(self.tokens.actors.len()).unwrap_or(1)
+    fn pitch(&self) -> i64 {
+        self.vector_height / i64::try_from(self.tokens.actors.len()).unwrap_or(1)
     }
 
     /// A version as a large card whose entries face the other version.
@@ -227,7 +233,7 @@ impl Graph<'_> {
             let label = drawing.pick(is_ahead && is_short, false).then(|| Token::text("ahead").bold());
             let chip = counter.styled(true, if leads { Style::Solid } else { Style::Outline }).scaled(scale);
             let parts = label.into_iter().chain([chip]).collect();
-            mirrored(parts).gap(8).color(color(counter.actor)).min_size(0, self.pitch(drawing))
+            mirrored(parts).gap(8).color(color(counter.actor)).min_size(0, self.pitch())
         };
         let cart = self.tokens.large_cart(&cart_of(version), drawing.pick(180, 110));
         let mut parts = vec![cart.min_size(drawing.pick(116, 46), 0)];
@@ -237,7 +243,9 @@ impl Graph<'_> {
                 entries.align_parts([Align::End, Align::Start][side]).min_size(drawing.pick(144, 80), 0),
             );
         }
-        let card = mirrored(parts).framed().min_size(drawing.pick(296, 152), drawing.pick(120, 104));
+        let card = mirrored(parts)
+            .framed()
+            .min_size(drawing.pick(296, 152), self.vector_height + drawing.pick(16, 12));
         let card = card.color(version.map_or(Color::Gray, |it| color(it.write.client)));
         let card = match (self.comparison.outcome, side) {
             _ if version.is_some_and(|it| self.pending.contains(it)) => card.style(Style::Dashed),
@@ -263,11 +271,7 @@ impl Graph<'_> {
         let signs =
             self.counters[0].iter().take(self.counters[1].len()).enumerate().map(|(entry, counter)| {
                 let tone = if self.sign(entry) == "=" { Color::Gray } else { color(counter.actor) };
-                Token::text(self.sign(entry))
-                    .bold()
-                    .scaled(scale)
-                    .color(tone)
-                    .min_size(0, self.pitch(drawing))
+                Token::text(self.sign(entry)).bold().scaled(scale).color(tone).min_size(0, self.pitch())
             });
         Token::column(signs).gap(0)
     }

@@ -23,7 +23,9 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     let is_counted = |id: &NodeId| id.is_client() == demo.mechanism.is_counted_by_clients();
     let actors = moment.world.ids().filter(is_counted).collect();
     let tokens = Tokens { ghost: moment.ghost, mechanism: demo.mechanism, actors };
-    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(80, 120);
+    // Each server can add an entry to the compared vectors.
+    let room = if demo.servers > 2 { 40 } else { 0 };
+    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(80, room);
     let nearest = |device| nearest(moment, device);
     let devices = in_order(moment.world.ids().filter(|id| id.is_client()), |id| nearest(*id).0);
     let servers: Vec<NodeId> = moment.world.servers().collect();
@@ -52,7 +54,7 @@ fn nearest(moment: &View<'_>, device: NodeId) -> NodeId {
 
 /// A device's buttons. It adds its own item through its nearest server and reads from that server. With more
 /// room, it can also add the item through another server, and merge. Its menu has the other requests.
-fn buttons(drawing: &Drawing, moment: &View<'_>, device: NodeId) -> Option<Part> {
+fn buttons(drawing: &Drawing, moment: &View<'_>, device: NodeId) -> Vec<Part> {
     let (item, own) =
         ([Item::Milk, Item::Bread, Item::Eggs][usize::from(device.number() - 1)], nearest(moment, device));
     let is_pair = moment.world.roster().clients == 2;
@@ -61,22 +63,20 @@ fn buttons(drawing: &Drawing, moment: &View<'_>, device: NodeId) -> Option<Part>
     let merge = is_pair.then(|| (Deed::Merge, own, "Merge".to_owned()));
     let additions = in_order([own].into_iter().chain(other), |id| id.0).into_iter().map(add);
     let requests = additions.chain([(Deed::Read, own, "Read".to_owned())]).chain(merge);
-    let buttons: Option<Vec<Part>> =
-        requests.map(|(deed, server, label)| moment.button(device, request(deed, server), &label)).collect();
-    let (buttons, is_row) = (buttons?, is_pair && moment.world.roster().servers == 2);
-    Some(
-        Part::column(
-            buttons
-                .chunks(drawing.pick(if is_row { 2 } else { 4 }, 2))
-                .map(|row| Part::row(row.to_vec()).gap(0)),
-        )
-        .gap(0),
-    )
+    requests
+        .filter_map(|(deed, server, label)| moment.button(device, request(deed, server), &label))
+        .collect()
 }
 
 /// The devices above the servers, or all of them in one row if there is room.
 fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[NodeId]) -> Part {
     let is_row = drawing.pick(devices.len() + servers.len() == 4, false);
+    let mut buttons: Vec<Vec<Part>> = devices.iter().map(|id| buttons(drawing, moment, *id)).collect();
+    let has_buttons = !buttons[0].is_empty();
+    // A phone has one row of buttons, so each Merge button goes beside its device.
+    let is_flanked = drawing.pick(false, has_buttons && devices.len() == 2);
+    let [left, right] = [0, 1].map(|index| Part::from(buttons[index].pop_if(|_| is_flanked)));
+
     let holder = |actor: Actor, id: NodeId| actor.holding(Part::space().named(format!("inside {id}")));
     let device = |id: &NodeId| {
         let (silhouette, large, small) = match id.number() {
@@ -88,8 +88,8 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
         let (size, side) = if is_row { (large, Side::Below) } else { (small, inward) };
         let actor = Actor::of(*id, silhouette).size(size).caption(side);
         let status = has_stale_read(moment, *id).then_some("outdated cart");
-        // Three devices share the width of a phone.
-        let separator = drawing.pick(" ", if devices.len() > 2 { "\n" } else { " " });
+        // A third device or the Merge buttons leave little width on a phone.
+        let separator = drawing.pick(" ", if devices.len() > 2 || is_flanked { "\n" } else { " " });
         let status = status.map(|words| Token::note(words.replacen(' ', separator, 1)));
         let part = holder(status.into_iter().fold(actor, Actor::status), *id);
         if devices.len() == 2 || drawing.quiet(()).is_none() {
@@ -109,10 +109,11 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
         let spaced = parts.into_iter().flat_map(|part| [Part::space().grow(1), part]);
         Part::row(spaced.skip(1)).gap(0)
     };
-    let buttons: Vec<Part> = devices.iter().filter_map(|id| buttons(drawing, moment, *id)).collect();
-    // The height that the buttons leave over goes to the wires.
-    let spare = if buttons.is_empty() { 0 } else { drawing.pick(16, 18) };
-    let buttons = spread(buttons);
+    let keypad = |buttons: &Vec<Part>| {
+        let rows = buttons.chunks(if is_row { 2 } else { 4 });
+        Part::column(rows.map(|row| Part::row(row.to_vec()).gap(0))).gap(0)
+    };
+    let buttons = spread(buttons.iter().map(keypad).collect());
     let (devices, servers): (Vec<Part>, Vec<Part>) =
         (devices.iter().map(device).collect(), servers.iter().map(server).collect());
     if is_row {
@@ -121,12 +122,16 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
         let row = [phone, gap(), spread(servers).min_size((490, 0)), gap(), laptop];
         return Part::column([Part::row(row).gap(0).min_size((0, 178)), buttons]).gap(0);
     }
-    let margin = drawing.pick(120, if devices.len() == 2 { 18 } else { 0 });
-    let devices = spread(devices).padding(margin, 3);
+
+    // Buttons have no badges, so they can use the drawing's margin. That leaves a gap between the devices' groups.
+    let overhang = if is_flanked { 10 } else { 0 };
+    let margin = drawing.pick(120, if devices.len() == 2 && !is_flanked { 18 } else { -overhang });
+    let devices = Part::row([left, spread(devices).grow(1), right]).gap(0).padding(margin, 3);
+    let wire_length = if has_buttons { drawing.pick(46, 52) } else { drawing.pick(30, 58) };
     let rows = [
-        buttons.padding(drawing.pick(40, 0), 0),
+        buttons.padding(drawing.pick(40, -overhang), 0),
         devices,
-        Part::space().min_size((0, drawing.pick(30, 58) + spare)),
+        Part::space().min_size((0, wire_length)),
         spread(servers).padding(drawing.pick(60, 0), 0),
     ];
     Part::column(rows).gap(0).align(Align::Center, Align::Start)

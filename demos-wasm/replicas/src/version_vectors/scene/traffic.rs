@@ -7,6 +7,8 @@ use crate::version_vectors::node::mechanism::Siblings;
 use demos_engine::scene::drawing::{Color, Drawing, Fate, Icon, MessageStyle, Style, Token, Transit};
 
 type Sent<'a> = Transit<'a, Message>;
+/// Places a write's cart and its context in a row or a column.
+type Join = fn(Vec<Token>) -> Token;
 
 /// A guided run shows the messages that matter while they are in flight. When there are none, it shows the latest
 /// delivery that mattered, and each device's last write.
@@ -24,19 +26,20 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
             && write.from.number() == write.to.number()
             && last.is_some_and(|it| it.id == write.id)
     };
+    // A tall card would fill the short wires of a phone.
+    let join = drawing.pick::<Join>(Token::column, Token::row);
+    let style = |it: &Sent<'_>| style(tokens, moment, it, join);
     drawing.messages(moment.messages(), 0, |it| match (it.fate, it.message) {
         // The server shows the cart of a write, so an arrow is enough.
         (Fate::Delivered, Message::Put(_)) if is_quiet && is_last_write(it) => {
             MessageStyle::routine().in_focus(true)
         }
-        (Fate::Delivered, Message::Put(_)) => style(tokens, moment, it).in_focus(false),
-        (Fate::Delivered, _) => style(tokens, moment, it).in_focus(is_quiet && latest == Some(it.id)),
+        (Fate::Delivered, Message::Put(_)) => style(it).in_focus(false),
+        (Fate::Delivered, _) => style(it).in_focus(is_quiet && latest == Some(it.id)),
         // A lost sync would cover a lost request, which matters more.
-        (Fate::Lost, _) if has_lost_request && !it.from.is_client() => {
-            style(tokens, moment, it).in_focus(false)
-        }
-        _ if it.is_delayed || matters(moment, it) => style(tokens, moment, it),
-        _ => style(tokens, moment, it).in_focus(false),
+        (Fate::Lost, _) if has_lost_request && !it.from.is_client() => style(it).in_focus(false),
+        _ if it.is_delayed || matters(moment, it) => style(it),
+        _ => style(it).in_focus(false),
     });
 }
 
@@ -55,7 +58,7 @@ fn matters(moment: &View<'_>, transit: &Sent<'_>) -> bool {
     }
 }
 
-fn style(tokens: &Tokens<'_>, moment: &View<'_>, transit: &Sent<'_>) -> MessageStyle {
+fn style(tokens: &Tokens<'_>, moment: &View<'_>, transit: &Sent<'_>, join: Join) -> MessageStyle {
     let bundle = |siblings: &Siblings| match siblings.versions.as_slice() {
         [] => tokens.cart(&siblings.union()).framed(),
         [only] => tokens.version(only),
@@ -67,7 +70,7 @@ fn style(tokens: &Tokens<'_>, moment: &View<'_>, transit: &Sent<'_>) -> MessageS
             let has_context =
                 !put.context.is_empty() && tokens.actors.len() == 2 && transit.fate != Fate::Lost;
             let context = has_context.then(|| tokens.vector(&put.context));
-            let card = Token::column([tokens.cart(&put.cart)].into_iter().chain(context)).framed();
+            let card = join([tokens.cart(&put.cart)].into_iter().chain(context).collect()).framed();
             card.key(put.write.to_string()).message_label("write")
         }
         Message::Get => Token::chip("read").style(Style::Outline),
