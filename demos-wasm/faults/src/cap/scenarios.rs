@@ -5,7 +5,7 @@ use super::node::{Answer, Ask, FIRST_PRICE, Price, beside};
 use super::{ANN, BEN, Cap, Options, PRICE, SET_12, SET_15};
 use demos_engine::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
-use demos_engine::sim::{Groups, Intervention, NodeId};
+use demos_engine::sim::{Action, Groups, Intervention, NodeId, Record};
 
 const ASK: [Intervention; 2] = [Intervention::Request(ANN, PRICE), Intervention::Request(BEN, PRICE)];
 
@@ -17,6 +17,12 @@ fn latest_response(now: &NowOf<'_, Cap>, client: NodeId) -> Option<Answer> {
 /// Returns the server to which Ben sends his requests.
 fn beside_ben(now: &NowOf<'_, Cap>) -> NodeId {
     beside(BEN, now.world.roster().servers)
+}
+
+/// The price in the newest version that any server stores.
+fn newest_price(now: &NowOf<'_, Cap>) -> Price {
+    let versions = now.world.servers().map(|id| now.world.node(id).process.disk.version);
+    versions.max().map_or(FIRST_PRICE, |version| version.price)
 }
 
 /// Whether servers respond without consulting each other, because the majority rule is off or there is only one server.
@@ -155,7 +161,7 @@ const NO_ANSWER: ScenarioOf<Cap> = Scenario {
         ),
     ],
     answer: "A write can’t cross a partition, so a server on the minority side must choose. If it waits for a majority, it gives up availability. If it responds anyway, it gives up consistency. That is the CAP theorem. The majority side keeps working.",
-    now_try: "While Ben is waiting, select his server and either respond to the read or reject it.",
+    now_try: "Select S2, and respond to Ben from the local copy. Which price does he get?",
     cues: ACROSS,
     ..scenario("no-answer", "Waiting for a majority")
 };
@@ -173,7 +179,7 @@ const OLD_PRICE: ScenarioOf<Cap> = Scenario {
     ],
     answer: "Responding from the local copy keeps a system available at the cost of stale reads. That may be acceptable for a product page, \
              but not for the last seat on a flight. A system can make this choice separately for each operation.",
-    now_try: "Set “Without a majority” to “Return an error”. When is an immediate error better than waiting?",
+    now_try: "Set “Without a majority” to “Return an error”. What happens to Ben’s read now?",
     options: &[Options::alone.named("answers")],
     cues: ACROSS,
     ..scenario("old-price", "Falling back to the local copy")
@@ -186,9 +192,10 @@ const TWO_CHANGES: ScenarioOf<Cap> = Scenario {
                price. Whose write succeeds during the partition?",
         choices: Choices::Answers(&["Both", "Only Ann’s", "Neither"]),
         judge: |now, _, _| match (&now.ghost.unanswered, latest_response(now, BEN)) {
-            (None, Some(_)) => {
-                Judgement::answer(0, "Each side accepted its own write, so there were two prices.")
-            }
+            (None, Some(_)) => Judgement::answer(
+                0,
+                format!("Each side accepted its own write, but only €{} survives.", newest_price(now)),
+            ),
             _ if beside_ben(now) == NodeId(0) => Judgement::answer(1, "The only server is on Ann’s side."),
             _ => Judgement::answer(
                 1,
@@ -224,8 +231,7 @@ const TWO_CHANGES: ScenarioOf<Cap> = Scenario {
             },
             act: |_| Vec::new(),
             say: |now| {
-                let versions = now.world.servers().map(|id| now.world.node(id).process.disk.version);
-                let price = versions.max().map_or(FIRST_PRICE, |version| version.price);
+                let price = newest_price(now);
                 match (latest_response(now, BEN), &now.ghost.unanswered) {
                     (Some(Answer::Done), Some(_)) => format!(
                         "Ben’s write completed after the partition healed. The price is now €{price}."
@@ -265,7 +271,7 @@ const NOTHING_CUT: ScenarioOf<Cap> = Scenario {
     }],
     answer: "Partitions are rare, but consistency costs latency all the time: a server must check whether a distant server has accepted a \
              newer write. This trade-off is the second half of PACELC (Abadi, 2012).",
-    now_try: "Turn off “Consult a majority” and replay. Requests are much faster, but what can now go wrong without a partition?",
+    now_try: "Turn off “Consult a majority”. How much faster is Ben’s read?",
     cues: &[
         Cue {
             when: settled,
@@ -327,29 +333,40 @@ fn both_guarantees(now: &NowOf<'_, Cap>) -> MissionStatus {
     })
 }
 
-fn two_down(now: &NowOf<'_, Cap>) -> MissionStatus {
+/// The price in Ann's latest write request, unless a server has crashed since.
+fn requested_price(past: &[Record]) -> Option<Price> {
+    past.iter().rev().find_map(|record| match record.action? {
+        Action::Request(ANN, SET_12) => Some(Some(12)),
+        Action::Request(ANN, SET_15) => Some(Some(15)),
+        Action::Crash(id) | Action::PowerFailure(id) if !id.is_client() => Some(None),
+        _ => None,
+    })?
+}
+
+fn two_down(now: &NowOf<'_, Cap>, past: &[Record]) -> MissionStatus {
     let running: Vec<NodeId> = now.world.servers().filter(|&id| now.world.is_up(id)).collect();
     let down = now.world.servers().count() - running.len();
     let was_degraded = |client| now.ghost.latest(client).1 >= 2;
     let stranded =
         [ANN, BEN].into_iter().find(|&client| !running.contains(&beside(client, now.world.roster().servers)));
-    MissionStatus::Open(
-        match (set_by_ann(now).filter(|_| was_degraded(ANN)), latest_response(now, BEN), stranded) {
-            (Some(price), Some(Answer::Price(read)), _) if read == price && was_degraded(BEN) => {
-                let because =
-                    "Three of five servers are still a majority, and any two majorities overlap.".to_owned();
-                return MissionStatus::Done { because, evidence: running };
-            }
-            (.., Some(client)) => {
-                format!(
-                    "{client}’s own server is down, and clients don’t switch servers. Restart that server and crash another one."
-                )
-            }
-            _ if down != 2 => format!("Crash exactly two servers (currently down: {down})."),
-            (None, ..) => "Two servers are down. Now have Ann change the price.".to_owned(),
-            (Some(_), ..) => "Ann’s write succeeded. Now have Ben read the price.".to_owned(),
-        },
-    )
+
+    // Ann may have read the price since her write.
+    let written = set_by_ann(now).or(requested_price(past).filter(|price| *price == newest_price(now)));
+    MissionStatus::Open(match (written.filter(|_| was_degraded(ANN)), latest_response(now, BEN), stranded) {
+        (Some(price), Some(Answer::Price(read)), _) if read == price && was_degraded(BEN) => {
+            let because =
+                "Three of five servers are still a majority, and any two majorities overlap.".to_owned();
+            return MissionStatus::Done { because, evidence: running };
+        }
+        (.., Some(client)) => {
+            format!(
+                "{client}’s own server is down, and clients don’t switch servers. Restart that server and crash another one."
+            )
+        }
+        _ if down != 2 => format!("Crash exactly two servers (currently down: {down})."),
+        (None, ..) => "Two servers are down. Now have Ann change the price.".to_owned(),
+        (Some(_), ..) => "Ann’s write succeeded. Now have Ben read the price.".to_owned(),
+    })
 }
 
 /// The missions of the CAP demo, which are challenges that the reader completes by making requests and injecting
@@ -375,7 +392,7 @@ pub(super) const MISSIONS: &[MissionOf<Cap>] = &[
             ..Scenario::new("two-down", "Survive two crashes")
         },
         task: "Crash two of the five servers. Then have Ann change the price, and have Ben read the new price.",
-        standing: |now, _, _| two_down(now),
+        standing: |now, _, past| two_down(now, past),
         solution: Solution::Run("seed=0;do=27.115.c3,28.116.c4,29.126.w65-set-12,44.376.w66-price"),
     },
     Mission {

@@ -81,7 +81,7 @@ const CURTAIN: ScenarioOf<FailureDetector> = Scenario {
         },
     }],
     answer: "The shop has the same evidence that you had. A crash, a pause, and a network partition all look the same from outside, so a failover must be safe even if the suspected server is still running.",
-    now_try: "Select Replay. The cause varies from run to run.",
+    now_try: "Replay the run. The cause varies: can you tell it from the heartbeats this time?",
     options: &[Options::curtain.on(), Options::slow.is(0)],
     cues: &[
         Cue {
@@ -136,11 +136,13 @@ const HASTY: ScenarioOf<FailureDetector> = Scenario {
                 1 | 2 => 1,
                 _ => 2,
             };
-            Judgement::answer(right, format!("This run had {}.", false_alarms(now)))
+            let timeout = now.world.node(SHOP).process.timeout_for(PAYMENT);
+            let cost = format!("detecting a crash takes at least {timeout} ms of silence");
+            Judgement::answer(right, format!("This run had {}, and {cost}.", false_alarms(now)))
         },
     }],
     answer: "A longer timeout causes fewer false alarms but delays the detection of every crash. Choosing a timeout means trading one cost against the other.",
-    now_try: "Choose another timeout, then replay.",
+    now_try: "Raise “Timeout” to 700 ms. What does it cost to avoid the false alarms?",
     options: &[Options::timeout.is(200)],
     cues: &[
         wait(
@@ -185,7 +187,7 @@ const ASK: ScenarioOf<FailureDetector> = Scenario {
     }],
     answer: "A broken link doesn’t mean that a server has crashed. An indirect probe, as in SWIM, takes a little longer but \
         avoids false alarms caused by a single broken link.",
-    now_try: "Partition Payment from Inventory as well.",
+    now_try: "Cut the link between Payment and Inventory too. Does the shop suspect Payment now?",
     options: &[Options::detector.named("ask"), Options::slow.is(0)],
     cues: &[
         Cue {
@@ -254,7 +256,7 @@ const LEARN: ScenarioOf<FailureDetector> = Scenario {
     }],
     answer: "An adaptive detector needs no hand-tuned timeout, but the trade-off remains: once its timeout has \
         grown, a real crash takes longer to detect.",
-    now_try: "Crash Payment now, and compare how long the shop and Inventory take to detect the crash.",
+    now_try: "Crash Payment. Which server suspects it first, the shop or Inventory?",
     options: &[Options::detector.named("phi"), Options::slow.is(0)],
     cues: &[
         Cue {

@@ -120,7 +120,7 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
     answer: "Kubernetes can’t tell a crashed node from a partitioned one. By default it waits almost six minutes, and then a Deployment \
              starts a replacement even though the old pod may still be running. The old pod gets no Service traffic, but its background \
              work continues.",
-    now_try: "Set “Eviction delay” to 0 s and replay. What does a faster failover cost?",
+    now_try: "Set “Eviction delay” to 0 s. How soon does the replacement start, and does the old pod stop?",
     opening: has_opened,
     cues: &[
         Cue {
@@ -183,7 +183,7 @@ const ONLY_ONE: ScenarioOf<Kubernetes> = Scenario {
     }],
     answer: "A StatefulSet prefers an outage to two pods with the same identity. Force deletion frees the name but doesn’t stop the old \
              pod, so first make sure that its node is really down.",
-    now_try: "Replay, and crash node 1 instead. Can Kubernetes tell the difference?",
+    now_try: "Heal the partition, so that node 1 learns of the deletion. Which copy of pod 0 stops?",
     options: STATEFUL_SET,
     requires: STATEFUL_SET,
     opening: has_opened,
@@ -237,13 +237,16 @@ const UNHEARD: ScenarioOf<Kubernetes> = Scenario {
                     "The controller saw one pod where two were desired, so it didn’t need the event.",
                 )
             } else {
-                Judgement::answer(1, "The controller waited for an event that it had already missed.")
+                Judgement::answer(
+                    1,
+                    "No second pod started, because the controller waited for an event that it had already missed.",
+                )
             }
         },
     }],
     answer: "A controller compares the desired state with the observed state and acts on the difference. This is called reconciliation, \
              and it works even if events are lost.",
-    now_try: "Turn off “Periodic reconciliation” and replay.",
+    now_try: "Turn off “Periodic reconciliation”. Does the second pod still start?",
     opening: has_opened,
     cues: &[
         Cue {
@@ -280,12 +283,15 @@ const TOO_LATE: ScenarioOf<Kubernetes> = Scenario {
             (None, _) => Judgement::answer(0, "The controller saw both changes in time."),
             (Some(shift), 0 | 1) => {
                 let duration = Tick(shift.to.unwrap_or(shift.from) - shift.from);
+                let cause = match now.ghost.lost {
+                    Some((id, _)) if id == shift.machine => {
+                        "and a stale update undid a deletion, which a real API server never allows"
+                    }
+                    _ => "until the controller’s correction arrived",
+                };
                 Judgement::answer(
                     1,
-                    format!(
-                        "{} ran the extra pod for {duration} before the controller’s correction arrived.",
-                        shift.machine
-                    ),
+                    format!("The extra pod ran on {} for {duration}, {cause}.", shift.machine),
                 )
             }
             (Some(_), _) => Judgement::answer(2, "The extra pod has not been stopped."),
@@ -293,9 +299,7 @@ const TOO_LATE: ScenarioOf<Kubernetes> = Scenario {
     }],
     answer: "A controller acts on its cache, which can lag behind the API server. Any resulting mistake is \
              temporary, because the next round of reconciliation corrects it.",
-    now_try: "Turn off “Version check” and replay with a few seeds. In this model, a status update can \
-              then overwrite the extra pod’s deletion. The real API server never lets an update undo a \
-              deletion.",
+    now_try: "Turn off “Version check”, and try a few seeds. Can a stale update undo the extra pod’s deletion?",
     opening: has_opened,
     cues: &[
         Cue {

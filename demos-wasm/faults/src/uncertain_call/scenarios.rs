@@ -64,7 +64,9 @@ fn how_much(now: &NowOf<'_, UncertainCall>, _: &[Record], _: Choice) -> Judgemen
         0 => Judgement::answer(2, "No request to charge Ann reached Payment."),
         1 if now.ghost.known > 0 => Judgement::answer(
             0,
-            "Payment received the request twice, recognized its idempotency key, and charged Ann once.",
+            format!(
+                "Ann paid €{PRICE}. Payment received the request twice, but recognized its idempotency key."
+            ),
         ),
         1 => Judgement::answer(0, "Payment received the request only once."),
         more => Judgement::answer(
@@ -125,7 +127,7 @@ const TWICE: ScenarioOf<UncertainCall> = Scenario {
     answer: "Nothing crashed. One response was lost, and the shop can’t tell a lost response from a lost \
         request. Retrying is safe only if the operation is idempotent, which means that repeating it has \
         no further effect.",
-    now_try: "Turn on “Idempotency keys”, then replay.",
+    now_try: "Turn on “Idempotency keys”. How much does Ann pay now?",
     options: &[Options::ids.off()],
     cues: LOST_RESPONSE,
     ..scenario("twice", "A timeout and a retry")
@@ -141,7 +143,7 @@ const DEDUPLICATED: ScenarioOf<UncertainCall> = Scenario {
     }],
     answer: "With an idempotency key, a request can arrive twice and still take effect once. A network can’t \
         guarantee exactly-once delivery, but the receiver can discard duplicates.",
-    now_try: "Turn off “Reuse the key on retry”, so that each retry gets a new key, then replay.",
+    now_try: "Turn off “Reuse the key on retry”, so that the retry gets a new key. How much does Ann pay now?",
     cues: LOST_RESPONSE,
     ..scenario("known", "A retry with an idempotency key")
 };
@@ -170,7 +172,7 @@ const SILENCE: ScenarioOf<UncertainCall> = Scenario {
     }],
     answer: "A timeout doesn’t mean that the request failed. The request may be lost, in flight or queued, or \
         it may have succeeded while the response was lost or delayed. The outcome is unknown.",
-    now_try: "Place another order and drop its request or its response. Can the shop tell the difference?",
+    now_try: "Crash Payment, and place an order. The shop sees the same timeout, but has this customer paid?",
     options: &[Options::buyers.is(5), Options::retry.named("never")],
     requires: &[Options::buyers.is(5), Options::retry.named("never")],
     cues: &[
@@ -252,7 +254,7 @@ const STORM: ScenarioOf<UncertainCall> = Scenario {
     }],
     answer: "In a retry storm, the overload outlasts its cause. The shop sends each request up to three times, which triples the load and causes more timeouts. Clients should send less traffic to \
         a slow service, not more.",
-    now_try: "Set “Retry policy” to “Backoff” or “No retries”, then replay.",
+    now_try: "Set “Retry policy” to “Backoff”. Does Payment recover now?",
     options: &[Options::buyers.is(200), Options::retry.named("steady")],
     requires: &[Options::buyers.is(200)],
     cues: &[
@@ -371,7 +373,7 @@ pub(super) const MISSIONS: &[MissionOf<UncertainCall>] = &[
             options: &[Options::buyers.is(200), Options::retry.named("steady")],
             ..scenario("finish-off", "Start a retry storm")
         },
-        task: "Payment has spare capacity. Cause a brief fault after which Payment stays overloaded and every response comes too late.",
+        task: "Payment has spare capacity. Cause a brief fault after which Payment stays overloaded and 20 responses in a row come too late.",
         standing: retry_storm_status,
         solution: Solution::Run("seed=0;do=22.195.z2,59.700.a2"),
     },

@@ -80,14 +80,17 @@ const MERGE: ScenarioOf<VectorClocks> = Scenario {
             let because = if now.world.node(CARA).process.takes_maximum {
                 format!("S3 took the maximum of each entry and counted the receipt, which gave {result}.")
             } else {
-                format!("Without the maximum, S3 copied the message’s entries and ended with {result}.")
+                let known = result.0[ANN.index()];
+                format!(
+                    "S3 copied the message’s entries and ended with {result}, which counts {known} of S1’s events."
+                )
             };
             let right = MERGED.iter().position(|answer| *answer == result.to_string());
             Judgement { right: right.map(Choice::Answer), because }
         },
     }],
     answer: "A vector counts how many events of each process could have influenced this one. Taking the maximum keeps everything that either side knew, and counts nothing twice.",
-    now_try: "Turn off “Merge by maximum”. Which of S1’s events does S3’s clock forget?",
+    now_try: "Turn off “Merge by maximum”. Does S3’s clock still count both of S1’s events?",
     opening: has_started,
     cues: &[
         step(
@@ -187,7 +190,7 @@ const CONCURRENT: ScenarioOf<VectorClocks> = Scenario {
         judge: |now, _, _| judge_relation(now),
     }],
     answer: "Event f occurred later and has the larger total, but no chain of messages leads from d to f. The vectors alone reveal that.",
-    now_try: "Select S1’s latest event and then S3’s, to compare them. Why is that pair not concurrent?",
+    now_try: "Select event d and then event g to compare them. Why is that pair not concurrent?",
     opening: is_comparing,
     cues: &[
         silently(|_| vec![Request(BEN, WORK), Request(ANN, send(BEN))]),
@@ -209,7 +212,7 @@ const CHAIN: ScenarioOf<VectorClocks> = Scenario {
         judge: |now, _, _| judge_relation(now),
     }],
     answer: "S2 passed S1’s entry on to S3. A vector summarizes every chain of messages that leads to its event, however long the chain is.",
-    now_try: "Give S1 a local event, and compare it with S3’s latest event. What changes?",
+    now_try: "Select S1’s Event button, and then events e and f. Did one happen before the other?",
     opening: is_comparing,
     cues: &[
         silently(|_| vec![Request(ANN, send(BEN)), Request(CARA, WORK)]),
