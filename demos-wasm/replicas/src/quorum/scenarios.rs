@@ -176,7 +176,7 @@ const STALE_SECOND_READ: ScenarioOf<Quorum> = Scenario {
     )],
     answer: "If R + W > N, every read overlaps every completed write. A write that is still in progress has no such guarantee: one read \
              may see it and the next may miss it. Quorum overlap alone doesn’t provide linearizability.",
-    now_try: "Set “Read quorum” to 3 and replay. Then set it back to 2, set “Read repair” to “Before returning”, and replay again.",
+    now_try: "Set “Read quorum” to 3. Can Ben’s second read still return the old address?",
     cues: READS_TWICE,
     ..scenario("gone-again", "Two reads during a write")
 };
@@ -316,7 +316,7 @@ const CHECKSUMS: ScenarioOf<Quorum> = Scenario {
     }],
     answer: "In a Merkle tree, each hash covers the hashes below it. If the roots match, all the data matches. Otherwise, the replicas \
              descend only into the subtrees that differ. This background repair is called anti-entropy (Dynamo, §4.7).",
-    now_try: "Make Replica 3 miss two writes. Does finding orders 1 and 2 take as many hashes as finding orders 1 and 900?",
+    now_try: "Select Change order 2. S3 misses this write too, so how does it catch up?",
     options: &[Options::trees.named("below")],
     cues: &[
         Cue {

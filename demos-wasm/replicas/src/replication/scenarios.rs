@@ -117,7 +117,7 @@ const LEADER_DIES: ScenarioOf<Replication> = Scenario {
         },
     }],
     answer: "With asynchronous replication, an acknowledgment means only that the leader has stored the write. Because of replication lag, a failover loses any write that hasn’t reached the new leader. PostgreSQL and MySQL replicate asynchronously by default.",
-    now_try: "Set “Replication mode” to “Synchronous” and replay. What does the stronger guarantee cost Ben?",
+    now_try: "Set “Replication mode” to “Synchronous”. Does Ben’s order survive now?",
     cues: &[
         Cue {
             when: is_running,
@@ -204,7 +204,7 @@ const SEMI_SYNCHRONOUS: ScenarioOf<Replication> = Scenario {
     }],
     answer: "A second copy helps only if the new leader finds it. If two of three replicas store each write, and a new leader checks two \
              of three logs, the two sets always overlap. Consensus protocols rely on the same overlap.",
-    now_try: "Turn off “Catch up on failover” and replay.",
+    now_try: "Turn off “Catch up on failover”. Does the new leader still find the order?",
     options: &[Options::way.named("semi-synchronous")],
     requires: &[
         Options::way.named("asynchronous"),
@@ -312,6 +312,13 @@ const OWN_ORDER: ScenarioOf<Replication> = Scenario {
             Some(_) => {
                 Judgement::answer(1, format!("{} served Ann’s read before receiving her order.", near(ANN)))
             }
+            None if replication_mode(now) == Way::SemiSynchronous => Judgement::answer(
+                0,
+                format!(
+                    "{} had the order this time, but that isn’t guaranteed: the leader waits for only one follower.",
+                    near(ANN)
+                ),
+            ),
             None => {
                 Judgement::answer(0, format!("{} already had the order when Ann’s read arrived.", near(ANN)))
             }
@@ -409,7 +416,7 @@ pub(super) const MISSIONS: &[MissionOf<Replication>] = &[
             options: &[Options::way.named("synchronous")],
             ..scenario("one-crash", "Block writes with one crash")
         },
-        task: "All replicas must store an order before it is acknowledged. Crash one replica so that a client waits indefinitely.",
+        task: "All replicas must store an order before it is acknowledged. With one crash and no partition, make an order wait indefinitely.",
         standing: one_crash,
         solution: Solution::Run("seed=0;do=6.10.c3,8.15.w65-order"),
     },

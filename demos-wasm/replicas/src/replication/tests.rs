@@ -5,7 +5,7 @@ use crate::registered;
 use demos_engine::conformance::cases;
 use demos_engine::explore::{RunLength, find_stall};
 use demos_engine::figure::Settings;
-use demos_engine::lesson::MissionStatus;
+use demos_engine::lesson::{Choice, MissionStatus};
 use demos_engine::player::{Player, parse_settings};
 use demos_engine::run::DemoRun;
 use demos_engine::sim::{Groups, Intervention, NodeId};
@@ -158,5 +158,16 @@ fn every_mode_makes_progress_after_faults() {
             let stall = find_stall(registered("replication"), &settings, RunLength::Short);
             assert_eq!(stall.map(|stall| stall.evidence), None, "{mode} {seed}");
         }
+    }
+}
+
+#[test]
+fn a_lucky_semi_synchronous_read_is_not_presented_as_a_guarantee() {
+    for (mode, is_lucky) in [("semi-synchronous", true), ("synchronous", false)] {
+        let settings = parse_settings(&format!("scenario=own-order;way={mode}"));
+        let mut run = registered("replication").open(&settings).unwrap();
+        while run.is_guided() && run.forward() {}
+        let because = run.judge(0, Choice::Answer(0)).unwrap().because;
+        assert_eq!(because.contains("isn’t guaranteed"), is_lucky, "{because}");
     }
 }

@@ -16,7 +16,7 @@ pub(crate) const ALL: &[MissionOf<VersionVectors>] = &[
             cues: &[BOOK_IS_ADDED, BOOK_IS_READ],
             ..Scenario::new("book-comes-back", "Bring the book back")
         },
-        task: "Remove the book on one device, and then make it reappear on that device. You may not add the book again.",
+        task: "Remove the book on one device. Without adding it again, make a conflicting edit bring it back on that device.",
         standing: |now, _, _| book_is_back(now),
         solution: Solution::Run("seed=0;do=18.200.w65-remove-book-S1,w66-add-bread-S1,28.300.w65-read-S1"),
     },
@@ -26,7 +26,7 @@ pub(crate) const ALL: &[MissionOf<VersionVectors>] = &[
             opening: settled,
             ..Scenario::new("lose-the-milk", "Lose the milk")
         },
-        task: "Add milk to the cart, and then make it disappear without removing it.",
+        task: "Add milk to the cart. Then, without removing the milk, make a server overwrite it.",
         standing: |now, _, _| milk_is_lost(now),
         solution: Solution::Run("seed=0;do=8.310.w65-add-milk-S1,17.1100.w66-add-bread-S1"),
     },

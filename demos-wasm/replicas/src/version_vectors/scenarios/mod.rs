@@ -245,7 +245,7 @@ const FORGETFUL_QUESTION: QuestionOf<VersionVectors> = Question {
 const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
     questions: &[ANCESTOR_QUESTION],
     answer: "Neither device had seen the other’s write, and the vectors show that without any timestamps. Both servers keep the two versions until a device merges them.",
-    now_try: "On the phone, read from S1 and then add eggs. How many versions remain?",
+    now_try: "On the phone, select Read, and then Merge once the cart arrives. How many versions remain?",
     options: &[Options::mechanism.named("dotted")],
     opening: has_opened,
     cues: &[
@@ -300,7 +300,7 @@ const RECONCILIATION: ScenarioOf<VersionVectors> = Scenario {
         },
     }],
     answer: "A version replaces another if its vector is at least as large in every entry. A write that includes all siblings therefore resolves the conflict on every server.",
-    now_try: "The laptop has not read the merged cart. Add eggs on the laptop. Does its write replace that cart?",
+    now_try: "The laptop hasn’t read the merged cart. Have it add bread via B. Does its write replace that cart?",
     options: &[Options::mechanism.named("per-server")],
     opening: |now| now.cues_given() >= 3,
     cues: &[
@@ -350,7 +350,7 @@ const RECONCILIATION: ScenarioOf<VersionVectors> = Scenario {
 const LOST_UPDATE: ScenarioOf<VersionVectors> = Scenario {
     questions: &[LOST_UPDATE_QUESTION],
     answer: "With one vector entry per server, the milk is lost. S1 counts the cart with bread as its second write, and [A:2] dominates [A:1] even though the laptop never saw the milk. A dotted version vector avoids this lost update by recording a write’s identity separately from what the device had seen.",
-    now_try: "Change the versioning scheme to “Dotted”, and then to “Per client”. Why does each of them keep the milk?",
+    now_try: "Set “Versioning scheme” to “Dotted”. Why does the milk survive now?",
     options: &[Options::mechanism.named("per-server")],
     opening: has_opened,
     cues: &[
@@ -386,7 +386,7 @@ const LOST_UPDATE: ScenarioOf<VersionVectors> = Scenario {
 const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
     questions: &[EXPLOSION_QUESTION],
     answer: "At most two writes are concurrent at any time, so dotted version vectors keep two siblings. With one vector for all siblings, S1 knows that the device missed a version but not which one, so it keeps all six. This is called sibling explosion.",
-    now_try: "On the phone, read from S1 and then add an item, with no other write in between. What happens to the siblings?",
+    now_try: "On the phone, select Read, and then Merge once the cart arrives. What happens to the siblings?",
     options: &[Options::mechanism.named("per-object")],
     opening: has_opened,
     cues: &[
@@ -443,7 +443,7 @@ const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
 const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
     questions: &[RESURRECTION_QUESTION],
     answer: "The two writes were concurrent, so the server kept both carts. Their union contains every item in either cart. It cannot distinguish a removed item from one that was never added, so the book returns. Amazon’s shopping cart had the same problem (section 4.4 of the paper on its database, Dynamo).",
-    now_try: "The phone has now read both versions. Remove the book again. Does it come back this time?",
+    now_try: "The phone has now read both versions. Select it, and remove the book again. Does the book stay out?",
     options: &[Options::mechanism.named("dotted")],
     opening: both_show_the_book,
     cues: &[
@@ -491,7 +491,7 @@ const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
 const PRUNING: ScenarioOf<VersionVectors> = Scenario {
     questions: &[PRUNING_QUESTION],
     answer: "Pruning a vector causes false conflicts. Without the entry for the phone, the newest version no longer records that its writer had seen the milk. The old version looks concurrent, and the union brings the milk back.",
-    now_try: "Set “Vector size limit” to 2, and then to 3. How many entries do three devices need? Then set it to 0, select S1, and prune its vectors yourself.",
+    now_try: "Raise “Vector size limit” to 3, one entry for each device. Does the old version still come back?",
     options: &[Options::mechanism.named("per-client"), Options::clients.is(3), Options::entries.is(1)],
     requires: &[Options::clients.is(3)],
     opening: has_opened,
@@ -554,7 +554,7 @@ const PRUNING: ScenarioOf<VersionVectors> = Scenario {
 const FORGETFUL: ScenarioOf<VersionVectors> = Scenario {
     questions: &[FORGETFUL_QUESTION],
     answer: "With one vector entry per device, a write is lost. The second write from the phone dominates the first, although the device had forgotten the milk. A node that assigns numbers to writes must also remember those writes, and servers do that more reliably than clients.",
-    now_try: "Replay the run. After the phone loses its cookies, make it read from S1 before you resume.",
+    now_try: "Set “Versioning scheme” to “Dotted”, so that the servers number the writes. Is the milk still lost?",
     options: &[Options::mechanism.named("per-client")],
     opening: has_opened,
     cues: &[

@@ -6,6 +6,7 @@ use crate::registered;
 use crate::version_vectors::VersionVectors;
 use demos_engine::conformance::cases;
 use demos_engine::figure::{Demo, Entry, Figure, Settings, Value};
+use demos_engine::player::{Player, parse_settings};
 use demos_engine::run::DemoRun;
 use demos_engine::sim::{Intervention, NodeId};
 use demos_testing::text_snapshots::{Folds, compare, compare_notes, single_option_variants};
@@ -364,4 +365,18 @@ fn its_text_matches_the_snapshot() {
             &[("mechanism", 3), ("servers", 4)],
         ],
     );
+}
+
+#[test]
+fn the_phones_short_menu_can_remove_the_resurrected_book() {
+    let settings = parse_settings("scenario=resurrection");
+    let mut player = Player::new(registered("version-vectors"), "", settings, None).unwrap();
+    player.handle("choose:0", "");
+    while player.run().is_guided() {
+        player.handle("next", "");
+    }
+
+    player.handle("try-it", "");
+    player.handle("select:65", "");
+    assert!(player.region("tools").as_str().contains(">Remove book via A<"));
 }
