@@ -143,6 +143,7 @@ impl Graph<'_> {
             (150, true, true),
             (100, true, true),
             (80, false, true),
+            (65, false, true),
             (120, false, false),
             (80, false, false),
         ]
