@@ -142,7 +142,7 @@ impl Demo for VersionVectors {
     const COLORS: &'static [(NodeId, Color)] = scene::tokens::COLORS;
     const MAIN_OPTION: Option<&'static str> = Some("mechanism");
     const MAIN_REQUESTS: &'static [&'static str] =
-        &["add-milk-S1", "add-bread-S2", "add-bread-S1", "read-S1", "read-S2", "merge-S1", "remove-book-S1"];
+        &["add-milk-S1", "add-bread-S2", "add-bread-S1", "read-S1", "read-S2", "merge-S1"];
     const CARDS: bool = true;
     const CONTENTS_HEADING: &'static str = "The versions on each server and device";
 

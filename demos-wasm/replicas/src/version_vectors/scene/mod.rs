@@ -60,12 +60,22 @@ fn buttons(drawing: &Drawing, moment: &View<'_>, device: NodeId) -> Vec<Part> {
     let is_pair = moment.world.roster().clients == 2;
     let other = drawing.pick(true, is_pair).then_some(NodeId(u8::from(own.0 == 0)));
     let add = |server| (Deed::Add(item), server, format!("+{item}\nvia {}", notation::short_name(server)));
-    let merge = is_pair.then(|| (Deed::Merge, own, "Merge".to_owned()));
+    // Removing a book that came back also merges the siblings, whereas a plain merge would keep it.
+    let merge = is_pair.then(|| {
+        if moment.ghost.is_resurrected(siblings(moment, device), Item::Book) {
+            (Deed::Remove(Item::Book), own, "−book".to_owned())
+        } else {
+            (Deed::Merge, own, "Merge".to_owned())
+        }
+    });
     let additions = in_order([own].into_iter().chain(other), |id| id.0).into_iter().map(add);
     let requests = additions.chain([(Deed::Read, own, "Read".to_owned())]).chain(merge);
-    requests
-        .filter_map(|(deed, server, label)| moment.button(device, request(deed, server), &label))
-        .collect()
+    let button = |(deed, server, label): (Deed, NodeId, String)| {
+        // Both labels of the last button get the same room, so that nothing moves.
+        let width = if matches!(deed, Deed::Merge | Deed::Remove(_)) { drawing.pick(76, 60) } else { 0 };
+        Some(moment.button(device, request(deed, server), &label)?.min_size((width, 0)))
+    };
+    requests.filter_map(button).collect()
 }
 
 /// The devices above the servers, or all of them in one row if there is room.

@@ -368,7 +368,7 @@ fn its_text_matches_the_snapshot() {
 }
 
 #[test]
-fn the_phones_short_menu_can_remove_the_resurrected_book() {
+fn the_phone_has_a_button_to_remove_the_resurrected_book() {
     let settings = parse_settings("scenario=resurrection");
     let mut player = Player::new(registered("version-vectors"), "", settings, None).unwrap();
     player.handle("choose:0", "");
@@ -377,6 +377,5 @@ fn the_phones_short_menu_can_remove_the_resurrected_book() {
     }
 
     player.handle("try-it", "");
-    player.handle("select:65", "");
-    assert!(player.region("tools").as_str().contains(">Remove book via A<"));
+    assert!(player.region("picture").as_str().contains("request:65:remove-book-S1"));
 }
