@@ -1,6 +1,7 @@
 //! The controls in a drawing: buttons, switches, and text boxes, which are HTML elements above the picture.
 
 use super::painter::Painter;
+use super::part::Kind;
 use super::token::Shape;
 use super::{Drawing, Part, Rect, Token};
 use crate::put;
@@ -18,7 +19,7 @@ const START_OVER: &str = "Start over";
 #[derive(Debug, Clone)]
 pub(super) enum Control {
     /// Sends a request. `name` is the request's full label.
-    Request { node: NodeId, request: CommandId, name: String, is_enabled: bool },
+    Request { node: NodeId, request: CommandId, name: String, is_enabled: bool, style: ButtonStyle },
     /// Restarts the run, in place of the button for its only request.
     StartOver { node: NodeId, request: CommandId },
     /// Takes a node offline, or brings it back.
@@ -27,6 +28,14 @@ pub(super) enum Control {
     Selectable { key: u32, name: String },
     /// The demo's own element.
     Custom(Html),
+}
+
+/// How prominent a request's button is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum ButtonStyle {
+    Filled,
+    Quiet,
+    Remove,
 }
 
 /// An area in which a drag can begin or end; see [`Drawing::drag_area`].
@@ -57,7 +66,7 @@ impl EventLog<'_> {
         let is_enabled = offer.is_some() && self.nodes.is_up(node) && !self.scheduler.is_paused(node);
         let label = label.or(offer.as_deref())?;
         let name = offer.clone().unwrap_or_else(|| label.to_owned());
-        Some(button(label, Control::Request { node, request, name, is_enabled }))
+        Some(button(label, Control::Request { node, request, name, is_enabled, style: ButtonStyle::Filled }))
     }
 
     /// The first request that was sent to a node.
@@ -113,6 +122,34 @@ impl Token {
     }
 }
 
+impl Part {
+    /// Gives a request's button this size and only an outline, for a scene with many buttons. Not a stable interface.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn quiet_button(self, size: (i64, i64)) -> Self {
+        self.with_button_style(ButtonStyle::Quiet, size)
+    }
+
+    /// Makes a request's button transparent, to cover the item that it removes. It shows a small cross while it is
+    /// enabled. Not a stable interface.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn remove_button(self, size: (i64, i64)) -> Self {
+        self.with_button_style(ButtonStyle::Remove, size)
+    }
+
+    fn with_button_style(mut self, new_style: ButtonStyle, size: (i64, i64)) -> Self {
+        if let Kind::Token(token) = &mut self.kind
+            && let Some(Control::Request { style, .. }) = &mut token.control
+        {
+            *style = new_style;
+            token.is_compact = true;
+            token.min_size = size;
+        }
+        self
+    }
+}
+
 impl Drawing {
     /// Makes each arrangement this much taller while it shows buttons. Call it after [`Drawing::with_height`].
     #[must_use]
@@ -157,20 +194,28 @@ impl Painter<'_> {
         }
         let mut element = Html::new();
         let key = match control {
-            Control::Request { node, request, name, is_enabled } => {
+            Control::Request { node, request, name, is_enabled, style } => {
                 let label = if let Shape::Button(label) = &token.shape { label } else { name };
+                let (class, text) = match style {
+                    ButtonStyle::Filled => ("request", label.as_str()),
+                    ButtonStyle::Quiet => ("request outlined", label.as_str()),
+                    ButtonStyle::Remove => ("request remove", ""),
+                };
+
                 // The visible label comes first, for voice control. A disabled button would lose the focus.
-                let detail = if label == name { String::new() } else { format!(": {name}") };
+                let label = label.replace('\n', " ");
+                let detail = if label == *name { String::new() } else { format!(": {name}") };
                 put!(
                     element,
-                    "<button type=\"button\" class=\"request\" data-do=\"request:{}:{}\" aria-label=\"{}{} ({})\" aria-disabled=\"{}\">{}</button>",
+                    "<button type=\"button\" class=\"{}\" data-do=\"request:{}:{}\" aria-label=\"{}{} ({})\" aria-disabled=\"{}\">{}</button>",
+                    class,
                     node.code(),
                     request,
-                    label.replace('\n', " "),
+                    label,
                     detail,
                     node,
                     !is_enabled,
-                    label
+                    text
                 );
                 format!("request {} {request}", node.code())
             }
