@@ -2,10 +2,11 @@
 
 use super::{all_agree, all_read, each_reads, knows, reads, started};
 use crate::crdt::demo::Crdt;
+use crate::crdt::ghost::meaning::lost_writes;
 use crate::crdt::ghost::strong_eventual_consistency;
 use crate::crdt::node::words;
 use crate::crdt::options::Options;
-use demos_engine::figure::{MissionOf, Scenario};
+use demos_engine::figure::{MissionOf, NowOf, Scenario};
 use demos_engine::lesson::{Mission, MissionStatus, Solution};
 use demos_engine::sim::NodeId;
 
@@ -58,25 +59,7 @@ pub(crate) const ALL: &[MissionOf<Crdt>] = &[
             ..Scenario::new("later-and-lost", "Lose the later write")
         },
         task: "The write with the highest timestamp wins, and each replica uses its own clock. Make a later write lose to an earlier one.",
-        standing: |now, _, _| {
-            match now.ghost.lost_writes().find(|(_, was_later)| *was_later) {
-            Some((write, _)) => {
-                let who = write.dot.replica;
-                let what = words::does(write.request.update);
-                let device = words::device(who);
-                let because = format!(
-                    "After seeing the current address, {device} {what}, but the new write has a lower timestamp and is discarded."
-                );
-                MissionStatus::Done { because, evidence: vec![who] }
-            }
-            None if now.ghost.records().is_empty() => {
-                MissionStatus::Open("No replica has written an address yet.".to_owned())
-            }
-            None => MissionStatus::Open(
-                "Select a device, move its clock forward, and write there. As soon as that write reaches another device, write on it too.".to_owned(),
-            ),
-        }
-        },
+        standing: |now, _, _| later_write_status(now),
         solution: Solution::Run("seed=0;do=3.60.j1-300,w1-write-a,14.310.w2-write-b"),
     },
     Mission {
@@ -100,3 +83,36 @@ pub(crate) const ALL: &[MissionOf<Crdt>] = &[
         ),
     },
 ];
+
+/// The mission is done once a replica has discarded a write in favor of one that was made before it. The later writer
+/// need not have seen the earlier write.
+fn later_write_status(now: &NowOf<'_, Crdt>) -> MissionStatus {
+    let records = now.ghost.records();
+    let position = |dot| records.iter().position(|record| record.dot == dot);
+    let contexts = now.world.ids().filter_map(|id| now.ghost.seen(id));
+    let mut losses = contexts
+        .flat_map(|seen| lost_writes(records, seen))
+        .filter_map(|it| position(it.lost).zip(position(it.winner)));
+
+    let Some((lost, winner)) = losses.find(|(lost, winner)| lost > winner) else {
+        let hint = match records {
+            [] => "No replica has written an address yet.",
+            _ => "Select a device, move its clock forward, and write there. Then write on another device.",
+        };
+        return MissionStatus::Open(hint.to_owned());
+    };
+
+    let [lost, winner] = [&records[lost], &records[winner]];
+    let reason = if lost.request.clock == winner.request.clock {
+        "loses the tie-break"
+    } else {
+        "has a lower timestamp"
+    };
+    let because = format!(
+        "After the write on {}, {} {}. The later write {reason}, so it is discarded.",
+        words::device(winner.dot.replica),
+        words::device(lost.dot.replica),
+        words::does(lost.request.update)
+    );
+    MissionStatus::Done { because, evidence: vec![lost.dot.replica] }
+}
