@@ -65,8 +65,8 @@ fn effect(id: NodeId, update: Update, before: &Replica, after: &Replica) -> Opti
 
 /// Describes the merge in this step. While a conflict is unresolved, plain merges leave the episode's places to it.
 fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -> Option<String> {
-    let cause = change.envelope.as_ref()?.id;
-    let merge = ghost.trace.merge.as_ref().filter(|it| it.cause == Some(cause))?;
+    let envelope = change.envelope.as_ref()?;
+    let merge = ghost.trace.merge.as_ref().filter(|it| it.cause == Some(envelope.id))?;
     let id = merge.replica;
     let records = ghost.records();
     let kind = world.node(id).process.config().rules.kind;
@@ -85,6 +85,11 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
     let mut contexts = world.ids().filter_map(|id| ghost.seen(id));
     if contexts.any(|seen| Conflict::find(records, [seen, &all], &result).is_some()) {
         return None;
+    }
+
+    // A beat stays on screen, so it doesn't quote a value that a pending update will replace.
+    if !merge.is_duplicate && meaning(kind, records, &merge.seen) != result {
+        return Some(format!("{id} merges changes from {}", envelope.from));
     }
 
     let verb = if merge.is_duplicate { "gets a duplicate" } else { "merges" };

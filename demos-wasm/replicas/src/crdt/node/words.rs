@@ -45,11 +45,16 @@ pub(crate) fn street(Element(number): Element) -> &'static str {
     ["Old St", "New Rd", "Park Ln"].get((number as usize).wrapping_sub(1)).copied().unwrap_or("High St")
 }
 
+/// The first letter of a device's name, which identifies its data without relying on color.
+pub(crate) fn initial(id: NodeId) -> String {
+    NAMES.of(id).chars().take(1).collect()
+}
+
 /// The short name of a tag, such as “L1” for the laptop's first update.
 pub(crate) fn tag_name(tag: Dot) -> String {
     match tag.replica {
         SHARED_TAG => "tag".to_owned(),
-        replica => format!("{}{}", NAMES.of(replica).chars().take(1).collect::<String>(), tag.number),
+        replica => format!("{}{}", initial(replica), tag.number),
     }
 }
 

@@ -1,14 +1,11 @@
 //! The layout for editing four or five devices, whose screens are too small to hold their buttons.
 
+use super::app::{BUTTON_HEIGHT, button};
 use super::{DEVICES, View, buffered, stored};
 use crate::crdt::demo::ELEMENTS;
 use crate::crdt::node::kind::{Kind, Update};
-use crate::crdt::node::words;
 use demos_engine::scene::drawing::{Actor, Drawing, Part, Rect, Side};
 use demos_engine::sim::NodeId;
-
-/// The height of a row of buttons.
-const BUTTON_HEIGHT: i64 = 44;
 
 /// Places four devices in the corners and a fifth on the right, each with its buttons on the side that has no wires.
 pub(super) fn layout(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, headline: Part) {
@@ -20,7 +17,7 @@ pub(super) fn layout(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, headl
     let height = drawing.pick(470, 412);
 
     for id in moment.world.ids() {
-        let buttons = buttons(moment, kind, id);
+        let buttons = buttons(moment, kind, id, drawing.pick(70, 58));
         let (actor, area, buttons) = if id.0 == 4 {
             let actor = Actor::new(id, DEVICES[4], (drawing.pick(470, 250), height / 2 - drawing.pick(0, 8)));
             let area = drawing
@@ -48,19 +45,14 @@ pub(super) fn layout(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, headl
 }
 
 /// A device's buttons. A set has one for each item, which adds the item if it is absent and otherwise removes it.
-fn buttons(moment: &View<'_>, kind: Kind, id: NodeId) -> Vec<Part> {
+fn buttons(moment: &View<'_>, kind: Kind, id: NodeId, width: i64) -> Vec<Part> {
     let toggle = |update| match update {
         Update::Add(item) if kind != Kind::GSet && stored(moment, id).has(item, kind) => Update::Remove(item),
         _ => update,
     };
-    let button = |update| {
-        let label = match update {
-            Update::Add(item) => format!("+\n{}", words::item(item)),
-            Update::Remove(item) => format!("−\n{}", words::item(item)),
-            Update::Write(address) => words::street(address).replace(' ', "\n"),
-            Update::Increment | Update::Decrement => words::update(update),
-        };
-        moment.button(id, words::command(update), &label)
-    };
-    kind.updates(&ELEMENTS).into_iter().take(ELEMENTS.len()).map(toggle).filter_map(button).collect()
+    kind.updates(&ELEMENTS)
+        .into_iter()
+        .take(ELEMENTS.len())
+        .map(|update| button(moment, id, toggle(update), width))
+        .collect()
 }

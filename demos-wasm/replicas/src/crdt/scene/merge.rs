@@ -40,7 +40,7 @@ pub(super) fn draw(
     let title = |text: &str| Token::text(text).bold().color(if is_broken { Color::Red } else { Color::Ink });
 
     let (card_width, card_height) =
-        if headline.is_some() { (140, 112) } else { (96, area.height - drawing.pick(84, 50)) };
+        if headline.is_some() { (140, 112) } else { (96, area.height - drawing.pick(84, 46)) };
     let card = Rect::new(0, 0, card_width, card_height);
     let has_pairs = picture.has_stacks() && config.rules.kind == Kind::GCounter && config.replicas <= 3;
     let cards = match &merge.input {
@@ -67,7 +67,7 @@ pub(super) fn draw(
                 (true, false) => title("applied twice").color(Color::Red),
                 (false, _) => title(&rule),
             };
-            Part::column([Part::wrap([name, effect]).gap(5), cards]).gap(6)
+            Part::column([Part::wrap([name, effect]).gap(5), cards]).gap(4)
         }
     };
     drawing.arrange_in(area, contents.padding(2, 2).framed(color, Style::Soft).fill());
@@ -115,9 +115,10 @@ fn pair(
         } else {
             stack.faded(true)
         };
-        Token::row([stack.scaled(drawing.pick(88, 92))]).min_size(card.width * 3 / 8, 0)
+        Token::row([stack.scaled(drawing.pick(88, 92).min(card.height + 10))]).min_size(card.width * 3 / 8, 0)
     };
     let sign = Token::icon(signs::horizontal(Some(had.cmp(&got)))).color(Color::Ink).scaled(70);
+    let sign = Token::column([Token::text(" "), sign, Token::text(words::initial(id)).bold()]).gap(2);
     let stacks = Token::row([stack(&merge.before, had >= got), sign, stack(received, got > had)]).gap(0);
 
     let label =
@@ -198,7 +199,7 @@ pub(super) fn own_updates(drawing: &mut Drawing, picture: Picture<'_>, headline:
     let area = drawing.area("panel").unwrap_or_default();
     let count = picture.config.replicas;
     let card =
-        Rect::new(0, 0, (area.width / i64::from(count) - 8).min(UPDATE_CARD_WIDTH_MAX), drawing.pick(84, 72));
+        Rect::new(0, 0, (area.width / i64::from(count) - 8).min(UPDATE_CARD_WIDTH_MAX), drawing.pick(84, 68));
 
     let mut cards = Vec::new();
     for id in NodeId::all(count) {

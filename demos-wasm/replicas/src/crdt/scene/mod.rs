@@ -2,6 +2,7 @@
 //! merge.
 
 mod app;
+mod cart;
 mod compact;
 mod items;
 mod merge;
@@ -10,7 +11,7 @@ pub(super) mod proof;
 mod state;
 
 use super::demo::Crdt;
-use super::ghost::trace::{Merge, has_news};
+use super::ghost::trace::{Merge, Significance, has_news};
 use super::ghost::value_is_meant;
 use super::node::kind::Kind;
 use super::node::message::Message;
@@ -39,7 +40,8 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
     let switches = app::switches(moment);
     let has_apps = switches.is_some();
     let has_buttons = moment.online_switch(NodeId(0)).is_some();
-    let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(app::ROOM.0, app::ROOM.1);
+    let mut drawing =
+        moment.drawing().with_height(420, 440).with_room_for_buttons(50, if has_apps { 0 } else { 120 });
 
     let counts = moment.world.ids().map(|id| stored(moment, id)).flat_map(|state| {
         state.slots().iter().filter(|it| it.0.half == Half::Added).map(|it| state.count(it.0))
@@ -94,17 +96,19 @@ fn show_screens(
         .world
         .ids()
         .map(|id| (stored(moment, id), moment.ghost.seen(id), screen(drawing, id).grown(-SCREEN_PADDING)));
-    let on_screens = picture.shared_by(drawing, screens);
+    let on_screens = picture.with_initials().shared_by(drawing, screens);
 
     for id in moment.world.ids() {
         let picture = on_screens.seen_by(moment.ghost.seen(id));
         let state = stored(moment, id);
         let merge =
             shown.filter(|(it, is_past)| it.replica == id && it.after == *state && !is_past).map(|it| it.0);
-        if has_apps {
-            app::show(drawing, picture, moment, id, merge);
+        if has_apps && cart::can_show(picture.config.rules.kind, moment) {
+            cart::draw(drawing, picture, moment, id, merge);
         } else {
             show_state(drawing, picture, moment, id, merge);
+        }
+        if !has_apps {
             (0..id.0).for_each(|other| drawing.wire((NodeId(other), id)));
         }
 
@@ -275,8 +279,9 @@ fn explains_merges(moment: &View<'_>) -> bool {
         || value_is_meant(moment.world, moment.ghost, Some(NodeId(0))).is_some()
 }
 
-/// The merge that the panel shows in free play, and whether it precedes the reader's last action. It is the first of
-/// the most significant ones since that action, so that a plain copy never displaces a conflict.
+/// The merge that the panel shows in free play, and whether an action or another merge has superseded it. It is the
+/// first of the most significant ones since the reader's last action, so that a plain copy never displaces a conflict.
+/// Without a conflict, a merge that includes the latest update is preferred.
 fn significant_merge<'a>(moment: &View<'a>) -> Option<(&'a Merge, bool)> {
     let trace = &moment.ghost.trace;
     let action = moment.log.interventions().last()?;
@@ -286,7 +291,13 @@ fn significant_merge<'a>(moment: &View<'a>) -> Option<(&'a Merge, bool)> {
     };
     let duplicate = trace.merge.iter().filter(|it| it.is_duplicate && has_duplicated(moment));
     let merges = duplicate.chain(trace.merges.iter().rev()).map(|it| (&**it, is_past(it)));
-    merges.max_by_key(|(it, is_past)| (!is_past, it.is_duplicate, it.significance))
+    let latest = moment.ghost.records().last();
+    let (merge, is_past) = merges.max_by_key(|(it, is_past)| {
+        let is_relevant = it.significance >= Significance::Conflict
+            || latest.is_some_and(|update| it.seen.contains(update.dot));
+        (!is_past, it.is_duplicate, is_relevant, it.significance)
+    })?;
+    Some((merge, is_past || merge.after != *stored(moment, merge.replica)))
 }
 
 /// Whether the last action duplicated a message.
@@ -384,7 +395,10 @@ fn payload(drawing: &Drawing, picture: Picture<'_>, transit: &Transit<'_, Messag
     let picture = picture.small();
     let area = Rect::new(0, 0, drawing.pick(96, 72), drawing.pick(66, 54));
     let card = |name, state: &Payload| {
-        let contents = fit(drawing, picture.states(state, None).map(Token::framed), area, 70);
+        // A delta's value would omit its removals.
+        let value =
+            picture.values(state).into_iter().take(usize::from(matches!(transit.message, Message::State(_))));
+        let contents = fit(drawing, picture.states(state, None).chain(value).map(Token::framed), area, 70);
         contents.unwrap_or_else(|| Token::chip(name)).key(words::payload(state))
     };
     match transit.message {

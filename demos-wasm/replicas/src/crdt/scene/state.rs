@@ -3,11 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::{fit, items};
-use crate::crdt::demo::ELEMENTS;
 use crate::crdt::ghost::meaning::Record;
 use crate::crdt::node::Config;
 use crate::crdt::node::context::{Context, Dot};
-use crate::crdt::node::kind::{Breach, Effect, Kind, Replication, SHARED_TAG, Update};
+use crate::crdt::node::kind::{Breach, Effect, Kind, NO_TIE_BREAK, Replication, SHARED_TAG, Update};
 use crate::crdt::node::payload::{Element, Half, Of, Payload, Slot, Stamp, Value, Weight};
 use crate::crdt::node::words::{self, tag_name};
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Rect, Style, Token};
@@ -15,6 +14,8 @@ use demos_engine::sim::NodeId;
 
 /// The maximum number of hearts in a stack. For a larger count, a number replaces the top heart.
 const HEARTS_MAX: u32 = 3;
+
+const HOUSE: Icon = Icon::filled("", "M12 2l11 10h-3v10h-5.5v-7h-5v7H4V12H1z");
 
 /// A renderer for the states of one data type.
 #[derive(Clone, Copy)]
@@ -28,6 +29,8 @@ pub(super) struct Picture<'a> {
     /// Whether tags and addresses are plain text, stacks are shorter, and entries that lost are omitted.
     is_dense: bool,
     shows_names: bool,
+    /// Whether each stack of a counter stands on its replica's initial.
+    shows_initials: bool,
     /// Whether to show tags that are gone.
     shows_past: bool,
     /// Whether counts are numbers, because a stack that is cut short would look smaller than a complete one.
@@ -43,6 +46,7 @@ impl<'a> Picture<'a> {
             is_small: false,
             is_dense: false,
             shows_names: true,
+            shows_initials: false,
             shows_past: true,
             has_numbers: false,
         }
@@ -55,6 +59,10 @@ impl<'a> Picture<'a> {
 
     pub(super) fn seen_by(self, seen: Option<&'a Context>) -> Self {
         Self { seen, ..self }
+    }
+
+    pub(super) fn with_initials(self) -> Self {
+        Self { shows_initials: true, ..self }
     }
 
     pub(super) fn without_names(self) -> Self {
@@ -75,7 +83,7 @@ impl<'a> Picture<'a> {
 
     /// A renderer for messages.
     pub(super) fn small(self) -> Self {
-        Self { is_small: true, ..self.without_names() }
+        Self { is_small: true, shows_initials: false, ..self.without_names() }
     }
 
     /// Whether states are drawn with one stack of hearts for each replica.
@@ -101,10 +109,7 @@ impl<'a> Picture<'a> {
         match state.value(kind) {
             Value::Number(_) => vec![Token::text(total(kind, state)).bold().scaled(150).color(Color::Ink)],
             Value::Elements(all) => {
-                let element = |it: &Element| {
-                    let origin = self.records.iter().find(|record| added(record) == Some(*it));
-                    dense.element(*it, Style::Solid).color(origin.map_or(Color::Gray, |it| color_of(it.dot)))
-                };
+                let element = |it: &Element| dense.element(*it, Style::Solid).color(self.origin_color(*it));
                 let rows = all.chunks(if kind.is_register() { 1 } else { 4 });
                 let rows = rows.map(|row| Token::row(row.iter().map(element)).gap(1));
                 vec![dense.list(rows.collect()), Token::text(format!("{} values", all.len()))]
@@ -204,7 +209,10 @@ impl<'a> Picture<'a> {
             _ => Token::icon(Icon::filled("", "")),
         };
 
-        let base = Token::block(if self.is_small { 12 } else { 14 }, 3);
+        let base = match of {
+            Of::Replica(id) if self.shows_initials => Token::text(words::initial(id)).bold().scaled(80),
+            _ => Token::block(if self.is_small { 12 } else { 14 }, 3),
+        };
         let unlikes = state.count(removed);
         let text = if unlikes == 0 { " ".to_owned() } else { format!("−{}", capped(unlikes)) };
         let below = (self.config.rules.kind == Kind::PnCounter).then(|| Token::text(text).scaled(80));
@@ -215,8 +223,7 @@ impl<'a> Picture<'a> {
     fn shelf(self, state: &Payload, before: &Payload) -> Token {
         let Value::Elements(elements) = state.value(Kind::GSet) else { return self.list(Vec::new()) };
         let item = |element: &Element| {
-            let origin = self.records.iter().find(|record| record.request.update == Update::Add(*element));
-            let color = origin.map_or(Color::Gray, |record| color_of(record.dot));
+            let color = self.origin_color(*element);
             Token::icon(items::icon(*element)).color(color).highlighted(!before.has(*element, Kind::GSet))
         };
         let rows = elements.chunks(3).map(|row| Token::row(row.iter().map(item)).gap(2));
@@ -267,50 +274,53 @@ impl<'a> Picture<'a> {
         (live, gone.filter(|_| self.shows_past && !self.config.rules.lacks(Breach::NoTags)))
     }
 
-    /// Draws one item of a set above its tags, latest timestamp, or tombstone, with less and less detail.
-    pub(super) fn item(self, state: &Payload, item: Element) -> [Token; 4] {
-        let is_present = state.has(item, self.config.rules.kind);
-        let (live, gone) = self.tags_of(state, item);
-
-        let tag = |tag: &Dot| Token::text(tag_name(*tag)).bold().color(color_of(*tag)).scaled(85);
-        let gone = gone
-            .filter(|gone| !self.is_replaced(gone, &live))
-            .map(|gone| tag(&gone.dot).struck().faded(true));
-
-        let slots = state
-            .slots()
-            .iter()
-            .filter(|(slot, _)| slot.of == Of::Element(item) && self.is_decisive(state, *slot));
-        let slots = slots.filter_map(|(slot, weight)| match (slot.half, *weight) {
-            (_, Weight::Written(stamp, _)) => Some(seconds(stamp).color(color_of(stamp.dot)).scaled(90)),
-            (Half::Removed, _) => Some(Token::note("removed")),
-            (Half::Added, _) => None,
-        });
-        let current: Vec<Token> = live.iter().map(tag).chain(slots).collect();
-
-        let name = Token::text(words::item(item));
-        let (name, style) = if is_present { (name.bold(), Style::Solid) } else { (name, Style::Outline) };
-        let icon = Token::icon(items::icon(item)).style(style).scaled(75);
-
-        // The forms of the item, from the most detailed to the least.
-        let all: Vec<Token> = current.iter().cloned().chain(gone).collect();
-        [(true, all.clone()), (false, all), (false, current), (false, Vec::new())].map(
-            |(has_icon, details)| {
-                let label =
-                    Token::row(has_icon.then(|| icon.clone()).into_iter().chain([name.clone()])).gap(2);
-                let label = label.color(if is_present { Color::Ink } else { Color::Gray });
-                let details = (!details.is_empty()).then(|| Token::row(details).gap(3));
-                Token::column([label].into_iter().chain(details)).gap(0).align_parts(Align::Start)
-            },
-        )
+    /// The color of the replica that first added an element.
+    fn origin_color(self, element: Element) -> Color {
+        let origin = self.records.iter().find(|record| added(record) == Some(element));
+        origin.map_or(Color::Gray, |record| color_of(record.dot))
     }
 
-    /// Draws the items of a set that have no buttons, which only a guided run adds.
-    pub(super) fn other_items(self, state: &Payload) -> Option<Token> {
-        let Value::Elements(mut others) = state.value(self.config.rules.kind) else { return None };
-        others.retain(|item| !ELEMENTS.contains(item));
-        let icons = others.iter().map(|item| Token::icon(items::icon(*item)).scaled(75));
-        (!others.is_empty()).then(|| Token::row(icons).gap(2))
+    /// Draws one item of a set above its tags or latest timestamp, with less and less detail. A removed item is struck
+    /// out. Returns `None` if the state has no trace of the item.
+    pub(super) fn item(self, state: &Payload, item: Element) -> Option<[Token; 4]> {
+        let (live, gone) = self.tags_of(state, item);
+        let gone = gone.filter(|gone| !self.is_replaced(gone, &live)).map(|gone| gone.dot);
+        let entry = state
+            .slots()
+            .iter()
+            .find(|(slot, _)| slot.of == Of::Element(item) && self.is_decisive(state, *slot));
+        let (color, stamp) = match entry {
+            Some((_, Weight::Written(stamp, _))) => (color_of(stamp.dot), Some(*stamp)),
+            Some(_) => (self.origin_color(item), None),
+            None => (color_of(live.first().copied().or(gone)?), None),
+        };
+
+        let is_present = state.has(item, self.config.rules.kind);
+        let removed = |token: Token| token.style(Style::Outline).struck().faded(true);
+        let icon = Token::icon(items::icon(item)).scaled(115);
+        let icon = if is_present { icon } else { removed(icon) };
+
+        let form = |(shows_name, is_dense, rows_max): (bool, bool, usize)| {
+            let picture = Self { is_dense, ..self };
+            let tag =
+                |tag: &Dot| picture.chip(&tag_name(*tag), Style::Solid).scaled(80).color(color_of(*tag));
+            let tags: Vec<Token> = live.iter().map(tag).chain(gone.iter().map(tag).map(removed)).collect();
+            let name =
+                shows_name.then(|| Token::text(words::item(item)).bold().scaled(80).faded(!is_present));
+
+            let mut rows = Vec::from_iter([icon.clone()].into_iter().chain(name));
+            rows.extend(tags.chunks(2).map(|pair| Token::row(pair.to_vec()).gap(5)));
+            if let Some(stamp) = stamp {
+                rows.push(Token::text(seconds_text(stamp)).bold().scaled(80));
+                rows.extend(writer(stamp).map(|initial| Token::text(format!("by {initial}")).scaled(80)));
+            }
+            rows.truncate(rows_max);
+            Token::column(rows).gap(0).color(color)
+        };
+        Some(
+            [(self.shows_names, false, 4), (self.shows_names, true, 4), (false, true, 3), (false, true, 1)]
+                .map(form),
+        )
     }
 
     /// Whether one of the `live` tags of an element took the place of the tag of `old`, with no known removal of it.
@@ -351,7 +361,11 @@ impl<'a> Picture<'a> {
                 if self.is_decisive(state, slot) { entry } else { entry.struck() }
             }
             (_, Weight::Written(stamp, address)) => {
-                let time = Token::row([Token::icon(Icon::CLOCK).scaled(70), seconds(stamp)]).gap(2);
+                let mark = match writer(stamp).filter(|_| !self.is_small) {
+                    Some(initial) => self.chip(&initial, Style::Solid).compact().scaled(80),
+                    None => Token::icon(Icon::CLOCK).scaled(70),
+                };
+                let time = Token::row([mark, seconds(stamp)]).gap(3);
                 Token::column([self.element(address, Style::Solid), time]).gap(2).color(color)
             }
             _ => Token::text(""),
@@ -360,7 +374,11 @@ impl<'a> Picture<'a> {
 
     fn element(self, element: Element, style: Style) -> Token {
         if self.config.rules.kind.is_register() {
-            return self.chip(words::street(element), style);
+            let house =
+                (self.shows_names && !self.is_dense).then(|| Token::icon(HOUSE).style(style).scaled(85));
+            return Token::row(
+                house.into_iter().chain([Token::text(words::street(element)).bold().scaled(110)]),
+            );
         }
         let name = self.shows_names.then(|| Token::text(words::item(element)).bold().scaled(80));
         Token::row([Token::icon(items::icon(element)).style(style)].into_iter().chain(name)).gap(1)
@@ -391,15 +409,24 @@ fn color_of(dot: Dot) -> Color {
     if dot.replica == SHARED_TAG || dot.number == 0 { Color::Gray } else { Color::nth(dot.replica.index()) }
 }
 
+/// The initial of the replica in a timestamp. Without tie-breaking, a timestamp names no replica.
+fn writer(stamp: Stamp) -> Option<String> {
+    (stamp.dot != NO_TIE_BREAK).then(|| words::initial(stamp.dot.replica))
+}
+
 fn seconds(stamp: Stamp) -> Token {
+    Token::text(format!("{} s", seconds_text(stamp))).bold().scaled(90)
+}
+
+/// The time of a timestamp in seconds, without the unit.
+fn seconds_text(stamp: Stamp) -> String {
     let seconds = stamp.time / 1_000;
     let rest = stamp.time % 1_000;
-    let text = match seconds {
-        ..10 => format!("{seconds}.{rest:03} s"),
-        10..100 => format!("{seconds}.{:02} s", rest / 10),
-        _ => format!("{seconds} s"),
-    };
-    Token::text(text).bold().scaled(90)
+    match seconds {
+        ..10 => format!("{seconds}.{rest:03}"),
+        10..100 => format!("{seconds}.{:02}", rest / 10),
+        _ => seconds.to_string(),
+    }
 }
 
 /// Formats a count in at most three characters. Counts become large only under the faulty merge that sums entries.

@@ -1,0 +1,78 @@
+//! A set as a shopping cart that readers edit. Each item has a fixed place above its Add button, and a tap removes it.
+
+use super::state::Picture;
+use super::{View, fit, screen, stored};
+use crate::crdt::demo::ELEMENTS;
+use crate::crdt::ghost::trace::Merge;
+use crate::crdt::node::kind::{Kind, Update};
+use crate::crdt::node::words;
+use demos_engine::scene::drawing::{Color, Drawing, Icon, Line, Part, Rect, Token};
+use demos_engine::sim::NodeId;
+
+const CART: Icon = Icon::stroked("cart", "M1.5 3H5l3 13h11l3-9H6M9 21v.01M18 21v.01");
+
+/// Whether the data type is a set, and every item so far has a place. A guided run can add other items.
+pub(super) fn can_show(kind: Kind, moment: &View<'_>) -> bool {
+    let is_extra = |update| matches!(update, Update::Add(item) if !ELEMENTS.contains(&item));
+    matches!(kind, Kind::GSet | Kind::TwoPhaseSet | Kind::LwwSet | Kind::OrSet)
+        && !moment.ghost.records().iter().any(|it| is_extra(it.request.update))
+}
+
+/// Draws a replica's cart on its screen, and highlights the items that `merge` added.
+pub(super) fn draw(
+    drawing: &mut Drawing,
+    picture: Picture<'_>,
+    moment: &View<'_>,
+    id: NodeId,
+    merge: Option<&Merge>,
+) {
+    let kind = picture.config.rules.kind;
+    let state = stored(moment, id);
+    let has_basket = drawing.pick(true, false);
+    let screen = screen(drawing, id);
+    let area = if has_basket { basket(drawing, screen) } else { screen };
+
+    // On a phone, the button below an item names it.
+    let picture = drawing.pick(picture, picture.without_names());
+    let width = area.width / 3;
+    let mut is_empty = true;
+    for (column, item) in (0..).zip(ELEMENTS) {
+        let cell = Rect::new(area.x + column * width, area.y, width, area.height);
+        if let Some(forms) = picture.item(state, item) {
+            let is_new = merge.is_some_and(|merge| state.has(item, kind) && !merge.before.has(item, kind));
+            let key = format!("{id} {}", words::item(item));
+            drawing.require(&key);
+            if let Some(token) = fit(drawing, forms, cell.grown(-2), drawing.pick(110, 130)) {
+                drawing.hold(id, token.highlighted(is_new).key(key), cell.center());
+            }
+            is_empty = false;
+        }
+
+        if kind != Kind::GSet {
+            let removal = Update::Remove(item);
+            let button = moment.button(id, words::command(removal), &words::update(removal));
+            drawing.arrange_in(cell, Part::from(button).remove_button((cell.width, cell.height)));
+        }
+    }
+
+    if is_empty {
+        let icon = (!has_basket).then(|| Token::icon(CART).scaled(130).color(Color::Gray));
+        drawing.hold(id, Token::column(icon.into_iter().chain([Token::note("empty")])).gap(0), area.center());
+    }
+}
+
+/// Draws a basket with a handle and wheels, and returns the area inside it.
+fn basket(drawing: &mut Drawing, area: Rect) -> Rect {
+    let top = area.y + 9;
+    let floor = area.bottom() - 13;
+    let handle = Line::new((area.x + 4, top), (area.x + 11, top));
+    let outline =
+        handle.then((area.x + 17, floor)).then((area.right() - 9, floor)).then((area.right() - 4, top + 14));
+    drawing.line(outline.above_actors());
+
+    for x in [area.x + 40, area.right() - 32] {
+        let wheel = Icon::filled("", "M12 2a10 10 0 1 0 .01 0z");
+        drawing.put(Token::icon(wheel).scaled(46).color(Color::Gray), (x, floor + 7));
+    }
+    Rect::new(area.x + 16, area.y + 3, area.width - 24, floor - area.y - 5)
+}
