@@ -1,16 +1,18 @@
 //! The beats of free play: an edit, how it is recorded, the ties that it meets, and the text that results.
 
 use super::demo::CrdtText;
-use super::node::document::{Algorithm, Document, Edit};
+use super::node::document::{Algorithm, Edit};
 use super::node::words::{describe_edit, quote};
 use super::node::{Message, Replica};
 use super::scene::tie::Tie;
+use crate::crdt::Dot;
+use crate::crdt::node::broadcast::Operation;
 use crate::waiting::{self, Network};
 use demos_engine::figure::Moment;
 use demos_engine::prelude::Beat;
 use demos_engine::sim::{Change, NodeId, World};
 
-/// The maximum number of characters of the text that an outcome quotes.
+/// The maximum number of characters of the text that a beat quotes.
 const QUOTE_MAX: usize = 20;
 
 pub(super) fn of(world: &World<Replica>, change: &Change<Replica>) -> Vec<Beat> {
@@ -27,23 +29,36 @@ pub(super) fn of(world: &World<Replica>, change: &Change<Replica>) -> Vec<Beat> 
                 Edit::Delete(_) => "It stays in the tree as a tombstone",
                 Edit::Undo { .. } => "That is sent as a new operation",
             };
-            vec![Beat::new(format!("{id} {}", action(&operation.body, after.document()))), Beat::new(effect)]
+            vec![Beat::new(format!("{id} {}", action(operation, after))), Beat::new(effect)]
         }
         _ => Vec::new(),
     }
 }
 
-/// Describes an edit, and names whitespace instead of quoting its symbol.
-fn action(edit: &Edit, document: &Document) -> String {
-    let (verb, letter) = match *edit {
-        Edit::Insert(insertion) => ("types", Some(insertion.letter)),
-        Edit::Delete(id) => ("deletes", document.character(id).map(|it| it.inserted.letter)),
-        Edit::Undo { .. } => return describe_edit(edit, document),
+/// Describes an edit together with the keystrokes of the same kind that precede it in its gesture. A single whitespace
+/// character is named instead of quoted.
+fn action(operation: &Operation<Edit>, author: &Replica) -> String {
+    let document = author.document();
+    let (verb, is_insertion) = match operation.body {
+        Edit::Insert(_) => ("types", true),
+        Edit::Delete(_) => ("deletes", false),
+        Edit::Undo { .. } => return describe_edit(&operation.body, document),
     };
-    match letter {
-        Some(' ') => format!("{verb} a space"),
-        Some('\n') => format!("{verb} a line break"),
-        _ => describe_edit(edit, document),
+
+    let gesture = (1..=operation.dot.number)
+        .rev()
+        .take(author.undoable())
+        .map(|number| Dot { number, ..operation.dot });
+    let edited: Vec<Dot> = gesture
+        .map_while(|dot| document.character(dot).map(|it| it.id).filter(|id| (*id == dot) == is_insertion))
+        .collect();
+    let elements = document.elements(author.config().algorithm).iter();
+    let text: String = elements.filter(|it| edited.contains(&it.id)).map(|it| it.inserted.letter).collect();
+
+    match text.as_str() {
+        " " => format!("{verb} a space"),
+        "\n" => format!("{verb} a line break"),
+        _ => format!("{verb} “{}”", quote(&text, QUOTE_MAX)),
     }
 }
 

@@ -143,6 +143,27 @@ impl GhostState {
         since.iter().any(|one| !is_own(one, &since[0])) && since.iter().all(knows_none)
     }
 
+    /// Whether two concurrent edits both contribute to a replica's text, as deletions or as visible insertions.
+    pub(super) fn combines_concurrent_edits(&self, replica: &Replica) -> bool {
+        let contributes = |it: &&Announced| {
+            let character = replica.document().character(it.dot);
+            character.is_some_and(|character| character.is_deleted == matches!(it.edit, Edit::Delete(_)))
+        };
+        let edits: Vec<&Announced> = self.announced.iter().filter(contributes).collect();
+        edits
+            .iter()
+            .enumerate()
+            .any(|(index, later)| edits[..index].iter().any(|it| !later.past.contains(it.dot)))
+    }
+
+    /// The character that was deleted most recently.
+    pub(super) fn last_deleted(&self) -> Option<Dot> {
+        self.announced
+            .iter()
+            .rev()
+            .find_map(|it| if let Edit::Delete(id) = it.edit { Some(id) } else { None })
+    }
+
     fn of(&self, dot: Dot) -> Option<&Announced> {
         self.announced.iter().find(|announced| announced.dot == dot)
     }

@@ -102,7 +102,7 @@ const SAME_POSITION: ScenarioOf<CrdtText> = Scenario {
     title: "Two words at the same position",
     questions: &[BOTH_NAMES],
     answer: "Both names stay intact, and every replica has the same text. Character IDs decide which name comes first, because concurrent edits have no inherent order.",
-    now_try: "In free play, switch an editor offline, type at the same position in both editors, and switch it back online.",
+    now_try: "Switch Ann offline, type a word at the end in each editor, and go back online. Whose word is first?",
     options: &[],
     requires: &[],
     opening: is_open,
@@ -129,7 +129,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
             },
         }],
         answer: "Fugue can attach a letter to the character on its right, so each word stays in one branch. RGA records only that every letter was typed after the colon, so it interleaves the words. Both algorithms converge, but convergence does not guarantee that the authors’ intent is preserved.",
-        now_try: "Turn off “Prevent interleaving” to edit with RGA, and type two words from left to right. Does RGA interleave those too?",
+        now_try: "Turn off “Prevent interleaving” to merge with RGA. Do the two words stay whole?",
         options: &[],
         requires: &[],
         opening: is_open,
@@ -149,7 +149,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
             },
         }],
         answer: "The “r” appears where the deleted letter was. A deleted character stays in the tree as a tombstone, so concurrent operations can still refer to it.",
-        now_try: "Delete all the text and look at the tree. What would a replica need to know before it could discard a tombstone?",
+        now_try: "Delete all the text in one editor. What stays in the tree?",
         options: &[],
         requires: &[],
         opening: is_open,
@@ -168,7 +168,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
             },
         }],
         answer: "Only one letter is deleted. A deletion identifies its character by ID, so the second deletion has no effect. If Ann and Ben had each chosen a different “o”, both letters would be deleted, because operations do not record intent.",
-        now_try: "Type “boook” again and switch an editor offline. Delete the first “o” in one editor and the last “o” in the other. What remains after you go online?",
+        now_try: "Switch Ann offline, delete a different “o” in each editor, and go back online. What remains?",
         options: &[],
         requires: &[],
         opening: is_open,
@@ -225,7 +225,7 @@ pub(super) const MISSIONS: &[MissionOf<CrdtText>] = &[
         task: "Both editors show “cat”. Change it to “art” with concurrent edits, so that each editor makes only part of the change.",
         standing: |now, links, _| {
             let is_there = now.world.ids().all(|id| replica(now, id).text() == "art");
-            match (is_there, now.ghost.worked_apart("cat".len())) {
+            match (is_there, is_there && now.ghost.combines_concurrent_edits(replica(now, S1))) {
                 (true, true) => MissionStatus::Done {
                     because: "Each editor made part of the change without seeing the other’s edits."
                         .to_owned(),

@@ -1,6 +1,7 @@
 //! The scene: a window for each editor, the edits that travel between the editors, and below them the trees or the
 //! tie-break that orders concurrent insertions.
 
+mod spans;
 pub(super) mod text_box;
 pub mod tie;
 pub mod tree;
@@ -14,11 +15,11 @@ use demos_engine::figure::Moment;
 use demos_engine::order::in_order;
 use demos_engine::scene::Scene;
 use demos_engine::scene::drawing::{
-    Actor, Color, Drawing, Fate, MessageStyle, Part, Rect, Silhouette, Style, Token, Transit, parts,
+    Actor, Align, Color, Drawing, Fate, MessageStyle, Part, Rect, Silhouette, Style, Token, Transit, parts,
 };
 use demos_engine::sim::{Intervention, NodeId};
 use tie::Tie;
-use tree::Palette;
+use tree::{Palette, TreeStyle};
 
 /// The height of the wide drawing, without the room for controls.
 const WIDE_HEIGHT: i64 = 400;
@@ -35,7 +36,8 @@ const WORD_MAX: usize = 3;
 const RIVAL_MAX: usize = 10;
 
 pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
-    let mut drawing = moment.drawing().with_height(WIDE_HEIGHT, 420).with_room_for_buttons(32, 60);
+    let narrow_room = if moment.world.nodes().len() == 2 { 20 } else { 194 };
+    let mut drawing = moment.drawing().with_height(WIDE_HEIGHT, 420).with_room_for_buttons(32, narrow_room);
     let palette = Palette::new(initial_length(moment));
     let documents: Vec<_> = moment.world.nodes().iter().map(|node| node.process.document()).collect();
 
@@ -63,7 +65,12 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
             drawing.put(Token::note("Each character that you type joins a tree here."), area.center());
         }
         Some(tie) => tie.draw_fork(&mut drawing, palette, &documents, area),
-        None => trees(&mut drawing, area, moment, (algorithm, palette), tie.as_ref()),
+        None => {
+            let contested = tie.as_ref().map(Tie::heads);
+            let style =
+                TreeStyle { algorithm, palette, contested, last_deleted: moment.ghost.last_deleted() };
+            trees(&mut drawing, area, moment, style);
+        }
     }
 
     for (id, document) in moment.world.ids().zip(&documents) {
@@ -88,8 +95,10 @@ fn editors(drawing: &Drawing, moment: &View<'_>) -> Part {
     let height = 112 + drawing.bounds().height - WIDE_HEIGHT;
     // The wall around an offline editor passes between its window and its switch.
     let wall = drawing.quiet(6).unwrap_or(0);
+    // On a phone, free play puts two windows side by side, which leaves the height to the trees.
+    let is_row = drawing.pick(true, is_pair && tree::is_anchored(drawing));
     let size = if is_pair {
-        drawing.pick((290, height), (236 - 2 * wall, 86))
+        drawing.pick((290, height), if is_row { (138, 102) } else { (236, 86) })
     } else {
         drawing.pick((206, height), (142, 86))
     };
@@ -99,10 +108,19 @@ fn editors(drawing: &Drawing, moment: &View<'_>) -> Part {
         let window = actor
             .short_name(format!("{id} (ID {})", id.number()))
             .holding(Part::space().named(format!("text {id}")));
-        let unsent = Part::space().named(format!("unsent {id}")).min_size(drawing.pick((100, 46), (100, 40)));
-        let tools = moment.online_switch(id).into_iter().chain([unsent]);
-        match (drawing.pick(true, false), is_pair || id.0 == 1) {
-            (true, _) => Part::column([window, Part::row(tools).gap(0)]).gap(4 + wall),
+        let unsent = Part::space()
+            .named(format!("unsent {id}"))
+            .min_size(drawing.pick((100, 46), (if is_row { 72 } else { 100 }, 40)));
+        let mut tools: Vec<Part> = moment.online_switch(id).into_iter().chain([unsent]).collect();
+        match (is_row, is_pair || id.0 == 1) {
+            (true, _) => {
+                let side = drawing.pick(Align::Center, if id == ANN { Align::Start } else { Align::End });
+                if side == Align::End {
+                    tools.reverse();
+                }
+                Part::column([window.align(side, Align::Center), Part::row(tools).gap(0)])
+                    .gap(drawing.pick(4, 8) + wall)
+            }
             (false, true) => Part::row([window, Part::column(tools).gap(0)]).gap(6 + wall),
             (false, false) => Part::column([Part::column(tools).gap(0), window]).gap(2),
         }
@@ -110,15 +128,15 @@ fn editors(drawing: &Drawing, moment: &View<'_>) -> Part {
 
     let [ann, ben, cara] = [(); 3].map(|()| editors.next());
     let gap = || Part::space().grow(1);
-    let layout = match (drawing.pick(true, false), cara) {
-        (true, None) => Part::row(parts![ann, gap(), ben]).padding(4, 0),
+    let layout = match (is_row, cara) {
+        (true, None) => Part::row(parts![ann, gap(), ben]).gap(0),
         // The wire between the outer windows passes above the middle one.
         (true, Some(cara)) => {
             Part::column([gap().min_size((0, 30)), Part::row(parts![ann, gap(), ben, gap(), cara])])
         }
         (false, None) => {
             return Part::column(parts![ann, gap(), ben])
-                .padding(0, 3 + wall)
+                .padding(0, 3)
                 .min_size((0, drawing.bounds().height * 3 / 5));
         }
         (false, Some(cara)) => {
@@ -129,14 +147,8 @@ fn editors(drawing: &Drawing, moment: &View<'_>) -> Part {
 }
 
 /// Draws each editor's tree, or each distinct tree once in a guided run. Trees that are not directly below their editors are labeled.
-fn trees(
-    drawing: &mut Drawing,
-    area: Rect,
-    moment: &View<'_>,
-    style: (Algorithm, Palette),
-    tie: Option<&Tie<'_>>,
-) {
-    let elements = |id: NodeId| moment.world.node(id).process.document().elements(style.0);
+fn trees(drawing: &mut Drawing, area: Rect, moment: &View<'_>, style: TreeStyle) {
+    let elements = |id: NodeId| moment.world.node(id).process.document().elements(style.algorithm);
     let is_shared =
         |a: NodeId, b: NodeId| a == b || !tree::is_anchored(drawing) && elements(a) == elements(b);
     let alike = |id: NodeId| moment.world.ids().filter(|other| is_shared(id, *other)).collect::<Vec<_>>();
@@ -149,8 +161,8 @@ fn trees(
             let color = drawing.color_of(group[0]);
             let heading = Token::text(format!("{}’s tree", group[0])).bold().color(color);
             return Part::column(parts![heading, tree])
-                .gap(6)
-                .padding(0, 4)
+                .gap(drawing.pick(4, 0))
+                .padding(10, drawing.pick(6, 3))
                 .framed(color, Style::Soft)
                 .fill();
         }
@@ -160,14 +172,15 @@ fn trees(
         Part::column(parts![heading, tree]).gap(0)
     };
 
-    let layout =
-        Part::row(groups.iter().map(cell)).evenly().gap(drawing.pick(16, drawing.quiet(4).unwrap_or(0)));
+    let cells: Vec<Part> = groups.iter().map(cell).collect();
+    let layout = if tree::is_anchored(drawing) { Part::flow(cells) } else { Part::row(cells) };
+    let layout = layout.evenly().gap(drawing.pick(16, drawing.quiet(4).unwrap_or(0)));
     drawing.arrange_in(Rect::new(2, area.y, drawing.bounds().width - 4, area.height), layout);
 
     for group in &groups {
         let area = drawing.area(format!("tree {}", group[0])).unwrap_or_default();
         let holder = group.iter().copied().find(|id| moment.world.is_up(*id)).unwrap_or(group[0]);
-        tree::draw(drawing, holder, area, elements(holder), style, tie.map(Tie::heads));
+        tree::draw(drawing, holder, area, elements(holder), style);
     }
 }
 
@@ -243,9 +256,9 @@ fn token(operation: &Operation<Edit>, palette: Palette) -> Token {
 }
 
 /// The last few of an editor's operations: its latest letters, or else one deletion or undo.
-fn word(operations: &[&Operation<Edit>], palette: Palette) -> Token {
+fn word(operations: &[&Operation<Edit>], palette: Palette, length_max: usize) -> Token {
     let letters =
-        operations.iter().rev().take(WORD_MAX).take_while(|it| matches!(it.body, Edit::Insert(_))).count();
+        operations.iter().rev().take(length_max).take_while(|it| matches!(it.body, Edit::Insert(_))).count();
     let (earlier, shown) = operations.split_at(operations.len().saturating_sub(letters.max(1)));
     let more = (!earlier.is_empty()).then(|| Token::note("…"));
     Token::row(more.into_iter().chain(shown.iter().map(|it| token(it, palette)))).gap(2)
@@ -278,7 +291,7 @@ fn message(moment: &View<'_>, palette: Palette, transit: &Transit<'_, Message>) 
 
     let operations: Vec<_> = batch.iter().filter_map(operation).collect();
     let is_kept = transit.fate == Fate::Delivered && moment.world.nodes().len() == 2;
-    MessageStyle::payload(word(&operations, palette).color(palette.color(own.dot)))
+    MessageStyle::payload(word(&operations, palette, WORD_MAX).color(palette.color(own.dot)))
         .in_focus(is_edit && (is_in_flight || is_kept))
 }
 
@@ -295,9 +308,10 @@ fn unsent_edits(drawing: &mut Drawing, moment: &View<'_>, palette: Palette, auth
     let unsent: Vec<_> = kept.filter(|edit| moment.world.ids().any(|peer| is_unsent(peer, edit))).collect();
 
     if let Some(area) = drawing.area(format!("unsent {author}")).filter(|_| !unsent.is_empty()) {
+        let length_max = WORD_MAX - usize::from(area.width < 100 && unsent.len() > WORD_MAX);
         let label = Token::column([
             Token::note(format!("{} unsynced", unsent.len())),
-            word(&unsent, palette).scaled(drawing.pick(85, 100)),
+            word(&unsent, palette, length_max).scaled(drawing.pick(85, 100)),
         ]);
         drawing.put(label.gap(1), area.center());
         drawing.describe(format!("{author} has unsynced edits: {}", unsent.len()));

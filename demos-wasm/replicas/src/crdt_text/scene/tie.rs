@@ -26,7 +26,8 @@ pub(crate) struct Tie<'a> {
     is_decided: bool,
 }
 
-fn parent(algorithm: Algorithm, element: &Element) -> Option<Dot> {
+/// A character's parent in the tree of `algorithm`, or `None` for a child of the root.
+pub(super) fn parent(algorithm: Algorithm, element: &Element) -> Option<Dot> {
     match algorithm {
         Algorithm::Fugue => element.inserted.parent,
         Algorithm::Rga => element.inserted.left,
@@ -34,7 +35,7 @@ fn parent(algorithm: Algorithm, element: &Element) -> Option<Dot> {
 }
 
 /// Whether two characters have the same position. Those with the same parent and side in Fugue's tree are always concurrent.
-fn are_tied(algorithm: Algorithm, a: &Element, b: &Element) -> bool {
+pub(super) fn are_tied(algorithm: Algorithm, a: &Element, b: &Element) -> bool {
     let position = |it: &Element| (it.inserted.parent, it.inserted.side, parent(algorithm, it));
     a.id.replica != b.id.replica && position(a) == position(b)
 }
@@ -50,11 +51,16 @@ impl<'a> Branch<'a> {
         Self { head, characters: elements.iter().filter(is_member).collect() }
     }
 
-    fn word(&self, palette: Palette, length_max: usize) -> Token {
-        let tile = |element: &&Element| tree::tile(element.inserted.letter).color(palette.color(element.id));
-        let is_cut = self.characters.len() > length_max;
-        let tiles = self.characters.iter().take(length_max - usize::from(is_cut)).map(tile);
-        Token::row(tiles.chain(is_cut.then(|| Token::note("…")))).gap(2)
+    fn tiles(&self) -> Token {
+        Token::row(self.characters.iter().map(|it| tree::tile(it.inserted.letter))).gap(2)
+    }
+
+    /// The branch as one tile, abbreviated to fit in the row of a tie-break.
+    fn word(&self, drawing: &Drawing, width_max: i64) -> Token {
+        let shown = self.characters.iter().filter(|it| !it.is_deleted || it.id == self.head.id);
+        let characters: Vec<Element> = shown.map(|it| **it).collect();
+        let mut words = (2..=12).rev().map(|length| tree::word(&characters, length));
+        words.find(|it| drawing.size_of(it).0 <= width_max).unwrap_or_else(|| tree::tile('…'))
     }
 }
 
@@ -171,7 +177,7 @@ impl<'a> Tie<'a> {
         let colors = self.heads().map(|head| palette.color(head));
         let [first, second] = [0, 1].map(|side| {
             let value = Token::chip(&values[side]).style(Style::Outline);
-            let row = Token::row([value, self.branches[side].word(palette, FORK_MAX)]).color(colors[side]);
+            let row = Token::row([value, self.branches[side].tiles()]).color(colors[side]);
             Part::from(row.scaled(scale)).named(format!("branch {side}"))
         });
 
@@ -198,10 +204,9 @@ impl<'a> Tie<'a> {
     pub(super) fn row(&self, drawing: &Drawing, palette: Palette) -> Option<Part> {
         let (values, rule) = self.criterion();
         let [first, second] = [0, 1].map(|side| {
-            let mut parts = [
-                self.branches[side].word(palette, drawing.pick(5, 2)),
-                Token::chip(&values[side]).style(Style::Outline),
-            ];
+            let value = Token::chip(&values[side]).style(Style::Outline).compact();
+            let room = drawing.pick(240, 100) - drawing.size_of(&value).0;
+            let mut parts = [self.branches[side].word(drawing, room), value];
             parts.rotate_left(side);
             Token::row(parts).color(palette.color(self.heads()[side]))
         });

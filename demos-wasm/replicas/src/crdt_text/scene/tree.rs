@@ -1,18 +1,19 @@
-//! The tree of a document: one tile for each character, in text order from left to right.
+//! Draws the tree of a document, in text order from left to right.
 //!
-//! Characters that one author typed from left to right stay on one level. Any other character hangs below its parent. Deleted characters
-//! stay as tombstones. If the tiles don't fit, the tree shows those around the latest insertion.
+//! A guided run has a tile for each character, and free play joins them into words. Deleted characters stay as
+//! tombstones. A tree that doesn't fit abbreviates its words, and then folds its least important parts.
 
-use std::ops::Range;
-
+use super::spans::{Span, SpanTree};
 use crate::crdt::Dot;
-use crate::crdt_text::node::document::{Algorithm, Element, Side, find};
-use crate::crdt_text::node::words::glyph;
-use demos_engine::scene::drawing::{Color, Drawing, Line, Point, Rect, Style, Token};
+use crate::crdt_text::node::document::{Algorithm, Element};
+use crate::crdt_text::node::words::{glyph, quote};
+use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Line, Rect, Style, Token};
 use demos_engine::sim::NodeId;
 
-/// The width of the mark beside a tree that is cut off.
-const CUT_MARK_WIDTH: i64 = 16;
+/// The maximum lengths of a word, in characters, in the order in which they are tried.
+const WORD_LENGTHS: [usize; 6] = [40, 24, 16, 12, 9, 6];
+/// The minimum space between two rows, through which the edges pass.
+const ROW_GAP: i64 = 6;
 
 /// The colors of Ann, Ben, and Cara.
 pub(crate) const COLORS: &[(NodeId, Color)] =
@@ -46,44 +47,48 @@ pub(super) fn tile(letter: char) -> Token {
     Token::chip(glyph(letter))
 }
 
-/// For each character, the position of its parent and whether it is drawn on the same level as its parent.
-fn parents(elements: &[Element], algorithm: Algorithm, palette: Palette) -> Vec<Option<(usize, bool)>> {
-    let parent = |element: &Element| {
-        let (id, side) = match algorithm {
-            Algorithm::Fugue => (element.inserted.parent?, element.inserted.side),
-            Algorithm::Rga => (element.inserted.left?, Side::Right),
-        };
-        let is_next = Dot { number: id.number + 1, ..id } == element.id;
-        Some((
-            find(elements, id)?,
-            side == Side::Right && is_next && palette.color(id) == palette.color(element.id),
-        ))
+/// One tile for several characters. If there are more than `length_max`, an ellipsis replaces the middle ones.
+pub(super) fn word(elements: &[Element], length_max: usize) -> Token {
+    let letters = |part: &[Element]| part.iter().map(|it| glyph(it.inserted.letter)).collect::<String>();
+    let text = if elements.len() > length_max {
+        let tail = elements.len() - (length_max - 1) / 2;
+        format!("{}…{}", letters(&elements[..length_max / 2]), letters(&elements[tail..]))
+    } else {
+        letters(elements)
     };
-    elements.iter().map(parent).collect()
+    Token::chip(quote(&text, usize::MAX))
 }
 
-/// Returns the index range of the characters to draw: at most `columns` of them, around the latest insertion.
-fn window(elements: &[Element], columns: usize) -> Range<usize> {
-    let latest = (0..elements.len()).max_by_key(|&index| elements[index].inserted.time).unwrap_or(0);
-    let start = latest.saturating_sub(columns / 2).min(elements.len().saturating_sub(columns));
-    start..elements.len().min(start + columns)
+fn span_color(span: &Span, elements: &[Element], palette: Palette) -> Color {
+    let first = elements[span.range.clone()].first().filter(|_| !span.is_folded);
+    first.map_or(Color::Gray, |it| palette.color(it.id))
 }
 
-/// The line from a parent to a child. If a straight line would cross the tiles of the lower level, the line is routed
-/// between the levels.
-fn edge(parent: Point, child: Point, tile_height: i64) -> Line {
-    // The tiles of a crashed editor are translucent, so a line ends at their borders.
-    let inset = tile_height / 2 - 2;
-    if child.y == parent.y {
-        let inset = inset * (child.x - parent.x).signum();
-        return Line::new((parent.x + inset, parent.y), (child.x - inset, child.y));
+fn span_tile(span: &Span, elements: &[Element], length_max: usize) -> Token {
+    let characters = &elements[span.range.clone()];
+    let Some(first) = characters.first() else { return Token::icon(Icon::DOT).scaled(60) };
+    let tile = if span.is_folded {
+        Token::chip("…").style(Style::Outline).compact()
+    } else if first.is_deleted {
+        word(characters, length_max).style(Style::Dashed).struck()
+    } else {
+        word(characters, length_max)
+    };
+    tile.key(first.id.to_string())
+}
+
+/// The line from a parent's tile to a child's. It leaves the end of the parent that the child is attached to.
+fn edge(parent: Rect, child: Rect, row_gap: i64) -> Line {
+    let y = parent.center().y;
+    if child.center().y == y {
+        return Line::new((parent.right(), y), (child.x, y));
     }
-    if child.y - parent.y < tile_height + 6 {
-        return Line::new(parent, child);
-    }
-    let middle = (parent.y + child.y) / 2;
-    let start = Line::new((parent.x, parent.y + inset), (parent.x, middle));
-    start.then((child.x, middle)).then((child.x, child.y - inset))
+
+    let inset = parent.width.min(parent.height) / 2;
+    let from = if child.x < parent.x { parent.x + inset } else { parent.right() - inset };
+    let to = child.center().x;
+    let middle = child.y - row_gap / 2;
+    Line::new((from, parent.bottom()), (from, middle)).then((to, middle)).then((to, child.y))
 }
 
 /// Whether each tree grows from a fixed corner at a fixed size, so that typing moves as few tiles as possible. A guided
@@ -92,74 +97,83 @@ pub(super) fn is_anchored(drawing: &Drawing) -> bool {
     drawing.quiet(()).is_some()
 }
 
-/// Draws the tree of `editor` in `area`, and highlights the characters in `contested`.
+/// What the trees of all editors have in common.
+#[derive(Clone, Copy)]
+pub(super) struct TreeStyle {
+    pub(super) algorithm: Algorithm,
+    pub(super) palette: Palette,
+    /// The characters that compete for a position, which are highlighted.
+    pub(super) contested: Option<[Dot; 2]>,
+    pub(super) last_deleted: Option<Dot>,
+}
+
+/// Draws the tree of `editor` in `area`.
 pub(super) fn draw(
     drawing: &mut Drawing,
     editor: NodeId,
     area: Rect,
     elements: &[Element],
-    (algorithm, palette): (Algorithm, Palette),
-    contested: Option<[Dot; 2]>,
+    style: TreeStyle,
 ) {
     let is_alone = area.width > drawing.pick(800, 300);
     let scale = tile_scale(drawing, area, elements.len(), is_alone);
     let tile_height = drawing.size_of(&tile('a').scaled(scale)).1;
-    let pitch = tile_height * 9 / 8 + 1;
-
-    let columns = usize::try_from(area.width / pitch).unwrap_or(1);
-    // A tree that is cut off leaves room for a mark on each side.
-    let has_marks = elements.len() > columns || is_anchored(drawing);
-    let columns = if has_marks {
-        usize::try_from((area.width - 2 * CUT_MARK_WIDTH) / pitch).unwrap_or(1)
-    } else {
-        columns
+    let gap = if is_anchored(drawing) { drawing.pick(12, 8) } else { tile_height / 8 };
+    let tile = |span: &Span, length| span_tile(span, elements, length).scaled(scale);
+    let width = |tree: &SpanTree, length| {
+        tree.spans.iter().map(|span| drawing.size_of(&tile(span, length)).0 + gap).sum::<i64>() - gap
     };
-    let shown = window(elements, columns);
 
-    let parents = parents(elements, algorithm, palette);
-    let parent = |index: usize| parents[index].filter(|(parent, _)| shown.contains(parent));
-    let level = |index: usize| {
-        let ancestors = std::iter::successors(parent(index), |(ancestor, _)| parent(*ancestor));
-        ancestors.map(|(_, continues)| i64::from(!continues)).sum::<i64>()
-    };
-    let deepest = shown.clone().map(level).max().unwrap_or(0);
+    // Counting the spans first avoids measuring a large tree after every fold.
+    let spans_max = usize::try_from(area.width / tile_height).unwrap_or(0);
+    let fits = |tree: &SpanTree, length| tree.spans.len() <= spans_max && width(tree, length) <= area.width;
+    let row_max = (area.height - tile_height) / (tile_height + ROW_GAP);
+    let mut tree = SpanTree::new(elements, style.algorithm, style.last_deleted);
+    if is_anchored(drawing) || !fits(&tree, 1) || tree.rows().iter().any(|row| *row > row_max) {
+        tree.join_words(elements, style.palette, style.contested.as_slice().as_flattened());
+    }
+    let length = compress(&mut tree, row_max, &fits);
+
+    let rows = tree.rows();
+    let deepest = rows.iter().copied().max().unwrap_or(0);
     let drop = ((area.height - tile_height) / deepest.max(1)).min(tile_height * 2);
-
     // Shallow trees that are side by side start at the same height, so that the editors' texts line up.
     let rise = if is_alone { 0 } else { tile_height.min((area.height - tile_height) / 2) };
-    let column = |index: usize| i64::try_from(index - shown.start).unwrap_or(0);
-    let (left, top) = if is_anchored(drawing) {
-        (area.x + CUT_MARK_WIDTH + pitch / 2, area.y + tile_height / 2)
+    let (mut x, top) = if is_anchored(drawing) {
+        (area.x, area.y + tile_height / 2)
     } else {
-        (
-            area.center().x - pitch * (column(shown.end) - 1) / 2,
-            area.center().y - (drop * deepest / 2).max(rise),
-        )
+        (area.center().x - width(&tree, length) / 2, area.center().y - (drop * deepest / 2).max(rise))
     };
-    let center = |index: usize| Point { x: left + pitch * column(index), y: top + drop * level(index) };
 
-    for index in shown.clone() {
-        let element = &elements[index];
-        let at = center(index);
-        let letter = element.inserted.letter;
-        let color = palette.color(element.id);
-        let is_contested = contested.is_some_and(|heads| heads.contains(&element.id));
-        let tile =
-            tile(letter).color(color).scaled(scale).key(element.id.to_string()).highlighted(is_contested);
-        if let Some((parent, _)) = parent(index) {
-            drawing.line(edge(center(parent), at, tile_height).color(color).above_actors());
-        }
-        drawing.hold(editor, if element.is_deleted { tile.style(Style::Dashed).struck() } else { tile }, at);
+    let color = |span| span_color(span, elements, style.palette);
+    let is_contested = |it: &Element| style.contested.is_some_and(|heads| heads.contains(&it.id));
+    let mut places = Vec::new();
+    for (span, row) in tree.spans.iter().zip(rows) {
+        let tile = tile(span, length)
+            .color(color(span))
+            .highlighted(elements[span.range.clone()].iter().any(is_contested));
+        let place = drawing.hold(editor, tile.align(Align::Start), (x, top + drop * row));
+        x = place.right() + gap;
+        places.push(place);
     }
 
-    for (is_cut, x) in [
-        (shown.start > 0, left - pitch / 2 - CUT_MARK_WIDTH / 2),
-        (shown.end < elements.len(), left + pitch * column(shown.end) - pitch / 2 + CUT_MARK_WIDTH / 2),
-    ] {
-        if is_cut {
-            drawing.put(Token::note("…"), (x, top));
+    for (span, place) in tree.spans.iter().zip(&places).rev() {
+        if let Some(parent) = span.parent {
+            drawing.line(edge(places[parent], *place, drop - tile_height).color(color(span)).above_actors());
         }
     }
+}
+
+/// Folds a tree until it has no row below `row_max` and its width `fits`. Returns the word length at which it fits.
+fn compress(tree: &mut SpanTree, row_max: i64, fits: &dyn Fn(&SpanTree, usize) -> bool) -> usize {
+    let [.., shortest] = WORD_LENGTHS;
+    while !fits(tree, shortest) && tree.fold(&|_| true) {}
+
+    let mut rows = tree.rows();
+    while rows.iter().any(|row| *row > row_max) && tree.fold(&|index| rows[index] > 0) {
+        rows = tree.rows();
+    }
+    WORD_LENGTHS.into_iter().find(|length| fits(tree, *length)).unwrap_or(shortest)
 }
 
 /// The scale of the tiles, in percent. A short text is enlarged if its area has room.

@@ -215,3 +215,27 @@ fn the_tail_of_a_j_does_not_reach_under_the_text_before_it() {
     // In the bold font, the tail extends 0.08 em to the left of the letter's box.
     assert!(gap * 100 >= attribute("jam", "font-size") * 8, "the gap is {gap}");
 }
+
+#[test]
+fn the_mission_about_art_needs_concurrent_edits_but_allows_a_corrected_typo() {
+    use demos_engine::conformance::free_play::Trial;
+    use demos_engine::lesson::MissionStatus;
+    use demos_engine::player::{Player, parse_settings};
+
+    for (actions, is_done) in [
+        ("type:1:4=catx type:1:3=cat online:1 type:1:0=at type:2:3=cart online:1", true),
+        ("type:1:0=at type:2:2=art", false),
+    ] {
+        let figure = crate::registered("crdt-text");
+        let mut trial = Trial::new(figure, "", 0).unwrap();
+        trial.player = Player::new(figure, "", parse_settings("scenario=nobody-wrote-it"), None).unwrap();
+        for action in actions.split(' ') {
+            let (command, text) = action.split_once('=').unwrap_or((action, ""));
+            trial.player.handle(command, text);
+            trial.act("play:3000");
+        }
+
+        let status = trial.player.run().standing();
+        assert_eq!(matches!(status, Some(MissionStatus::Done { .. })), is_done, "{actions}: {status:?}");
+    }
+}

@@ -8,6 +8,7 @@ mod histories;
 mod library;
 mod oracle;
 mod orders;
+mod picture;
 mod runs;
 mod search;
 mod undo;

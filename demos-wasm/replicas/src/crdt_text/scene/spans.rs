@@ -1,0 +1,167 @@
+//! Compresses a document's tree, which has a node for each character, into a tree of spans with the same forks.
+//!
+//! A span is a range of characters that are adjacent in the text. Spans are kept in text order, so a left child comes
+//! before its parent.
+
+use std::ops::Range;
+
+use super::tie::{are_tied, parent};
+use super::tree::Palette;
+use crate::crdt::Dot;
+use crate::crdt_text::node::document::{Algorithm, Element, find};
+
+/// How much a span has to show, from least to most.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Importance {
+    Plain,
+    Tombstone,
+    /// The span starts a branch of a fork.
+    Branch,
+    /// The span has the latest insertion or deletion, or starts a branch of the latest fork.
+    Latest,
+}
+
+pub(super) struct Span {
+    /// The positions of the characters in the document. It is empty for the root.
+    pub(super) range: Range<usize>,
+    /// The index of the parent span.
+    pub(super) parent: Option<usize>,
+    /// Whether the span summarizes several that didn't fit.
+    pub(super) is_folded: bool,
+    /// The span's importance and Lamport time. The lowest priority is folded first.
+    priority: (Importance, u32),
+}
+
+pub(super) struct SpanTree {
+    pub(super) spans: Vec<Span>,
+}
+
+impl SpanTree {
+    /// A tree with one span for each character, and one for the root if it is a fork.
+    pub(super) fn new(elements: &[Element], algorithm: Algorithm, last_deleted: Option<Dot>) -> Self {
+        let has_root = elements.iter().filter(|it| parent(algorithm, it).is_none()).count() > 1;
+        let offset = usize::from(has_root);
+        let root = has_root.then_some(Span {
+            range: 0..0,
+            parent: None,
+            is_folded: false,
+            priority: (Importance::Plain, 0),
+        });
+
+        let latest_time = elements.iter().map(|it| it.inserted.time).max();
+        let characters = elements.iter().enumerate().map(|(index, element)| {
+            let time = element.inserted.time;
+            let importance = if Some(time) == latest_time || Some(element.id) == last_deleted {
+                Importance::Latest
+            } else if element.is_deleted {
+                Importance::Tombstone
+            } else {
+                Importance::Plain
+            };
+            let parent = parent(algorithm, element).and_then(|id| find(elements, id));
+            let parent = parent.map(|position| position + offset).or(has_root.then_some(0));
+            Span { range: index..index + 1, parent, is_folded: false, priority: (importance, time) }
+        });
+
+        let mut tree = Self { spans: root.into_iter().chain(characters).collect() };
+        tree.prioritize_forks(elements, algorithm);
+        tree
+    }
+
+    fn prioritize_forks(&mut self, elements: &[Element], algorithm: Algorithm) {
+        let branches: Vec<usize> = (0..self.spans.len()).filter(|index| self.has_sibling(*index)).collect();
+        // RGA also forks at an ordinary insertion within the text, but concurrent insertions matter more.
+        let is_tied =
+            |span: &&Span| elements.iter().any(|it| are_tied(algorithm, it, &elements[span.range.start]));
+        let latest =
+            branches.iter().map(|index| &self.spans[*index]).filter(is_tied).max_by_key(|it| it.priority.1);
+        let latest_fork = latest.and_then(|it| it.parent);
+
+        for index in branches {
+            let span = &mut self.spans[index];
+            let importance = if span.parent == latest_fork { Importance::Latest } else { Importance::Branch };
+            span.priority.0 = span.priority.0.max(importance);
+        }
+    }
+
+    /// Whether a span's parent has another child on the same side.
+    fn has_sibling(&self, index: usize) -> bool {
+        let Some(parent) = self.spans[index].parent else { return false };
+        let side = if index < parent { &self.spans[..parent] } else { &self.spans[parent..] };
+        side.iter().filter(|it| it.parent == Some(parent)).count() > 1
+    }
+
+    /// The row of each span. An only right child continues its parent's row, and any other child is one row lower.
+    pub(super) fn rows(&self) -> Vec<i64> {
+        let is_lower = |index: usize| self.spans[index].parent > Some(index) || self.has_sibling(index);
+        let drops: Vec<i64> = (0..self.spans.len()).map(is_lower).map(i64::from).collect();
+        let row = |index: usize| drops[index] + self.ancestors(index).map(|it| drops[it]).sum::<i64>();
+        (0..self.spans.len()).map(row).collect()
+    }
+
+    /// Joins the characters that one author typed in sequence, forward or backward, up to a fork or a tombstone.
+    /// The characters in `starts` aren't joined to their parents on the left.
+    pub(super) fn join_words(&mut self, elements: &[Element], palette: Palette, starts: &[Dot]) {
+        for index in (1..self.spans.len()).rev() {
+            let [left, right] = [index - 1, index].map(|it| &self.spans[it]);
+            let Some(last) = elements[left.range.clone()].last() else { continue };
+            let next = &elements[right.range.start];
+
+            let is_alike =
+                last.is_deleted == next.is_deleted && palette.color(last.id) == palette.color(next.id);
+            let is_forward =
+                right.parent == Some(index - 1) && !self.has_sibling(index) && !starts.contains(&next.id);
+            let is_backward = left.parent == Some(index)
+                && last.id.number == next.id.number + 1
+                && !self.has_sibling(index - 1);
+            if is_alike && (is_forward || is_backward) {
+                self.join(index);
+            }
+        }
+    }
+
+    /// The indexes of a span's ancestors, nearest first.
+    fn ancestors(&self, index: usize) -> impl Iterator<Item = usize> {
+        std::iter::successors(self.spans[index].parent, |it: &usize| self.spans[*it].parent)
+    }
+
+    /// Folds the two least important neighbors that are siblings, or ancestor and descendant. `is_eligible` must accept
+    /// the index of one of them. Returns whether there was such a pair.
+    pub(super) fn fold(&mut self, is_eligible: &dyn Fn(usize) -> bool) -> bool {
+        let least_important = |generations: usize| {
+            let descends =
+                |from: usize, index: usize| self.ancestors(index).take(generations).any(|it| it == from);
+            let pairs = (1..self.spans.len()).filter(|index| is_eligible(index - 1) || is_eligible(*index));
+            let related = pairs.filter(|&index| {
+                self.spans[index - 1].parent == self.spans[index].parent
+                    || descends(index - 1, index)
+                    || descends(index, index - 1)
+            });
+            related.map(|index| (self.spans[index - 1].priority.max(self.spans[index].priority), index)).min()
+        };
+
+        // Folding distant relatives changes the tree's shape more, so it is done only to keep the latest edits.
+        let nearby = least_important(1).filter(|((importance, _), _)| *importance < Importance::Latest);
+        let Some((_, index)) = nearby.or_else(|| least_important(usize::MAX)) else { return false };
+
+        self.join(index);
+        self.spans[index - 1].is_folded = true;
+        true
+    }
+
+    /// Appends a span to the one before it, which adopts its children.
+    fn join(&mut self, index: usize) {
+        let is_ancestor = self.ancestors(index - 1).any(|it| it == index);
+        let right = self.spans.remove(index);
+        let left = &mut self.spans[index - 1];
+        left.range.end = right.range.end;
+        left.priority = left.priority.max(right.priority);
+        if is_ancestor {
+            left.parent = right.parent;
+        }
+
+        for parent in self.spans.iter_mut().filter_map(|it| it.parent.as_mut()) {
+            *parent -= usize::from(*parent >= index);
+        }
+    }
+}

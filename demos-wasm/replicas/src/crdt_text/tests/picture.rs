@@ -1,0 +1,70 @@
+//! Tests that the trees keep their forks and tombstones visible as a text grows.
+
+use demos_engine::conformance::free_play::Trial;
+use demos_engine::scene::Arrangement;
+use demos_engine::sim::Rng;
+use demos_engine::view::Html;
+use demos_engine::view::ring::Overlay;
+
+/// Replaces an editor's text, and gives the edits time to arrive.
+fn edit(trial: &mut Trial, editor: u8, text: &str) {
+    trial.player.handle(&format!("type:{editor}:{}", text.len()), text);
+    trial.act("play:3000");
+}
+
+fn narrow_picture(trial: &Trial) -> String {
+    let mut html = Html::new();
+    trial.player.run().live_picture(
+        Arrangement::Narrow,
+        trial.player.cursor(),
+        None,
+        &Overlay::NONE,
+        &mut html,
+    );
+    html.into_string()
+}
+
+/// The vertical position of the first tile whose text starts with `prefix`.
+fn tile_y(picture: &str, prefix: &str) -> i64 {
+    let (_, tiles) = picture.split_once("<g class=\"token\"").unwrap();
+    let (before, _) = tiles.split_once(&format!(">{prefix}")).unwrap();
+    let (_, position) = before.rsplit_once("translate(").unwrap();
+    let mut numbers = position.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok());
+    numbers.nth(1).unwrap()
+}
+
+#[test]
+fn a_fork_and_a_tombstone_stay_visible_on_a_phone_after_many_edits() {
+    let mut trial = Trial::new(crate::registered("crdt-text"), "", 0).unwrap();
+    edit(&mut trial, 1, "Buy ");
+    trial.act("online:1");
+    edit(&mut trial, 1, "Buy apples ");
+    edit(&mut trial, 2, "Buy oranges");
+    trial.act("online:1");
+    trial.act("play:3000");
+    edit(&mut trial, 2, "Buy apples orange juice and a loaf of rye bread");
+
+    let picture = narrow_picture(&trial);
+    assert_eq!(tile_y(&picture, "app"), tile_y(&picture, "ora"));
+    assert!(tile_y(&picture, "Buy·") < tile_y(&picture, "app"));
+    assert_eq!(picture.matches("class=\"strike").count(), 2);
+}
+
+#[test]
+fn scattered_edits_fit_and_the_latest_tombstone_is_drawn() {
+    for settings in ["", "non-interleaving=false"] {
+        let mut trial = Trial::new(crate::registered("crdt-text"), settings, 0).unwrap();
+        let mut random = Rng::new(1);
+        let mut text = String::new();
+        for round in 0..12 {
+            let at = usize::try_from(random.within(&(0..=4 * round))).unwrap();
+            text.insert_str(at, "Wheat");
+            edit(&mut trial, 1, &text);
+            text.remove(at / 2);
+            edit(&mut trial, 2, &text);
+
+            assert_eq!(trial.problems(), [], "{settings} in round {round}");
+            assert!(narrow_picture(&trial).contains("class=\"strike"), "{settings} in round {round}");
+        }
+    }
+}
