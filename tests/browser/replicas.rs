@@ -36,7 +36,7 @@ async fn cards(browser: &Browser, to: &str) -> Vec<String> {
 
 /// Returns the cart versions that the first server stores, parsed from the diagram's accessible description.
 async fn versions(browser: &Browser) -> Vec<String> {
-    let description = browser.script("return document.querySelector('.picture > svg').ariaLabel").await;
+    let description = browser.script("return document.querySelector('.picture [role=img]').ariaLabel").await;
     let description = description.as_str().unwrap();
     let stored =
         description.split(". ").find_map(|sentence| sentence.split_once(" has ")?.1.split_once(": "));
@@ -179,7 +179,7 @@ fn no_phone_scrolls_sideways_and_every_button_is_large_enough_for_a_finger() {
             ("crdt", "seed=1;type=or-set;context=false;replicas=5;scenario=add-and-remove;at=60"),
         ] {
             for width in [320, 390] {
-                browser.resize(width, 844).await;
+                browser.resize(width, 664).await;
                 open(&browser, &server, demo, run).await;
                 let wide =
                     "return document.documentElement.scrollWidth - document.documentElement.clientWidth";

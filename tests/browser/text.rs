@@ -347,7 +347,7 @@ fn nothing_scrolls_sideways_on_a_phone() {
         for width in [320, 390] {
             // This sets the size of the window, including its frame, so the overflow check below measures the viewport
             // itself.
-            browser.resize(width, 844).await;
+            browser.resize(width, 664).await;
             open(&browser, &format!("{}{PAGE}", server.url())).await;
             select(&browser, 1, 0, 0).await;
             browser.press("a_long_word_without_any_blank_that_could_break_it_somewhere").await;

@@ -81,11 +81,11 @@ where
 
         // A status describes the current state, so an outcome is taken when it occurs, not when the episode resumes.
         if let Some(earlier) = episode.interrupted.as_deref().filter(|it| it.is_open())
-            && let Some(status) = self.status(earlier)
+            && let Some(mut status) = self.status(earlier)
         {
-            let topic = earlier.topic();
+            status.topic = earlier.topic();
             let is_told = episode.has_text(&status.text);
-            if episode.end_interrupted(&Beat { topic, ..status }, step) && is_told {
+            if episode.end_interrupted(&status, step) && is_told {
                 episode.interrupted = None;
             }
         }
