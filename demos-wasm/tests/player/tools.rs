@@ -103,7 +103,7 @@ fn a_mission_keeps_its_buttons_while_its_solution_plays() {
     for figure in selected().filter_map(|entry| entry.run()) {
         for mission in figure.missions() {
             let mut player = open(figure, mission.id);
-            let count = |player: &Player| text(player, "picture").matches("class=\"request\"").count();
+            let count = |player: &Player| text(player, "picture").matches("class=\"request").count();
             let buttons = count(&player);
             player.handle("show", "");
             for _ in 0..20 {

@@ -150,10 +150,14 @@ impl GhostState {
             character.is_some_and(|character| character.is_deleted == matches!(it.edit, Edit::Delete(_)))
         };
         let edits: Vec<&Announced> = self.announced.iter().filter(contributes).collect();
-        edits
-            .iter()
-            .enumerate()
-            .any(|(index, later)| edits[..index].iter().any(|it| !later.past.contains(it.dot)))
+
+        // Deleting a character that the other editor never saw is only a correction.
+        let affects = |one: &Announced, other: &Announced| !matches!(one.edit, Edit::Delete(id) if !other.past.contains(id));
+        edits.iter().enumerate().any(|(index, later)| {
+            edits[..index]
+                .iter()
+                .any(|it| !later.past.contains(it.dot) && affects(it, later) && affects(later, it))
+        })
     }
 
     /// The character that was deleted most recently.

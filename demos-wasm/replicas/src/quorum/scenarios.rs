@@ -316,7 +316,7 @@ const CHECKSUMS: ScenarioOf<Quorum> = Scenario {
     }],
     answer: "In a Merkle tree, each hash covers the hashes below it. If the roots match, all the data matches. Otherwise, the replicas \
              descend only into the subtrees that differ. This background repair is called anti-entropy (Dynamo, §4.7).",
-    now_try: "Select Change order 2. S3 misses this write too, so how does it catch up?",
+    now_try: "Select “Change order 2”. S3 misses this write too, so how does it catch up?",
     options: &[Options::trees.named("below")],
     cues: &[
         Cue {

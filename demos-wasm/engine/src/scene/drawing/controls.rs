@@ -207,7 +207,7 @@ impl Painter<'_> {
                 let detail = if label == *name { String::new() } else { format!(": {name}") };
                 put!(
                     element,
-                    "<button type=\"button\" class=\"{}\" data-do=\"request:{}:{}\" aria-label=\"{}{} ({})\" aria-disabled=\"{}\">{}</button>",
+                    "<button type=\"button\" class=\"{}\" data-do=\"request:{}:{}\" aria-label=\"{}{} ({})\" aria-disabled=\"{}\" tabindex=\"{}\">{}</button>",
                     class,
                     node.code(),
                     request,
@@ -215,6 +215,8 @@ impl Painter<'_> {
                     detail,
                     node,
                     !is_enabled,
+                    // Without its item, a Remove button is invisible.
+                    if text.is_empty() && !is_enabled { -1 } else { 0 },
                     text
                 );
                 format!("request {} {request}", node.code())

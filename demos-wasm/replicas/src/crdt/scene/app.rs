@@ -1,6 +1,6 @@
 //! The devices as apps that readers edit: each has its buttons on its screen, and an online switch.
 
-use super::{DEVICES, View, buffered};
+use super::{DEVICES, View, buffered, cart, compact};
 use crate::crdt::demo::ELEMENTS;
 use crate::crdt::node::kind::{Kind, Update};
 use crate::crdt::node::words;
@@ -97,11 +97,14 @@ fn wires(drawing: &mut Drawing, is_pair: bool) {
     wires.into_iter().take(if is_pair { 1 } else { 3 }).for_each(|wire| drawing.wire(wire));
 }
 
-/// Places the buttons on a screen, and names the remaining area. Items are removed in the [cart](super::cart).
+/// Places the buttons on a screen, and names the remaining area. Items are removed in the [`cart`].
 fn screen(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, id: NodeId, area: Rect) {
     let is_counter = matches!(kind, Kind::GCounter | Kind::PnCounter);
-    let updates = kind.updates(&ELEMENTS).into_iter().take(ELEMENTS.len());
-    let buttons: Vec<Part> = updates.map(|update| button(moment, id, update, area.width / 3)).collect();
+    let buttons: Vec<Part> = if cart::can_show(kind, moment) {
+        ELEMENTS.iter().map(|item| button(moment, id, Update::Add(*item), area.width / 3)).collect()
+    } else {
+        compact::buttons(moment, kind, id, area.width / 3)
+    };
     let state = Part::space().named(format!("screen {id}")).grow(1);
 
     let layout = if is_counter {

@@ -45,7 +45,7 @@ pub(super) fn layout(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, headl
 }
 
 /// A device's buttons. A set has one for each item, which adds the item if it is absent and otherwise removes it.
-fn buttons(moment: &View<'_>, kind: Kind, id: NodeId, width: i64) -> Vec<Part> {
+pub(super) fn buttons(moment: &View<'_>, kind: Kind, id: NodeId, width: i64) -> Vec<Part> {
     let toggle = |update| match update {
         Update::Add(item) if kind != Kind::GSet && stored(moment, id).has(item, kind) => Update::Remove(item),
         _ => update,

@@ -57,7 +57,8 @@ impl<'a> Branch<'a> {
 
     /// The branch as one tile, abbreviated to fit in the row of a tie-break.
     fn word(&self, drawing: &Drawing, width_max: i64) -> Token {
-        let shown = self.characters.iter().filter(|it| !it.is_deleted || it.id == self.head.id);
+        let is_deleted = self.characters.iter().all(|it| it.is_deleted);
+        let shown = self.characters.iter().filter(|it| it.is_deleted == is_deleted);
         let characters: Vec<Element> = shown.map(|it| **it).collect();
         let mut words = (2..=12).rev().map(|length| tree::word(&characters, length));
         words.find(|it| drawing.size_of(it).0 <= width_max).unwrap_or_else(|| tree::tile('…'))

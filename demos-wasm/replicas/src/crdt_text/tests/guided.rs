@@ -225,6 +225,7 @@ fn the_mission_about_art_needs_concurrent_edits_but_allows_a_corrected_typo() {
     for (actions, is_done) in [
         ("type:1:4=catx type:1:3=cat online:1 type:1:0=at type:2:3=cart online:1", true),
         ("type:1:0=at type:2:2=art", false),
+        ("online:1 type:1:0=at type:1:2=art type:2:4=catx type:2:3=cat online:1", false),
     ] {
         let figure = crate::registered("crdt-text");
         let mut trial = Trial::new(figure, "", 0).unwrap();
