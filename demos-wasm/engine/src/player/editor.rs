@@ -73,6 +73,7 @@ impl EditorPlayer {
             is_shown: false,
         };
         player.reveal_if_no_question();
+        player.record_outcome();
         Ok(player)
     }
 
@@ -203,6 +204,15 @@ impl EditorPlayer {
         let answer = if let Some(Choice::Answer(answer)) = right { answer } else { chosen };
         let is_right = self.choice.and(right).map(|right| right == Choice::Answer(chosen));
         self.outcome = Some(Outcome { is_right, answer, because: self.paper.judge(answer).because });
+    }
+
+    /// Plays the document's animation, whose result may decide the question.
+    fn advance_document(&mut self, elapsed: u64) {
+        let reply = self.paper.advance(elapsed);
+        self.handle_reply(reply);
+        if !self.paper.is_playing() {
+            self.record_outcome();
+        }
     }
 
     /// Restarts the mission and plays its solution step by step, or explains why the mission is impossible.
@@ -439,8 +449,12 @@ impl Widget for EditorPlayer {
         if Command::parse(command) != Some(Toggle::Lab.into()) {
             self.to_show = "";
         }
-        let request = self.execute(command, value);
+        // The outcome is taken at the end of an animation, or before a command that interrupts it.
         self.record_outcome();
+        let request = self.execute(command, value);
+        if !self.paper.is_playing() {
+            self.record_outcome();
+        }
         // Watching the solution doesn't complete the mission.
         let is_done = matches!(self.standing(), Some(MissionStatus::Done { .. }));
         self.is_shown &= is_done;
@@ -499,14 +513,12 @@ impl Widget for EditorPlayer {
 
     fn advance(&mut self, elapsed: u64) {
         self.advance_solution(elapsed);
-        let reply = self.paper.advance(elapsed);
-        self.handle_reply(reply);
+        self.advance_document(elapsed);
     }
 
     fn stride(&mut self, elapsed: u64) {
         self.advance_solution(elapsed);
         // With reduced motion, skip straight to the end of the animation.
-        let reply = self.paper.advance(u64::MAX);
-        self.handle_reply(reply);
+        self.advance_document(u64::MAX);
     }
 }
