@@ -52,10 +52,9 @@ fn every_challenge_shows_the_controls_that_it_names_without_the_lab() {
             if asks_for_setting && !tools.contains("class=\"experiment") {
                 report("no setting is shown");
             }
-            for spec in figure.options() {
-                let label = format!("“{}”", OptionLabel::of_option(figure.labels(), spec.name));
-                if challenge.contains(&label) && !tools.contains(&format!("data-do=\"option:{}\"", spec.name))
-                {
+            for OptionLabel { option, text, .. } in figure.labels() {
+                let label = format!("“{text}”");
+                if challenge.contains(&label) && !tools.contains(&format!("data-do=\"option:{option}\"")) {
                     report(&format!("{label} has no control"));
                 }
             }
