@@ -71,8 +71,7 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
     let records = ghost.records();
     let kind = world.node(id).process.config().rules.kind;
 
-    let mut all = Context::default();
-    records.iter().for_each(|record| all.insert(record.dot));
+    let all = all_updates(ghost);
     let result = meaning(kind, records, &all);
     if let Some(conflict) = &merge.conflict {
         return Some(if conflict.is_final(&result) {
@@ -95,6 +94,12 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
     let verb = if merge.is_duplicate { "gets a duplicate" } else { "merges" };
     let adverb = if merge.before.value(kind) == merge.after.value(kind) { "still" } else { "now" };
     Some(format!("{id} {verb} and {adverb} has {}", value(kind, &merge.after)))
+}
+
+fn all_updates(ghost: &GhostState) -> Context {
+    let mut all = Context::default();
+    ghost.records().iter().for_each(|record| all.insert(record.dot));
+    all
 }
 
 fn value(kind: Kind, state: &Payload) -> String {
@@ -148,8 +153,16 @@ pub(super) fn status(kind: Kind, moment: &Moment<'_, Crdt>) -> Beat {
     }
 
     let values_differ = world.ids().any(|id| state(id).value(kind) != state(NodeId(0)).value(kind));
-    let goal = if values_differ { "catch up" } else { "merge, though the values match" };
-    if let Some(wait) = Network::of(moment).sync_wait_to(goal, &has_news) {
+    let goal = if values_differ { "merge" } else { "merge, though the values match" };
+    let network = Network::of(moment);
+    let result = meaning(kind, ghost.records(), &all_updates(ghost));
+    let can_catch_up = |from, to| {
+        values_differ
+            && has_news(from, to)
+            && state(to).value(kind) != result
+            && network.obstacle(from, to).is_none()
+    };
+    if let Some(wait) = network.sync_wait(&can_catch_up).or_else(|| network.sync_wait_to(goal, &has_news)) {
         return wait;
     }
     if values_differ {
