@@ -163,6 +163,14 @@ pub(super) fn status(kind: Kind, moment: &Moment<'_, Crdt>) -> Beat {
             && network.obstacle(from, to).is_none()
     };
     if let Some(wait) = network.sync_wait(&can_catch_up).or_else(|| network.sync_wait_to(goal, &has_news)) {
+        // With no link left, an online device is as isolated as an offline one, so the links don't say whom to name.
+        let is_isolated = |id| {
+            network.outage(id).is_none()
+                && world.ids().all(|to| to == id || !moment.log.scheduler().links().get(id, to).up)
+        };
+        if world.nodes().len() > 2 && world.ids().all(is_isolated) {
+            return waiting::wait_for("the offline devices to reconnect");
+        }
         return wait;
     }
     if values_differ {
