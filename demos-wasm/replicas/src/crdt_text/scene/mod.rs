@@ -278,6 +278,20 @@ fn message(moment: &View<'_>, palette: Palette, transit: &Transit<'_, Message>) 
     let mut later_steps =
         moment.log.records()[transit.sent_step..].iter().take_while(|it| it.at == transit.sent_at);
     if !later_steps.any(|step| step.note.is_some()) {
+        // Messages that travel together are counted under one label, which must be true of them all.
+        let is_mixed = moment
+            .messages()
+            .filter(|it| (it.sent_at, it.to) == (transit.sent_at, transit.to))
+            .filter_map(|it| operation(&it))
+            .any(|it| {
+                it.dot.replica == own.dot.replica
+                    && std::mem::discriminant(&it.body) != std::mem::discriminant(&own.body)
+            });
+        if is_mixed {
+            let chip = Token::chip("edit").color(palette.color(own.dot)).style(Style::Outline);
+            return MessageStyle::payload(chip).in_focus(is_edit && is_in_flight);
+        }
+
         let style =
             if matches!(own.body, Edit::Insert(_)) { MessageStyle::fragment } else { MessageStyle::payload };
         return style(token(own, palette)).in_focus(is_edit && is_in_flight);
