@@ -168,6 +168,12 @@ impl GhostState {
             .find_map(|it| if let Edit::Delete(id) = it.edit { Some(id) } else { None })
     }
 
+    /// Whether an editor that had both of these characters has since deleted, undone or redone anything.
+    pub(super) fn is_revised_after(&self, characters: [Dot; 2]) -> bool {
+        let mut revisions = self.announced.iter().filter(|it| !matches!(it.edit, Edit::Insert(_)));
+        revisions.any(|it| characters.iter().all(|dot| it.past.contains(*dot)))
+    }
+
     fn of(&self, dot: Dot) -> Option<&Announced> {
         self.announced.iter().find(|announced| announced.dot == dot)
     }

@@ -41,7 +41,7 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
     let palette = Palette::new(initial_length(moment));
     let documents: Vec<_> = moment.world.nodes().iter().map(|node| node.process.document()).collect();
 
-    let tie = Tie::latest(algorithm, &documents);
+    let tie = Tie::latest(algorithm, &documents).filter(|tie| !moment.ghost.is_revised_after(tie.heads()));
     let rival = rival(algorithm, moment, palette);
     let is_fork =
         |tie: &&Tie<'_>| documents.len() == 2 && rival.is_none() && tie.is_only_edit(&documents, palette);
