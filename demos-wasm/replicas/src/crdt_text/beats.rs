@@ -26,7 +26,7 @@ pub(super) fn of(world: &World<Replica>, change: &Change<Replica>) -> Vec<Beat> 
         (None, Some(Message::Operation(operation))) if change.command.is_some() => {
             let effect = match operation.body {
                 Edit::Insert(_) => "Each character gets an ID and joins the tree",
-                Edit::Delete(_) => "It stays in the tree as a tombstone",
+                Edit::Delete(_) => "Each deleted character stays as a tombstone",
                 Edit::Undo { .. } => "That is sent as a new operation",
             };
             vec![Beat::new(format!("{id} {}", action(operation, after))), Beat::new(effect)]
@@ -35,30 +35,41 @@ pub(super) fn of(world: &World<Replica>, change: &Change<Replica>) -> Vec<Beat> 
     }
 }
 
-/// Describes an edit together with the keystrokes of the same kind that precede it in its gesture. A single whitespace
-/// character is named instead of quoted.
+/// Describes an edit together with the keystrokes that precede it in its gesture.
 fn action(operation: &Operation<Edit>, author: &Replica) -> String {
     let document = author.document();
-    let (verb, is_insertion) = match operation.body {
-        Edit::Insert(_) => ("types", true),
-        Edit::Delete(_) => ("deletes", false),
-        Edit::Undo { .. } => return describe_edit(&operation.body, document),
-    };
+    if matches!(operation.body, Edit::Undo { .. }) {
+        return describe_edit(&operation.body, document);
+    }
 
-    let gesture = (1..=operation.dot.number)
-        .rev()
-        .take(author.undoable())
-        .map(|number| Dot { number, ..operation.dot });
-    let edited: Vec<Dot> = gesture
-        .map_while(|dot| document.character(dot).map(|it| it.id).filter(|id| (*id == dot) == is_insertion))
-        .collect();
-    let elements = document.elements(author.config().algorithm).iter();
-    let text: String = elements.filter(|it| edited.contains(&it.id)).map(|it| it.inserted.letter).collect();
+    let [deleted, typed] = [false, true].map(|is_insertion| {
+        let gesture = (1..=operation.dot.number)
+            .rev()
+            .take(author.undoable())
+            .map(|number| Dot { number, ..operation.dot });
+        let edited: Vec<Dot> = gesture
+            .map_while(|dot| Some((dot, document.character(dot)?.id)))
+            .filter_map(|(dot, id)| ((id == dot) == is_insertion).then_some(id))
+            .collect();
+        let elements = document.elements(author.config().algorithm).iter();
+        elements.filter(|it| edited.contains(&it.id)).map(|it| it.inserted.letter).collect::<String>()
+    });
 
-    match text.as_str() {
-        " " => format!("{verb} a space"),
-        "\n" => format!("{verb} a line break"),
-        _ => format!("{verb} “{}”", quote(&text, QUOTE_MAX)),
+    if deleted.is_empty() {
+        format!("types {}", name(&typed, QUOTE_MAX))
+    } else if typed.is_empty() {
+        format!("deletes {}", name(&deleted, QUOTE_MAX))
+    } else {
+        format!("deletes {}, types {}", name(&deleted, QUOTE_MAX / 3), name(&typed, QUOTE_MAX / 2))
+    }
+}
+
+/// Quotes a text, or names it if it is a single whitespace character.
+fn name(text: &str, length_max: usize) -> String {
+    match text {
+        " " => "a space".to_owned(),
+        "\n" => "a line break".to_owned(),
+        _ => format!("“{}”", quote(text, length_max)),
     }
 }
 
