@@ -75,7 +75,7 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
     let result = meaning(kind, records, &all);
     if let Some(conflict) = &merge.conflict {
         return Some(if conflict.is_final(&result) {
-            conflict.describe(kind)
+            conflict.describe(kind, &result)
         } else {
             format!("{id} has {} until another update arrives", value(kind, &merge.after))
         });

@@ -53,13 +53,16 @@ impl Conflict {
         has_won(&self.winner, result)
     }
 
-    /// Says which update won, and by which rule.
-    pub(crate) fn describe(&self, kind: Kind) -> String {
+    /// Says which update won, and by which rule. `result` is the value that all updates lead to.
+    pub(crate) fn describe(&self, kind: Kind, result: &Value) -> String {
         let Self { winner, rival } = self;
         let reason =
             if winner.request.clock == rival.request.clock { "on a tie-break" } else { "by timestamp" };
 
         match (kind, winner.request.update, rival.request.update) {
+            (Kind::MvRegister, ..) if matches!(result, Value::Elements(all) if all.len() > 2) => {
+                "The writes are concurrent: all of them stay".to_owned()
+            }
             (Kind::MvRegister, Update::Write(one), Update::Write(other)) => {
                 format!(
                     "{} and {} are concurrent: both stay",
