@@ -282,7 +282,7 @@ impl<'a> Picture<'a> {
 
     /// Draws one item of a set above its tags or latest timestamp, with less and less detail. A removed item is struck
     /// out. Returns `None` if the state has no trace of the item.
-    pub(super) fn item(self, state: &Payload, item: Element) -> Option<[Token; 4]> {
+    pub(super) fn item(self, state: &Payload, item: Element) -> Option<[Token; 5]> {
         let (live, gone) = self.tags_of(state, item);
         let gone = gone.filter(|gone| !self.is_replaced(gone, &live)).map(|gone| gone.dot);
         let entry = state
@@ -317,10 +317,14 @@ impl<'a> Picture<'a> {
             rows.truncate(rows_max);
             Token::column(rows).gap(0).color(color)
         };
-        Some(
+        let [full, dense, unnamed, bare] =
             [(self.shows_names, false, 4), (self.shows_names, true, 4), (false, true, 3), (false, true, 1)]
-                .map(form),
-        )
+                .map(form);
+
+        let noun = if live.len() == 1 { "tag" } else { "tags" };
+        let total = (!live.is_empty()).then(|| Token::text(format!("{} {noun}", live.len())).scaled(80));
+        let counted = Token::column(std::iter::once(icon).chain(total)).gap(0).color(color);
+        Some([full, dense, unnamed, counted, bare])
     }
 
     /// Whether one of the `live` tags of an element took the place of the tag of `old`, with no known removal of it.
