@@ -86,6 +86,15 @@ fn leaving_a_challenge_restores_its_setting_so_that_it_is_offered_again() {
 }
 
 #[test]
+fn a_challenge_closes_the_comparison() {
+    let mut player = open(find_run("lock").unwrap(), "refused");
+    player.handle("compare:fencing", "");
+    assert!(!text(&player, "compare").is_empty());
+    try_it(&mut player);
+    assert!(text(&player, "compare").is_empty());
+}
+
+#[test]
 fn a_link_keeps_the_challenge_and_its_outcomes() {
     let player = with_idempotency_keys();
     let mut reloaded = double_charge();

@@ -69,6 +69,8 @@ impl Player {
     pub(super) fn try_suggestion(&mut self) {
         let Some(suggestion) = self.offered_suggestion() else { return };
 
+        // A suggestion is about one run, and takes the place of a comparison's controls.
+        self.comparison = None;
         if suggestion.names_setting() {
             self.playback.is_playing = false;
         } else if suggestion.text.contains("Replay") {

@@ -157,15 +157,14 @@ impl Mode for Guided {
 
         let is_over = phase == Phase::Answered;
         let before = player.experiment().and_then(|it| it.earlier_outcome.as_ref()).filter(|_| is_over);
-        // Without a question, the last note is the outcome, which is written below.
-        if before.is_none() || self.outcome(run).is_some() {
-            story::narration(player, phase != Phase::Asking, html);
+        if let Some(before) = before {
+            // The last note would repeat the outcome.
+            let now = self.outcome(run).map(|judgment| &judgment.because).or_else(|| last_note(run));
+            return experiment::outcomes(player, before, now.map_or("", String::as_str), html);
         }
 
-        if let Some(before) = before {
-            let now = self.outcome(run).map(|judgment| &judgment.because).or_else(|| last_note(run));
-            experiment::outcomes(player, before, now.map_or("", String::as_str), html);
-        } else if let Some(judgment) = self.verdict(run).filter(|_| is_over) {
+        story::narration(player, phase != Phase::Asking, html);
+        if let Some(judgment) = self.verdict(run).filter(|_| is_over) {
             lesson::judgment(judgment.right == self.prediction, &judgment.because, html);
         }
     }

@@ -3,6 +3,7 @@
 use super::controls::{Button, button, choice};
 use super::shortcuts;
 use crate::lesson::FaultTool;
+use crate::names::capital;
 use crate::player::command::{Action, Command, Select, Toggle, Transport};
 use crate::player::outline::solution;
 use crate::player::playback::SPEEDS;
@@ -42,7 +43,7 @@ pub(super) fn menu(player: &Player, html: &mut Html) {
         }
         (_, Selection::Node(id)) => {
             node_actions(player, &mut items, id, is_complete);
-            (Action::PickNode(id).into(), id.to_string())
+            (Action::PickNode(id).into(), capital(player.figure.names().of(id)))
         }
         (_, Selection::Link(a, b)) => {
             link_actions(player, &mut items, (a, b), is_complete);
