@@ -68,6 +68,13 @@ pub(super) fn status(moment: &Moment<'_, Etcd>) -> Option<Beat> {
     {
         return Some(Beat::outcome(format!("{id} is online while it sends keep-alives")));
     }
+
+    // A write that is in flight can change the price even if its client has stopped.
+    let write = moment.world.flights().iter().find(|it| matches!(it.message, Message::Set(..)));
+    if let Some(write) = write.filter(|_| is_active(moment, STORE)) {
+        return Some(Beat::waiting(format!("{}’s write is still in flight", write.from)));
+    }
+
     let (revision, (latest, _)) = (server.store.revision(), price(server.store.versions())?);
     let shown = price(&shop.heard).map(|it| it.0);
     Some(match obstacle(moment, SHOP, STORE) {
