@@ -163,7 +163,10 @@ const fn lost_order_question(
                 ),
             ),
             (None, Some(late)) => {
-                Judgement::answer(0, format!("Storage rejected the stale write from {late}."))
+                let has_checked = lock_clients(now).any(|(_, checks, _)| checks);
+                let check =
+                    if has_checked { "had passed its lease check" } else { "never checked its lease" };
+                Judgement::answer(0, format!("Storage rejected the stale write from {late}, which {check}."))
             }
             (None, None) => Judgement::answer(0, "No stale write reached Storage in this run."),
         },
@@ -200,7 +203,7 @@ const SHORTEST_PAUSE: QuestionOf<Lock> = Question {
         Judgement::answer(
             place,
             format!(
-                "A pause of {pause} ms was enough: by then, the other client had acquired the lock and read the file."
+                "A pause of {pause} ms was enough to lose an order: the other client had acquired the lock and read the file."
             ),
         )
     },
@@ -258,7 +261,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
                  write, but only the resource can enforce that decision. A resource that can’t compare \
                  tokens, such as a printer, can’t be fenced. Tokens must increase, but they don’t have \
                  to be consecutive.",
-        now_try: "Pause a client while it holds the lock, and resume it after its lease expires. Can you lose an order?",
+        now_try: "Set “Lease check” to “None”. Are the tokens alone enough to stop the stale write?",
         cues: LATE,
         ..scenario("refused", "Fencing tokens")
     },
@@ -323,7 +326,7 @@ fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> MissionStatu
             .any(|(other, _, client)| other == id && matches!(client.phase, Phase::Adds(_) | Phase::Sends(_)))
     };
     MissionStatus::Open(match &presumed_holders(now)[..] {
-        [] => "No client holds the lock. Wait for one to acquire it and read the file.".to_owned(),
+        [] => "Wait for a client to receive the lock and read the file.".to_owned(),
         [(_, one)] => format!("{one} {}.", activity(&now.world.node(*one).process)),
         [(_, one), ..] if !has_stale_copy(*one) => {
             format!("{one} has no write pending. Pause a client between its read and its write.")

@@ -72,16 +72,16 @@ const CURTAIN: ScenarioOf<FailureDetector> = Scenario {
         ]),
         judge: |now, _, _| {
             let because = [
-                "Payment crashed this time, but the heartbeats alone couldn’t have told you that.",
-                "Payment is paused this time, but the heartbeats alone couldn’t have told you that.",
-                "Payment is running and its messages are being lost, but the heartbeats alone couldn’t have told you that.",
+                "Payment had crashed, but the heartbeats alone couldn’t have told you that.",
+                "Payment was paused, but the heartbeats alone couldn’t have told you that.",
+                "Payment was running and its messages were being lost, but the heartbeats alone couldn’t have told you that.",
             ];
             let answer = correct_answer(now);
             Judgement::answer(answer, because[answer])
         },
     }],
     answer: "The shop has the same evidence that you had. A crash, a pause, and a network partition all look the same from outside, so a failover must be safe even if the suspected server is still running.",
-    now_try: "Replay the run. The cause varies: can you tell it from the heartbeats this time?",
+    now_try: "Replay picks the cause at random. Can you tell which one it is from the heartbeats alone?",
     options: &[Options::curtain.on(), Options::slow.is(0)],
     cues: &[
         Cue {

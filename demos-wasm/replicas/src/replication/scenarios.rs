@@ -101,16 +101,16 @@ const LEADER_DIES: ScenarioOf<Replication> = Scenario {
         judge: |now, _, _| match now.ghost.lost(now.world)[..] {
             [] if replication_mode(now) == Way::SeveralLeaders => Judgement::answer(
                 0b11,
-                "Both orders survive: with multiple leaders, replicas merge their logs, so the restarted replica sent order 2 to the others.",
+                "Both orders survived: with multiple leaders, replicas merge their logs, so the restarted replica sent order 2 to the others.",
             ),
             [] => Judgement::answer(
                 0b11,
-                "Both orders survive: each one reached a second replica before the crash.",
+                "Both orders survived: each one reached a second replica before the crash.",
             ),
             [Order { number, by }] => Judgement::answer(
                 if by == BEN { 0b01 } else { 0b10 },
                 format!(
-                    "Order {number} is lost: the leader acknowledged it and crashed before replicating it."
+                    "Order {number} was lost: the leader acknowledged it and crashed before replicating it."
                 ),
             ),
             _ => Judgement::answer(0, "Both orders were acknowledged before the new leader had a copy."),

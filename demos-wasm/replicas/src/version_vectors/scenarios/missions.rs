@@ -77,7 +77,7 @@ fn book_is_back(now: &NowOf<'_, VersionVectors>) -> MissionStatus {
     let mut clients = now.world.ids().filter(|id| id.is_client());
     MissionStatus::Open(match clients.find(|&id| has_book(id)) {
         _ if now.ghost.trace.removals(Book).next().is_none() => {
-            "The book has not been removed yet.".to_owned()
+            "Select a device, and choose “Remove book via S1” from its menu.".to_owned()
         }
         Some(client) => format!("The book was removed, but the {} still shows it. Edit the cart on that device before it reads again.", name(client)),
         None if now.world.servers().any(has_book) => {
