@@ -32,7 +32,7 @@ function slideFrom(element, [x, y]) {
 function scrollContents(area, offset) {
   const { x, y, width, height } = area.getBBox();
   /** @type {Iterable<SVGGraphicsElement>} */
-  const shapes = area.ownerSVGElement?.querySelectorAll(":scope > [aria-hidden] > :not([data-scroll])") ?? [];
+  const shapes = area.ownerSVGElement?.querySelectorAll(":scope > :is([aria-hidden], .tokens) > :not([data-scroll])") ?? [];
   for (const { shape, box } of [...shapes].map((shape) => ({ shape, box: shape.getBBox() }))) {
     const at = tokenPosition(shape.getAttribute("transform")) ?? [0, 0];
     /** @param {number[]} shift */
