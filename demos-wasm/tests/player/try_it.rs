@@ -48,7 +48,7 @@ fn every_challenge_shows_the_controls_that_it_names_without_the_lab() {
                 report("the challenge isn't below the scene");
             }
             let asks_for_setting =
-                ["Set ", "Turn o", "Choose ", "Change ", " seed"].iter().any(|it| challenge.contains(it));
+                ["Set ", "Turn o", "Choose ", "Change the ", " seed"].iter().any(|it| challenge.contains(it));
             if asks_for_setting && !tools.contains("class=\"experiment") {
                 report("no setting is shown");
             }

@@ -121,6 +121,11 @@ impl Player {
             return self.explain_refusal("The network isn’t split in two. Isolate a node first.");
         }
 
+        // A partition only cuts links.
+        for other in &others {
+            self.both_ways(Intervention::Mend, id, *other);
+        }
+
         let roster = self.run.roster();
         let alone = Partition::alone(roster.position(id));
         self.partition(others.iter().fold(alone, |groups, other| groups.with(roster.position(*other), 1)));
