@@ -111,11 +111,13 @@ fn nothing_of_a_drawing_slides_over_the_header() {
 fn hidden(parts: &str) -> String {
     format!(
         "return [...document.querySelectorAll('{parts}')].filter((part) => {{
-           const {{ left, right, top, bottom }} = part.getBoundingClientRect();
+           // The middle of an inline part's first or last line may belong to its neighbor.
+           const block = part.matches('p') && getComputedStyle(part).display === 'inline' ? part.parentElement : part;
+           const {{ left, right, top, bottom }} = block.getBoundingClientRect();
            const x = (left + right) / 2;
            const isCovered = [top + 3, bottom - 3].some((y) => {{
              const seen = document.elementFromPoint(x, y);
-             return !seen || !(part.contains(seen) || seen.contains(part));
+             return !seen || !(block.contains(seen) || seen.contains(block));
            }});
            return top < 0 || bottom > innerHeight + 1 || isCovered;
          }}).map((part) => part.getAttribute('class') ?? part.textContent)"
@@ -255,6 +257,7 @@ fn every_pause_and_the_verdict_of_a_guided_run_are_whole_in_the_window() {
         in_browser(|browser| async move {
             let server = serve();
             take(&browser, screen).await;
+            browser.prefer("prefers-reduced-motion", "reduce").await;
             open_alone(&browser, &server, "raft-election").await;
             // Predict, start the run, and pause it.
             for command in ["select:3", "play", "play"] {
@@ -270,9 +273,10 @@ fn every_pause_and_the_verdict_of_a_guided_run_are_whole_in_the_window() {
                     if (document.querySelector('.note')?.textContent !== was) break;
                   }";
                 browser.script(to_next).await;
-                // On a phone, the conclusion is below the playback bar, so it doesn't have to be in the window.
-                let conclusion = if screen == Screen::Desk { ", .answer" } else { "" };
-                let seen = hidden(&format!(".story :is(.note, .verdict{conclusion}), .bar .main"));
+                // On a phone, the last note and the conclusion are below the playback bar.
+                let words =
+                    if screen == Screen::Desk { ".note, .answer" } else { ".note:not(:has(~ .verdict))" };
+                let seen = hidden(&format!(".picture > svg, .story :is(.verdict, {words}), .bar .main"));
                 assert_eq!(browser.script(&seen).await, serde_json::json!([]), "{screen:?}, pause {pauses}");
             }
         });

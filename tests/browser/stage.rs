@@ -42,7 +42,7 @@ const UNSEEN_PARTS: &str = r"
 /// A script that uses the free-play tools while the run is paused. It returns the commands that moved a control or
 /// advanced the clock, and the crashed nodes.
 const USE_TOOLS: &str = r"
-  const places = () => [...figure.querySelectorAll(':is(.picture, .strip > .bar) button')].map((control) => {
+  const places = () => [...figure.querySelectorAll(':is(.picture, .strip > .bar) button')].filter((it) => it.checkVisibility()).map((control) => {
     const { x, y, width, height } = control.getBoundingClientRect();
     return [x, y + scrollY, width, height].map(Math.round);
   }).join(' ');

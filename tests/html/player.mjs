@@ -112,3 +112,17 @@ test('typing in a scene does not bring the header back over it', async (context)
   await figure.getByRole('textbox').first().pressSequentially('milk');
   assert.ok((await page.locator('.site-header').boundingBox()).y < 0);
 });
+
+test('a run without a prediction keeps its bar in the window, and its last note at full width', async (context) => {
+  const { page, button } = await freePlay(context, 'playground/raft-log');
+  await page.goto(page.url().split('#')[0]);
+  await button('Skip and play').click();
+  const { y, height } = await button('Continue').boundingBox();
+  assert.ok(y + height <= 664);
+
+  await page.locator('[data-do=seek]').evaluate((slider) => {
+    slider.value = slider.max;
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+  });
+  assert.ok((await page.locator('[data-phase=answered] .note').boundingBox()).width > 350);
+});

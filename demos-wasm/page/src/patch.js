@@ -531,6 +531,9 @@ function demoWatch(root) {
   const follow = () => demoWatched === root && demoFit(root, first, behavior());
   const sizes = new ResizeObserver(() => requestAnimationFrame(follow));
   if (!root.matches(".player")) [picture, ...strip.children].forEach((part) => sizes.observe(part));
+  // A run leaves its question some time after the click, and may then need more of the window.
+  const followRun = ([{ oldValue }]) => oldValue === "asking" && root.dataset.phase !== oldValue && !root.dataset.lab && follow();
+  new MutationObserver(followRun).observe(root, { attributeFilter: ["data-phase"], attributeOldValue: true });
   // Before the demo hears of it, and what was pressed may be gone.
   root.addEventListener("click", ({ target }) => {
     const command = target.closest("[data-do]")?.dataset.do ?? "";
