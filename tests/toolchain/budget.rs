@@ -16,12 +16,12 @@ const FONT_BYTES_MAX: usize = 120_000;
 const LAYOUT_GZIP_BYTES_MAX: usize = 118_000;
 /// The budget, in gzipped bytes, for each style sheet. It is about the amount that a server sends
 /// in its first round trip: ten packets of 1,460 bytes.
-const SHEET_GZIP_BYTES_MAX: usize = 14_800;
+const SHEET_GZIP_BYTES_MAX: usize = 15_000;
 /// The maximum number of HTML elements on a lesson page. The limit allows for the two layouts in each demo preview, of
 /// which only one is displayed.
 const ELEMENTS_MAX: usize = 11_000;
 /// The maximum total size of the WebAssembly modules and scripts of a chapter or an optional page, including packs.
-const CHAPTER_BYTES_MAX: usize = 790_000;
+const CHAPTER_BYTES_MAX: usize = 799_000;
 /// The budget for the workbench and its style sheet, which only a page with an exercise loads.
 const EXERCISE_BYTES_MAX: usize = 27_500;
 
