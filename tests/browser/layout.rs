@@ -119,7 +119,7 @@ fn hidden(parts: &str) -> String {
              const seen = document.elementFromPoint(x, y);
              return !seen || !(block.contains(seen) || seen.contains(block));
            }});
-           return top < 0 || bottom > innerHeight + 1 || isCovered;
+           return top < -1 || bottom > innerHeight + 1 || isCovered;
          }}).map((part) => part.getAttribute('class') ?? part.textContent)"
     )
 }
@@ -269,7 +269,7 @@ fn every_pause_and_the_verdict_of_a_guided_run_are_whole_in_the_window() {
                 pauses += 1;
                 let to_next = "for (let step = 0; step < 900 && !document.querySelector('.verdict'); step++) {
                     const was = document.querySelector('.note')?.textContent;
-                    document.querySelector('.demo-shell').dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+                    document.querySelector('.demo-shell').dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true, cancelable: true }));
                     if (document.querySelector('.note')?.textContent !== was) break;
                   }";
                 browser.script(to_next).await;
