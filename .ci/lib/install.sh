@@ -48,6 +48,7 @@ install_musl_compiler() {
 install_debian_packages() {
   local missing=()
   [[ -x /usr/bin/chromium && -x /usr/bin/chromedriver ]] || missing+=(chromium chromium-driver)
+  [[ -x /usr/bin/chromium-headless-shell ]] || missing+=(chromium-headless-shell)
   [[ -x /usr/bin/firefox-esr ]] || missing+=(firefox-esr)
   [[ -x /usr/bin/WebKitWebDriver && -x /usr/bin/Xvfb ]] || missing+=(webkit2gtk-driver xvfb)
   has java || missing+=(default-jre-headless)

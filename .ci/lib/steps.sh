@@ -294,7 +294,7 @@ step_player() {
 # Full tier: check the Lighthouse scores.
 step_lighthouse() {
   install_npm_packages tests/lighthouse
-  check_pages tests/lighthouse/lighthouse.mjs --only '^(index|module-5\.2-)'
+  CHROMIUM=/usr/bin/chromium check_pages tests/lighthouse/lighthouse.mjs --only '^(index|module-5\.2-)'
 }
 
 # Full tier: compile and lint Boa, and test it, the hosts that need it, and the grader.

@@ -15,11 +15,11 @@ const COMMAND_TIMEOUT_MS = 300_000;
 
 const miniBrowser = () => readdirSync("/usr/lib").map((name) => `/usr/lib/${name}/webkit2gtk-4.1/MiniBrowser`).find(existsSync);
 
-/** @type {Record<string, (profile: string) => { command: string[], capabilities: object }>} */
+/** @type {Record<string, () => { command: string[], capabilities: object }>} */
 const BROWSERS = {
-  chromium: (profile) => ({
+  chromium: () => ({
     command: ["chromedriver"],
-    capabilities: { "goog:chromeOptions": { binary: CHROMIUM.executablePath, args: ["--headless", `--user-data-dir=${profile}`, ...CHROMIUM.args] } },
+    capabilities: { "goog:chromeOptions": { binary: CHROMIUM.executablePath, args: ["--headless", ...CHROMIUM.args] } },
   }),
   firefox: () => ({
     command: ["geckodriver", "--websocket-port=0"],
@@ -56,7 +56,7 @@ async function freePort() {
  */
 export async function withBrowser(name, task, extraCapabilities) {
   const [profile, port] = [mkdtempSync(join(tmpdir(), "webdriver-")), await freePort()];
-  const { command, capabilities } = BROWSERS[name](profile);
+  const { command, capabilities } = BROWSERS[name]();
   const env = { ...process.env, HOME: profile, TMPDIR: profile, XDG_RUNTIME_DIR: profile, WEBKIT_DISABLE_COMPOSITING_MODE: "1", WEBKIT_DISABLE_DMABUF_RENDERER: "1" };
   const display = name === "webkit" ? spawn("Xvfb", ["-displayfd", "1", "-screen", "0", "1600x1200x24", "-nolisten", "tcp"], { stdio: ["ignore", "pipe", "ignore"] }) : undefined;
   if (display) Object.assign(env, { DISPLAY: `:${String(await once(display.stdout, "data")).trim()}` });

@@ -24,7 +24,7 @@ use tempfile::TempDir;
 use tokio::runtime::Runtime;
 use url::Url;
 
-/// The install paths of Debian's `chromium` and `chromium-driver`.
+/// The install paths of Debian's `chromium` and `chromium-driver`. The variable `CHROMIUM` selects another browser.
 const CHROMIUM: &str = "/usr/bin/chromium";
 const CHROMEDRIVER: &str = "/usr/bin/chromedriver";
 /// The install path of Debian's `firefox-esr`. Its driver comes from `cargo install geckodriver`.
@@ -70,7 +70,7 @@ impl Engine {
         match self {
             Self::Blink => Ok(Programs {
                 driver: there(CHROMEDRIVER, "package chromium-driver")?,
-                browser: there(CHROMIUM, "package chromium")?,
+                browser: there(std::env::var("CHROMIUM").as_deref().unwrap_or(CHROMIUM), "package chromium")?,
             }),
             Self::Gecko => Ok(Programs {
                 driver: on_path("geckodriver")
@@ -214,7 +214,8 @@ struct Driver {
     /// The watchdog process. Dropping this value closes its input, which stops the driver.
     _process: Child,
     port: u16,
-    profile: TempDir,
+    /// The driver's temporary folder, in which it creates the browser's profile.
+    _profile: TempDir,
     /// The virtual display, which stops with the driver.
     _display: Option<Display>,
 }
@@ -267,8 +268,14 @@ impl Driver {
             // Keep draining the output, because a closed pipe would kill the driver.
             std::thread::spawn(move || lines.for_each(drop));
         }
-        let driver =
-            Self { engine, browser: programs.browser, _process: process, port, profile, _display: display };
+        let driver = Self {
+            engine,
+            browser: programs.browser,
+            _process: process,
+            port,
+            _profile: profile,
+            _display: display,
+        };
         driver.wait_until_it_listens();
         driver
     }
@@ -282,11 +289,9 @@ impl Driver {
     }
 
     async fn session(&self) -> Client {
-        let profile = self.profile.path().display();
         let capabilities = match self.engine {
             Engine::Blink => {
-                let profile = format!("--user-data-dir={profile}");
-                let mut flags = vec!["--headless", "--window-size=1280,900", &profile];
+                let mut flags = vec!["--headless", "--window-size=1280,900"];
                 flags.extend(FLAGS.lines().filter(|line| line.starts_with("--")));
                 json!({
                     "goog:chromeOptions": { "binary": self.browser, "args": flags },
