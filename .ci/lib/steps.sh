@@ -191,10 +191,21 @@ step_exercises() {
     check node tests/exercises/raft-bugs.mjs "$site"
     check node tests/exercises/mutate.mjs "$site" "${models[@]%/*}"
   else
-    check node tests/exercises/check.mjs --engine native --sample "$site" "${models[@]%/*}"
+    check check_sample_of_solutions "$site"
     check node tests/exercises/check.mjs --engine native "$site" "$limits" "$released"/exercises/*/
     check node tests/exercises/raft-bugs.mjs "$site" --sample
   fi
+}
+
+# Checks each exercise's starter and solution, and about a quarter of its wrong solutions.
+# Usage: check_sample_of_solutions SITE
+check_sample_of_solutions() {
+  local copy=$scratch/solutions models
+  cp -R exercises "$copy"
+  printf '%s\n' "$copy"/*/tests/*.js | sed '1~4d' | xargs -d '\n' rm
+
+  models=("$copy"/*/model.js)
+  node tests/exercises/check.mjs --engine native --sample "$1" "${models[@]%/*}"
 }
 
 # Compare generated prose with comrak, a port of GitHub's Markdown parser.
