@@ -153,7 +153,10 @@ fn edit(site: &Project, random: &mut u64) {
 #[test]
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_warm_build_matches_a_cold_one_after_any_edit() {
-    let edits = std::env::var("EDITS").ok().and_then(|edits| edits.parse().ok()).unwrap_or(40);
+    let is_quick = std::env::var("SITE_GEN_TEST_DEPTH").is_ok_and(|depth| depth == "quick");
+    let default = if is_quick { 12 } else { 40 };
+    let edits = std::env::var("EDITS").ok().and_then(|edits| edits.parse().ok()).unwrap_or(default);
+
     let (site, mut builder) = (site(), Builder::default());
     let mut random = 1;
     for _ in 0..edits {

@@ -610,9 +610,11 @@ fn on_a_phone_narration_never_hides_the_picture() {
             REGISTRY.iter().map(|entry| entry.info().id).collect(),
         );
         let pages = book().files.keys().filter(|name| name.ends_with("index.html"));
-        for page in pages.filter(|name| !name.starts_with("embed/")) {
-            if left.is_empty() {
-                break;
+        // The `embed/` and `all/` pages repeat figures from other pages.
+        for page in pages.filter(|name| !name.starts_with("embed/") && !name.starts_with("all/")) {
+            let html = String::from_utf8_lossy(&book().files[page]);
+            if !left.iter().any(|kind| html.contains(&format!("data-demo=\"{kind}\""))) {
+                continue;
             }
             open(&browser, &format!("{}{page}", server.url()), "").await;
             // Expand the collapsed sections, because some of them contain demos.

@@ -21,14 +21,14 @@ fn pages(output: &Output) -> impl Iterator<Item = &str> {
 }
 
 /// Opens every page under `root` and loads its demos. Asserts that the console has no errors and that nothing is
-/// requested from another host.
-async fn open_every_page(browser: &Browser, root: &str) {
+/// requested from another host. At most `demos_max` demos of each page are loaded.
+async fn open_every_page(browser: &Browser, root: &str, demos_max: u64) {
     for page in pages(book()) {
         browser.open(&format!("{root}{page}")).await;
         browser.until("document.readyState === 'complete'").await;
         let demos = browser.script("return document.querySelectorAll('figure[data-demo]').length").await;
         // Load only two demos on the single-page track, because it repeats the demos of the module pages.
-        let max_count = if page == "all/index.html" { 2 } else { u64::MAX };
+        let max_count = if page == "all/index.html" { 2 } else { demos_max };
         for index in 0..demos.as_u64().expect("a number").min(max_count) {
             let figure = format!("document.querySelectorAll('figure[data-demo]')[{index}]");
             // Expand the sections around the demo, because a demo in a collapsed section doesn't load.
@@ -56,7 +56,7 @@ fn every_page_opens_at_a_sub_path_and_its_demos_come_to_life() {
     in_browser(|browser| async move {
         let server = served(book(), Mount::untouched("docs/v1"));
         assert!(server.url().ends_with("/docs/v1/"));
-        open_every_page(&browser, &server.url()).await;
+        open_every_page(&browser, &server.url(), u64::MAX).await;
     });
 }
 
@@ -67,7 +67,7 @@ fn every_page_opens_from_disk_and_its_demos_come_to_life() {
         let out = folder.path().join("copy of the book");
         book().write(&out).unwrap();
         let root = url::Url::from_directory_path(&out).unwrap();
-        open_every_page(&browser, root.as_str()).await;
+        open_every_page(&browser, root.as_str(), depth(2, u64::MAX)).await;
     });
 }
 
