@@ -177,8 +177,7 @@ fn on_a_phone_every_module_opens_on_its_first_scene_and_a_tall_one_also_shows_th
 fn on_a_desktop_the_consensus_module_has_its_first_question_on_the_first_screen() {
     in_browser(|browser| async move {
         let server = serve();
-        let frame = browser.script("return outerHeight - innerHeight").await.as_u64().unwrap();
-        browser.resize(1_440, 900 + u32::try_from(frame).unwrap()).await;
+        browser.resize_viewport(1_440, 900).await;
         open(&browser, &format!("{}module-5.2-consensus-and-coordination/index.html", server.url()), "")
             .await;
         browser.until("document.querySelector('.prose > figure:first-of-type[data-live] .answers')").await;

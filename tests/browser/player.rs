@@ -103,9 +103,7 @@ fn opening_the_lab_brings_scene_timeline_and_state_into_the_window() {
     in_browser(|browser| async move {
         // The window's size includes the browser's toolbars, so resize twice to get a viewport that is exactly 900
         // pixels high.
-        browser.resize(1_440, 900).await;
-        let height: u32 = serde_json::from_value(browser.script("return innerHeight").await).unwrap();
-        browser.resize(1_440, 900 + (900 - height)).await;
+        browser.resize_viewport(1_440, 900).await;
         browser.until("innerHeight === 900").await;
         let script = "
           find('.strip > .bar').scrollIntoView({ block: 'end', behavior: 'instant' });

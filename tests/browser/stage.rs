@@ -151,8 +151,7 @@ async fn use_screen(browser: &Browser, is_phone: bool) {
         return browser.become_phone(390, 664).await;
     }
     // The window's size includes the browser's toolbars, so add their height to get a viewport of 900 pixels.
-    let toolbars = browser.script("return outerHeight - innerHeight").await.as_u64().unwrap();
-    browser.resize(1_440, 900 + u32::try_from(toolbars).unwrap()).await;
+    browser.resize_viewport(1_440, 900).await;
     browser.until("innerHeight === 900").await;
 }
 

@@ -36,6 +36,9 @@ const DISPLAY_SERVER: &str = "/usr/bin/Xvfb";
 
 const FLAGS: &str = include_str!("../chromium.flags");
 
+/// The height of the toolbars in a Chromium window, in CSS pixels.
+const TOOLBARS_HEIGHT: u32 = 143;
+
 /// The maximum time to wait for a condition in a page. It is generous because the tests may run on a busy machine,
 /// where a simulation falls behind real time once its frames are slow.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -70,7 +73,7 @@ impl Engine {
         match self {
             Self::Blink => Ok(Programs {
                 driver: there(CHROMEDRIVER, "package chromium-driver")?,
-                browser: there(std::env::var("CHROMIUM").as_deref().unwrap_or(CHROMIUM), "package chromium")?,
+                browser: there(&chromium(), "package chromium or chromium-headless-shell")?,
             }),
             Self::Gecko => Ok(Programs {
                 driver: on_path("geckodriver")
@@ -85,6 +88,10 @@ impl Engine {
             }
         }
     }
+}
+
+fn chromium() -> String {
+    std::env::var("CHROMIUM").unwrap_or_else(|_| CHROMIUM.to_owned())
 }
 
 fn on_path(program: &str) -> Option<PathBuf> {
@@ -578,9 +585,20 @@ impl Browser {
         self.client.issue_cmd(media).await.expect("paper");
     }
 
-    /// Sets the size of the window in CSS pixels.
+    /// Sets the size of the window in CSS pixels, including the browser's toolbars.
     pub async fn resize(&self, width: u32, height: u32) {
+        // The headless shell has no toolbars, but a page must fit the same viewport there.
+        let is_shell = self.engine == Engine::Blink && chromium().ends_with("headless-shell");
+        let height = if is_shell { height - TOOLBARS_HEIGHT } else { height };
         self.client.set_window_size(width, height).await.expect("another size");
+    }
+
+    /// Sets the size of the viewport in CSS pixels.
+    pub async fn resize_viewport(&self, width: u32, height: u32) {
+        self.settle().await;
+        let toolbars = self.script("return outerHeight - innerHeight").await;
+        let toolbars: u32 = serde_json::from_value(toolbars).expect("a height");
+        self.client.set_window_size(width, height + toolbars).await.expect("another size");
     }
 }
 

@@ -88,10 +88,7 @@ impl Tour<'_> {
     }
 
     async fn visit_all(&mut self, live: &str, preview: &str) {
-        self.browser.resize(1_440, 900).await;
-        // Some heights depend on the viewport, and the window's frame differs between versions of Chromium.
-        let frame = self.browser.script("return outerHeight - innerHeight").await.as_u64().unwrap();
-        self.browser.resize(1_440, 900 + u32::try_from(frame).unwrap()).await;
+        self.browser.resize_viewport(1_440, 900).await;
         self.visit_states(1_440, live, preview).await;
 
         self.seen.clear();
