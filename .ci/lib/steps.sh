@@ -191,7 +191,7 @@ step_exercises() {
     check node tests/exercises/raft-bugs.mjs "$site"
     check node tests/exercises/mutate.mjs "$site" "${models[@]%/*}"
   else
-    check check_sample_of_solutions "$site"
+    check_sample_of_solutions "$site"
     check node tests/exercises/check.mjs --engine native "$site" "$limits" "$released"/exercises/*/
     check node tests/exercises/raft-bugs.mjs "$site" --sample
   fi
@@ -202,10 +202,10 @@ step_exercises() {
 check_sample_of_solutions() {
   local copy=$scratch/solutions models
   cp -R exercises "$copy"
-  printf '%s\n' "$copy"/*/tests/*.js | sed '1~4d' | xargs -d '\n' rm
+  printf '%s\n' "$copy"/*/tests/*.js | sed '2~4d' | xargs -d '\n' rm
 
   models=("$copy"/*/model.js)
-  node tests/exercises/check.mjs --engine native --sample "$1" "${models[@]%/*}"
+  check node tests/exercises/check.mjs --engine native --sample "$1" "${models[@]%/*}"
 }
 
 # Compare generated prose with comrak, a port of GitHub's Markdown parser.
