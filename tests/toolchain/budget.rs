@@ -67,14 +67,7 @@ fn initial_requests(page: &str) -> BTreeSet<String> {
 
 /// Returns the transfer size of each kind of asset.
 fn costs(page: &str) -> BTreeMap<&'static str, usize> {
-    let mut costs = BTreeMap::from([
-        ("html", transfer_size(page)),
-        ("css", 0),
-        ("fonts", 0),
-        ("scripts", 0),
-        ("icon", 0),
-        ("exercise", 0),
-    ]);
+    let mut costs = BTreeMap::from([("css", 0), ("fonts", 0), ("scripts", 0), ("icon", 0), ("exercise", 0)]);
     for name in initial_requests(page) {
         let kind = match name.rsplit('.').next() {
             _ if name.starts_with("assets/exercise-") => "exercise",
@@ -99,7 +92,7 @@ fn a_first_visit_fits_its_budget() {
     let mut modules = 0;
     for page in pages() {
         let costs = costs(page);
-        println!("{page}: {} bytes in brotli: {costs:?}", costs.values().sum::<usize>());
+        println!("{page}: {} bytes of assets in Brotli: {costs:?}", costs.values().sum::<usize>());
         assert!(costs["scripts"] > 0 && costs["css"] > 0 && costs["fonts"] > 0, "{page}: {costs:?}");
         assert!(costs["scripts"] <= SCRIPT_BYTES_MAX, "{page}: too much script: {costs:?}");
         assert!(costs["fonts"] <= FONT_BYTES_MAX, "{page}: too much type: {costs:?}");
@@ -107,7 +100,8 @@ fn a_first_visit_fits_its_budget() {
         assert!(costs["exercise"] <= max_bytes, "{page}: too much for exercises: {costs:?}");
         if page.starts_with("module-") {
             modules += 1;
-            assert!(costs.values().sum::<usize>() <= VISIT_BYTES_MAX, "{page}: too large: {costs:?}");
+            let total = transfer_size(page) + costs.values().sum::<usize>();
+            assert!(total <= VISIT_BYTES_MAX, "{page}: {total} bytes with its assets: {costs:?}");
         }
     }
     assert_eq!(modules, 3);
