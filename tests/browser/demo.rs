@@ -627,14 +627,14 @@ fn a_line_that_leaves_the_demo_cuts_what_it_crosses() {
     });
 }
 
-/// A script that, for each scenario of the demo, advances the run, crashes a node, advances again and clicks Share. It
-/// returns the copied links.
+/// A script that, for the demo's first `count` scenarios, advances the run, crashes a node, advances again and clicks
+/// Share. It returns the copied links.
 const COPY_LINKS: &str = "
     const links = [];
     navigator.clipboard.writeText = async (link) => links.push(link);
     const find = (command) => document.querySelector(`[data-do='${command}']`);
     const click = (command) => find(command).dispatchEvent(new MouseEvent('click', { bubbles: true }));
-    for (const { value } of [...find('scenario').options]) {
+    for (const { value } of [...find('scenario').options].slice(0, count)) {
       find('scenario').value = value;
       find('scenario').dispatchEvent(new Event('change', { bubbles: true }));
       ['next', 'next', 'next', 'select:1', 'crash:1', 'more', 'pass', 'share'].forEach(click);
@@ -648,11 +648,13 @@ fn a_link_from_the_browser_replays_natively_with_the_same_fingerprint_and_no_not
         for figure in REGISTRY.iter().filter_map(|entry| entry.run()) {
             let id = figure.info().id;
             Demo::open(&browser, &alone(&server, id)).await;
-            let links: Vec<String> = serde_json::from_value(browser.script(COPY_LINKS).await).unwrap();
+            let count = depth(2, usize::MAX);
+            let script = format!("const count = {count};{COPY_LINKS}");
+            let links: Vec<String> = serde_json::from_value(browser.script(&script).await).unwrap();
             // The first run is open, so it is listed even if it is superseded.
             let is_listed = |run: &&str| !figure.superseded_runs().contains(run);
             let later = figure.scenarios().into_iter().skip(1).map(|run| run.id).filter(is_listed);
-            assert_eq!(links.len(), 1 + later.count(), "{id}");
+            assert_eq!(links.len(), count.min(1 + later.count()), "{id}");
             for link in links {
                 let fragment = link.split_once('#').unwrap().1;
                 assert!(fragment.contains(";fp=") && fragment.contains(";do="), "{fragment}");
