@@ -4,6 +4,7 @@
 use super::node::{DESKS, STORE, price};
 use super::{Etcd, RAISE};
 use crate::registered;
+use demos_engine::conformance::cases;
 use demos_engine::figure::{Settings, Value};
 use demos_engine::lesson::Choice;
 use demos_engine::run::DemoRun;
@@ -31,7 +32,7 @@ fn each_question_has_the_answer_that_its_rules_give_with_every_seed() {
         ("owner", "", 1),
         ("owner", "attach", 0),
     ] {
-        for seed in 0..50 {
+        for seed in 0..cases(50, 50) {
             let run = played(scenario, seed, off);
             let judgment = run.judge(0, Choice::Answer(0)).unwrap();
             let because = judgment.because;

@@ -28,7 +28,7 @@ fn each_safeguard_behaves_as_described_with_every_seed() {
         ("refused", &["fencing"], &late),
         ("read-first", &[], &late[1..]),
     ] {
-        for seed in 0..50 {
+        for seed in 0..cases(50, 50) {
             let mut run = open(scenario, seed, off);
             while run.is_guided() && run.forward() {}
             assert_eq!(broken(&run), expected, "{scenario} without {off:?}, seed {seed}");

@@ -5,6 +5,7 @@ use super::ghost::holders;
 use super::node::{Message, Node, Phase, Rules, SERVER, Server, Till};
 use super::{LEAVE, Options, ZooKeeper};
 use crate::registered;
+use demos_engine::conformance::cases;
 use demos_engine::figure::{Demo, Settings, Value};
 use demos_engine::lesson::Choice;
 use demos_engine::sim::{Action, Event, Intervention, NodeId, Process, World};
@@ -22,7 +23,7 @@ fn each_question_has_the_answer_that_its_rules_give_with_every_seed() {
         ("dies", "ephemeral", 1),
         ("middle", "", 1),
     ] {
-        for seed in 0..50 {
+        for seed in 0..cases(50, 50) {
             let options =
                 (!off.is_empty()).then(|| (off.to_owned(), Value::Flag(false))).into_iter().collect();
             let settings = Settings { seed, scenario: Some(scenario.to_owned()), options };

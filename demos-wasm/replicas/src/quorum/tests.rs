@@ -67,7 +67,7 @@ fn checksums_find_exactly_the_differences_and_replicas_converge() {
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn quorums_overlap_and_replicas_converge_when_r_plus_w_exceeds_three() {
     for (read, write) in [(1, 3), (2, 2), (3, 1), (3, 3)] {
-        for seed in 0..100 {
+        for seed in 0..cases(100, 100) {
             let settings = format!("scenario=new-then-old;r={read};w={write}");
             let broken = broken(&walk(registered("quorum"), &settings, seed));
             assert!(broken.iter().all(|name| *name == "Linearizability"), "{settings} {seed}: {broken:?}");

@@ -46,7 +46,7 @@ fn every_guided_run_reaches_its_end_with_every_seed_and_breaks_nothing() {
 fn every_guided_run_that_takes_other_clusters_reaches_its_end_in_them() {
     for scenario in RaftElection::scenarios().iter().filter(|scenario| scenario.requires.is_empty()) {
         for nodes in 3..=7 {
-            for seed in 0..20 {
+            for seed in 0..cases(20, 20) {
                 let run = play(scenario.id, seed, &[("nodes", Value::Integer(nodes))]);
                 let (all, given) = run.cues();
                 assert_eq!(given, all, "scenario {}, {nodes} nodes, seed {seed}", scenario.id);
@@ -157,7 +157,7 @@ fn figure_8_is_refused_in_a_cluster_of_another_size() {
 
 #[test]
 fn figure_8_without_the_commit_rule_breaks_leader_completeness() {
-    for seed in 0..50 {
+    for seed in 0..cases(50, 50) {
         let run = play("figure-8", seed, &[("commit-rule", Value::Flag(false))]);
         let broken: Vec<&str> = run
             .verdicts()
@@ -435,7 +435,7 @@ fn a_read_index_read_does_not_wait_for_a_write() {
 #[test]
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn removed_servers_do_not_depose_the_leader() {
-    for seed in 0..50 {
+    for seed in 0..cases(50, 50) {
         let settings = Settings { seed, scenario: Some("joint".to_owned()), ..Settings::default() };
         let mut run = Registered::<RaftMembership>::NEW.open(&settings).unwrap();
         while run.next_at().is_some_and(|at| at.0 <= 33_000) && run.forward() {}
