@@ -238,6 +238,8 @@ def main():
             for name, program in programs.items():
                 forget(Path(folder, name))
                 runs[name].append(run(name, program, Path(folder, name)))
+                if (written := runs[name][-1]["pages"]) < files:
+                    raise SystemExit(f"{name} wrote {written} pages for {files} files; prepare the folder as README.md describes")
             runs["nothing changed"].append(run("ours", options.ours, Path(folder, "ours")))
             edit(Path(folder, "ours/content"))
             runs["one page changed"].append(run("ours", options.ours, Path(folder, "ours")))
