@@ -142,6 +142,30 @@ fn the_workflow_is_pinned_to_the_given_origin() {
 }
 
 #[test]
+fn a_mistaken_origin_is_reported_with_the_way_to_correct_it() {
+    let site = Project::of(&[]);
+    for arguments in ["init -q", "remote add origin git@example.org:ann/notes.git"] {
+        stdout(
+            std::process::Command::new("git")
+                .args(arguments.split(' '))
+                .current_dir(site.path())
+                .output()
+                .unwrap(),
+        );
+    }
+
+    let report = stdout(run(site.path(), "init --repository https://example.org/ann/notes --revision v1"));
+    assert!(report.contains("you passed your site's repository"), "{report}");
+
+    let report = stdout(run(site.path(), "init --repository https://example.org/a/b --revision v1"));
+    assert!(
+        report.contains("edit the line to `SITE_GEN_REPOSITORY: \"https://example.org/a/b\"`"),
+        "{report}"
+    );
+    assert!(!report.contains("SITE_GEN_REVISION") && !report.contains("you passed"), "{report}");
+}
+
+#[test]
 #[cfg_attr(known_origin, ignore = "this build knows its origin")]
 fn an_unknown_origin_is_reported_and_can_be_added_later() {
     let site = Project::of(&[]);

@@ -225,7 +225,7 @@ pub(crate) fn run() -> ExitCode {
     };
     let outcome = match Arguments::parse().command.unwrap_or_else(build) {
         Command::New(new) => new.run().and_then(|text| print_stdout(&text)).map(|()| ExitCode::SUCCESS),
-        Command::Init { folder, layout, origin } => run_init(&folder, layout, &origin.or_built_from()),
+        Command::Init { folder, layout, origin } => run_init(&folder, layout, &origin),
         Command::Build { build, date, versions, format } => {
             built(&build.options(), date.date, versions, format)
         }

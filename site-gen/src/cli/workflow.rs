@@ -46,7 +46,6 @@ impl Location {
     pub(super) fn remaining_steps(&self, origin: &Origin) -> Vec<String> {
         let mut steps = Vec::new();
         let workflow = fs::read_to_string(&self.file).unwrap_or_default();
-        let flags = origin.missing_flags(&workflow).join(" ");
         let names_folder =
             self.subfolder.as_ref().is_none_or(|folder| workflow.contains(&format!("{folder}/dist")));
         if !workflow.contains("site-gen") || !names_folder {
@@ -54,12 +53,8 @@ impl Location {
                 "Move `{}` away and run this command again, because that workflow does not build this site.",
                 displayed(&self.file)
             ));
-        } else if !flags.is_empty() {
-            steps.push(format!(
-                "Complete the workflow by running `site-gen init {flags}` in the site's folder.\n  \
-                 This selects the source of site-gen itself, not your site's repository.\n  \
-                 If that source isn't hosted, see \"Publishing from a branch\" in the manual instead."
-            ));
+        } else {
+            steps.extend(self.origin_steps(origin, &workflow));
         }
 
         let others = fs::read_dir(self.file.with_file_name("")).into_iter().flatten().flatten();
@@ -72,6 +67,32 @@ impl Location {
             "On GitHub, set Settings → Pages → Source to \"GitHub Actions\", and push to the default branch."
                 .to_owned(),
         );
+        steps
+    }
+
+    /// Returns what the author must still do before the workflow installs the right generator.
+    fn origin_steps(&self, origin: &Origin, workflow: &str) -> Vec<String> {
+        let mut steps = Vec::new();
+        let flags = origin.missing_flags(workflow).join(" ");
+        if !flags.is_empty() {
+            steps.push(format!(
+                "Complete the workflow by running `site-gen init {flags}` in the site's folder.\n  \
+                 This selects the source of site-gen itself, not your site's repository.\n  \
+                 If that source isn't hosted, see \"Publishing from a branch\" in the manual instead."
+            ));
+        }
+
+        let file = displayed(&self.file);
+        if origin.is_remote_of(&self.file.with_file_name("")) {
+            steps.push(format!(
+                "Check `SITE_GEN_REPOSITORY` in `{file}`: you passed your site's repository, \
+                 but the workflow needs the one with the source of site-gen."
+            ));
+        }
+        for line in origin.unapplied_lines(workflow) {
+            steps
+                .push(format!("`{file}` keeps its existing value. To change it, edit the line to `{line}`."));
+        }
         steps
     }
 }
@@ -95,20 +116,20 @@ pub(super) struct Origin {
 
 impl Origin {
     /// Fills in missing arguments with the repository and revision that this program was built from.
-    pub(super) fn or_built_from(self) -> Self {
+    fn or_built_from(&self) -> Self {
         let (url, commit) = (option_env!("BUILT_REPOSITORY"), option_env!("BUILT_REVISION"));
         Self {
-            repository: self.repository.or_else(|| repository(url?).ok()),
-            revision: self.revision.or_else(|| revision(commit?).ok()),
+            repository: self.repository.clone().or_else(|| repository(url?).ok()),
+            revision: self.revision.clone().or_else(|| revision(commit?).ok()),
         }
     }
 
     /// Replaces the workflow's references to repository variables with the values that are known.
     pub(super) fn fill_in(&self, workflow: &str) -> String {
         let mut workflow = workflow.to_owned();
-        for (variable, _, value) in self.settings() {
+        for (name, _, value) in self.or_built_from().settings() {
             if let Some(value) = value {
-                workflow = workflow.replace(variable, &format!("\"{value}\""));
+                workflow = workflow.replace(&variable(name), &format!("\"{value}\""));
             }
         }
         workflow
@@ -116,16 +137,43 @@ impl Origin {
 
     /// Returns the command-line flags needed to fill in the workflow's remaining variables.
     fn missing_flags(&self, workflow: &str) -> Vec<&'static str> {
-        let missing = self.settings().into_iter().filter(|(variable, ..)| workflow.contains(variable));
+        let missing = self.settings().into_iter().filter(|(name, ..)| workflow.contains(&variable(name)));
         missing.map(|(_, flag, _)| flag).collect()
+    }
+
+    /// Returns the lines that the arguments ask for, but the workflow lacks because it has other values.
+    fn unapplied_lines(&self, workflow: &str) -> Vec<String> {
+        let lines = self
+            .settings()
+            .into_iter()
+            .filter_map(|(name, _, value)| Some(format!("{name}: \"{}\"", value?)));
+        lines.filter(|line| !workflow.contains(line)).collect()
+    }
+
+    /// Whether `--repository` names the repository that contains `folder`.
+    fn is_remote_of(&self, folder: &Path) -> bool {
+        let remote = || {
+            let output = Command::new("git")
+                .args(["remote", "get-url", "origin"])
+                .current_dir(folder)
+                .output()
+                .ok()?;
+            repository(String::from_utf8_lossy(&output.stdout).trim()).ok()
+        };
+        self.repository.is_some() && self.repository == remote()
     }
 
     fn settings(&self) -> [(&'static str, &'static str, Option<&str>); 2] {
         [
-            ("${{ vars.SITE_GEN_REPOSITORY }}", "--repository URL", self.repository.as_deref()),
-            ("${{ vars.SITE_GEN_REVISION }}", "--revision COMMIT", self.revision.as_deref()),
+            ("SITE_GEN_REPOSITORY", "--repository URL", self.repository.as_deref()),
+            ("SITE_GEN_REVISION", "--revision COMMIT", self.revision.as_deref()),
         ]
     }
+}
+
+/// Returns a workflow's reference to a repository variable.
+fn variable(name: &str) -> String {
+    ["${{ vars.", name, " }}"].concat()
 }
 
 /// Converts a clone URL to its HTTPS form, which a workflow can access without an SSH key.
