@@ -142,6 +142,22 @@ fn the_workflow_is_pinned_to_the_given_origin() {
 }
 
 #[test]
+fn the_sample_edit_url_leads_to_the_folder_of_the_pages() {
+    for (page, folder, path) in [
+        ("README.md", ".", ""),
+        ("content/README.md", ".", "content/"),
+        ("notes/README.md", "notes", "notes/"),
+        ("README.md", "new", "new/content/"),
+    ] {
+        let repository = Project::of(&[(".git/HEAD", ""), (page, "# Notes\n")]);
+        stdout(run(repository.path(), &format!("init {folder}")));
+
+        let config = repository.read(&format!("{folder}/site.toml"));
+        assert!(config.contains(&format!("/edit/main/{path}\"")), "{page} in {folder}: {config}");
+    }
+}
+
+#[test]
 fn a_mistaken_origin_is_reported_with_the_way_to_correct_it() {
     let site = Project::of(&[]);
     for arguments in ["init -q", "remote add origin git@example.org:ann/notes.git"] {

@@ -16,6 +16,12 @@ fn options(folder: &Path) -> BuildOptions {
     BuildOptions { config_required: false, demos: DemoMode::None, ..defaults }
 }
 
+/// Returns the content folder that a build in `folder` would read, relative to `folder`.
+pub(super) fn content_folder(folder: &Path) -> PathBuf {
+    let content = options(folder).content_dir();
+    content.strip_prefix(folder).unwrap_or(&content).to_owned()
+}
+
 /// Returns a Markdown file in the content folder that a build in `folder` would read.
 pub(super) fn existing_page(folder: &Path) -> Option<PathBuf> {
     let is_content = |entry: &DirEntry| {

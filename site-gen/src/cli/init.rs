@@ -55,6 +55,7 @@ pub(super) fn write(folder: &Path, layout: Layout, origin: &Origin) -> Result<St
         // The template is stored as `gitignore`, because a real `.gitignore` would apply to this repository.
         let name = if name == Path::new("gitignore") { Path::new(".gitignore") } else { name };
         let is_workflow = name == Path::new(workflow::PATH);
+        let is_config = name == Path::new(super::DEFAULT_CONFIG);
         let path = if is_workflow { location.file.clone() } else { folder.join(name) };
         let existing = is_workflow.then(|| fs::read_to_string(&path).ok()).flatten();
         let completed = existing.and_then(|text| Some(origin.fill_in(&text)).filter(|new| *new != text));
@@ -63,15 +64,22 @@ pub(super) fn write(folder: &Path, layout: Layout, origin: &Origin) -> Result<St
             format!("updated  {}\n", displayed(&path))
         } else if path.symlink_metadata().is_ok() {
             format!("skipped  {} (already exists)\n", displayed(&path))
-        } else if existing_page.is_some() && name == Path::new(super::DEFAULT_CONFIG) {
-            match adoption::configure(folder, file.contents_utf8().unwrap_or_default())? {
+        } else if existing_page.is_some() && is_config {
+            let template = file.contents_utf8().unwrap_or_default();
+            let config = location.fill_in_edit_url(template, &adoption::content_folder(folder));
+            match adoption::configure(folder, &config)? {
                 true => format!("created  {}\n", displayed(&path)),
                 false => format!("skipped  {} (it would change what the site publishes)\n", displayed(&path)),
             }
         } else {
-            match file.contents_utf8().filter(|_| is_workflow) {
-                Some(template) => save(&path, location.fill_in(&origin.fill_in(template)).as_bytes())?,
-                None => save(&path, file.contents())?,
+            match file.contents_utf8() {
+                Some(template) if is_config => {
+                    save(&path, location.fill_in_edit_url(template, Path::new("content")).as_bytes())?
+                }
+                Some(template) if is_workflow => {
+                    save(&path, location.fill_in(&origin.fill_in(template)).as_bytes())?
+                }
+                _ => save(&path, file.contents())?,
             }
             format!("created  {}\n", displayed(&path))
         };

@@ -42,6 +42,14 @@ impl Location {
             .replace("path: dist", &format!("path: {}", quoted(&format!("{folder}/dist"))))
     }
 
+    /// Makes the sample `edit_url` of a `site.toml` lead to `content`, which is relative to the site's folder.
+    pub(super) fn fill_in_edit_url(&self, config: &str, content: &Path) -> String {
+        let folder = Path::new(self.subfolder.as_deref().unwrap_or_default()).join(content);
+        let names = folder.iter().filter(|name| *name != ".");
+        let path: String = names.map(|name| name.to_string_lossy().into_owned() + "/").collect();
+        config.replace("/edit/main/content/", &format!("/edit/main/{path}"))
+    }
+
     /// Returns what the author must still do before a push publishes the site.
     pub(super) fn remaining_steps(&self, origin: &Origin) -> Vec<String> {
         let mut steps = Vec::new();
