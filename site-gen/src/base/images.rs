@@ -89,7 +89,10 @@ pub(crate) fn named_in(text: &str) -> impl Iterator<Item = &str> {
 pub(crate) fn downloads_in(text: &str) -> impl Iterator<Item = &str> {
     // The last two patterns match the end of a Hugo `ref` shortcode for the site root, as in `{{< ref "/" >}}`.
     let markers = ["](/", "]: /", "=\"/", "\"/\" %}}", "\"/\" >}}"];
-    markers.into_iter().flat_map(|marker| text.match_indices(marker)).filter_map(|(at, marker)| {
+    let occurrences = move |marker: &'static str| {
+        memchr::memmem::find_iter(text.as_bytes(), marker).map(move |at| (at, marker))
+    };
+    markers.into_iter().flat_map(occurrences).filter_map(|(at, marker)| {
         let rest = &text[at + marker.trim_end_matches('/').len()..];
         let path = rest[..rest.floor_char_boundary(PATH_MAX)].split(PATH_DELIMITERS).next()?;
         let name = path.rsplit('/').next().filter(|name| !name.is_empty())?;

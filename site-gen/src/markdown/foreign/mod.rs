@@ -181,7 +181,7 @@ impl Found<'_> {
     /// Handles the expressions, tags and formulas within the `prose` range of a line.
     fn inline_syntax(&mut self, line: &str, prose: Range<usize>, is_mdx: bool) {
         let triggers: &[char] = if is_mdx { &['{', '\\', '$', '<'] } else { &['{', '\\', '$'] };
-        if !line.contains(triggers) {
+        if !triggers.iter().any(|trigger| line.contains(*trigger)) {
             return;
         }
         let (line, from) = (&line[..prose.end], prose.start);

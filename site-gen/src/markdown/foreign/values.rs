@@ -2,6 +2,9 @@
 //! `{{ version }}`, and VitePress's `{{ $frontmatter.version }}`.
 
 use std::ops::Range;
+use std::sync::LazyLock;
+
+use memchr::memmem::Finder;
 
 use crate::base::diagnostic::nearest;
 use crate::markdown::html::{self, Token};
@@ -126,8 +129,10 @@ impl Prepared<'_> {
 
     /// Resolves the references in `code`, and returns each with its offset.
     pub(in crate::markdown) fn substitutions_in(&self, code: &str) -> Vec<(usize, Substitution)> {
+        static OPENING: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("{{"));
+
         let mut end = 0;
-        let found = code.match_indices("{{").filter_map(|(at, _)| {
+        let found = OPENING.find_iter(code.as_bytes()).filter_map(|at| {
             // `${{ … }}` is a GitHub Actions expression.
             let filled =
                 self.substitution_at(&code[at..]).filter(|_| at >= end && !code[..at].ends_with('$'))?;

@@ -75,7 +75,9 @@ impl<'a> Scanner<'a> {
     /// The end of the next logical line. A container's tag may span several lines, or share a line with its content.
     fn next_end(&self) -> usize {
         let source = self.prepared.source;
-        let line_end = |from: usize| source[from..].find('\n').map_or(source.len(), |end| from + end + 1);
+        let line_end = |from: usize| {
+            memchr::memchr(b'\n', &source.as_bytes()[from..]).map_or(source.len(), |end| from + end + 1)
+        };
         let end = line_end(self.at);
         let line = &source[self.at..end];
         let is_code = column(line) >= INDENTATION && !self.layout.is_in_list && !self.is_nested();

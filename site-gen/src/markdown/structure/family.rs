@@ -1,5 +1,7 @@
 //! Classifies a lesson's sections by purpose, such as quiz or further reading, based on their headings.
 
+use std::sync::LazyLock;
+
 use serde::{Deserialize, Serialize};
 
 /// The purpose of a section in a lesson.
@@ -85,6 +87,11 @@ const PATTERNS: &[(&str, Family)] = &[
     ("before you start", Family::Prerequisites),
 ];
 
+/// The patterns, split into words.
+static SPLIT_PATTERNS: LazyLock<Vec<(Vec<&str>, Family)>> = LazyLock::new(|| {
+    PATTERNS.iter().map(|(pattern, family)| (pattern.split(' ').collect(), *family)).collect()
+});
+
 /// The maximum number of words that a heading may have beyond a pattern's fixed words. A longer heading is probably
 /// about something else.
 const MAX_EXTRA_WORDS: usize = 3;
@@ -98,7 +105,7 @@ impl Family {
         let parts = heading.split([':', '—', '–', '|']).map(words);
         let mut parts = parts.filter(|words| !words.is_empty());
         parts.find_map(|words| {
-            PATTERNS.iter().find(|(pattern, _)| fits(&words, pattern)).map(|(_, family)| *family)
+            SPLIT_PATTERNS.iter().find(|(pattern, _)| fits(&words, pattern)).map(|(_, family)| *family)
         })
     }
 
@@ -128,10 +135,9 @@ fn words(heading: &str) -> Vec<String> {
     words.skip_while(is_number).map(str::to_owned).collect()
 }
 
-fn fits(words: &[String], pattern: &str) -> bool {
-    let pattern: Vec<&str> = pattern.split(' ').collect();
+fn fits(words: &[String], pattern: &[&str]) -> bool {
     let fixed = pattern.iter().filter(|word| **word != "…").count();
-    words.len() <= fixed + MAX_EXTRA_WORDS && matches(words, &pattern)
+    words.len() <= fixed + MAX_EXTRA_WORDS && matches(words, pattern)
 }
 
 fn matches(words: &[String], pattern: &[&str]) -> bool {

@@ -364,7 +364,9 @@ impl<'a> Sandbox<'a> {
         while let Some((scope, beside, text, is_visible)) = waiting.pop_front() {
             let commented = commented_includes(&text, has_directives);
             let inline = active_directives(&text, has_directives);
-            let templates: BTreeSet<_> = text
+            // `contains` is several times as fast as `split`, and few pages have this tag.
+            let tagged = if text.contains(REQUIRED_INCLUDE) { &*text } else { "" };
+            let templates: BTreeSet<_> = tagged
                 .split(REQUIRED_INCLUDE)
                 .skip(1)
                 .filter_map(|tag| tag.split(['"', '\'']).nth(1))
