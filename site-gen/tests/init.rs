@@ -157,10 +157,9 @@ fn the_sample_edit_url_leads_to_the_folder_of_the_pages() {
     }
 }
 
-#[test]
-fn a_mistaken_origin_is_reported_with_the_way_to_correct_it() {
+fn hosted_repository() -> Project {
     let site = Project::of(&[]);
-    for arguments in ["init -q", "remote add origin git@example.org:ann/notes.git"] {
+    for arguments in ["init -q -b trunk", "remote add origin git@github.com:ann/notes.git"] {
         stdout(
             std::process::Command::new("git")
                 .args(arguments.split(' '))
@@ -169,16 +168,28 @@ fn a_mistaken_origin_is_reported_with_the_way_to_correct_it() {
                 .unwrap(),
         );
     }
+    site
+}
 
-    let report = stdout(run(site.path(), "init --repository https://example.org/ann/notes --revision v1"));
-    assert!(report.contains("you passed your site's repository"), "{report}");
+#[test]
+fn the_sites_own_repository_is_not_taken_for_the_generators() {
+    let site = hosted_repository();
+    let report = stdout(run(site.path(), "init --repository https://github.com/ann/notes"));
+    assert!(report.contains("`--repository` was ignored"), "{report}");
+    assert!(!site.read(WORKFLOW).contains("ann/notes"));
+}
+
+#[test]
+fn an_origin_that_differs_from_the_pinned_one_is_reported() {
+    let site = Project::of(&[]);
+    stdout(run(site.path(), "init --repository https://example.org/a/a --revision v1"));
 
     let report = stdout(run(site.path(), "init --repository https://example.org/a/b --revision v1"));
     assert!(
         report.contains("edit the line to `SITE_GEN_REPOSITORY: \"https://example.org/a/b\"`"),
         "{report}"
     );
-    assert!(!report.contains("SITE_GEN_REVISION") && !report.contains("you passed"), "{report}");
+    assert!(!report.contains("SITE_GEN_REVISION"), "{report}");
 }
 
 #[test]

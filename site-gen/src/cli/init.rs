@@ -43,10 +43,11 @@ impl Layout {
 ///
 /// # Errors
 /// Returns an error if a file cannot be written.
-pub(super) fn write(folder: &Path, layout: Layout, origin: &Origin) -> Result<String, Error> {
+pub(super) fn write(folder: &Path, layout: Layout, mut origin: Origin) -> Result<String, Error> {
     fs::create_dir_all(folder).map_err(Error::io("create", folder))?;
     let existing_page = adoption::existing_page(folder);
     let location = Location::of(folder);
+    let mistaken_repository = origin.take_mistaken_repository(folder);
 
     let mut report = String::new();
     for (name, file) in
@@ -92,12 +93,17 @@ pub(super) fn write(folder: &Path, layout: Layout, origin: &Origin) -> Result<St
             displayed(page.strip_prefix(".").unwrap_or(&page))
         );
     }
+    if let Some(url) = mistaken_repository {
+        report += &format!(
+            "\n`--repository` was ignored: {url} is your site's repository, not the source of site-gen.\n"
+        );
+    }
     if !ignores_output(folder) {
         let file = displayed(folder.join(".gitignore"));
         report += &format!("\nAdd `/dist` to `{file}`, so that the generated site is not committed.\n");
     }
     report +=
-        &format!("\nTo publish with GitHub Pages:\n- {}\n", location.remaining_steps(origin).join("\n- "));
+        &format!("\nTo publish with GitHub Pages:\n- {}\n", location.remaining_steps(&origin).join("\n- "));
     Ok(report)
 }
 

@@ -225,7 +225,7 @@ pub(crate) fn run() -> ExitCode {
     };
     let outcome = match Arguments::parse().command.unwrap_or_else(build) {
         Command::New(new) => new.run().and_then(|text| print_stdout(&text)).map(|()| ExitCode::SUCCESS),
-        Command::Init { folder, layout, origin } => run_init(&folder, layout, &origin),
+        Command::Init { folder, layout, origin } => run_init(&folder, layout, origin),
         Command::Build { build, date, versions, format } => {
             built(&build.options(), date.date, versions, format)
         }
@@ -264,7 +264,7 @@ pub(crate) fn run() -> ExitCode {
 fn run_init(
     folder: &Path,
     layout: Option<init::Layout>,
-    origin: &workflow::Origin,
+    origin: workflow::Origin,
 ) -> Result<ExitCode, Error> {
     let written = init::write(folder, layout.unwrap_or_else(|| init::Layout::of_site(folder)), origin)?;
     let place = if folder == Path::new(".") { String::new() } else { format!(" in `{}`", displayed(folder)) };

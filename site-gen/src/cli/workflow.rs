@@ -91,12 +91,6 @@ impl Location {
         }
 
         let file = displayed(&self.file);
-        if origin.is_remote_of(&self.file.with_file_name("")) {
-            steps.push(format!(
-                "Check `SITE_GEN_REPOSITORY` in `{file}`: you passed your site's repository, \
-                 but the workflow needs the one with the source of site-gen."
-            ));
-        }
         for line in origin.unapplied_lines(workflow) {
             steps
                 .push(format!("`{file}` keeps its existing value. To change it, edit the line to `{line}`."));
@@ -107,8 +101,18 @@ impl Location {
 
 /// Whether Git ignores `name` in `folder`. Outside a repository, or without Git, nothing is ignored.
 pub(super) fn is_ignored(folder: &Path, name: &str) -> bool {
-    let output = Command::new("git").args(["check-ignore", "--quiet", name]).current_dir(folder).output();
-    output.is_ok_and(|output| output.status.success())
+    git(folder, &["check-ignore", "--quiet", name]).is_some()
+}
+
+/// Returns the HTTPS URL of the repository that contains `folder`.
+pub(super) fn remote(folder: &Path) -> Option<String> {
+    repository(&git(folder, &["remote", "get-url", "origin"])?).ok()
+}
+
+/// Returns the output of a Git command, if it succeeds.
+pub(super) fn git(folder: &Path, arguments: &[&str]) -> Option<String> {
+    let output = Command::new("git").args(arguments).current_dir(folder).output().ok()?;
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
 /// The source from which the workflow installs the generator.
@@ -158,17 +162,10 @@ impl Origin {
         lines.filter(|line| !workflow.contains(line)).collect()
     }
 
-    /// Whether `--repository` names the repository that contains `folder`.
-    fn is_remote_of(&self, folder: &Path) -> bool {
-        let remote = || {
-            let output = Command::new("git")
-                .args(["remote", "get-url", "origin"])
-                .current_dir(folder)
-                .output()
-                .ok()?;
-            repository(String::from_utf8_lossy(&output.stdout).trim()).ok()
-        };
-        self.repository.is_some() && self.repository == remote()
+    /// Removes and returns a `--repository` that is the site's own, unless it also has the generator's source.
+    pub(super) fn take_mistaken_repository(&mut self, folder: &Path) -> Option<String> {
+        let has_source = || git(folder, &["ls-files", "--error-unmatch", ":/*site-gen/Cargo.toml"]).is_some();
+        self.repository.take_if(|url| remote(folder).as_ref() == Some(&*url) && !has_source())
     }
 
     fn settings(&self) -> [(&'static str, &'static str, Option<&str>); 2] {
