@@ -172,6 +172,18 @@ fn hosted_repository() -> Project {
 }
 
 #[test]
+fn the_sample_urls_name_the_sites_repository_and_branch() {
+    for layout in ["book", "reference"] {
+        let site = hosted_repository();
+        stdout(run(site.path(), &format!("init --layout {layout}")));
+
+        let config = site.read("site.toml");
+        assert!(config.contains("\"https://github.com/ann/notes/edit/trunk/content/\""), "{config}");
+        assert!(!config.contains("github.com/me/"), "{config}");
+    }
+}
+
+#[test]
 fn the_sites_own_repository_is_not_taken_for_the_generators() {
     let site = hosted_repository();
     let report = stdout(run(site.path(), "init --repository https://github.com/ann/notes"));

@@ -7,8 +7,8 @@ use clap::ValueEnum;
 use include_dir::{Dir, File, include_dir};
 use site_gen::{Error, displayed};
 
-use super::adoption;
 use super::workflow::{self, Location, Origin};
+use super::{adoption, sample_urls};
 
 static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/first-site");
 
@@ -67,7 +67,7 @@ pub(super) fn write(folder: &Path, layout: Layout, mut origin: Origin) -> Result
             format!("skipped  {} (already exists)\n", displayed(&path))
         } else if existing_page.is_some() && is_config {
             let template = file.contents_utf8().unwrap_or_default();
-            let config = location.fill_in_edit_url(template, &adoption::content_folder(folder));
+            let config = sample_urls::fill_in(template, folder, &adoption::content_folder(folder));
             match adoption::configure(folder, &config)? {
                 true => format!("created  {}\n", displayed(&path)),
                 false => format!("skipped  {} (it would change what the site publishes)\n", displayed(&path)),
@@ -75,7 +75,7 @@ pub(super) fn write(folder: &Path, layout: Layout, mut origin: Origin) -> Result
         } else {
             match file.contents_utf8() {
                 Some(template) if is_config => {
-                    save(&path, location.fill_in_edit_url(template, Path::new("content")).as_bytes())?
+                    save(&path, sample_urls::fill_in(template, folder, Path::new("content")).as_bytes())?
                 }
                 Some(template) if is_workflow => {
                     save(&path, location.fill_in(&origin.fill_in(template)).as_bytes())?

@@ -7,6 +7,7 @@ mod file_list;
 mod init;
 mod new;
 mod progress_line;
+mod sample_urls;
 mod template;
 mod version;
 mod workflow;

@@ -14,7 +14,7 @@ pub(super) const PATH: &str = ".github/workflows/pages.yml";
 pub(super) struct Location {
     pub(super) file: PathBuf,
     /// The site's folder relative to the repository's root, unless they are the same.
-    subfolder: Option<String>,
+    pub(super) subfolder: Option<String>,
 }
 
 impl Location {
@@ -40,14 +40,6 @@ impl Location {
         workflow
             .replace("working-directory: .", &format!("working-directory: {}", quoted(folder)))
             .replace("path: dist", &format!("path: {}", quoted(&format!("{folder}/dist"))))
-    }
-
-    /// Makes the sample `edit_url` of a `site.toml` lead to `content`, which is relative to the site's folder.
-    pub(super) fn fill_in_edit_url(&self, config: &str, content: &Path) -> String {
-        let folder = Path::new(self.subfolder.as_deref().unwrap_or_default()).join(content);
-        let names = folder.iter().filter(|name| *name != ".");
-        let path: String = names.map(|name| name.to_string_lossy().into_owned() + "/").collect();
-        config.replace("/edit/main/content/", &format!("/edit/main/{path}"))
     }
 
     /// Returns what the author must still do before a push publishes the site.
