@@ -237,6 +237,8 @@ impl Driver {
             .arg(profile.path())
             .arg(&programs.driver)
             .env("TMPDIR", profile.path());
+        // The headless shell saves downloads in its working folder.
+        command.current_dir(profile.path());
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
         // Put the driver and its browser in their own process group, so that they can be killed together.
         command.process_group(0);
