@@ -1,9 +1,12 @@
-//! The beats of free play. An episode's topic is the index of its local event or send event.
+//! The beats of free play.
+//!
+//! Events have no topics, so one episode follows all the messages that are on their way. Otherwise, their arrivals would
+//! wait for episodes of their own, and the words would fall behind the diagram.
 
-use super::VectorClocks;
 use super::ghost::{GhostState, Kind, name};
 use super::node::{Command, Message, Node};
 use super::scene::relation;
+use super::{Ticked, VectorClocks};
 use crate::outage::{blocked, stopped};
 use demos_engine::prelude::{Beat, Moment};
 use demos_engine::sim::{Change, Intervention, NodeId};
@@ -21,16 +24,10 @@ pub(super) fn beats(ghost: &GhostState, change: &Change<Node>) -> Vec<Beat> {
         return Vec::from_iter(duplicate(id, ghost, change));
     };
 
-    let index = ghost.events.len() - 1;
-    let vector = event.timestamp;
-    let tick = match ghost.corrections()[index] {
-        Some(correct) => format!("Event {} is {vector}, but should be {correct}", name(index)),
-        None => format!("{id} adds 1, so event {} is {vector}", name(index)),
-    };
-
-    let (topic, beats) = match event.kind {
-        Kind::Local => (index, [Beat::new(format!("{id} performs a local event")), Beat::outcome(tick)]),
-        Kind::Send(to, _) => (index, [Beat::new(format!("{id} sends a message to {to}")), Beat::new(tick)]),
+    let tick = tick(ghost, ghost.events.len() - 1);
+    match event.kind {
+        Kind::Local => vec![Beat::new(format!("{id} performs a local event")), Beat::outcome(tick)],
+        Kind::Send(to, _) => vec![Beat::new(format!("{id} sends a message to {to}")), Beat::new(tick)],
         Kind::Receive(send) => {
             let got = ghost.events[send].timestamp;
             let merge = if node.takes_maximum {
@@ -38,25 +35,43 @@ pub(super) fn beats(ghost: &GhostState, change: &Change<Node>) -> Vec<Beat> {
             } else {
                 format!("{id} copies the others’ entries from {got}")
             };
-            (send, [Beat::new(merge).notable(), Beat::outcome(tick)])
+            vec![Beat::new(merge).notable(), Beat::outcome(tick)]
         }
-    };
-    beats.map(|beat| beat.topic(topic as u64)).into()
+    }
+}
+
+/// Says which vector an event got.
+fn tick(ghost: &GhostState, index: usize) -> String {
+    let event = ghost.events[index];
+    let vector = event.timestamp;
+    match ghost.corrections()[index] {
+        Some(correct) => format!("Event {} is {vector}, but should be {correct}", name(index)),
+        None => format!("{} adds 1, so event {} is {vector}", event.process, name(index)),
+    }
 }
 
 /// The beat of a message that `id` has received before.
 fn duplicate(id: NodeId, ghost: &GhostState, change: &Change<Node>) -> Option<Beat> {
     let Message::Data(number, _) = change.envelope.as_ref()?.message else { return None };
     let send = ghost.send_of(number)?;
-    Some(Beat::new(format!("{id} ignores a second copy of {}’s message", name(send))).topic(send as u64))
+    Some(Beat::new(format!("{id} ignores a second copy of {}’s message", name(send))))
 }
 
 pub(super) fn status(moment: &Moment<'_, VectorClocks>) -> Option<Beat> {
     let episode = moment.log.episode()?;
-    let sends = (0..moment.ghost.events.len()).rev();
-    let mut sends = sends.filter(|it| episode.topic().is_none_or(|topic| topic == *it as u64));
-    if let Some(wait) = sends.find_map(|send| wait(moment, send)) {
-        return Some(Beat::waiting(wait));
+    let first_event = moment.log.events::<Ticked>().position(|event| event.step == episode.start());
+    let mut waits = (0..moment.ghost.events.len()).rev().filter_map(|send| Some((send, wait(moment, send)?)));
+
+    // The episode of an event doesn't wait for another event's message that is stuck.
+    if let Some(event) = first_event {
+        return Some(match waits.find(|(send, wait)| *send == event || wait.is_on_its_way) {
+            Some((_, wait)) => Beat::waiting(wait.text),
+            None => Beat::outcome(tick(moment.ghost, moment.ghost.events.len() - 1)),
+        });
+    }
+
+    if let Some((_, wait)) = waits.next() {
+        return Some(Beat::waiting(wait.text));
     }
     if moment.world.flights().iter().any(|flight| matches!(flight.message, Message::Data(..))) {
         return Some(Beat::waiting("A copy of a message is on its way"));
@@ -75,8 +90,14 @@ pub(super) fn status(moment: &Moment<'_, VectorClocks>) -> Option<Beat> {
     }))
 }
 
+/// The state of a message that hasn't been received.
+struct Wait {
+    text: String,
+    is_on_its_way: bool,
+}
+
 /// What the message of a send event is waiting for. `None` if it was received, or if a wiped disk has lost it for good.
-fn wait(moment: &Moment<'_, VectorClocks>, send: usize) -> Option<String> {
+fn wait(moment: &Moment<'_, VectorClocks>, send: usize) -> Option<Wait> {
     let event = moment.ghost.events[send];
     let to = moment.ghost.awaited_by(send)?;
     let Kind::Send(_, number) = event.kind else { return None };
@@ -91,9 +112,11 @@ fn wait(moment: &Moment<'_, VectorClocks>, send: usize) -> Option<String> {
         _ => return None,
     };
 
-    Some(match (obstacle, flight) {
+    let is_on_its_way = obstacle.is_none() && flight.is_some();
+    let text = match (obstacle, flight) {
         (Some(obstacle), _) => format!("{vector} can’t reach {to} while {obstacle}"),
         (None, Some(_)) => format!("{vector} is on its way to {to}"),
         (None, None) => format!("{vector} was lost, so {from} will resend it"),
-    })
+    };
+    Some(Wait { text, is_on_its_way })
 }

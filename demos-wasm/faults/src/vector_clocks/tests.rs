@@ -1,6 +1,7 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::ghost::name;
 use super::node::clock::Vector;
 use super::scene::axis::{Axis, Spacing};
 use super::{ANN, BEN, CARA, EVERYONE, VectorClocks, WORK, send};
@@ -186,5 +187,27 @@ fn only_the_lanes_in_a_selected_events_past_and_future_are_shaded() {
         let shaded =
             |color| picture.split('<').filter(|tag| tag.contains("wash") && tag.contains(color)).count();
         assert_eq!(["c-teal", "c-pink"].map(shaded), lanes, "event {event}");
+    }
+}
+
+#[test]
+fn the_narration_keeps_up_with_quick_actions() {
+    const ACTIONS: [&str; 3] = ["request:1:send-S2", "request:3:send-S1", "request:2:event"];
+
+    for (seed, first, second) in (0..18).map(|seed| (seed, ACTIONS[seed % 3], ACTIONS[seed / 3 % 3])) {
+        let mut trial = Trial::new(DEMO, &format!("seed={seed}"), 0).unwrap();
+        [first, "play:100", second].into_iter().for_each(|action| trial.act(action));
+
+        // Each action causes one event, and each message one more.
+        let count = 2 + [first, second].iter().filter(|action| action.contains("send")).count();
+        let last = name(count - 1);
+        let is_drawn = (0..30).any(|_| {
+            trial.act("play:200");
+            trial.player.region("picture").as_str().contains(&format!("Event {last} of"))
+        });
+        assert!(is_drawn);
+
+        let story = trial.player.region("story").into_string();
+        assert!(story.contains(&format!("so event {last} is")), "seed {seed}, {first}, {second}: {story}");
     }
 }
