@@ -24,7 +24,7 @@ const CHANGE_SIZE: i64 = 44;
 /// Places the buttons in `area`, and returns the part of it that remains for the ring.
 ///
 /// The last client is at the ring's upper left, so its buttons go in that corner, and those of other clients go below.
-/// On a phone, two clients share the top row. Without clients, requests go directly to the latest leader.
+/// On a phone, two clients share the top row. Without clients, writes go to the latest leader, which the button names.
 pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, button: Button<'_>) -> Rect {
     let own =
         |id| Vec::from_iter([button(id, WRITE, "Write"), button(id, READ, "Read")].into_iter().flatten());
@@ -39,7 +39,10 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
     let mut clients: Vec<NodeId> = cluster.world.ids().filter(|id| id.is_client()).collect();
     let is_crowded = clients.len() > 1 || cluster.world.nodes().len() > CORNER_NODES_MAX;
     let mut corner = match clients.pop() {
-        None => Vec::from_iter(button(latest_leader(cluster), WRITE, "Write")),
+        None => {
+            let leader = latest_leader(cluster);
+            Vec::from_iter(button(leader, WRITE, &format!("Write\nto {leader}")))
+        }
         Some(id) if clients.is_empty() => own(id),
         Some(id) => Vec::from_iter(named(id)),
     };

@@ -63,3 +63,17 @@ fn every_write_that_needs_the_slow_server_names_it() {
         assert!(story.contains(&format!("OK for x={value}")) && story.contains("S4"), "{story}");
     }
 }
+
+#[test]
+fn without_a_client_the_write_button_names_its_server() {
+    let mut trial = Trial::new(registered("raft-election"), "", 0).unwrap();
+    let label = |trial: &Trial| {
+        let picture = trial.player.region("picture").into_string();
+        let button = picture.split_once("data-do=\"request:").unwrap().1.split_once("</button>").unwrap().0;
+        button.split('<').map(|tag| tag.split_once('>').unwrap().1).collect::<String>()
+    };
+    assert_eq!(label(&trial), "Write\nto S1");
+
+    ["play:1500", "crash:1", "play:12000"].into_iter().for_each(|action| trial.act(action));
+    assert_eq!(label(&trial), "Write\nto S5");
+}
