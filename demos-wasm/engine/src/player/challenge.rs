@@ -27,6 +27,11 @@ impl Suggestion {
     pub(super) fn names_setting(&self) -> bool {
         self.names_seed || !self.options.is_empty()
     }
+
+    /// Whether the reader follows it by playing the guided run again with the next seed.
+    pub(super) fn asks_for_replay(&self) -> bool {
+        !self.names_setting() && self.text.contains("Replay")
+    }
 }
 
 impl Player {
@@ -81,7 +86,7 @@ impl Player {
         self.comparison = None;
         if suggestion.names_setting() {
             self.playback.is_playing = false;
-        } else if suggestion.text.contains("Replay") {
+        } else if suggestion.asks_for_replay() {
             self.open(Open::Again, "");
         } else {
             if suggestion.text.starts_with("In a new run") {

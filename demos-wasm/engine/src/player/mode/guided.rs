@@ -7,6 +7,7 @@ use crate::figure::{OptionSpec, Settings};
 use crate::lesson::{Choice, Choices, Judgement, QuestionInfo};
 use crate::names::listed;
 use crate::player::Player;
+use crate::player::challenge::Suggestion;
 use crate::player::command::Open;
 use crate::player::ending::Ending;
 use crate::player::regions::bar::Bar;
@@ -248,6 +249,11 @@ impl Mode for Guided {
             Phase::Guided => bar.main.label = "Continue",
             Phase::Answered if player.ending() == Ending::Outcome => {
                 (bar.main.label, bar.has_replay) = ("Continue", true);
+            }
+            // The reader has completed the challenge, so the main button no longer invites a press.
+            Phase::Answered if player.page.suggestion.as_ref().is_some_and(Suggestion::asks_for_replay) => {
+                bar.main = Button::new(Open::Again, "Replay");
+                bar.is_main_primary = false;
             }
             Phase::Answered
                 if self.changed_settings(player, "").is_empty() && !player.run.lesson().1.is_empty() =>
