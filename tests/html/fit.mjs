@@ -18,8 +18,7 @@ const WINDOWS = [
   { width: 390, height: 664, labelMin: 12 },
   { width: 360, height: 640, labelMin: 12 },
   { width: 844, height: 340, labelMin: 10 },
-  // Scenes with buttons are taller, and don't reach 12 px in this window.
-  { width: 1366, height: 650, labelMin: 12, labelMinWithButtons: 10.5 },
+  { width: 1366, height: 650, labelMin: 12 },
   { width: 1440, height: 900, labelMin: 12 },
 ];
 
@@ -27,7 +26,7 @@ const browser = await chromium.launch(CHROMIUM);
 after(() => browser.close());
 
 /** Runs in the page. Takes a figure through its modes, and returns the problems. */
-async function visitModes(figure, { labelMin, labelMinWithButtons = labelMin }) {
+async function visitModes(figure, { labelMin }) {
   const problems = [];
   const find = (selector) => figure.querySelector(selector);
   const phase = () => find('.player').dataset.phase;
@@ -58,8 +57,7 @@ async function visitModes(figure, { labelMin, labelMinWithButtons = labelMin }) 
     if (!mayScroll && find('.told').scrollHeight > find('.told').clientHeight + 1) report('the words are cut off');
     const scale = find('.picture > svg').getScreenCTM().a;
     const sizes = [...figure.querySelectorAll('.picture text')].map((text) => parseFloat(getComputedStyle(text).fontSize) * scale);
-    const sizeMin = ['free', 'mission'].includes(phase()) ? labelMinWithButtons : labelMin;
-    if (Math.min(...sizes) < sizeMin - 0.05) report(`a label has ${Math.min(...sizes).toFixed(1)} px`);
+    if (Math.min(...sizes) < labelMin - 0.05) report(`a label has ${Math.min(...sizes).toFixed(1)} px`);
   };
 
   const makeRequest = async (when) => {
