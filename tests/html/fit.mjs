@@ -1,5 +1,5 @@
 // Plays the simulations of the book's modules, and checks that in every mode the scene, the words and the controls are inside
-// the window together. Also checks that the home page and its links open with a button in the window.
+// the window together. Also checks the editors' verdicts, and that the home page and its links open with a button in the window.
 //
 //   node tests/html/fit.mjs DIST [--sample]    (the book; a sample has three figures of each module)
 
@@ -133,6 +133,47 @@ for (const { width, height, ...limits } of WINDOWS) {
     assert.equal(problems.join('\n'), '');
   });
 }
+
+/** Runs in the page. Lists the parts of an editor that are outside the window. */
+function partsOutOfView(figure) {
+  const header = Math.max(0, document.querySelector('.site-header').getBoundingClientRect().bottom);
+  const isOutside = (part) => {
+    const { top, bottom } = part.getBoundingClientRect();
+    return top < header - 2 || bottom > innerHeight + 2;
+  };
+  return [...figure.querySelectorAll('.layers svg, .controls, .told > p, .strip > .bar')].filter(isOutside).map((part) => part.getAttribute('class'));
+}
+
+/** Opens a page at an editor, and returns its figure. */
+async function openEditor(page, path, id) {
+  await page.goto(pathToFileURL(join(book, path, 'index.html')).href);
+  await page.evaluate(() => document.fonts.ready);
+  await page.locator(id).evaluate((figure) => figure.scrollIntoView({ behavior: 'instant' }));
+  await page.waitForSelector(`${id}[data-live]`);
+  return page.locator(id);
+}
+
+test('the editors keep their verdict and their bar in the window of a small laptop', async () => {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
+  const expectInWindow = async (figure, words) => {
+    await figure.locator('.told').getByText(words).waitFor();
+    assert.deepEqual(await figure.evaluate(partsOutOfView), [], `${page.url()}: ${words}`);
+  };
+
+  const latency = await openEditor(page, 'module-5.1-what-makes-systems-distributed', '#latency');
+  await latency.locator('.guess input').fill('20');
+  await latency.getByRole('button', { name: 'Check answer' }).click();
+  await expectInWindow(latency, 'Not quite.');
+  await latency.locator('[data-do^="set:hedge"]').fill('30');
+  await expectInWindow(latency, 'Now:');
+
+  for (const [path, id] of [['deeper/physical-and-logical-clocks', '#clocks'], ['deeper/consistency-models', '#consistency']]) {
+    const figure = await openEditor(page, path, id);
+    await figure.getByRole('button', { name: 'Yes' }).click();
+    await expectInWindow(figure, 'Not quite.');
+  }
+  await page.close();
+});
 
 /** Runs in the page. Whether one of these controls is in the window down to its lower edge, and uncovered. */
 function isAnyInView(selector) {
