@@ -117,7 +117,11 @@ const MISPLACED_FENCES: [&str; 2] =
 /// Builds one page for each text, in which `@` stands for `hidden`, and asserts that no output has the word `zzhidden`.
 #[track_caller]
 fn assert_withheld(config: (&str, &str), texts: &[&str], hidden: &str) {
-    let project = Project::of(&[config]);
+    assert_withheld_in(&Project::of(&[config]), texts, hidden);
+}
+
+#[track_caller]
+fn assert_withheld_in(project: &Project, texts: &[&str], hidden: &str) {
     for (number, text) in texts.iter().enumerate() {
         project.write(
             &format!("docs/page{number}.md"),
@@ -153,13 +157,124 @@ fn hidden_text_outside_code_is_in_no_output() {
 
     let vitepress = ("docs/.vitepress/config.mjs", "export default { title: 'Tides' }");
     assert_withheld(vitepress, &texts, "<div v-if=\"false\">zzhidden</div>");
-    assert_withheld(("mkdocs.yml", "site_name: Tides"), &texts, "<span hidden>zzhidden</span>");
+    assert_withheld(MKDOCS, &texts, "<span hidden>zzhidden</span>");
 
     // MDX has no indented code.
     texts.push("    @");
-    let docusaurus = ("docusaurus.config.js", "export default { title: 'Tides', presets: ['classic'] }");
-    assert_withheld(docusaurus, &texts, "<Secret>zzhidden</Secret>");
-    assert_withheld(docusaurus, &MISPLACED_FENCES, "{/* zzhidden */}");
+    assert_withheld(DOCUSAURUS, &texts, "<Secret>zzhidden</Secret>");
+    assert_withheld(DOCUSAURUS, &MISPLACED_FENCES, "{/* zzhidden */}");
+}
+
+const DOCUSAURUS: (&str, &str) =
+    ("docusaurus.config.js", "export default { title: 'Tides', presets: ['classic'] }");
+const VITEPRESS: (&str, &str) =
+    ("docs/.vitepress/config.mjs", "export default { title: 'Tides', markdown: { math: true } }");
+const MKDOCS: (&str, &str) = ("mkdocs.yml", "site_name: Tides");
+
+/// Asserts that the page, the search index and the Markdown copies lack what any of the passes removes.
+#[track_caller]
+fn assert_withheld_by_each_pass(texts: &[&str]) {
+    assert_withheld(VITEPRESS, texts, "<span v-if=\"false\">zzhidden</span>");
+    assert_withheld(DOCUSAURUS, texts, "<Secret>zzhidden</Secret>");
+    assert_withheld(DOCUSAURUS, texts, "{/* zzhidden */}");
+
+    let native = Project::of(&[("site.toml", "content = 'docs'"), ("templates/components/staff.html", "")]);
+    assert_withheld_in(&native, texts, "<Staff>zzhidden</Staff>");
+}
+
+#[test]
+fn a_backtick_in_a_formula_exposes_nothing() {
+    let texts = [
+        "$a`b$ @ `c`",
+        "$a`b$ @ `",
+        "$a`b$ @ $c`d$",
+        "$`a`b`$ @ `c`",
+        "$`\\alpha`b`$ @\n`c`",
+        "$\\alpha`b$ @\n`c`",
+        "> $\\alpha`b$\n> @ `c`",
+        "So $$\\alpha`b$$ @ `c`",
+        "$/a,$\\alpha`b$ @\n`c`",
+        "## $a`b$ @ `c`",
+        "a[^1]\n\n[^1]: $a`b$ @ `c`",
+    ];
+    assert_withheld_by_each_pass(&texts);
+    assert_withheld(VITEPRESS, &texts, "<!-- zzhidden -->");
+}
+
+#[test]
+fn backticks_in_different_cells_expose_nothing() {
+    let texts = [
+        "| a | b | c |\n|-|-|-|\n| ` | @ | ` |",
+        "| ` | @ | ` |\n|-|-|-|",
+        "| a | b | c | d |\n|-|-|-|-|\n| ` | @ | ` |",
+        "| a | b | c |\n|-|-|-|\n` | @ | `",
+        "| a | b |\n|-|-|\n| `a @ | b` | c |",
+        "> | a | b |\n> |-|-|\n> | ` @ | ` |",
+    ];
+    assert_withheld_by_each_pass(&texts);
+    assert_withheld(DOCUSAURUS, &texts, "<!-- zzhidden -->");
+}
+
+#[test]
+fn a_backtick_in_a_link_or_an_attribute_exposes_nothing() {
+    let texts = [
+        "[a](https://example.com/`) @ `c`",
+        "[a][b`c] @ `d`\n\n[b`c]: https://example.com",
+        "[a]: https://example.com \"`\"\n@ `c` [a]",
+        "[a]: https://example.com\n  '`'\n@ `c` [a]",
+        "## a ` @ {#b title=\"`\"}",
+        "> a <i\n> title=\"`\">b</i> @ `c`",
+    ];
+    assert_withheld_by_each_pass(&texts);
+    assert_withheld(DOCUSAURUS, &texts, "<!-- zzhidden -->");
+}
+
+#[test]
+fn a_backtick_that_a_pass_removes_exposes_nothing() {
+    let texts = [
+        "a {/* ` */} @ `c`",
+        "a {/* } ` */} @ `c`",
+        "a <Badge text={'`'} /> @ `c`",
+        "a {{< ad \"`\" >}} @ `c`",
+    ];
+    assert_withheld(DOCUSAURUS, &texts, "<Secret>zzhidden</Secret>");
+    assert_withheld(DOCUSAURUS, &texts, "{/* zzhidden */}");
+}
+
+#[test]
+fn the_end_of_a_span_from_an_earlier_line_exposes_nothing() {
+    assert_withheld_by_each_pass(&["a `b\nc` @ `d`"]);
+}
+
+#[test]
+fn backticks_in_an_html_block_expose_nothing() {
+    let texts =
+        ["<div>\n` @ `\n</div>", "<p>a ` @ ` b</p>", "<table>\n<tr><td>`</td>\n<td>@ `</td></tr>\n</table>"];
+    assert_withheld(VITEPRESS, &texts, "<span v-if=\"false\">zzhidden</span>");
+    assert_withheld(MKDOCS, &texts, "<span hidden>zzhidden</span>");
+}
+
+#[test]
+fn a_sample_beside_dollar_signs_brackets_or_pipes_is_still_code() {
+    let built = |config, texts: &[&str], sample| {
+        let page = format!("# Tides\n\n{}\n", texts.join("\n\n").replace('@', sample));
+        let site = Project::of(&[config, ("docs/index.md", &page)]).built();
+        assert_eq!(site.words("index.html").matches("zzsample").count(), texts.len(), "{sample}");
+    };
+    let texts = [
+        "Set $PATH or `${a}` to `@`",
+        "It costs $5; `$` is in `@`",
+        "$`a`$ and $b$ are `$` and `@`",
+        "[`a`][`b`] and `@`",
+        "A { needs a `}`, as in `@`",
+        "If a<b, `a => b` is `@`",
+        "| a |\n|-|\n| `a \\| @` |",
+    ];
+    built(VITEPRESS, &texts, "<span hidden>zzsample</span>");
+    built(DOCUSAURUS, &texts, "{/* zzsample */}");
+
+    let texts = ["| a | b |\n|-|-|\n| `a | @` | b |", "<br>\n`@`", "<div markdown>\n`@`\n</div>"];
+    built(MKDOCS, &texts, "<span hidden>zzsample</span>");
 }
 
 #[test]

@@ -12,6 +12,7 @@ use super::include::{LIST_DELIMITERS, active_directives, include, includes};
 use super::link_definition;
 use super::prepare::Prepared;
 use super::shortcode::{self, Shortcode};
+use super::source::code::{Code, Nesting};
 
 /// The condition under which a shortcode shows the text between its tags.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -152,14 +153,41 @@ pub(crate) fn has_noindex_tag(markdown: &str) -> bool {
 
 /// The tokens of the raw HTML in some Markdown, each with its range.
 fn html_tokens(markdown: &str) -> impl Iterator<Item = (Token<'_>, Range<usize>)> {
-    // Without these extensions, the indented blocks of a footnote or definition would be code.
-    let options = Options::ENABLE_FOOTNOTES | Options::ENABLE_DEFINITION_LIST;
-    let events = Parser::new_ext(markdown, options).into_offset_iter();
-    let raw =
-        events.filter(|(event, _)| matches!(event, Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_)));
-    raw.flat_map(move |(_, outer)| {
+    html_ranges(markdown).into_iter().flat_map(move |outer| {
         let start = outer.start;
         let tokens = html::tokens(&markdown[outer]).into_iter();
         tokens.map(move |(token, range)| (token, start + range.start..start + range.end))
     })
+}
+
+/// Returns the ranges of the HTML blocks and inline tags in some Markdown.
+///
+/// Tables and formulas are not parsed, because that would lose the comments in them and in surplus cells. Their backticks
+/// then look like the delimiters of code, so [`Code`] decides which backticks count.
+fn html_ranges(markdown: &str) -> Vec<Range<usize>> {
+    let parse = |text: &str| {
+        // Without these extensions, the indented blocks of a footnote or definition would be code.
+        let options = Options::ENABLE_FOOTNOTES | Options::ENABLE_DEFINITION_LIST;
+        let mut ranges = Vec::new();
+        let mut has_tag_in_span = false;
+        for (event, range) in Parser::new_ext(text, options).into_offset_iter() {
+            match event {
+                Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_) => ranges.push(range),
+                Event::Code(span) => has_tag_in_span |= span.contains('<'),
+                _ => {}
+            }
+        }
+        (ranges, has_tag_in_span)
+    };
+
+    let (ranges, has_tag_in_span) = parse(markdown);
+    if !has_tag_in_span {
+        return ranges;
+    }
+
+    let code = Code::find(markdown, 0, Nesting::InComponents);
+    let is_stray = |at, character| character == '`' && !code.contains(at);
+    let masked: String =
+        markdown.char_indices().map(|(at, it)| if is_stray(at, it) { '.' } else { it }).collect();
+    parse(&masked).0
 }

@@ -174,7 +174,7 @@ fn page_and_opening<'a>(
     front_matter: &FrontMatter,
     options: ParseOptions,
 ) -> (prepare::Prepared<'a>, String) {
-    let is_mdx = Source::page(path, text).is_mdx();
+    let is_mdx = Source::page(path, text, options.dialect).is_mdx();
     // Hugo themes use the same front matter keys as a hero section, but with different meanings.
     let is_for_theme = options.dialect.syntax().theme_front_matter;
     let opening =

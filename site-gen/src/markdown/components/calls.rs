@@ -5,6 +5,7 @@ use std::ops::Range;
 use foldhash::{HashMap, HashSet};
 
 use super::names::{is_misspelling, key};
+use crate::markdown::Dialect;
 use crate::markdown::foreign::{braces, program};
 use crate::markdown::source::code::{Code, Nesting};
 use crate::markdown::source::tags::{Form, Kind, Tag, is_html, split_name};
@@ -46,9 +47,10 @@ type OpenCalls = HashMap<(Form, String), Vec<Option<usize>>>;
 pub(super) fn find(
     text: &str,
     nesting: Nesting,
+    dialect: Dialect,
     is_known: impl Fn(&str) -> bool,
 ) -> (Vec<Call<'_>>, Vec<Range<usize>>) {
-    let code = Code::find(text, 0, nesting);
+    let code = Code::in_dialect(text, 0, nesting, dialect);
     let mut calls: Vec<Call<'_>> = Vec::new();
     let (mut open, mut malformed) = (OpenCalls::default(), Vec::new());
     let stack = |form, name| (form, if form == Form::Container { String::new() } else { key(name) });

@@ -101,7 +101,7 @@ pub(super) fn of(parts: &[Part], is_markdown: bool) -> Vec<Context> {
     }
     let code = Code::find(&text, 0, Nesting::Everywhere);
     let mut markup = text.clone();
-    for range in &code.0 {
+    for range in &code.ranges {
         markup.replace_range(range.clone(), &PLACEHOLDER.to_string().repeat(range.len()));
     }
     let contexts = holes.iter().zip(in_html(&markup, &holes, true));

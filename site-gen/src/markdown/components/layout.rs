@@ -198,7 +198,7 @@ impl Output {
 
 fn with_escaped_pipes_in_code(line: &str) -> String {
     let (mut escaped, mut at) = (String::new(), 0);
-    for span in Code::spans(line).0 {
+    for span in Code::spans(line).ranges {
         escaped.extend([&line[at..span.start], &line[span.clone()].replace("\\|", "|").replace('|', "\\|")]);
         at = span.end;
     }

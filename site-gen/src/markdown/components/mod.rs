@@ -36,7 +36,7 @@ use super::include::import;
 use super::source::code::Nesting;
 use super::source::lines::last_line;
 use super::source::tags::Form;
-use super::{Source, front_matter};
+use super::{Dialect, Source, front_matter};
 use crate::Diagnostic;
 use crate::base::diagnostic::Lines;
 use crate::base::path::SourcePath;
@@ -73,7 +73,7 @@ impl ComponentTemplates {
         nesting: Nesting,
         values: &PageValues,
     ) -> Option<(Traced, Vec<Diagnostic>)> {
-        let Source { path, text, .. } = source;
+        let Source { path, text, dialect, .. } = source;
         let mut site = self.site.clone();
         if let Some((language, value)) = values.language.as_deref().zip(site.get_mut("language")) {
             *value = language.into();
@@ -87,6 +87,7 @@ impl ComponentTemplates {
             source: text,
             lines: Lines::of(text),
             nesting,
+            dialect,
             site,
             front_matter: Value::Object(page),
             constants: BTreeMap::new(),
@@ -128,6 +129,7 @@ struct Expansion<'a> {
     source: &'a str,
     lines: Lines,
     nesting: Nesting,
+    dialect: Dialect,
     site: Value,
     front_matter: Value,
     constants: BTreeMap<String, Value>,
@@ -163,7 +165,8 @@ impl Expansion<'_> {
         let text = input.text.as_str();
         let tables = layout::table_rows(text);
         let (mut page, mut at, mut index) = (Traced::default(), 0, 0);
-        let (calls, malformed) = calls::find(text, self.nesting, |name| templates.defines(name));
+        let (calls, malformed) =
+            calls::find(text, self.nesting, self.dialect, |name| templates.defines(name));
         for call in calls {
             // In `List<Item>`, the name in brackets is not a call.
             let is_bare =

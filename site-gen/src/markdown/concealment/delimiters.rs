@@ -73,7 +73,7 @@ impl<'a> Page<'a> {
         let mut starts: Vec<_> =
             text.match_indices(open.as_str()).chain(variables).map(|(at, _)| at).collect();
         starts.sort_unstable();
-        let mut skipped = [&self.hidden[..], &self.code.0[..]].concat();
+        let mut skipped = [&self.hidden[..], &self.code.ranges[..]].concat();
         skipped.sort_by_key(|range| range.start);
         let mut skipped = skipped.into_iter().peekable();
         let (mut macros, mut at, mut is_raw) = (Vec::new(), self.start, false);

@@ -21,7 +21,7 @@ use self::conditions::Scope;
 pub(crate) use self::conditions::UNKNOWN;
 pub(crate) use self::critic::Changes;
 use super::components::definition_hint;
-use super::{Source, front_matter};
+use super::{Dialect, Source, front_matter};
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::markdown::source::code::{Code, Nesting};
@@ -96,7 +96,7 @@ impl Concealment {
         source: Source<'_>,
         has_template: &dyn Fn(&str) -> bool,
     ) -> Option<(String, Vec<Diagnostic>)> {
-        let Source { path, text, .. } = source;
+        let Source { path, text, dialect, .. } = source;
         let may_be_invisible = !self.keeps_invisible && elements::may_have_invisible(text);
         if self.language == TemplateLanguage::None && self.changes.is_none() && !may_be_invisible {
             return None;
@@ -112,7 +112,8 @@ impl Concealment {
         let has_no_indented_code =
             source.included_by.is_some() || source.is_mdx() || self.language == TemplateLanguage::Jsx;
         let nesting = Nesting::of(has_no_indented_code, true);
-        let mut page = Page { start, code: Code::find(text, start, nesting), ..Page::new(text, scope) };
+        let code = Code::in_dialect(text, start, nesting, dialect);
+        let mut page = Page { start, dialect, code, ..Page::new(text, scope) };
 
         if may_be_invisible {
             page.hide_invisible_elements();
@@ -155,6 +156,7 @@ struct Page<'a> {
     text: &'a str,
     /// The offset after the front matter.
     start: usize,
+    dialect: Dialect,
     code: Code,
     scope: Scope<'a>,
     hidden: Vec<Range<usize>>,
@@ -166,8 +168,8 @@ struct Page<'a> {
 
 impl<'a> Page<'a> {
     fn new(text: &'a str, scope: Scope<'a>) -> Self {
-        let (code, hidden, replaced) = Default::default();
-        Self { text, start: 0, code, scope, hidden, replaced, reports: BTreeMap::new() }
+        let (dialect, code, hidden, replaced) = Default::default();
+        Self { text, start: 0, dialect, code, scope, hidden, replaced, reports: BTreeMap::new() }
     }
 
     /// Returns the edited text and the diagnostics, or `None` if there is nothing to change or report.

@@ -56,7 +56,7 @@ impl<'a> Page<'a> {
         self.code = if expands_code {
             Code::default()
         } else {
-            Code::find(self.text, self.start, Nesting::Everywhere)
+            Code::in_dialect(self.text, self.start, Nesting::Everywhere, self.dialect)
         };
 
         let statements = self.statements(delimiters);

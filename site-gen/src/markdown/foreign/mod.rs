@@ -191,29 +191,16 @@ impl Found<'_> {
 
     /// Returns the code spans in the line, including the parts of those that cover several lines.
     fn code_spans(&self, line: &str) -> Code {
-        // Searching the whole page is worthwhile only if a tag or expression is outside this line's own spans.
-        let own = Code::spans(line);
-        if line.match_indices(['{', '<']).all(|(at, _)| own.contains(at)) {
-            return own;
+        // Only tags and expressions hide text, so only they are worth a search of the whole page.
+        if !line.contains(['{', '<']) {
+            return Code::spans(line);
         }
 
         let Prepared { source, start, is_mdx, dialect, .. } = *self.page;
-        let code = self
-            .page
-            .code
-            .get_or_init(|| Code::find(source, start, Nesting::of(is_mdx, dialect.tool.is_some())));
-        let span_across =
-            |at: usize| code.around(at).filter(|span| span.start < at && source[..span.end].ends_with('`'));
+        let nesting = Nesting::of(is_mdx, dialect.tool.is_some());
+        let code = self.page.code.get_or_init(|| Code::in_dialect(source, start, nesting, dialect));
         let offset = source.len() - self.text.len();
-        let from = span_across(offset).map_or(0, |span| line.len().min(span.end - offset));
-        let to = span_across(offset + line.len())
-            .map_or(line.len(), |span| from.max(span.start.saturating_sub(offset)));
-
-        let mut spans = Code::default();
-        spans.0.push(0..from);
-        spans.add_spans(line, from..to);
-        spans.0.push(to..line.len());
-        spans
+        code.in_line(source, offset..offset + line.len())
     }
 
     /// Handles the syntax that starts at a `{`, `<`, `$` or backslash. Returns its end offset if it was recognized.

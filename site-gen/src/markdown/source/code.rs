@@ -1,19 +1,19 @@
 //! Finds the code blocks and code spans in a text, which the passes leave alone.
 //!
 //! pulldown-cmark can't do this by itself, because admonitions and MDX look like code to it. On plain Markdown, the
-//! result is the same as the parser's, except that a span may contain a pipe that a table has no column for.
+//! result is the same as the parser's, except that it lacks the [`spans`] whose backticks may belong to other syntax.
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use pulldown_cmark::{Event, Parser};
-
 use super::blocks::{Blocks, Container, Delimiter, Line, Role};
 use super::lines::{INDENTATION, prefix_length};
+use super::spans;
 use super::tags::{self, Pair, Tag};
 use crate::markdown::admonitions::{self, End};
 use crate::markdown::foreign::braces;
+use crate::markdown::{Dialect, html};
 
 /// The places where indentation shows the nesting of markup, and so doesn't start a code block.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -37,44 +37,62 @@ impl Nesting {
     }
 }
 
-/// The ranges of the code in a text, in order. A block has whole lines, and a span includes its backticks.
+/// The code in a text.
 #[derive(Debug, Clone, Default)]
-pub(in crate::markdown) struct Code(pub(in crate::markdown) Vec<Range<usize>>);
+pub(in crate::markdown) struct Code {
+    /// The blocks and spans, in order. A block has whole lines, and a span includes its backticks.
+    pub(in crate::markdown) ranges: Vec<Range<usize>>,
+    /// The paragraphs, headings and table rows that have backticks, in order.
+    searched: Vec<Range<usize>>,
+}
 
 impl Code {
     /// Finds the code in the Markdown that starts at offset `start` of `text`.
     pub(in crate::markdown) fn find(text: &str, start: usize, nesting: Nesting) -> Self {
+        Self::in_dialect(text, start, nesting, Dialect::default())
+    }
+
+    /// Like [`Self::find`], but also finds the code that only the page's dialect allows.
+    pub(in crate::markdown) fn in_dialect(
+        text: &str,
+        start: usize,
+        nesting: Nesting,
+        dialect: Dialect,
+    ) -> Self {
+        let is_lenient = dialect.syntax().lenient_blocks;
         let mut reader = Reader {
             text,
             nesting,
+            is_lenient,
             blocks: Blocks::default(),
             pairs: OnceCell::new(),
             closing_tags: BTreeSet::new(),
             wrappers: Vec::new(),
             follows_tag: false,
+            is_raw_html: false,
         };
         let mut code = Self::default();
         let mut paragraph = start..start;
         let mut last_role = Role::Blank;
-        let mut columns = 0;
+        let mut columns = None;
         let mut at = start;
 
         while at < text.len() {
             let (role, end) = reader.read(at);
             if role == Role::TableRow && last_role != role {
                 // The delimiter row turns the line above it into a header.
-                columns = cells(text, at..end).len();
+                columns = is_lenient.then(|| cell_count(text, at..end));
                 let header = text[..at - 1].rfind('\n').map_or(0, |at| at + 1).max(paragraph.start);
-                code.add_spans(text, paragraph.start..header);
+                code.add_paragraph(text, paragraph.start..header);
                 code.add_row(text, header..at, columns);
                 paragraph = at..at;
             } else if role != Role::ParagraphContinuation {
-                code.add_spans(text, std::mem::replace(&mut paragraph, at..at));
+                code.add_paragraph(text, std::mem::replace(&mut paragraph, at..at));
             }
-            match (role, code.0.last_mut()) {
+            match (role, code.ranges.last_mut()) {
                 (Role::FencedCode(_) | Role::ClosingFence, Some(block)) => block.end = end,
                 (Role::IndentedCode, Some(block)) if last_role == role => block.end = end,
-                (Role::IndentedCode | Role::OpeningFence(_), _) => code.0.push(at..end),
+                (Role::IndentedCode | Role::OpeningFence(_), _) => code.ranges.push(at..end),
                 (Role::Html | Role::Verbatim(_), _) => {}
                 (Role::TableRow, _) => code.add_row(text, at..end, columns),
                 _ => paragraph.end = end,
@@ -84,48 +102,67 @@ impl Code {
             }
             at = end;
         }
-        code.add_spans(text, paragraph);
+        code.add_paragraph(text, paragraph);
         code
     }
 
     /// Finds the code spans in one line or paragraph.
     pub(in crate::markdown) fn spans(paragraph: &str) -> Self {
-        let mut code = Self::default();
-        code.add_spans(paragraph, 0..paragraph.len());
-        code
+        Self { ranges: spans::find(paragraph), ..Self::default() }
     }
 
     /// Returns the block or span that contains an offset.
     pub(in crate::markdown) fn around(&self, at: usize) -> Option<&Range<usize>> {
-        self.0.get(self.0.partition_point(|range| range.end <= at)).filter(|range| range.contains(&at))
+        spans::around(&self.ranges, at)
     }
 
     pub(in crate::markdown) fn contains(&self, at: usize) -> bool {
         self.around(at).is_some()
     }
 
-    /// Adds the spans of a table row. A span can contain a pipe only if the row doesn't match the table's columns.
-    fn add_row(&mut self, text: &str, row: Range<usize>, columns: usize) {
-        let cells = cells(text, row.clone());
-        if cells.len() == columns {
-            cells.into_iter().for_each(|cell| self.add_spans(text, cell));
-        } else {
-            self.add_spans(text, row);
+    /// Returns the parts of the spans that are in a line of `text`, relative to the line's start. A line of HTML or of a
+    /// code block is read on its own.
+    pub(in crate::markdown) fn in_line(&self, text: &str, line: Range<usize>) -> Self {
+        if spans::around(&self.searched, line.start).is_none() {
+            return Self::spans(&text[line]);
+        }
+
+        let following = &self.ranges[self.ranges.partition_point(|span| span.end <= line.start)..];
+        let overlapping = following.iter().take_while(|span| span.start < line.end);
+        let clip = |at: usize| at.clamp(line.start, line.end) - line.start;
+        Self { ranges: overlapping.map(|span| clip(span.start)..clip(span.end)).collect(), ..Self::default() }
+    }
+
+    /// Adds the spans of a table row. Every pipe ends a cell, unless the dialect allows pipes in code and the row would
+    /// have more cells than the table has `columns`.
+    fn add_row(&mut self, text: &str, row: Range<usize>, columns: Option<usize>) {
+        if columns.is_some_and(|columns| cell_count(text, row.clone()) > columns) {
+            self.add_paragraph(text, row);
+        } else if text[row.clone()].contains('`') {
+            self.searched.push(row.clone());
+            cells(text, row).into_iter().for_each(|cell| self.add_spans(text, cell));
         }
     }
 
-    pub(in crate::markdown) fn add_spans(&mut self, text: &str, paragraph: Range<usize>) {
-        if !text[paragraph.clone()].contains('`') {
-            return;
+    fn add_paragraph(&mut self, text: &str, paragraph: Range<usize>) {
+        if text[paragraph.clone()].contains('`') {
+            self.searched.push(paragraph.clone());
+            self.add_spans(text, paragraph);
         }
-
-        // On one line that starts with a period, the parser finds only inline syntax.
-        let line = format!(".{}", text[paragraph.clone()].replace(['\n', '\r'], " "));
-        let spans =
-            Parser::new(&line).into_offset_iter().filter(|(event, _)| matches!(event, Event::Code(_)));
-        self.0
-            .extend(spans.map(|(_, span)| paragraph.start + span.start - 1..paragraph.start + span.end - 1));
     }
+
+    fn add_spans(&mut self, text: &str, inline: Range<usize>) {
+        let spans = spans::find(&text[inline.clone()]).into_iter();
+        self.ranges.extend(spans.map(|span| inline.start + span.start..inline.start + span.end));
+    }
+}
+
+/// Counts the cells of a table row, whose outer pipes are optional.
+fn cell_count(text: &str, row: Range<usize>) -> usize {
+    let row = &text[row];
+    let content = row[prefix_length(row)..].trim_end();
+    let content = content.strip_prefix('|').unwrap_or(content);
+    cells(content, 0..content.strip_suffix('|').unwrap_or(content).len()).len()
 }
 
 /// Splits a table row at its unescaped pipes.
@@ -139,6 +176,8 @@ fn cells(text: &str, row: Range<usize>) -> Vec<Range<usize>> {
 struct Reader<'a> {
     text: &'a str,
     nesting: Nesting,
+    /// Whether the text follows the looser rules of Python-Markdown.
+    is_lenient: bool,
     blocks: Blocks,
     pairs: OnceCell<Vec<Pair<'a>>>,
     /// The offsets of the closing tags of the elements that have been entered. Indentation in them is nesting.
@@ -146,6 +185,8 @@ struct Reader<'a> {
     /// The open fences whose content is Markdown: `admonish` and `mdx-code-block`.
     wrappers: Vec<Delimiter>,
     follows_tag: bool,
+    /// Whether the parser reads the current paragraph as HTML, which has no code spans.
+    is_raw_html: bool,
 }
 
 impl Reader<'_> {
@@ -166,6 +207,9 @@ impl Reader<'_> {
             self.nesting == Nesting::Everywhere || self.closing_tags.last().is_some_and(|last| start < *last);
         let is_in_list = self.nesting == Nesting::InElements && self.blocks.is_in_list();
         let mut line = self.blocks.classify(text, is_nested || is_in_list);
+        let is_html = line.role == Role::Html || line.role == Role::ParagraphContinuation && self.is_raw_html;
+        self.is_raw_html =
+            is_html && self.nesting == Nesting::InElements && !self.resumes_markdown(line.content);
         match line.role {
             Role::OpeningFence(fence) if self.toggle_wrapper(fence, line.content) => line.role = Role::Single,
             Role::ParagraphStart | Role::ParagraphContinuation | Role::TableRow | Role::Html => {
@@ -186,7 +230,11 @@ impl Reader<'_> {
 
         // A stray backtick must not turn a closing tag, a template statement or the end of a formula into code.
         let is_boundary = || closes_element || content.starts_with("$$") || content.contains("{%");
-        (if line.role.is_paragraph() && is_boundary() { Role::ParagraphStart } else { line.role }, end)
+        match line.role {
+            role if role.is_paragraph() && self.is_raw_html => (Role::Html, end),
+            role if role.is_paragraph() && is_boundary() => (Role::ParagraphStart, end),
+            role => (role, end),
+        }
     }
 
     /// Opens or closes a wrapper, and returns whether the fence belongs to one.
@@ -211,17 +259,23 @@ impl Reader<'_> {
         }
     }
 
+    /// Whether Markdown continues without a blank line after a line of an HTML block.
+    fn resumes_markdown(&self, content: &str) -> bool {
+        let is_whole_block = |name| html::is_heading(name) || matches!(name, "br" | "hr");
+        ["<details", "</details", "</summary", " markdown"].iter().any(|part| content.contains(part))
+            || Tag::at(content, 0)
+                .is_some_and(|tag| !tag.is_html() || self.is_lenient && is_whole_block(tag.name))
+    }
+
     /// Corrects the role of a line that delimits a container, or that has a tag after which Markdown continues.
     fn apply_extensions(&self, line: &mut Line<'_>) {
         let content = line.content;
         let is_tag = content.starts_with('<') && (line.role == Role::Html || content.ends_with('>'));
         let is_expression = content.starts_with('{') && braces(content) == Some(content.len());
         if is_tag || is_expression {
-            let holds_markdown = || {
-                ["<details", "</details", "</summary", " markdown"].iter().any(|part| content.contains(part))
-                    || Tag::at(content, 0).is_some_and(|tag| !tag.is_html())
-            };
-            if self.nesting != Nesting::InComponents || line.role == Role::Html && holds_markdown() {
+            if self.nesting != Nesting::InComponents
+                || line.role == Role::Html && self.resumes_markdown(content)
+            {
                 line.role = Role::ParagraphStart;
             }
         } else if let Some(opening) = admonitions::opening(content) {

@@ -4,11 +4,12 @@ pub(super) mod blocks;
 pub(super) mod code;
 pub(super) mod lines;
 pub(super) mod map;
+mod spans;
 pub(super) mod tags;
 #[cfg(test)]
 mod tests;
 
-use super::{front_matter, prepare};
+use super::{Dialect, front_matter, prepare};
 use crate::base::path::SourcePath;
 
 /// A file, as a pass receives it.
@@ -16,6 +17,7 @@ use crate::base::path::SourcePath;
 pub(crate) struct Source<'a> {
     pub(crate) path: &'a SourcePath,
     pub(crate) text: &'a str,
+    pub(crate) dialect: Dialect,
     /// The page that includes the file; `None` for the page itself.
     pub(crate) included_by: Option<&'a SourcePath>,
     /// Whether the file is included as a Jinja template.
@@ -23,8 +25,8 @@ pub(crate) struct Source<'a> {
 }
 
 impl<'a> Source<'a> {
-    pub(crate) fn page(path: &'a SourcePath, text: &'a str) -> Self {
-        Self { path, text, included_by: None, is_template: false }
+    pub(crate) fn page(path: &'a SourcePath, text: &'a str, dialect: Dialect) -> Self {
+        Self { path, text, dialect, included_by: None, is_template: false }
     }
 
     /// Returns the offset after the front matter.

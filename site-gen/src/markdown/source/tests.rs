@@ -1,28 +1,34 @@
 //! On plain Markdown, the passes and the parser agree on where code is.
 
+use std::ops::Range;
+
 use demos::sim::Rng;
-use pulldown_cmark::{Event, Parser, Tag};
+use pulldown_cmark::{Event, LinkType, Options, Parser, Tag};
 
 use super::code::{Code, Nesting};
 use crate::markdown::prepare::{Prepared, prepare};
-use crate::markdown::{Dialect, PageInputs};
+use crate::markdown::{Dialect, PageInputs, literal_chars};
 
 /// A shortcode that `prepare` removes everywhere but in code.
 const PROBE: &str = "{{< ad >}}";
 
-fn parsed_code(text: &str) -> Code {
+fn parsed_code(text: &str) -> Vec<Range<usize>> {
     let events = Parser::new(text).into_offset_iter();
     let code = events.filter(|(event, _)| matches!(event, Event::Code(_) | Event::Start(Tag::CodeBlock(_))));
-    Code(code.map(|(_, range)| range).collect())
+    code.map(|(_, range)| range).collect()
 }
 
 /// Whether both find the same code. Only the parser excludes the container markers before a block, so those are ignored.
 fn agrees(text: &str) -> bool {
-    let offsets = |code: Code| {
+    let offsets = |code: Vec<Range<usize>>| {
         let is_content = |at: &usize| !b" \t\r\n>-+*.)0123456789".contains(&text.as_bytes()[*at]);
-        Vec::from_iter(code.0.into_iter().flatten().filter(is_content))
+        Vec::from_iter(code.into_iter().flatten().filter(is_content))
     };
-    offsets(Code::find(text, 0, Nesting::InComponents)) == offsets(parsed_code(text))
+    offsets(Code::find(text, 0, Nesting::InComponents).ranges) == offsets(parsed_code(text))
+}
+
+fn pick<'a>(rng: &mut Rng, items: &[&'a str]) -> &'a str {
+    items[usize::try_from(rng.bits() >> 32).unwrap() % items.len()]
 }
 
 /// Generates short pages from lines with these contents, in random containers.
@@ -30,8 +36,7 @@ fn pages(contents: &[&str]) -> Vec<String> {
     const PREFIXES: [&str; 16] =
         ["", "", "", "", "", "", " ", "  ", "   ", "    ", "\t", "> ", ">", "- ", "1. ", "12) "];
     let mut rng = Rng::new(1);
-    let mut pick =
-        |items: &[&str]| items[usize::try_from(rng.bits() >> 32).unwrap() % items.len()].to_owned();
+    let mut pick = |items: &[&str]| pick(&mut rng, items).to_owned();
     let mut line = || {
         let line = [pick(&PREFIXES), pick(&PREFIXES), pick(contents)].concat();
         // Unlike CommonMark, the parser accepts a tab before the marker that continues a quote.
@@ -66,12 +71,92 @@ fn code_matches_the_parser_on_generated_pages() {
     assert_all(pages(&[&blocks[..], &inline, &html].concat()), agrees);
 }
 
+/// Generates each kind of block that has inline content, from backticks, the marker `@` and `pieces`.
+fn inline_pages(pieces: &[&str]) -> Vec<String> {
+    const BLOCKS: [&str; 11] = [
+        "a %",
+        "a %\nb %",
+        "> a %\n> b %",
+        "- a %\n  b %",
+        "## a %",
+        "## a % {#b c=\"`\"}",
+        "| a | b |\n|-|-|\n| % | % |",
+        "a | b | c\n-|-|-\na % | %",
+        "a[^1]\n\n[^1]: a %\n    b %",
+        "a %\n: b %",
+        "[d]: e '`'\na %",
+    ];
+    let pieces = [pieces, &["`", "`", "`", "``", "@", "@", " ", " ", "a"]].concat();
+    let mut rng = Rng::new(1);
+    let mut page = |length: usize| {
+        let mut parts = pick(&mut rng, &BLOCKS).split('%');
+        let mut page = parts.next().unwrap().to_owned();
+        for part in parts {
+            page.extend((0..length).map(|_| pick(&mut rng, &pieces)).chain([part]));
+        }
+        page + "\n\n[b`c]: d\n"
+    };
+    (0..5_000).map(|number| page(3 + number % 7)).collect()
+}
+
+/// Whether no marker is in code if the parser shows it as text, in any of the parser's configurations.
+fn takes_no_text_for_code(text: &str) -> bool {
+    let code = Code::find(text, 0, Nesting::InComponents);
+    let dialects = [
+        Dialect::default(),
+        Dialect { has_formulas: true, ..Dialect::default() },
+        Dialect { has_shared_references: true, ..Dialect::default() },
+    ];
+
+    let agrees_with = |dialect, options| {
+        let mut literal_end = 0;
+        literal_chars::events(text, dialect, options).into_iter().all(|(event, range)| match event {
+            // The name in a wiki link is shown as written.
+            Event::Start(Tag::CodeBlock(_) | Tag::Link { link_type: LinkType::WikiLink { .. }, .. }) => {
+                literal_end = range.end;
+                true
+            }
+            Event::Text(_) if range.start >= literal_end => {
+                range.into_iter().all(|at| text.as_bytes()[at] != b'@' || !code.contains(at))
+            }
+            _ => true,
+        })
+    };
+    dialects
+        .into_iter()
+        .all(|it| agrees_with(it, Options::empty()) && agrees_with(it, Options::ENABLE_WIKILINKS))
+}
+
+#[test]
+fn text_is_never_taken_for_code_where_other_syntax_has_backticks() {
+    let formulas = ["$", "$", "$$", r"$\a", "b$", "$`", "`$", r"$\a`b$", r"$$\a`b$$"];
+    let links = ["[a]", "[b`c]", "[a][b`c]", "[[", "]]", "[", "](", ")", "[^1]", "[^", "]"];
+    let cells = ["|", "|", r"\|", r"\"];
+    for pieces in [&formulas[..], &links, &cells, &[&formulas[..], &links, &cells].concat()] {
+        assert_all(inline_pages(pieces), takes_no_text_for_code);
+    }
+}
+
+#[test]
+fn code_is_found_beside_other_syntax_that_has_no_stray_backtick() {
+    let mut pages = inline_pages(&[" $a$ ", " $5 ", "[a](b)", "[[a]]", "[^1] ", "|", r"\|"]);
+    pages.retain(|page| !page.contains(['{', '\'']));
+    assert_all(pages, |text| {
+        let code = Code::find(text, 0, Nesting::InComponents);
+        let events = literal_chars::events(text, Dialect::default(), Options::empty());
+        events
+            .iter()
+            .all(|(event, range)| !matches!(event, Event::Code(_)) || code.around(range.start) == Some(range))
+    });
+}
+
 #[test]
 fn extensions_are_rewritten_exactly_outside_code() {
     let probe = format!("a {PROBE} b");
     assert_all(pages(&["", "~~~", "~~~", "~~~js", "~~~~", "# a", "text", "a ` b", &probe, &probe]), |text| {
         let code = parsed_code(text);
-        let in_code = text.match_indices(PROBE).filter(|(at, _)| code.contains(*at)).count();
+        let in_code =
+            text.match_indices(PROBE).filter(|(at, _)| code.iter().any(|it| it.contains(at))).count();
         let inputs = PageInputs::default();
         let prepared = prepare(Prepared::of(text, false, false, Dialect::default()), 0, &inputs, "");
         prepared.text.matches(PROBE).count() == in_code

@@ -11,7 +11,7 @@ const SEPARATORS: &str = "/:;,.-_(";
 
 /// Whether `tex`, the text between two dollar signs, is a formula. `before` and `behind` are the texts outside the signs.
 pub(in crate::markdown) fn is_formula(before: &str, tex: &str, behind: &str, dialect: Dialect) -> bool {
-    if is_marked(tex) {
+    if is_marked(tex) || dialect.has_formulas && owns_backticks(before, tex, behind) {
         return true;
     }
     let is_tex = has_command(tex) || tex.starts_with(['\\', '^']) || is_subscript(tex);
@@ -55,6 +55,13 @@ fn crosses_quotes(before: &str, tex: &str, behind: &str, is_tex: bool) -> bool {
 /// Whether a formula has backticks inside its dollar signs, which is GitHub's unambiguous math syntax.
 fn is_marked(tex: &str) -> bool {
     tex.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).is_some_and(|inside| !inside.contains('`'))
+}
+
+/// Whether a text has backticks, and would be a formula in any project if they were letters. A generator with formulas
+/// doesn't start a code span at such a backtick.
+fn owns_backticks(before: &str, tex: &str, behind: &str) -> bool {
+    let behind = if behind.starts_with('`') { "x" } else { behind };
+    tex.contains('`') && is_formula(before, &tex.replace('`', "x"), behind, Dialect::default())
 }
 
 /// Whether a text has a TeX command such as `\le`.

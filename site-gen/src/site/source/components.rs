@@ -104,8 +104,9 @@ impl SiteComponents {
             }));
         }
 
-        let results =
-            parallel::map(&*pages, |(path, text)| self.passes(path, config).run(Source::page(path, text)));
+        let results = parallel::map(&*pages, |(path, text)| {
+            self.passes(path, config).run(Source::page(path, text, config.project.dialect))
+        });
 
         let mut problems = Vec::new();
         for ((path, text), result) in pages.iter_mut().zip(results) {

@@ -1,0 +1,123 @@
+//! Finds the code spans in a paragraph, a heading or a table cell.
+//!
+//! CommonMark pairs backticks from left to right. But a backtick may belong to other syntax, such as a formula, the label
+//! of a link, or a comment that a pass removes, and then all later backticks pair differently. That can depend on settings
+//! and included files that a pass doesn't have. So if such syntax could end inside a span, neither that span nor any later
+//! one counts as code, and the text that is hidden in them stays hidden.
+
+use std::borrow::Cow;
+use std::ops::Range;
+
+use pulldown_cmark::{Event, Options, Parser};
+
+use super::lines::{is_footnote, prefix_length};
+use super::tags::Tag;
+use crate::markdown::foreign::braces;
+use crate::markdown::{Dialect, attributes, literal_chars};
+
+/// Returns the ranges of the spans, in order.
+pub(super) fn find(paragraph: &str) -> Vec<Range<usize>> {
+    if !paragraph.contains('`') {
+        return Vec::new();
+    }
+
+    let text = without_quote_markers(paragraph);
+    let mut spans = commonmark_spans(&text);
+
+    let mut edges = markup_ends(&text, &spans);
+    edges.extend(formula_ends(&text, &spans));
+    edges.extend(definitions_end(&text));
+    edges.extend(attributes::split_trailing_braces(text.trim_end()).map(|(before, _)| before.len()));
+
+    let crossed = edges.into_iter().filter_map(|at| around(&spans, at).filter(|span| span.start < at));
+    let first_crossed = crossed.map(|span| span.start).min().unwrap_or(text.len());
+    spans.retain(|span| span.start < first_crossed);
+    spans
+}
+
+/// Returns the one of the sorted `ranges` that contains an offset.
+pub(super) fn around(ranges: &[Range<usize>], at: usize) -> Option<&Range<usize>> {
+    ranges.get(ranges.partition_point(|range| range.end <= at)).filter(|range| range.contains(&at))
+}
+
+/// Replaces the markers of the block quotes around a paragraph with spaces.
+fn without_quote_markers(paragraph: &str) -> Cow<'_, str> {
+    let depth = paragraph[..prefix_length(paragraph)].matches('>').count();
+    if depth == 0 {
+        return paragraph.into();
+    }
+
+    let lines = paragraph.split_inclusive('\n').map(|line| line.split_at(prefix_length(line)));
+    lines.map(|(prefix, content)| prefix.replacen('>', " ", depth) + content).collect()
+}
+
+fn commonmark_spans(text: &str) -> Vec<Range<usize>> {
+    // On one line that starts with a period, the parser finds only inline syntax.
+    let line = format!(".{}", text.replace(['\n', '\r'], " "));
+    let spans = Parser::new(&line).into_offset_iter().filter(|(event, _)| matches!(event, Event::Code(_)));
+    spans.map(|(_, span)| span.start - 1..span.end - 1).collect()
+}
+
+/// Returns the ends of the MDX comments, expressions, tags and link labels that start outside `spans`.
+fn markup_ends(text: &str, spans: &[Range<usize>]) -> Vec<usize> {
+    let last_comment_end = std::cell::LazyCell::new(|| text.rfind("*/}").unwrap_or(0));
+    let has_value = |tag: &Tag<'_>| ["=\"", "='", "={"].iter().any(|start| tag.arguments.contains(start));
+
+    let mut ends = Vec::new();
+    for (start, _) in text.match_indices(['{', '<', '[']) {
+        let (before, rest) = text.split_at(start);
+        let is_nested = ends.last().is_some_and(|end| start < *end);
+        if is_nested || before.ends_with('\\') || around(spans, start).is_some() {
+            continue;
+        }
+
+        let length = match rest.as_bytes() {
+            [b'{', b'/', b'*', ..] if start < *last_comment_end => {
+                rest.find("*/}").map(|at| at + "*/}".len())
+            }
+            // A brace before a space and a `<` without attributes are more likely to be punctuation.
+            [b'{', next, ..] if *next != b' ' || rest.starts_with("{ /*") => braces(rest),
+            [b'<', ..] => Tag::at(rest, 0).filter(has_value).map(|tag| tag.range.end),
+            [b'[', ..] if before.ends_with(']') => label_length(rest),
+            _ => None,
+        };
+        ends.extend(length.map(|length| start + length));
+    }
+    ends
+}
+
+/// Returns the length of the link label at the start of `text`, with its brackets.
+fn label_length(text: &str) -> Option<usize> {
+    let mut brackets = text.match_indices(['[', ']']).skip(1).filter(|(at, _)| !text[..*at].ends_with('\\'));
+    brackets.next().filter(|(_, bracket)| *bracket == "]").map(|(at, _)| at + 1)
+}
+
+/// Returns the ends of the formulas that the parser finds, whether or not the project has enabled them.
+fn formula_ends(text: &str, spans: &[Range<usize>]) -> Vec<usize> {
+    /// The parser reads an indented line below this one as inline content, whatever it starts with.
+    const OPENING: &str = ".\n    ";
+
+    let mut dollars = text.match_indices('$').map(|(at, _)| around(spans, at).is_some());
+    let may_cross = dollars.any(|is_in_span| !is_in_span) && dollars.any(|is_in_span| is_in_span);
+    if !may_cross {
+        return Vec::new();
+    }
+
+    let paragraph = [OPENING, text].concat();
+    let dialects = [false, true].map(|has_formulas| Dialect { has_formulas, ..Dialect::default() });
+    let events = dialects.into_iter().flat_map(|it| literal_chars::events(&paragraph, it, Options::empty()));
+    let formulas = events.filter(|(event, _)| matches!(event, Event::InlineMath(_) | Event::DisplayMath(_)));
+    formulas.map(|(_, range)| range.end - OPENING.len()).collect()
+}
+
+/// Returns the end of the link definitions at the start of a paragraph, if other text follows them.
+fn definitions_end(text: &str) -> Option<usize> {
+    let content = &text[prefix_length(text)..];
+    if !content.starts_with('[') || !content.contains("]:") || is_footnote(content) {
+        return None;
+    }
+
+    // A definition produces no event.
+    let (_, first) = Parser::new(content).into_offset_iter().next()?;
+    Some(text.len() - content.len() + first.start)
+}
