@@ -2,19 +2,19 @@
 //!
 //! A page goes through these steps, in order:
 //!
-//! | Step | Module | Listed in |
+//! | Step | Module | Stage |
 //! |---|---|---|
-//! | Erase the bodies that shortcodes hide | `concealment::shortcode_bodies` | `Passes::run` |
-//! | Remove the text that templates and elements hide | `concealment` | `Passes::run` |
-//! | Expand the site's own components | `components` | `Passes::run` |
-//! | Read the front matter | `front_matter` | `parse_for_site` |
-//! | Insert includes, and rewrite other generators' syntax as CommonMark | `prepare`, `foreign` | `parse_for_site` |
-//! | Run pulldown-cmark, and convert its events to [`Piece`]s | `body`, `inline`, `fences`, `html` | `parse_for_site` |
-//! | Recognize questions and other sections | `structure` | `parse_for_site` |
+//! | Erase the bodies that shortcodes hide | `concealment::shortcode_bodies` | load |
+//! | Remove the text that templates and elements hide | `concealment` | load |
+//! | Expand the site's own components | `components` | load |
+//! | Insert includes, and rewrite other generators' syntax as CommonMark | `prepare`, `foreign` | parse |
+//! | Run pulldown-cmark, and convert its events to [`Piece`]s | `body`, `inline`, `fences`, `html` | parse |
+//! | Recognize questions and other sections | `structure` | parse |
 //!
-//! Between the two functions, `site::source` reads the included files and collects the `PageInputs`. The steps before
-//! pulldown-cmark find code and tags with `source`. Every span in a document is a byte range of the text that the
-//! passes return.
+//! The first four steps are the passes, which `passes::order` lists. Each takes a `Source`, and finds code and tags with
+//! `source`. Between the two stages, `site::source` reads the included files and collects the `PageInputs`.
+//! `parse_for_site` then reads the front matter and runs the remaining steps. Every span in a document is a byte range of
+//! the text that the load stage returns.
 //!
 //! | To add | Start in |
 //! |---|---|

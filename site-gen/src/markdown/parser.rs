@@ -1,4 +1,4 @@
-//! Turns a text into a [`Document`], after the [`passes`](super::passes) have run.
+//! Turns a text into a [`Document`], after the [`passes`] that run on load have rewritten it.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ use super::source::code::{Code, Nesting};
 use super::text::title_of_file;
 use super::{
     DEPTH_MAX, Dialect, Document, FrontMatter, IdStyle, Included, Link, PageInputs, Piece, Problem, Source,
-    body, foreign, front_matter, prepare, structure,
+    body, foreign, front_matter, passes, prepare, structure,
 };
 use crate::Severity;
 use crate::base::catalog::Catalog;
@@ -64,10 +64,11 @@ pub(crate) fn parse_for_site(
         front_matter::tolerate(&text[..markdown_start], &mut problems);
     }
 
-    let (mut page, opening) = page_and_opening(path, text, markdown_start, &front_matter, options);
-    let lists_pages = page.lists_pages;
-    page.front_matter = Some(&front_matter);
-    let prepared = prepare::prepare(page, markdown_start, inputs, &opening);
+    let opening = opening(&front_matter, options.dialect);
+    let lists_pages = lists_pages(path, text, markdown_start, &front_matter, options.dialect);
+    let context =
+        prepare::Context { inputs, front_matter: Some(&front_matter), opening: &opening, lists_pages };
+    let prepared = passes::run_on_parse(Source::page(path, text, options.dialect), context);
 
     let mut head = text[markdown_start..].lines().take_while(|line| !line.starts_with(['#', '`', '~', '=']));
     let has_raw_title = head.any(|line| line.trim_start().starts_with("<h1"));
@@ -166,28 +167,33 @@ fn written_title(body: &mut body::Body, has_raw_title: bool) -> Option<String> {
         .or_else(|| body.title())
 }
 
-/// Returns the unprocessed page, and the Markdown that its front matter puts before its text.
-fn page_and_opening<'a>(
-    path: &SourcePath,
-    text: &'a str,
-    markdown_start: usize,
-    front_matter: &FrontMatter,
-    options: ParseOptions,
-) -> (prepare::Prepared<'a>, String) {
-    let is_mdx = Source::page(path, text, options.dialect).is_mdx();
+/// Returns the Markdown that a page's front matter puts before its text.
+fn opening(front_matter: &FrontMatter, dialect: Dialect) -> String {
+    let shown = front_matter.description.as_deref().filter(|_| dialect.syntax().shows_description);
+    shown.map_or_else(|| hero_markdown(front_matter, dialect), description::markdown)
+}
+
+fn hero_markdown(front_matter: &FrontMatter, dialect: Dialect) -> String {
     // Hugo themes use the same front matter keys as a hero section, but with different meanings.
-    let is_for_theme = options.dialect.syntax().theme_front_matter;
-    let opening =
-        if is_for_theme { String::new() } else { hero::markdown(&shown_keys(front_matter, options.dialect)) };
+    let is_for_theme = dialect.syntax().theme_front_matter;
+    if is_for_theme { String::new() } else { hero::markdown(&shown_keys(front_matter, dialect)) }
+}
+
+/// Whether a page ends with a list of the pages in its folder. Its Markdown begins at offset `start`.
+fn lists_pages(
+    path: &SourcePath,
+    text: &str,
+    start: usize,
+    front_matter: &FrontMatter,
+    dialect: Dialect,
+) -> bool {
+    if !path.is_index() {
+        return asks_for_cards(text);
+    }
+
     // An empty index page lists its folder's pages, because a Hugo section page often has only a title.
-    let is_empty = || opening.is_empty() && text[markdown_start..].trim().is_empty();
-    let lists_pages = match path.is_index() {
-        true => is_empty() || text.lines().any(foreign::requests_page_list),
-        false => asks_for_cards(text),
-    };
-    let shown = front_matter.description.as_deref().filter(|_| options.dialect.syntax().shows_description);
-    let opening = shown.map_or(opening, description::markdown);
-    (prepare::Prepared::of(text, is_mdx, lists_pages, options.dialect), opening)
+    let is_empty = text[start..].trim().is_empty() && hero_markdown(front_matter, dialect).is_empty();
+    is_empty || text.lines().any(foreign::requests_page_list)
 }
 
 /// Returns the keys from which a hero and cards may be built. Other generators ignore them except on a home page.

@@ -1,17 +1,40 @@
-//! The passes that rewrite each page and each included file, in order.
-//!
-//! They run when the file is loaded, so that nothing in hidden text is included, copied or published. The last rewrite,
-//! [`prepare`](super::prepare), needs the included files, so it runs when the page is parsed.
+//! The passes that rewrite each page and each included file before pulldown-cmark sees it. [`order`] lists them.
 
 use std::collections::BTreeMap;
 
 use super::concealment::shortcode_bodies;
+use super::prepare::{self, Prepared};
 use super::source::code::Nesting;
 use super::{BodyVisibility, ComponentTemplates, Concealment, PageValues, Source, Traced};
 use crate::Diagnostic;
 use crate::base::guard;
 
-/// The settings of the passes for one page and its includes.
+/// The passes, in the two stages of a build that run them.
+struct Order<'a> {
+    /// These run on each file when it is loaded, so that nothing in hidden text is included, copied or published. Their
+    /// result is the text by which a parsed page is cached.
+    on_load: [LoadPass<'a>; 3],
+    /// This runs when a page is parsed, because it needs the included files.
+    on_parse: fn(Source<'a>, prepare::Context<'a>) -> Prepared<'a>,
+}
+
+/// Rewrites a file, or returns `None` if it has nothing to change or report.
+type LoadPass<'a> = fn(Passes<'a>, Source<'_>) -> Option<Rewritten>;
+
+/// Lists the passes. Each receives the text that the previous one returned.
+fn order<'a>() -> Order<'a> {
+    Order {
+        on_load: [Passes::erase_shortcode_bodies, Passes::remove_hidden_text, Passes::expand_components],
+        on_parse: prepare::prepare,
+    }
+}
+
+/// Runs the last pass on a page that [`Passes::run_on_load`] has rewritten.
+pub(super) fn run_on_parse<'a>(source: Source<'a>, context: prepare::Context<'a>) -> Prepared<'a> {
+    (order().on_parse)(source, context)
+}
+
+/// The settings with which one page and its includes are rewritten when they are loaded.
 #[derive(Clone, Copy)]
 pub(crate) struct Passes<'a> {
     pub(crate) shortcode_bodies: &'a BTreeMap<String, BodyVisibility>,
@@ -20,7 +43,7 @@ pub(crate) struct Passes<'a> {
     pub(crate) components: Option<(&'a ComponentTemplates, &'a PageValues)>,
 }
 
-/// The result of one pass, or of all of them.
+/// The result of one pass that runs on load, or of all of them.
 #[derive(Default)]
 pub(crate) struct Rewritten {
     /// The author's text without its hidden parts, if it has any. Its paragraphs keep their line numbers.
@@ -39,12 +62,10 @@ impl Rewritten {
 }
 
 impl Passes<'_> {
-    /// Runs the passes on a file. If one panics, the whole text is treated as hidden.
-    pub(crate) fn run(self, source: Source<'_>) -> Rewritten {
-        let passes = [Self::erase_shortcode_bodies, Self::remove_hidden_text, Self::expand_components];
-
+    /// Rewrites a file that has just been read. If a pass panics, the whole text is treated as hidden.
+    pub(crate) fn run_on_load(self, source: Source<'_>) -> Rewritten {
         let mut result = Rewritten::default();
-        for pass in passes {
+        for pass in order().on_load {
             let source = Source { text: result.text().unwrap_or(source.text), ..source };
             let step = match guard::guarded(source.path.as_str(), || pass(self, source)) {
                 Ok(Some(step)) => step,

@@ -300,7 +300,7 @@ impl<'a> Scanner<'a> {
             inputs,
             boxes,
             substituted_bytes: self.prepared.substituted_bytes.clone(),
-            ..Prepared::of(text, is_mdx, false, dialect)
+            ..Prepared::of(text, is_mdx, dialect)
         };
         let scope = format!("{}{file}\n", self.includes.scope);
         let ancestors = [&self.includes.ancestors[..], &[identity]].concat();

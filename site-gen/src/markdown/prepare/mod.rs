@@ -38,7 +38,7 @@ use super::admonitions::ContainerKind;
 use super::copy::Inclusion;
 use super::source::code::Code;
 use super::source::map::SourceMap;
-use super::{Dialect, FrontMatter, PageInputs, Problem, html};
+use super::{Dialect, FrontMatter, PageInputs, Problem, Source, html};
 
 /// A page as CommonMark, with a map back to its source.
 #[derive(Debug, Clone, Default)]
@@ -136,9 +136,9 @@ pub(super) fn unmark(text: &mut CowStr<'static>, boxes: &[(Marker, String)]) {
 
 impl<'a> Prepared<'a> {
     /// Creates the initial state for a page that has not been prepared yet.
-    pub(super) fn of(source: &'a str, is_mdx: bool, lists_pages: bool, dialect: Dialect) -> Self {
+    fn of(source: &'a str, is_mdx: bool, dialect: Dialect) -> Self {
         let is_loose = !is_mdx && dialect.has_components;
-        Self { source, is_mdx: is_mdx || is_loose, is_loose, lists_pages, dialect, ..Self::default() }
+        Self { source, is_mdx: is_mdx || is_loose, is_loose, dialect, ..Self::default() }
     }
 
     /// Whether the page contains a closing shortcode with this name.
@@ -161,24 +161,34 @@ impl<'a> Prepared<'a> {
     }
 }
 
-/// Converts a page's Markdown, starting at byte `start`, to CommonMark. The text in `opening` is inserted at the
-/// beginning.
-pub(super) fn prepare<'a>(
-    page: Prepared<'a>,
-    start: usize,
-    inputs: &'a PageInputs,
-    opening: &str,
-) -> Prepared<'a> {
+/// What a page is prepared with, apart from its source.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Context<'a> {
+    pub(super) inputs: &'a PageInputs,
+    pub(super) front_matter: Option<&'a FrontMatter>,
+    /// The Markdown that the front matter puts before the text.
+    pub(super) opening: &'a str,
+    /// Whether the page ends with a list of the pages in its folder.
+    pub(super) lists_pages: bool,
+}
+
+/// Converts a page's Markdown to CommonMark.
+pub(super) fn prepare<'a>(source: Source<'a>, context: Context<'a>) -> Prepared<'a> {
+    let Context { inputs, front_matter, opening, lists_pages } = context;
+    let start = source.start();
+    let page = Prepared::of(source.text, source.is_mdx(), source.dialect);
+
     let scan = |pass| {
-        let includes = Includes::new(inputs, pass);
-        let text = String::with_capacity((page.source.len() - start) * 65 / 64);
-        let mut scanner = Scanner::new(Prepared { text, start, inputs, ..page.clone() }, includes);
+        let text = String::with_capacity((source.text.len() - start) * 65 / 64);
+        let page = Prepared { text, start, inputs, front_matter, lists_pages, ..page.clone() };
+        let mut scanner = Scanner::new(page, Includes::new(inputs, pass));
         if !opening.is_empty() {
             scanner.insert(opening);
         }
         scanner.read_all();
         scanner
     };
+
     let mut scanner = scan(Pass::Proportional);
     if scanner.includes.is_over_budget() && !scan(Pass::DryRun).includes.is_over_budget() {
         scanner = scan(Pass::Full);

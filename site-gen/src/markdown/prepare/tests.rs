@@ -1,7 +1,15 @@
+use std::sync::LazyLock;
+
 use super::*;
+use crate::base::path::SourcePath;
+
+fn page(text: &str) -> Source<'_> {
+    static PATH: LazyLock<SourcePath> = LazyLock::new(|| SourcePath::new("page.md"));
+    Source::page(&PATH, text, Dialect::default())
+}
 
 fn prepared(text: &str) -> String {
-    prepare(Prepared::of(text, false, false, Dialect::default()), 0, &PageInputs::default(), "").text
+    prepare(page(text), Context::default()).text
 }
 
 #[test]
@@ -40,8 +48,7 @@ fn well_formed_text_fences_comments_and_code_spans_are_unchanged() {
 
 /// Returns the prepared text with container markers shown as `[` and `]`.
 fn boxed(text: &str) -> String {
-    let inputs = PageInputs::default();
-    let prepared = prepare(Prepared::of(text, false, false, Dialect::default()), 0, &inputs, "");
+    let prepared = prepare(page(text), Context::default());
     let mut shown = prepared.text.clone();
     for (number, (meaning, _)) in prepared.boxes.iter().enumerate() {
         let bracket = if *meaning == Marker::End { "]" } else { "[" };
@@ -67,8 +74,8 @@ fn a_container_stays_in_its_list_item_and_is_literal_in_code() {
 #[test]
 fn components_allow_indentation_and_text_beside_their_tags() {
     let mdx = |text: &str| {
-        let inputs = PageInputs::default();
-        let mut text = prepare(Prepared::of(text, true, false, Dialect::default()), 0, &inputs, "").text;
+        let path = SourcePath::new("page.mdx");
+        let mut text = prepare(Source { path: &path, ..page(text) }, Context::default()).text;
         for number in 0..9 {
             text = text.replace(&format!("{MARK}{number}-->"), &number.to_string());
         }
@@ -88,7 +95,7 @@ fn components_allow_indentation_and_text_beside_their_tags() {
 fn an_included_file_is_code_in_a_fence_and_markdown_elsewhere() {
     let inputs = PageInputs::with_files(&[("a.md".to_owned(), "!!! tip\n    b\n".to_owned())].into());
     let text = "```\n--8<-- 'a.md'\n```\n- --8<-- 'a.md'\n\n--8<-- 'b.md'\n\\{{#include a.md}}\n";
-    let prepared = prepare(Prepared::of(text, false, false, Dialect::default()), 0, &inputs, "");
+    let prepared = prepare(page(text), Context { inputs: &inputs, ..Context::default() });
     assert_eq!(
         prepared.text,
         format!("```\n!!! tip\n    b\n```\n- {MARK}0-->\n  b\n  {MARK}1-->\n\n\\{{{{#include a.md}}}}\n")
@@ -98,8 +105,7 @@ fn an_included_file_is_code_in_a_fence_and_markdown_elsewhere() {
 
 #[test]
 fn an_unclosed_container_ends_with_the_page_and_is_reported() {
-    let inputs = PageInputs::default();
-    let prepared = prepare(Prepared::of("::: tip\na", false, false, Dialect::default()), 0, &inputs, "");
+    let prepared = prepare(page("::: tip\na"), Context::default());
     assert_eq!(prepared.boxes.len(), 2);
     assert_eq!(prepared.problems[0].rule, "unbalanced-tag");
 }
@@ -114,8 +120,7 @@ fn a_container_ends_after_an_unclosed_fence() {
 fn every_offset_leads_back_to_the_same_character() {
     let original =
         "---\nx: 1\n---\n<details><summary>A</summary>b\n</details>\n!!! tip\n    in **「it」**x\nend\n";
-    let inputs = PageInputs::default();
-    let prepared = prepare(Prepared::of(original, false, false, Dialect::default()), 13, &inputs, "");
+    let prepared = prepare(page(original), Context::default());
     let written = |offset: usize| prepared.map.parts_from(offset)[0].is_copied;
     for (offset, character) in prepared.text.char_indices().filter(|(offset, _)| written(*offset)) {
         let back = prepared.map.origin(offset);

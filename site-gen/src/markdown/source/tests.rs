@@ -6,8 +6,9 @@ use demos::sim::Rng;
 use pulldown_cmark::{Event, LinkType, Options, Parser, Tag};
 
 use super::code::{Code, Nesting};
-use crate::markdown::prepare::{Prepared, prepare};
-use crate::markdown::{Dialect, PageInputs, literal_chars};
+use crate::base::path::SourcePath;
+use crate::markdown::prepare::{Context, prepare};
+use crate::markdown::{Dialect, Source, literal_chars};
 
 /// A shortcode that `prepare` removes everywhere but in code.
 const PROBE: &str = "{{< ad >}}";
@@ -157,8 +158,8 @@ fn extensions_are_rewritten_exactly_outside_code() {
         let code = parsed_code(text);
         let in_code =
             text.match_indices(PROBE).filter(|(at, _)| code.iter().any(|it| it.contains(at))).count();
-        let inputs = PageInputs::default();
-        let prepared = prepare(Prepared::of(text, false, false, Dialect::default()), 0, &inputs, "");
+        let path = SourcePath::new("page.md");
+        let prepared = prepare(Source::page(&path, text, Dialect::default()), Context::default());
         prepared.text.matches(PROBE).count() == in_code
     });
 }

@@ -105,7 +105,7 @@ impl SiteComponents {
         }
 
         let results = parallel::map(&*pages, |(path, text)| {
-            self.passes(path, config).run(Source::page(path, text, config.project.dialect))
+            self.passes(path, config).run_on_load(Source::page(path, text, config.project.dialect))
         });
 
         let mut problems = Vec::new();

@@ -71,7 +71,7 @@ impl Sandbox<'_> {
                 let path = self.path_of(&file);
                 let is_template = templates.contains(written);
                 let source = Source::page(&path, &text, self.project.dialect);
-                let rewritten = passes.run(Source { included_by: Some(page), is_template, ..source });
+                let rewritten = passes.run_on_load(Source { included_by: Some(page), is_template, ..source });
                 let text = rewritten.text().map_or(text, str::to_owned);
                 self.report(rewritten.problems);
                 bytes += text.len();

@@ -114,7 +114,7 @@ impl SourceTree {
         let sections = self.pages.iter().filter(|(path, text)| is_section(path) && text.contains("cascade"));
         let declared = parallel::map(sections, |(path, text)| {
             let rewritten =
-                components.passes(path, config).run(Source::page(path, text, config.project.dialect));
+                components.passes(path, config).run_on_load(Source::page(path, text, config.project.dialect));
             let text = rewritten.text().unwrap_or(text);
             let mut document = guard::catch_panic(|| parse(path, text, ParseOptions::default()))?;
             Some((path.clone(), document.front_matter.extra.remove("cascade")?))
