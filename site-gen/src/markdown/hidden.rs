@@ -11,7 +11,7 @@ use super::html::{self, Token};
 use super::include::{LIST_DELIMITERS, active_directives, include, includes};
 use super::link_definition;
 use super::prepare::Prepared;
-use super::shortcode::{self, Shortcode};
+use super::shortcode::Shortcode;
 use super::source::code::{Code, Nesting};
 
 /// The condition under which a shortcode shows the text between its tags.
@@ -36,19 +36,15 @@ impl Prepared<'_> {
     pub(super) fn hides_body(&self, tag: &Shortcode<'_>) -> bool {
         (tag.name == "comment" || self.inputs.settings.hiding_shortcodes.contains(tag.name))
             && !tag.closes_itself()
-            && self.has_end(tag.name)
+            && self.closing_tags().has_shortcode(tag.name)
     }
 
     /// If `rest`, a suffix of the source, starts with a shortcode that hides its body, returns the length of that
     /// shortcode including the body.
     pub(super) fn hidden_length(&self, rest: &str) -> Option<usize> {
         let name = Shortcode::at(rest).filter(|tag| self.hides_body(tag))?.name;
-        // A body may be of any length. Caching the offset of the last closing tag avoids scanning the whole page for
-        // each unclosed shortcode.
-        let mut known = self.last_ends.borrow_mut();
-        let last =
-            (*known.entry(name.to_owned()).or_insert_with(|| shortcode::ends(self.source, name).last()))?;
-        let end = (self.source.len() - rest.len() < last).then(|| shortcode::ends(rest, name).next())??;
+        let start = self.source.len() - rest.len();
+        let end = self.closing_tags().shortcode_in(name, start..self.source.len())? - start;
         Some(end + Shortcode::at(&rest[end..]).map_or(0, |last| last.written.len()))
     }
 

@@ -41,9 +41,10 @@ use super::metadata::{self, Located, RawField};
 use super::prepare::{self, Prepared};
 use super::raw_html::RawHtml;
 use super::slug::Slugs;
+use super::source::closing_tags::ClosingTags;
 use super::{
-    Fence, Field, Heading, IdStyle, Link, PageInputs, ParseOptions, Piece, Problem, html, image_layout,
-    plain_text, shortcode,
+    Fence, Field, Heading, IdStyle, Link, PageInputs, ParseOptions, Piece, Problem, image_layout, plain_text,
+    shortcode,
 };
 
 /// The parsed content of a page's Markdown.
@@ -198,9 +199,9 @@ pub(super) struct Walker<'a> {
     quotes: Vec<Quote>,
     /// The heading levels of each table of contents in the text.
     outlines: Vec<RangeInclusive<u8>>,
-    /// The prepared text. The names of its end tags are collected in `end_tags` on first use.
+    /// The prepared text. Its closing tags are collected in `closing_tags` on first use.
     text: &'a str,
-    end_tags: OnceCell<HashSet<String>>,
+    closing_tags: OnceCell<ClosingTags>,
     /// The number of links that enclose the current event.
     links: usize,
     /// The labels of the footnotes seen so far, in lowercase.
@@ -230,7 +231,7 @@ impl<'a> Walker<'a> {
             quotes: Vec::new(),
             outlines: Vec::new(),
             text: &prepared.text,
-            end_tags: OnceCell::new(),
+            closing_tags: OnceCell::new(),
             links: 0,
             notes: HashSet::default(),
             prepared,
@@ -437,7 +438,7 @@ impl<'a> Walker<'a> {
     pub(super) fn has_end_tag(&self, name: &str) -> bool {
         // The titles of containers are not in the prepared text.
         let texts = self.boxes.iter().map(|(_, line)| line.as_str()).chain([self.text]);
-        self.end_tags.get_or_init(|| texts.flat_map(html::end_tag_names).collect()).contains(name)
+        self.closing_tags.get_or_init(|| ClosingTags::of(&Vec::from_iter(texts).join("\n"))).has_element(name)
     }
 
     pub(super) fn piece(&mut self, piece: Piece) {

@@ -6,6 +6,7 @@ use super::components::{Components, attribute};
 use super::conditions::Chain;
 use super::{Page, Reason, TemplateLanguage};
 use crate::markdown::html::{self, Token};
+use crate::markdown::source::closing_tags::ClosingTags;
 use crate::markdown::source::tags::{Kind, Tag};
 
 const DIRECTIVES: [&str; 5] = ["v-if", "v-else-if", "v-else", "v-show", "v-for"];
@@ -38,10 +39,12 @@ impl<'a> Page<'a> {
 
     /// Hides the elements that browsers don't display, such as `<div hidden>`.
     pub(super) fn hide_invisible_elements(&mut self) {
-        let (text, ended) = (self.text, html::end_tag_names(self.text));
+        let text = self.text;
+        let closing_tags = ClosingTags::of(text);
         let mut at = self.start;
         while let Some(Tag { kind, name, range, .. }) = self.next_tag(&mut at) {
-            let is_container = kind == Kind::Opening && CONTAINERS.contains(&name) && ended.contains(name);
+            let is_container =
+                kind == Kind::Opening && CONTAINERS.contains(&name) && closing_tags.has_element(name);
             // An empty element may be the target of a link.
             if is_container && !text[range.end..].starts_with("</") && self.is_invisible(&text[range.clone()])
             {
@@ -67,7 +70,8 @@ impl<'a> Page<'a> {
     /// Hides each element that is not known to be rendered, together with its content.
     pub(super) fn hide_elements(&mut self, project: &Components, has_template: &dyn Fn(&str) -> bool) {
         let text = self.text;
-        let (own, ended) = (project.in_page(text), html::end_tag_names(text));
+        let own = project.in_page(text);
+        let closing_tags = ClosingTags::of(text);
         // The end offset of each conditional element, with the state of its `v-if` chain.
         let mut chains: Vec<(usize, Chain)> = Vec::new();
         // The names of the enclosing components, outermost first.
@@ -81,8 +85,7 @@ impl<'a> Page<'a> {
 
             let Range { start, end: opened } = range;
             let tag = &text[range];
-            let lowercase = name.to_ascii_lowercase();
-            let has_body = kind == Kind::Opening && ended.contains(&lowercase);
+            let has_body = kind == Kind::Opening && closing_tags.has_element(name);
             let end = |page: &Self| if has_body { page.element_end(name, opened) } else { opened };
             let is_empty_pair = has_body
                 && Tag::at(text[opened..].trim_start(), 0)
@@ -90,7 +93,7 @@ impl<'a> Page<'a> {
             // Without a body, only the attributes could be hidden, and the site's template decides which to show.
             let is_replaced = || (is_empty_pair || !has_body) && has_template(name);
 
-            if has_body && lowercase == "script" {
+            if has_body && name.eq_ignore_ascii_case("script") {
                 at = self.after("</script", at);
             } else if (has_body || kind == Kind::SelfClosing)
                 && project.hides(&own, name, has_body)

@@ -12,6 +12,7 @@
 
 use crate::markdown::AlertKind;
 use crate::markdown::html::{self, Token};
+use crate::markdown::source::tags::{Kind, Tag};
 
 /// The kind of container that a line opens.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -82,10 +83,8 @@ pub(in crate::markdown) fn closes(line: &str, end: &End) -> bool {
             line.starts_with(fence) && line.trim_end().bytes().all(|byte| byte == fence.as_bytes()[0])
         }
         End::Named(name) => {
-            let tag = line.strip_prefix("</").and_then(|rest| rest.strip_suffix('>'));
-            let inside = tag.or_else(|| shortcode_inside(line)?.strip_prefix('/'));
-            let inside = inside.or_else(|| statement_inside(line)?.strip_prefix("end"));
-            inside.is_some_and(|inside| inside.trim() == name)
+            let tag = Tag::whole(line).filter(|tag| tag.kind == Kind::Closing).map(|tag| tag.name);
+            tag.or_else(|| Some(statement_inside(line)?.strip_prefix("end")?.trim())) == Some(name.as_str())
         }
     }
 }
@@ -274,17 +273,6 @@ fn component(line: &str) -> Option<Opening<'_>> {
     Some(Opening { kind, title, end: End::Named(name.to_owned()) })
 }
 
-/// The content of `{{< … >}}` or `{{% … %}}`, if that is the whole line.
-pub(in crate::markdown) fn shortcode_inside(line: &str) -> Option<&str> {
-    let inside = line.trim().strip_prefix("{{")?.strip_suffix("}}")?;
-    let inside = inside
-        .strip_prefix('<')
-        .and_then(|inside| inside.strip_suffix('>'))
-        .or_else(|| inside.strip_prefix('%')?.strip_suffix('%'))?;
-    // Don't mistake two shortcodes on a line for one.
-    (!inside.contains("}}")).then(|| inside.trim())
-}
-
 /// The content of `{{# … }}` or `{% … %}`, if that is the whole line.
 fn statement_inside(line: &str) -> Option<&str> {
     let inside = |start: &str, end: &str| line.trim().strip_prefix(start)?.strip_suffix(end);
@@ -293,13 +281,16 @@ fn statement_inside(line: &str) -> Option<&str> {
 }
 
 fn shortcode(line: &str) -> Option<Opening<'_>> {
-    let inside =
-        shortcode_inside(line).or_else(|| statement_inside(line).filter(|inside| *inside != "raw"))?;
-    let name = inside.split_whitespace().next()?;
-    if name.starts_with('/') || inside.ends_with('/') {
-        return None;
-    }
-    let words = arguments(&inside[name.len()..]);
+    let (name, rest) = match Tag::whole(line) {
+        Some(tag) => (tag.kind == Kind::Opening).then_some((tag.name, tag.arguments))?,
+        None => {
+            let inside =
+                statement_inside(line).filter(|inside| *inside != "raw" && !inside.ends_with('/'))?;
+            inside.split_at(inside.find(char::is_whitespace).unwrap_or(inside.len()))
+        }
+    };
+
+    let words = arguments(rest);
     let argument = |keys: &[&str]| words.iter().find(|(key, _)| keys.contains(key)).map(|(_, value)| *value);
     let bare: Vec<&str> = words.iter().filter(|(key, _)| key.is_empty()).map(|(_, value)| *value).collect();
     let mut title = argument(&["title", "name", "header", "summary"]);

@@ -5,12 +5,13 @@ use std::ops::Range;
 
 use foldhash::HashSet;
 
-use super::program::{MAX_TAG_BYTES, braces, component, quoted};
+use super::program::{MAX_TAG_BYTES, braces, quoted};
 use super::{BADGE, Found, icon, is_decorative, literal};
 use crate::base::images::named_in;
 use crate::markdown::components::definition_hint;
 use crate::markdown::html::{self, Tag, Token};
 use crate::markdown::include::fenced;
+use crate::markdown::source::tags;
 use crate::markdown::{DEPTH_MAX, Problem, admonitions, attributes};
 
 /// Formats a component's code as a code block if `before`, the preceding text on its line, is only whitespace.
@@ -66,7 +67,7 @@ impl<'a> Found<'a> {
             self.change(start..end, String::new());
             return Some(end);
         }
-        let end = start + component(rest)?;
+        let end = tags::Tag::at(self.text, start)?.range.end;
         let tag = &self.text[start..end];
         if let Some((length, label, code)) = self.code(tag, &self.text[end..]) {
             let shown = code_as_markdown(&self.text[..start], &label, code);
@@ -95,7 +96,7 @@ impl<'a> Found<'a> {
             }
             // A generic type such as `List<String>` is not a component.
             Some((Token::Open(tag), _))
-                if !has_props && tag.is_bare() && !self.page.has_end_tag(&tag.name) =>
+                if !has_props && tag.is_bare() && !self.page.closing_tags().has_element(&tag.name) =>
             {
                 return None;
             }

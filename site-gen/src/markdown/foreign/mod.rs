@@ -11,8 +11,7 @@ pub(super) mod values;
 use std::ops::Range;
 
 pub(super) use self::components::{unknown_component, words};
-use self::program::MAX_TAG_BYTES;
-pub(super) use self::program::{braces, component, program};
+pub(super) use self::program::{EXPRESSION_MAX, MAX_TAG_BYTES, braces, program};
 use super::Problem;
 use super::html::{self, Token};
 use super::include::{directive, fenced, import};
@@ -77,6 +76,11 @@ struct Found<'a> {
 }
 
 impl Found<'_> {
+    /// The offset of the line in the page's source.
+    fn offset(&self) -> usize {
+        self.page.source.len() - self.text.len()
+    }
+
     fn line(&mut self, line: &str, is_mdx: bool) {
         let content = line.trim();
         if CONTENTS.iter().any(|contents| content.eq_ignore_ascii_case(contents)) {
@@ -86,8 +90,8 @@ impl Found<'_> {
             return self.change(0..line.trim_end().len(), String::new());
         }
         // Remove the column separator of Hugo themes and mdBook's page title directive.
-        let is_separator =
-            content == "<--->" && (self.page.dialect.tool.is_some() || self.page.has_end("columns"));
+        let is_separator = content == "<--->"
+            && (self.page.dialect.tool.is_some() || self.page.closing_tags().has_shortcode("columns"));
         if is_separator || directive(content).is_some_and(|rest| rest.starts_with("title ")) {
             return self.change(0..line.trim_end().len(), String::new());
         }
@@ -199,8 +203,7 @@ impl Found<'_> {
         let Prepared { source, start, is_mdx, dialect, .. } = *self.page;
         let nesting = Nesting::of(is_mdx, dialect.tool.is_some());
         let code = self.page.code.get_or_init(|| Code::in_dialect(source, start, nesting, dialect));
-        let offset = source.len() - self.text.len();
-        code.in_line(source, offset..offset + line.len())
+        code.in_line(source, self.offset()..self.offset() + line.len())
     }
 
     /// Handles the syntax that starts at a `{`, `<`, `$` or backslash. Returns its end offset if it was recognized.
@@ -305,7 +308,10 @@ impl Found<'_> {
     /// Reports an unsupported shortcode and returns the text to show in its place. A shortcode that only lays out its
     /// content gets no more than advice.
     fn unknown_shortcode(&mut self, range: Range<usize>, shortcode: &Shortcode<'_>) -> String {
-        let holds_text = self.page.has_end(shortcode.name) && shortcode.holds(&self.text[range.end..]);
+        let body = self.page.shortcode_body(shortcode.name, self.offset() + range.end);
+        let holds_text = self.page.closing_tags().has_shortcode(shortcode.name)
+            && !shortcode.written.ends_with("/>}}")
+            && body.is_none_or(|body| !body.trim().is_empty());
         if holds_text && shortcode.is_layout() {
             let problem = approximation_note(shortcode, "only its text is shown", range);
             self.problems.push(if shortcode.may_add_content() {
@@ -341,7 +347,7 @@ impl Found<'_> {
         let words = shortcode.subject().filter(|_| is_hole).map_or(words, literal);
         // The URL of a link definition may be on the next line.
         let is_below_name = matches!(self.text[..range.start].trim_start(), "" | "<")
-            && self.page.source[..self.page.source.len() - self.text.len()].trim_end().ends_with("]:");
+            && self.page.source[..self.offset()].trim_end().ends_with("]:");
         if is_below_name || is_in_url(&self.text[..range.start]) { GAP.to_string() } else { words }
     }
 
@@ -410,13 +416,6 @@ fn is_in_url(line: &str) -> bool {
         || is_open("href=\"", '"')
         || is_open("src=\"", '"')
         || defined.is_some_and(|(_, url)| !url.trim_start().contains(char::is_whitespace))
-}
-
-/// Returns the length in bytes of the `{% raw %}` or `{% endraw %}` at the start of `text`.
-pub(super) fn raw_tag_length(text: &str) -> Option<usize> {
-    let inside = text.strip_prefix("{%")?.trim_start_matches(['-', ' ']);
-    let behind = inside.strip_prefix("end").unwrap_or(inside).strip_prefix("raw")?;
-    Some(text.len() - behind.trim_start_matches(['-', ' ']).strip_prefix("%}")?.len())
 }
 
 /// Returns the note for an attribute list without an ID in a native site, where it may have been meant as text.

@@ -3,9 +3,9 @@
 use crate::markdown::DEPTH_MAX;
 
 /// The maximum length of an expression, in bytes. Beyond this, the brace is assumed to be unmatched.
-const EXPRESSION_MAX: usize = 32_768;
+pub(in crate::markdown) const EXPRESSION_MAX: usize = 32_768;
 /// The maximum length of a tag, in bytes, excluding its expressions.
-pub(super) const MAX_TAG_BYTES: usize = 4_096;
+pub(in crate::markdown) const MAX_TAG_BYTES: usize = 4_096;
 
 /// Returns the string literal at the start of `program`, unless it contains an interpolation.
 pub(super) fn quoted(program: &str) -> Option<&str> {
@@ -60,28 +60,6 @@ pub(in crate::markdown) fn braces(text: &str) -> Option<usize> {
             b'}' if depth == 1 => return Some(at + 1),
             b'}' => depth -= 1,
             _ => {}
-        }
-    }
-    None
-}
-
-/// Returns the length in bytes of the tag at the start of `text`. Its attributes may contain expressions.
-pub(in crate::markdown) fn component(text: &str) -> Option<usize> {
-    if !text[1..].starts_with(|first: char| first.is_ascii_alphabetic()) {
-        return None;
-    }
-    let (mut at, mut expressions) = (1, 0);
-    while at < text.len().min(MAX_TAG_BYTES + expressions.min(EXPRESSION_MAX)) {
-        match text.as_bytes()[at] {
-            b'>' => return Some(at + 1),
-            b'<' => return None,
-            b'{' => {
-                let length = braces(&text[at..])?;
-                at += length;
-                expressions += length;
-            }
-            quote @ (b'"' | b'\'') => at += text[at + 1..].find(char::from(quote))? + 2,
-            _ => at += 1,
         }
     }
     None

@@ -6,7 +6,7 @@ use crate::markdown::components::LAYOUT_TERMS;
 
 /// The maximum length of a shortcode, and the maximum distance to its closing tag, in bytes. The limit bounds the
 /// search time on a page with thousands of unclosed shortcodes.
-const MAX_SHORTCODE_BYTES: usize = 8_192;
+pub(in crate::markdown) const MAX_SHORTCODE_BYTES: usize = 8_192;
 
 /// The keys of arguments that affect only appearance and contain no readable text.
 const LAYOUT: [&str; 13] = [
@@ -138,12 +138,6 @@ impl<'a> Shortcode<'a> {
         })?;
         let language = &language[..language.floor_char_boundary(LANGUAGE_MAX)];
         Some(language.split_whitespace().next().unwrap_or_default().to_lowercase())
-    }
-
-    /// Whether the shortcode encloses some of the following text, assuming that it is closed.
-    pub(in crate::markdown) fn holds(&self, following: &str) -> bool {
-        !self.written.ends_with("/>}}")
-            && end(following, self.name).is_none_or(|end| !following[..end].trim().is_empty())
     }
 
     /// Whether all arguments, if any, affect only appearance.
@@ -286,20 +280,6 @@ impl<'a> Shortcode<'a> {
             None => title,
         }
     }
-}
-
-/// Returns the offset of the first closing shortcode with this name.
-pub(in crate::markdown) fn end(text: &str, name: &str) -> Option<usize> {
-    ends(&text[..text.floor_char_boundary(MAX_SHORTCODE_BYTES)], name).next()
-}
-
-/// Returns the offsets of all closing shortcodes with this name, at any distance.
-pub(in crate::markdown) fn ends(text: &str, name: &str) -> impl Iterator<Item = usize> {
-    text.match_indices('/').filter_map(move |(at, _)| {
-        let behind = text[at + 1..].trim_start_matches(' ').strip_prefix(name)?;
-        let before = text[..at].trim_end().strip_suffix(['<', '%'])?.strip_suffix("{{")?;
-        behind.starts_with([' ', '>', '%']).then_some(before.len())
-    })
 }
 
 /// Converts `{{</* x */>}}` to `{{< x >}}`. Authors use this escape to show a shortcode without calling it.

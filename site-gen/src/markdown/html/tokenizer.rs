@@ -6,7 +6,6 @@
 
 use std::ops::Range;
 
-use foldhash::HashSet;
 use html5gum::emitters::callback::{CallbackEmitter, CallbackEvent};
 use html5gum::{Span, Tokenizer};
 
@@ -189,13 +188,4 @@ pub(crate) fn unescaped(value: &str) -> String {
         _ => None,
     });
     decoded.unwrap_or_default()
-}
-
-/// The lowercase names of the end tags in a text.
-pub(in crate::markdown) fn end_tag_names(text: &str) -> HashSet<String> {
-    let names = text
-        .split("</")
-        .skip(1)
-        .filter_map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && !"-_".contains(c)).next());
-    names.map(str::to_ascii_lowercase).collect()
 }

@@ -6,7 +6,8 @@ use crate::markdown::admonitions::{ContainerKind, End};
 use crate::markdown::html::{self, Token};
 use crate::markdown::shortcode::Shortcode;
 use crate::markdown::source::lines::continued;
-use crate::markdown::{DEPTH_MAX, Problem, foreign};
+use crate::markdown::source::tags::{Form, Kind, Tag, is_html};
+use crate::markdown::{DEPTH_MAX, Problem};
 
 const GRIDS: [&str; 5] = ["CardGrid", "cards", "cardpane", "hextra/feature-grid", SECTION];
 
@@ -19,7 +20,7 @@ const KEYS: [&[&str]; 4] =
     [&["title", "header"], &["href", "link", "url"], &["description", "subtitle"], &["image", "img"]];
 
 /// The opening tag of a card or a grid.
-struct Tag<'a> {
+struct CardTag<'a> {
     name: &'a str,
     length: usize,
     has_body: bool,
@@ -67,33 +68,30 @@ impl<'a> Scanner<'a> {
     }
 
     /// Parses the tag at the start of `text`, if it opens a card or a grid and all its arguments are literal.
-    fn card_tag(&self, text: &'a str) -> Option<Tag<'a>> {
-        let is_known = |name: &&str| GRIDS.contains(name) || CARDS.contains(name);
+    fn card_tag(&self, text: &'a str) -> Option<CardTag<'a>> {
+        let Tag { form, kind, name, range, .. } = Tag::at(text, 0)?;
+        if kind == Kind::Closing || !GRIDS.contains(&name) && !CARDS.contains(&name) {
+            return None;
+        }
+
+        let (written, behind) = text.split_at(range.end);
         let one_line = |value: &str| Vec::from_iter(value.split_whitespace()).join(" ");
-        if let Some(shortcode) = Shortcode::at(text) {
-            let name = Some(shortcode.name)
-                .filter(is_known)
-                .filter(|_| shortcode.argument(&["code", ""]).is_none())?;
-            let next = Shortcode::at(text[shortcode.written.len()..].trim_start());
+        if form == Form::Shortcode {
+            let shortcode = Shortcode::at(written).filter(|it| it.argument(&["code", ""]).is_none())?;
+            let next = Shortcode::at(behind.trim_start());
             if name == SECTION && !next.is_some_and(|next| CARDS.contains(&next.name)) {
                 return None;
             }
-            let has_body = !shortcode.closes_itself() && self.prepared.has_end(name);
+            let has_body = kind == Kind::Opening && self.prepared.closing_tags().has_shortcode(name);
             let values = KEYS.map(|keys| shortcode.argument(keys).map(one_line));
-            return Some(Tag { name, length: shortcode.written.len(), has_body, values });
+            return Some(CardTag { name, length: written.len(), has_body, values });
         }
-        let name =
-            text.strip_prefix('<')?.split(|c: char| !c.is_ascii_alphanumeric()).next().filter(is_known)?;
-        let written = &text[..foreign::component(text).filter(|_| name.starts_with(char::is_uppercase))?];
+
         let tokens = html::tokens(written);
         let [(Token::Open(tag), _)] = tokens.as_slice() else { return None };
         let values = KEYS.map(|keys| keys.iter().find_map(|key| tag.attribute(key)).map(one_line));
-        let has_body = !written.ends_with("/>");
-        (!written.contains('{') && (has_body || values[0].is_some())).then_some(Tag {
-            name,
-            length: written.len(),
-            has_body,
-            values,
-        })
+        let has_body = kind == Kind::Opening;
+        let is_card = !is_html(name) && !written.contains('{') && (has_body || values[0].is_some());
+        is_card.then_some(CardTag { name, length: written.len(), has_body, values })
     }
 }

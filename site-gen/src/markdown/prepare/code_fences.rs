@@ -3,10 +3,11 @@
 use std::ops::Range;
 
 use super::scanner::{Scanner, State};
+use crate::markdown::Problem;
 use crate::markdown::fences::info::Info;
 use crate::markdown::source::blocks::{Delimiter, Role};
 use crate::markdown::source::lines::{INDENTATION, blank, column, continued};
-use crate::markdown::{Problem, foreign};
+use crate::markdown::source::tags::Statement;
 
 /// The scanner's state for the current or most recently opened code fence.
 #[derive(Default)]
@@ -109,7 +110,8 @@ impl Scanner<'_> {
             self.at = end;
             return;
         }
-        if self.prepared.dialect.has_macros && foreign::raw_tag_length(content) == Some(content.len()) {
+        if self.prepared.dialect.has_macros && Statement::whole(content).is_some_and(|tag| tag.is_raw_edge())
+        {
             self.at = end;
             return;
         }

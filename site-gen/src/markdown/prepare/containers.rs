@@ -73,7 +73,10 @@ impl<'a> Scanner<'a> {
         let shortcode = Shortcode::at(content);
         // A shortcode with no closing tag on the page is not a container. A theme may define one with the same name
         // that has no content.
-        if shortcode.as_ref().is_some_and(|shortcode| !self.prepared.has_end(shortcode.name)) {
+        if shortcode
+            .as_ref()
+            .is_some_and(|shortcode| !self.prepared.closing_tags().has_shortcode(shortcode.name))
+        {
             return false;
         }
         let place = self.at + prefix.len()..self.at + prefix.len() + content.len();

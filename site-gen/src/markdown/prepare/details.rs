@@ -1,11 +1,11 @@
 //! Inserts blank lines so that the content of `<details>` is parsed as Markdown.
 
 use std::cell::LazyCell;
-use std::ops::Range;
 
 use super::scanner::Scanner;
 use crate::markdown::source::code::Code;
 use crate::markdown::source::lines::{blank, continued};
+use crate::markdown::source::tags::{Kind, Tag};
 
 /// The `<details>` elements around the current line.
 #[derive(Default)]
@@ -22,26 +22,26 @@ impl Scanner<'_> {
         let start = self.at;
         let line = &self.prepared.source[start..end];
         let mut at = 0;
-        for (tag, range) in tags(line) {
+        for Tag { kind, name, range, .. } in tags(line) {
+            let opens = kind != Kind::Closing;
+            let closes = !opens && name == "details";
             let gap_before =
                 line[at..range.start].trim_start_matches(|c: char| c == '>' || c.is_whitespace());
             let is_first = at == 0 && range.start <= prefix.len();
-            if tag == Tag::DetailsEnd && is_first && !self.layout.last_was_blank {
+            if closes && is_first && !self.layout.last_was_blank {
                 self.insert(&blank(prefix));
             }
             self.copy(start + range.start);
-            if tag == Tag::DetailsEnd && !is_first && !gap_before.is_empty() {
+            if closes && !is_first && !gap_before.is_empty() {
                 self.insert(&format!("\n{}{}", blank(prefix), continued(prefix)));
             }
             self.copy(start + range.end);
             at = range.end;
-            match tag {
-                Tag::Details => self.details.depth += 1,
-                Tag::DetailsEnd => self.details.depth = self.details.depth.saturating_sub(1),
-                Tag::SummaryEnd => {}
-            }
+            self.details.depth =
+                (self.details.depth + usize::from(opens)).saturating_sub(usize::from(closes));
+
             let following = line[at..].trim();
-            let runs_on = tag == Tag::Details && following.starts_with("<summary");
+            let runs_on = opens && following.starts_with("<summary");
             if !following.is_empty() && !runs_on && !following.starts_with("</details") {
                 self.insert(&format!("\n{}{}", blank(prefix), continued(prefix)));
             }
@@ -51,31 +51,15 @@ impl Scanner<'_> {
     }
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Tag {
-    Details,
-    DetailsEnd,
-    SummaryEnd,
-}
-
 /// Returns the `<details>`, `</details>` and `</summary>` tags in a line, ignoring those in code spans.
-fn tags(line: &str) -> Vec<(Tag, Range<usize>)> {
+fn tags(line: &str) -> Vec<Tag<'_>> {
     let code = LazyCell::new(|| Code::spans(line));
-    let mut found = Vec::new();
-    let mut at = 0;
-    while let Some(next) = line[at..].find('<').map(|next| at + next) {
-        let rest = &line[next..];
-        let tag =
-            [("<details", Tag::Details), ("</details", Tag::DetailsEnd), ("</summary", Tag::SummaryEnd)]
-                .into_iter()
-                .find(|(name, _)| rest.starts_with(name) && rest[name.len()..].starts_with(['>', ' ', '\t']));
-        match (tag, rest.find('>')) {
-            (Some((_, tag)), Some(end)) if !code.contains(next) => {
-                at = next + end + 1;
-                found.push((tag, next..at));
-            }
-            _ => at = next + 1,
-        }
-    }
+    let tags = line.match_indices('<').filter_map(|(at, _)| Tag::at(line, at));
+    let wanted =
+        tags.filter(|tag| matches!((tag.name, tag.kind), ("details", _) | ("summary", Kind::Closing)));
+
+    let mut found = Vec::from_iter(wanted.filter(|tag| !code.contains(tag.range.start)));
+    // A tag in the value of an attribute is text.
+    found.dedup_by(|tag, previous| tag.range.start < previous.range.end);
     found
 }

@@ -2,7 +2,6 @@
 
 use super::scanner::{Scanner, State};
 use crate::markdown::admonitions::{self, End};
-use crate::markdown::shortcode;
 use crate::markdown::source::blocks::Role;
 use crate::markdown::source::lines::{INDENTATION, column, continued, is_definition, is_footnote};
 
@@ -96,17 +95,14 @@ impl Scanner<'_> {
         if !is_in_item || prefix.is_empty() || prefix.contains('>') {
             return false;
         }
-        let (closing_tag, mut is_left) = (format!("</{name}>"), false);
-        let shares_line = !self.prepared.source[..start].ends_with('\n');
-        for (number, line) in self.prepared.source[start..].lines().enumerate() {
-            let is_whole = number > 0 || !shares_line;
-            is_left |=
-                is_whole && !line.trim().is_empty() && column(line) < self.indentation() + prefix.len();
-            if shortcode::end(line, name).is_some() || line.contains(&closing_tag) {
-                return is_left;
-            }
-        }
-        false
+
+        let source = self.prepared.source;
+        let Some(tag) = self.prepared.closing_tags().first_in(source, name, start..source.len()) else {
+            return false;
+        };
+        let shares_line = !source[..start].ends_with('\n');
+        let mut lines = source[start..tag.range.end].lines().skip(usize::from(shares_line));
+        lines.any(|line| !line.trim().is_empty() && column(line) < self.indentation() + prefix.len())
     }
 
     /// Ends the list inside a padded container if `line` closes that container. The tag's indentation belongs to the outer

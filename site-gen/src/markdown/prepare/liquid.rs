@@ -2,8 +2,8 @@
 
 use super::scanner::Scanner;
 use crate::markdown::admonitions::{ContainerKind, End, Opening, as_title, style_of_name};
-use crate::markdown::foreign::raw_tag_length;
 use crate::markdown::source::lines::column;
+use crate::markdown::source::tags::Statement;
 use crate::markdown::{AlertKind, DEPTH_MAX};
 
 /// The maximum length of the code in a `highlight` block, in bytes. It bounds the search for the end tag.
@@ -21,22 +21,25 @@ impl Scanner<'_> {
             self.at = end + next.len();
             return true;
         }
-        let Some(("highlight", language)) = tag(content).filter(|_| prefix.len() < DEPTH_MAX) else {
-            return false;
-        };
+
+        let first =
+            Statement::whole(content).filter(|tag| tag.name == "highlight" && prefix.len() < DEPTH_MAX);
+        let Some(first) = first else { return false };
         let mut length = 0;
         let last = rest[..rest.floor_char_boundary(CODE_MAX)].split_inclusive('\n').find(|line| {
             length += line.len();
-            tag(line).is_some_and(|(name, _)| name.ends_with("highlight"))
+            Statement::whole(line).is_some_and(|tag| tag.name.ends_with("highlight"))
         });
         let Some(last) = last.filter(|line| line.contains("endhighlight") && !self.prepared.is_raw(line))
         else {
             return false;
         };
+
         let lines = rest[..length - last.len()]
             .lines()
-            .filter(|it| raw_tag_length(it.trim()) != Some(it.trim().len()));
+            .filter(|line| !Statement::whole(line).is_some_and(|tag| tag.is_raw_edge()));
         let code = Vec::from_iter(lines).join("\n").replace("{% raw %}", "").replace("{% endraw %}", "");
+        let language = first.arguments.split_whitespace().next().unwrap_or_default();
         self.insert_code(prefix, language, &code, column(last));
         self.at = end + length;
         true
@@ -53,12 +56,4 @@ impl Scanner<'_> {
         let title = if name == class && name != "highlight" { as_title(name) } else { String::new() };
         Some(Opening { kind: ContainerKind::Alert(style, title), title: "", end: End::BlankLine })
     }
-}
-
-/// Returns the name and the first argument of a line that is one Liquid tag.
-fn tag(line: &str) -> Option<(&str, &str)> {
-    let inside =
-        line.trim().strip_prefix("{%")?.strip_suffix("%}").filter(|inside| !inside.contains("%}"))?;
-    let mut words = inside.trim_matches('-').split_whitespace();
-    Some((words.next()?, words.next().unwrap_or_default()))
 }

@@ -24,11 +24,10 @@ mod tabs;
 #[cfg(test)]
 mod tests;
 
-use std::cell::{Cell, OnceCell, RefCell};
+use std::cell::{Cell, OnceCell};
 use std::collections::BTreeMap;
 use std::ops::{Range, RangeInclusive};
 
-use foldhash::HashSet;
 use pulldown_cmark::CowStr;
 
 use self::includes::{Includes, Pass};
@@ -36,9 +35,11 @@ pub(super) use self::mdx::imports;
 use self::scanner::Scanner;
 use super::admonitions::ContainerKind;
 use super::copy::Inclusion;
+use super::shortcode::MAX_SHORTCODE_BYTES;
+use super::source::closing_tags::ClosingTags;
 use super::source::code::Code;
 use super::source::map::SourceMap;
-use super::{Dialect, FrontMatter, PageInputs, Problem, Source, html};
+use super::{Dialect, FrontMatter, PageInputs, Problem, Source};
 
 /// A page as CommonMark, with a map back to its source.
 #[derive(Debug, Clone, Default)]
@@ -68,14 +69,10 @@ pub(super) struct Prepared<'a> {
     /// The front matter, whose values the text may refer to.
     pub(super) front_matter: Option<&'a FrontMatter>,
     pub(super) inputs: &'a PageInputs,
-    /// The names of the shortcodes that have a closing tag, computed on first use.
-    pub(super) ended: OnceCell<HashSet<String>>,
-    /// The names of the end tags in the source, computed on first use.
-    pub(super) end_tags: OnceCell<HashSet<String>>,
+    /// The closing tags in the source, computed on first use.
+    closing_tags: OnceCell<ClosingTags>,
     /// The total size of the values substituted so far, in bytes.
     pub(super) substituted_bytes: Cell<usize>,
-    /// The offset of the last closing tag of each shortcode that hides its body, computed on first use.
-    pub(super) last_ends: RefCell<BTreeMap<String, Option<usize>>>,
     /// The parts of the source that may hold hidden text, each with the text that is shown in its place.
     pub(super) hidden: Vec<(Range<usize>, String)>,
     /// The include directives that were expanded, in order.
@@ -141,23 +138,15 @@ impl<'a> Prepared<'a> {
         Self { source, is_mdx: is_mdx || is_loose, is_loose, dialect, ..Self::default() }
     }
 
-    /// Whether the page contains a closing shortcode with this name.
-    pub(super) fn has_end(&self, name: &str) -> bool {
-        let source = self.source;
-        let ended = self.ended.get_or_init(|| {
-            let starts = source.match_indices("{{").map(|(at, _)| &source[at + 2..]);
-            let ends =
-                starts.filter_map(|rest| rest.strip_prefix(['<', '%'])?.trim_start().strip_prefix('/'));
-            ends.filter_map(|rest| rest.trim_start().split([' ', '>', '%', '{']).next())
-                .map(str::to_owned)
-                .collect()
-        });
-        ended.contains(name)
+    pub(super) fn closing_tags(&self) -> &ClosingTags {
+        self.closing_tags.get_or_init(|| ClosingTags::of(self.source))
     }
 
-    /// Whether the source has an end tag with this lowercase name.
-    pub(super) fn has_end_tag(&self, name: &str) -> bool {
-        self.end_tags.get_or_init(|| html::end_tag_names(self.source)).contains(name)
+    /// Returns the source from offset `start` to the closing shortcode with this name, if that is near enough to belong to
+    /// the same call.
+    pub(super) fn shortcode_body(&self, name: &str, start: usize) -> Option<&'a str> {
+        let end = self.closing_tags().shortcode_in(name, start..start + MAX_SHORTCODE_BYTES)?;
+        Some(&self.source[start..end])
     }
 }
 

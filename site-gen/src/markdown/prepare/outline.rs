@@ -2,7 +2,8 @@
 
 use super::Marker;
 use super::scanner::Scanner;
-use crate::markdown::{Problem, attributes, foreign};
+use crate::markdown::source::tags::Tag;
+use crate::markdown::{Problem, attributes};
 
 /// The lines with which other generators request a table of contents.
 const REQUESTS: [&str; 3] = ["[toc]", "[[toc]]", "[[_toc_]]"];
@@ -17,7 +18,8 @@ impl Scanner<'_> {
         }
         let start = self.at + prefix.len();
         let rest = &self.prepared.source[start..];
-        let Some(length) = content.starts_with("<TOCInline").then(|| foreign::component(rest)).flatten()
+        let Some(length) =
+            content.starts_with("<TOCInline").then(|| Some(Tag::at(rest, 0)?.range.end)).flatten()
         else {
             return false;
         };

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::Prepared;
-use crate::markdown::foreign::raw_tag_length;
+use crate::markdown::source::tags::Statement;
 
 impl Prepared<'_> {
     /// Whether `part`, a slice of the source, starts between `{% raw %}` and `{% endraw %}`. Any other text counts as raw
@@ -17,15 +17,18 @@ impl Prepared<'_> {
 
     /// Returns the length of the tag at the start of `rest`, a suffix of the source, if it starts or ends a raw block.
     pub(in crate::markdown) fn raw_edge_length(&self, rest: &str) -> Option<usize> {
-        let is_edge = |_: &usize| self.raw_edges().binary_search(&(self.source.len() - rest.len())).is_ok();
-        raw_tag_length(rest).filter(is_edge)
+        let tag = Statement::at(rest)?;
+        self.raw_edges().binary_search(&(self.source.len() - rest.len())).is_ok().then_some(tag.length)
     }
 
     fn raw_edges(&self) -> &[usize] {
         self.raw_edges.get_or_init(|| {
             let starts = self.source.match_indices("{%").map(|(start, _)| start);
-            let tags = starts.filter_map(|start| Some(start..start + raw_tag_length(&self.source[start..])?));
-            let tags = Vec::from_iter(tags);
+            let tags = Vec::from_iter(starts.filter_map(|start| {
+                let tag = Statement::at(&self.source[start..]).filter(Statement::is_raw_edge)?;
+                Some(start..start + tag.length)
+            }));
+
             if self.dialect.tool.is_some() || self.dialect.has_macros {
                 return tags.iter().map(|tag| tag.start).collect();
             }

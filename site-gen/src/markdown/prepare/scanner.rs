@@ -9,10 +9,11 @@ use super::includes::Includes;
 use super::layout::Layout;
 use super::{Prepared, mdx};
 use crate::markdown::admonitions::{self, End};
-use crate::markdown::shortcode::{self, Shortcode};
+use crate::markdown::shortcode::Shortcode;
 use crate::markdown::source::blocks::{Blocks, Delimiter, Role};
 use crate::markdown::source::lines::{blank, column, outdented, prefix_length};
 use crate::markdown::source::map::Part;
+use crate::markdown::source::tags::{Form, Tag};
 use crate::markdown::{Problem, emphasis, foreign};
 
 /// The kind of block that the scanner is in.
@@ -87,27 +88,22 @@ impl<'a> Scanner<'a> {
         if self.state != State::Markdown || self.is_indented(line) {
             return end;
         }
+
         let start = end - line.trim_start().len();
-        let length = match line.trim_start().starts_with('<') {
-            true => foreign::component(&source[start..]),
-            false => Shortcode::at(&source[start..]).map(|shortcode| shortcode.written.len()),
-        };
-        if let Some(length) = length.filter(|_| start < end)
-            && admonitions::opening(&source[start..start + length]).is_some()
+        let tag = Tag::at(&source[start..], 0).filter(|tag| start < end && tag.form != Form::Container);
+        if let Some(behind) = tag.map(|tag| start + tag.range.end)
+            && admonitions::opening(&source[start..behind]).is_some()
         {
-            let behind = start + length;
             let end = line_end(behind);
             return if source[behind..end].trim().is_empty() { end } else { behind };
         }
+
         let Some(End::Named(name)) = self.containers.open.last().map(|open| &open.end) else { return end };
-        let closed = shortcode::end(line, name).or_else(|| line.find(&format!("</{name}>")));
-        let Some(at) = closed else { return end };
-        if !line[..at].trim().is_empty() {
-            return self.at + at;
+        match self.prepared.closing_tags().first_in(source, name, start..end).map(|tag| tag.range) {
+            Some(tag) if start < tag.start => tag.start,
+            Some(tag) if source.get(tag.end..end).is_some_and(|rest| !rest.trim().is_empty()) => tag.end,
+            _ => end,
         }
-        let behind =
-            at + Shortcode::at(&line[at..]).map_or(name.len() + "</>".len(), |end| end.written.len());
-        if line.get(behind..).is_none_or(|rest| rest.trim().is_empty()) { end } else { self.at + behind }
     }
 
     /// Copies the source up to offset `end`.

@@ -5,19 +5,19 @@ use std::ops::Range;
 use super::scanner::Scanner;
 use crate::markdown::components::definition_hint;
 use crate::markdown::include::{fenced, include};
-use crate::markdown::shortcode::{self, Pane, Shortcode};
+use crate::markdown::shortcode::{Pane, Shortcode};
 use crate::markdown::source::blocks::Delimiter;
 use crate::markdown::source::lines::{blank, column, continued, outdented};
+use crate::markdown::source::tags::Tag;
 use crate::markdown::{DEPTH_MAX, Problem};
 
 impl Scanner<'_> {
     /// If a shortcode starts at offset `start`, records where its body ends. Returns whether the shortcode is rendered
     /// as a list item.
     pub(super) fn track_shortcode(&mut self, start: usize) -> bool {
-        let rest = &self.prepared.source[start..];
-        let Some(shortcode) = Shortcode::at(rest) else { return false };
-        if let Some(length) = shortcode::end(rest, shortcode.name) {
-            self.layout.shortcode_end = self.layout.shortcode_end.max(start + length);
+        let Some(shortcode) = Shortcode::at(&self.prepared.source[start..]) else { return false };
+        if let Some(body) = self.prepared.shortcode_body(shortcode.name, start) {
+            self.layout.shortcode_end = self.layout.shortcode_end.max(start + body.len());
         }
         shortcode.is_item()
     }
@@ -46,30 +46,28 @@ impl Scanner<'_> {
 
     /// Converts a shortcode that contains code, such as `highlight`, to a fence.
     pub(super) fn code_shortcode(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let rest = &self.prepared.source[end..];
-        let found = Shortcode::at(content)
-            .filter(|first| first.written == content && prefix.len() < DEPTH_MAX)
-            .and_then(|first| {
-                let (label, length) = (first.language()?, shortcode::end(rest, first.name)?);
-                // Skip a shortcode that already contains fenced code, because it only affects the layout.
-                (!rest[..length].trim_start().starts_with("```")).then_some(())?;
-                // Skip a shortcode that contains another of the same name, because the end tag that was found belongs
-                // to the inner shortcode.
-                let mut inner =
-                    rest[..length].match_indices("{{").filter_map(|(at, _)| Shortcode::at(&rest[at..]));
-                inner.all(|inner| inner.name != first.name).then_some(())?;
-                Some((
-                    first.with_code_options(label),
-                    rest[..length].trim_end(),
-                    length + Shortcode::at(&rest[length..])?.written.len(),
-                ))
-            });
-        let Some((label, code, length)) = found else { return false };
+        let source = self.prepared.source;
+        let first =
+            Shortcode::at(content).filter(|first| first.written == content && prefix.len() < DEPTH_MAX);
+        let Some((label, first)) = first.and_then(|first| Some((first.language()?, first))) else {
+            return false;
+        };
+        let Some(body) = self.prepared.shortcode_body(first.name, end) else { return false };
+        let Some(last) = Tag::at(source, end + body.len()) else { return false };
+
+        // Around fenced code, the shortcode only affects the layout. Around another of the same name, the closing tag
+        // belongs to that one.
+        let mut inner = body.match_indices("{{").filter_map(|(at, _)| Tag::at(source, end + at));
+        if body.trim_start().starts_with("```") || inner.any(|inner| inner.name == first.name) {
+            return false;
+        }
+
+        let code = body.trim_end();
         self.report_shortcode_in_code(end..end + code.len());
         // Insert a blank line, so that an HTML block on the previous line doesn't absorb the fence.
         self.insert(&blank(prefix));
-        self.insert_code(prefix, &label, code, self.layout.margin + prefix.len());
-        self.at = end + length;
+        self.insert_code(prefix, &first.with_code_options(label), code, self.layout.margin + prefix.len());
+        self.at = last.range.end;
         true
     }
 
@@ -77,18 +75,17 @@ impl Scanner<'_> {
     pub(super) fn code_tab(&mut self, prefix: &str, tab: &Shortcode<'_>, title: &str) {
         let pane = self.containers.open.last().map_or(&Pane::Silent, |open| &open.pane);
         let Some(label) = tab.tab_language(pane, title).filter(|_| prefix.len() < DEPTH_MAX) else { return };
-        let rest = &self.prepared.source[self.at..];
-        let Some(length) = shortcode::end(rest, tab.name) else { return };
-        let code = rest[..length].trim_end().trim_start_matches(['\r', '\n']);
+        let Some(body) = self.prepared.shortcode_body(tab.name, self.at) else { return };
+        let code = body.trim_end().trim_start_matches(['\r', '\n']);
         let first = code.trim_start().lines().next().unwrap_or_default();
         // No fence is needed if the tab is empty, is already fenced, or includes a file.
         if first.is_empty() || Delimiter::of(first).is_some() || include(first).is_some() {
             return;
         }
-        self.report_shortcode_in_code(self.at..self.at + length);
+        self.report_shortcode_in_code(self.at..self.at + body.len());
         let margin = code.lines().filter(|line| !line.trim().is_empty()).map(column).min();
         self.insert_code(&continued(prefix), &label, code, margin.unwrap_or_default());
-        self.at += length;
+        self.at += body.len();
     }
 
     /// Inserts a fence, removing `margin` columns from each line of `code`.

@@ -1,6 +1,7 @@
 //! What the passes know about a text before it is parsed: its lines, blocks, code, tags and positions.
 
 pub(super) mod blocks;
+pub(super) mod closing_tags;
 pub(super) mod code;
 pub(super) mod lines;
 pub(super) mod map;

@@ -1,11 +1,11 @@
-//! The lexer for the tags of elements, shortcodes and `:::` containers.
+//! The lexer for the tags of elements, shortcodes, `:::` containers and template statements.
 
 use std::ops::Range;
 
 use foldhash::HashMap;
 
 use super::lines::last_line;
-use crate::markdown::foreign::component;
+use crate::markdown::foreign::{EXPRESSION_MAX, MAX_TAG_BYTES, braces};
 use crate::markdown::shortcode::Shortcode;
 
 /// The syntax of a tag.
@@ -47,6 +47,12 @@ impl<'a> Tag<'a> {
         Some(Self { range: start..start + tag.range.end, ..tag })
     }
 
+    /// Parses a line that is one tag, apart from the whitespace around it.
+    pub(in crate::markdown) fn whole(line: &'a str) -> Option<Self> {
+        let line = line.trim();
+        Self::at(line, 0).filter(|tag| tag.range.end == line.len())
+    }
+
     /// Whether this is an HTML element, rather than a component.
     pub(in crate::markdown) fn is_html(&self) -> bool {
         self.form == Form::Element && is_html(self.name)
@@ -80,7 +86,7 @@ impl<'a> Tag<'a> {
             });
         }
 
-        let length = component(text)?;
+        let length = start_tag_length(text)?;
         let (name, rest) = split_name(&text[1..length - 1]);
         let (kind, arguments) =
             rest.strip_suffix('/').map_or((Kind::Opening, rest), |rest| (Kind::SelfClosing, rest));
@@ -96,6 +102,63 @@ impl<'a> Tag<'a> {
             None => (Kind::Opening, rest),
         };
         Some(Self { form: Form::Container, kind, name, arguments, range: 0..line.len() })
+    }
+}
+
+/// Returns the length in bytes of the start tag at the start of `text`. Its attributes may contain expressions.
+fn start_tag_length(text: &str) -> Option<usize> {
+    if !text[1..].starts_with(|first: char| first.is_ascii_alphabetic()) {
+        return None;
+    }
+
+    let mut at = 1;
+    let mut expressions = 0;
+    while at < text.len().min(MAX_TAG_BYTES + expressions.min(EXPRESSION_MAX)) {
+        match text.as_bytes()[at] {
+            b'>' => return Some(at + 1),
+            b'<' => return None,
+            b'{' => {
+                let length = braces(&text[at..])?;
+                at += length;
+                expressions += length;
+            }
+            quote @ (b'"' | b'\'') => at += text[at + 1..].find(char::from(quote))? + 2,
+            _ => at += 1,
+        }
+    }
+    None
+}
+
+/// A tag of Liquid or Jinja with the default delimiters, such as `{% highlight c %}`.
+pub(in crate::markdown) struct Statement<'a> {
+    pub(in crate::markdown) name: &'a str,
+    pub(in crate::markdown) arguments: &'a str,
+    /// The length of the whole tag, in bytes.
+    pub(in crate::markdown) length: usize,
+}
+
+impl<'a> Statement<'a> {
+    /// Parses the statement at the start of `text`.
+    pub(in crate::markdown) fn at(text: &'a str) -> Option<Self> {
+        let rest = text.strip_prefix("{%")?;
+        // Stopping at the next statement keeps the search linear on a page with many unclosed ones.
+        let mut signs = rest.match_indices('%').map(|(at, _)| rest.split_at(at));
+        let (written, end) = signs.find(|(before, end)| end.starts_with("%}") || before.ends_with('{'))?;
+
+        let inside = written.trim_matches(|c: char| c == '-' || c.is_whitespace());
+        let (name, arguments) = inside.split_once(char::is_whitespace).unwrap_or((inside, ""));
+        end.starts_with("%}").then_some(Self { name, arguments, length: written.len() + "{%%}".len() })
+    }
+
+    /// Parses a line that is one statement, apart from the whitespace around it.
+    pub(in crate::markdown) fn whole(line: &'a str) -> Option<Self> {
+        let line = line.trim();
+        Self::at(line).filter(|statement| statement.length == line.len())
+    }
+
+    /// Whether this is `{% raw %}` or `{% endraw %}`.
+    pub(in crate::markdown) fn is_raw_edge(&self) -> bool {
+        matches!(self.name, "raw" | "endraw") && self.arguments.is_empty()
     }
 }
 
