@@ -7,6 +7,7 @@ use super::body::Body;
 use super::html::unescaped;
 use super::piece::Value;
 use super::prepare::{Marker, Prepared};
+use super::source::blocks::Delimiter;
 use super::source::lines::prefix_length;
 use super::{Document, Fence, Field, Link, Piece};
 
@@ -53,7 +54,7 @@ impl PublishedWords {
             |line| {
                 let line = line[prefix_length(line)..].trim_start();
                 let footnote = line.strip_prefix("[^").and_then(|rest| rest.split_once("]:"));
-                (!is_code || line.starts_with("~~~") || line.starts_with("```"))
+                (!is_code || Delimiter::of(line).is_some())
                     && footnote.is_none_or(|(label, _)| self.footnotes.contains(label))
                     && words(line).iter().all(|word| self.words.contains(word))
             },

@@ -7,7 +7,7 @@ use super::parts::{BODY, INCLUDE};
 use super::traced::Traced;
 use crate::markdown::html::{self, Token};
 use crate::markdown::source::code::Code;
-use crate::markdown::source::lines::last_line;
+use crate::markdown::source::lines::{is_rule, last_line};
 use crate::markdown::{admonitions, includes};
 
 /// Makes the rest of its line an HTML block, whatever it starts with and whatever precedes the line.
@@ -47,11 +47,12 @@ impl Placement {
 pub(super) fn table_rows(text: &str) -> Vec<Range<usize>> {
     let (mut tables, mut previous, mut at) = (Vec::<Range<usize>>::new(), 0, 0);
     for line in text.split_inclusive('\n') {
-        let is_delimiter = || line.contains('-') && line.chars().all(|it| "|-:> \t\r\n".contains(it));
         match tables.last_mut() {
             _ if !line.contains('|') => {}
             Some(table) if table.end == at => table.end += line.len(),
-            _ if is_delimiter() => tables.push(previous..at + line.len()),
+            _ if is_rule(line.trim_start_matches(['>', ' ', '\t']).trim_end()) => {
+                tables.push(previous..at + line.len())
+            }
             _ => {}
         }
         (previous, at) = (at, at + line.len());

@@ -1,7 +1,7 @@
 //! Rewrites lines that other generators parse as the author intended but CommonMark doesn't.
 
 use super::scanner::Scanner;
-use crate::markdown::source::lines::{continued, is_definition, is_rule};
+use crate::markdown::source::lines::{cell_count, continued, is_definition, is_rule, pipes};
 use crate::markdown::{Problem, abbreviations};
 
 impl Scanner<'_> {
@@ -19,7 +19,8 @@ impl Scanner<'_> {
         if self.prepared.dialect.syntax().short_table_headers
             && content.ends_with('|')
             && let Some(rule) = self.prepared.source[end..].lines().next().filter(|next| is_rule(next))
-            && let Some(missing @ 1..) = cells(rule).checked_sub(cells(content))
+            && let Some(missing @ 1..) =
+                cell_count(rule, pipes(rule)).checked_sub(cell_count(content, pipes(content)))
         {
             self.copy(self.at + prefix.len() + content.len());
             self.insert(&format!("{}\n", " |".repeat(missing)));
@@ -56,10 +57,4 @@ impl Scanner<'_> {
         }
         false
     }
-}
-
-fn cells(row: &str) -> usize {
-    let row = row.trim();
-    let row = row.strip_prefix('|').unwrap_or(row);
-    row.strip_suffix('|').unwrap_or(row).split('|').count()
 }

@@ -3,7 +3,7 @@
 use super::scanner::Scanner;
 use crate::markdown::foreign::Change;
 use crate::markdown::source::code::Code;
-use crate::markdown::source::lines::{is_rule, prefix_length};
+use crate::markdown::source::lines::{cell_count, is_rule, pipes, prefix_length};
 
 impl Scanner<'_> {
     /// Tracks whether the line that ends at `end` is a table row, and returns the changes that escape the pipes in its
@@ -13,26 +13,17 @@ impl Scanner<'_> {
             return Vec::new();
         }
         let line = &self.prepared.source[self.at..end];
-        let (separators, in_code) = pipes(line);
+        let spans = if line.contains('|') { Code::spans(line) } else { Code::default() };
+        let (in_code, separators): (Vec<_>, Vec<_>) = pipes(line).partition(|at| spans.contains(*at));
+
         let starts_table = || {
             let next = self.prepared.source[end..].lines().next().unwrap_or_default();
-            is_rule(&next[prefix_length(next)..]) && cell_count(next) == cell_count(line)
+            is_rule(&next[prefix_length(next)..])
+                && cell_count(next, pipes(next)) == cell_count(line, separators.iter().copied())
         };
         let continues_table = self.layout.is_in_table && !self.layout.last_was_blank;
         self.layout.is_in_table =
             !separators.is_empty() && !line.starts_with('#') && (continues_table || starts_table());
         in_code.into_iter().filter(|_| self.layout.is_in_table).map(|at| (at..at, "\\".to_owned())).collect()
     }
-}
-
-/// The offsets of a line's unescaped pipes: those outside code spans, and those inside.
-fn pipes(line: &str) -> (Vec<usize>, Vec<usize>) {
-    let spans = if line.contains('|') { Code::spans(line) } else { Code::default() };
-    let unescaped = line.match_indices('|').map(|(at, _)| at).filter(|at| !line[..*at].ends_with('\\'));
-    unescaped.partition(|at| !spans.contains(*at))
-}
-
-fn cell_count(line: &str) -> usize {
-    let row = line[prefix_length(line)..].trim_end();
-    1 + pipes(row).0.into_iter().filter(|at| *at > 0 && at + 1 < row.len()).count()
 }

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::blocks::{Blocks, Container, Delimiter, Line, Role};
-use super::lines::{INDENTATION, prefix_length};
+use super::lines::{INDENTATION, cell_count, pipes, prefix_length};
 use super::spans;
 use super::tags::{self, Pair, Tag};
 use crate::markdown::admonitions::{self, End};
@@ -81,7 +81,7 @@ impl Code {
             let (role, end) = reader.read(at);
             if role == Role::TableRow && last_role != role {
                 // The delimiter row turns the line above it into a header.
-                columns = is_lenient.then(|| cell_count(text, at..end));
+                columns = is_lenient.then(|| cell_count(&text[at..end], pipes(&text[at..end])));
                 let header = text[..at - 1].rfind('\n').map_or(0, |at| at + 1).max(paragraph.start);
                 code.add_paragraph(text, paragraph.start..header);
                 code.add_row(text, header..at, columns);
@@ -136,11 +136,15 @@ impl Code {
     /// Adds the spans of a table row. Every pipe ends a cell, unless the dialect allows pipes in code and the row would
     /// have more cells than the table has `columns`.
     fn add_row(&mut self, text: &str, row: Range<usize>, columns: Option<usize>) {
-        if columns.is_some_and(|columns| cell_count(text, row.clone()) > columns) {
+        let line = &text[row.clone()];
+        if columns.is_some_and(|columns| cell_count(line, pipes(line)) > columns) {
             self.add_paragraph(text, row);
-        } else if text[row.clone()].contains('`') {
-            self.searched.push(row.clone());
-            cells(text, row).into_iter().for_each(|cell| self.add_spans(text, cell));
+        } else if line.contains('`') {
+            let mut start = row.start;
+            for end in pipes(line).map(|at| row.start + at).chain([row.end]) {
+                self.add_spans(text, std::mem::replace(&mut start, end)..end);
+            }
+            self.searched.push(row);
         }
     }
 
@@ -155,21 +159,6 @@ impl Code {
         let spans = spans::find(&text[inline.clone()]).into_iter();
         self.ranges.extend(spans.map(|span| inline.start + span.start..inline.start + span.end));
     }
-}
-
-/// Counts the cells of a table row, whose outer pipes are optional.
-fn cell_count(text: &str, row: Range<usize>) -> usize {
-    let row = &text[row];
-    let content = row[prefix_length(row)..].trim_end();
-    let content = content.strip_prefix('|').unwrap_or(content);
-    cells(content, 0..content.strip_suffix('|').unwrap_or(content).len()).len()
-}
-
-/// Splits a table row at its unescaped pipes.
-fn cells(text: &str, row: Range<usize>) -> Vec<Range<usize>> {
-    let pipes = text[row.clone()].match_indices('|').map(|(at, _)| row.start + at);
-    let ends = pipes.filter(|at| !text[..*at].ends_with('\\')).chain([row.end]);
-    ends.scan(row.start, |start, end| Some(std::mem::replace(start, end)..end)).collect()
 }
 
 /// Classifies lines by CommonMark's rules, and corrects the result for the extensions that contain Markdown.

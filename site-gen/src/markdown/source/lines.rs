@@ -76,6 +76,18 @@ pub(in crate::markdown) fn is_rule(line: &str) -> bool {
     line.contains('|') && line.contains('-') && line.chars().all(|c| "|-: \t".contains(c))
 }
 
+/// Returns the offsets of the unescaped pipes in a table row.
+pub(in crate::markdown) fn pipes(row: &str) -> impl Iterator<Item = usize> {
+    row.match_indices('|').map(|(at, _)| at).filter(|at| !row[..*at].ends_with('\\'))
+}
+
+/// Counts the cells into which the `pipes` at these offsets divide a row. Its outer pipes are optional.
+pub(in crate::markdown) fn cell_count(row: &str, pipes: impl IntoIterator<Item = usize>) -> usize {
+    let start = prefix_length(row);
+    let end = row.trim_end().len();
+    1 + pipes.into_iter().filter(|at| start < *at && at + 1 < end).count()
+}
+
 /// Splits the last line of a text into its indentation with any quote and list markers, and its content.
 pub(in crate::markdown) fn last_line(text: &str) -> (&str, &str) {
     let line = &text[memchr::memrchr(b'\n', text.as_bytes()).map_or(0, |end| end + 1)..];
