@@ -11,6 +11,7 @@ use crate::base::images::named_in;
 use crate::markdown::components::definition_hint;
 use crate::markdown::html::{self, Tag, Token};
 use crate::markdown::include::fenced;
+use crate::markdown::source::lines::{last_line, prefix_length};
 use crate::markdown::source::tags;
 use crate::markdown::{DEPTH_MAX, Problem, admonitions, attributes};
 
@@ -80,7 +81,10 @@ impl<'a> Found<'a> {
             return Some(end);
         }
         if !is_component(&tag[1..]) {
-            if html != tag {
+            // A block quote's marker on the tag's next line is not its end.
+            let is_cut_short =
+                self.text[..prefix_length(self.text)].contains('>') && last_line(tag).1.is_empty();
+            if html != tag && !is_cut_short {
                 self.change(start..end, html);
             }
             return Some(end);

@@ -13,7 +13,7 @@ use super::spans;
 use super::tags::{self, Pair, Tag};
 use crate::markdown::admonitions::{self, End};
 use crate::markdown::foreign::braces;
-use crate::markdown::{Dialect, html};
+use crate::markdown::{Dialect, abbreviations, html};
 
 /// The places where indentation shows the nesting of markup, and so doesn't start a code block.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -70,6 +70,7 @@ impl Code {
             wrappers: Vec::new(),
             follows_tag: false,
             is_raw_html: false,
+            boundaries: Vec::new(),
         };
         let mut code = Self::default();
         let mut paragraph = start..start;
@@ -83,11 +84,11 @@ impl Code {
                 // The delimiter row turns the line above it into a header.
                 columns = is_lenient.then(|| cell_count(&text[at..end], pipes(&text[at..end])));
                 let header = text[..at - 1].rfind('\n').map_or(0, |at| at + 1).max(paragraph.start);
-                code.add_paragraph(text, paragraph.start..header);
+                code.add_paragraph(text, paragraph.start..header, &reader.boundaries);
                 code.add_row(text, header..at, columns);
                 paragraph = at..at;
             } else if role != Role::ParagraphContinuation {
-                code.add_paragraph(text, std::mem::replace(&mut paragraph, at..at));
+                code.add_paragraph(text, std::mem::replace(&mut paragraph, at..at), &reader.boundaries);
             }
             match (role, code.ranges.last_mut()) {
                 (Role::FencedCode(_) | Role::ClosingFence, Some(block)) => block.end = end,
@@ -102,13 +103,13 @@ impl Code {
             }
             at = end;
         }
-        code.add_paragraph(text, paragraph);
+        code.add_paragraph(text, paragraph, &reader.boundaries);
         code
     }
 
     /// Finds the code spans in one line or paragraph.
     pub(in crate::markdown) fn spans(paragraph: &str) -> Self {
-        Self { ranges: spans::find(paragraph), ..Self::default() }
+        Self { ranges: spans::find(paragraph, []), ..Self::default() }
     }
 
     /// Returns the block or span that contains an offset.
@@ -138,25 +139,26 @@ impl Code {
     fn add_row(&mut self, text: &str, row: Range<usize>, columns: Option<usize>) {
         let line = &text[row.clone()];
         if columns.is_some_and(|columns| cell_count(line, pipes(line)) > columns) {
-            self.add_paragraph(text, row);
+            self.add_paragraph(text, row, &[]);
         } else if line.contains('`') {
             let mut start = row.start;
             for end in pipes(line).map(|at| row.start + at).chain([row.end]) {
-                self.add_spans(text, std::mem::replace(&mut start, end)..end);
+                self.add_spans(text, std::mem::replace(&mut start, end)..end, &[]);
             }
             self.searched.push(row);
         }
     }
 
-    fn add_paragraph(&mut self, text: &str, paragraph: Range<usize>) {
+    fn add_paragraph(&mut self, text: &str, paragraph: Range<usize>, boundaries: &[usize]) {
         if text[paragraph.clone()].contains('`') {
             self.searched.push(paragraph.clone());
-            self.add_spans(text, paragraph);
+            self.add_spans(text, paragraph, boundaries);
         }
     }
 
-    fn add_spans(&mut self, text: &str, inline: Range<usize>) {
-        let spans = spans::find(&text[inline.clone()]).into_iter();
+    fn add_spans(&mut self, text: &str, inline: Range<usize>, boundaries: &[usize]) {
+        let boundaries = boundaries.iter().rev().map_while(|at| at.checked_sub(inline.start));
+        let spans = spans::find(&text[inline.clone()], boundaries).into_iter();
         self.ranges.extend(spans.map(|span| inline.start + span.start..inline.start + span.end));
     }
 }
@@ -176,6 +178,8 @@ struct Reader<'a> {
     follows_tag: bool,
     /// Whether the parser reads the current paragraph as HTML, which has no code spans.
     is_raw_html: bool,
+    /// The offsets of the lines at which a pass may divide a paragraph, in order.
+    boundaries: Vec<usize>,
 }
 
 impl Reader<'_> {
@@ -219,11 +223,10 @@ impl Reader<'_> {
 
         // A stray backtick must not turn a closing tag, a template statement or the end of a formula into code.
         let is_boundary = || closes_element || content.starts_with("$$") || content.contains("{%");
-        match line.role {
-            role if role.is_paragraph() && self.is_raw_html => (Role::Html, end),
-            role if role.is_paragraph() && is_boundary() => (Role::ParagraphStart, end),
-            role => (role, end),
+        if line.role == Role::ParagraphContinuation && is_boundary() {
+            self.boundaries.push(start);
         }
+        (if line.role.is_paragraph() && self.is_raw_html { Role::Html } else { line.role }, end)
     }
 
     /// Opens or closes a wrapper, and returns whether the fence belongs to one.
@@ -272,7 +275,9 @@ impl Reader<'_> {
             if opening.end == End::Indented {
                 line.opened.push(Container::Admonition(line.indentation() + INDENTATION));
             }
-        } else if content.starts_with(":::") {
+        } else if content.starts_with(":::")
+            || self.is_lenient && abbreviations::definition(content).is_some()
+        {
             line.role = Role::Single;
         }
     }

@@ -15,8 +15,8 @@ use super::tags::Tag;
 use crate::markdown::foreign::braces;
 use crate::markdown::{Dialect, attributes, literal_chars};
 
-/// Returns the ranges of the spans, in order.
-pub(super) fn find(paragraph: &str) -> Vec<Range<usize>> {
+/// Returns the ranges of the spans, in order. A pass may divide the paragraph at the offsets in `boundaries`.
+pub(super) fn find(paragraph: &str, boundaries: impl IntoIterator<Item = usize>) -> Vec<Range<usize>> {
     if !paragraph.contains('`') {
         return Vec::new();
     }
@@ -25,6 +25,7 @@ pub(super) fn find(paragraph: &str) -> Vec<Range<usize>> {
     let mut spans = commonmark_spans(&text);
 
     let mut edges = markup_ends(&text, &spans);
+    edges.extend(boundaries);
     edges.extend(formula_ends(&text, &spans));
     edges.extend(definitions_end(&text));
     edges.extend(attributes::split_trailing_braces(text.trim_end()).map(|(before, _)| before.len()));

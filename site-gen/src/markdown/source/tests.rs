@@ -74,9 +74,10 @@ fn code_matches_the_parser_on_generated_pages() {
 
 /// Generates each kind of block that has inline content, from backticks, the marker `@` and `pieces`.
 fn inline_pages(pieces: &[&str]) -> Vec<String> {
-    const BLOCKS: [&str; 11] = [
+    const BLOCKS: [&str; 12] = [
         "a %",
         "a %\nb %",
+        "a %\n$$b$$ %",
         "> a %\n> b %",
         "- a %\n  b %",
         "## a %",
@@ -141,7 +142,7 @@ fn text_is_never_taken_for_code_where_other_syntax_has_backticks() {
 #[test]
 fn code_is_found_beside_other_syntax_that_has_no_stray_backtick() {
     let mut pages = inline_pages(&[" $a$ ", " $5 ", "[a](b)", "[[a]]", "[^1] ", "|", r"\|"]);
-    pages.retain(|page| !page.contains(['{', '\'']));
+    pages.retain(|page| !page.contains(['{', '\'']) && !page.contains("$$b"));
     assert_all(pages, |text| {
         let code = Code::find(text, 0, Nesting::InComponents);
         let events = literal_chars::events(text, Dialect::default(), Options::empty());
