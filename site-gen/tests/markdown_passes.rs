@@ -243,7 +243,12 @@ fn a_backtick_that_a_pass_removes_exposes_nothing() {
 
 #[test]
 fn the_end_of_a_span_from_an_earlier_line_exposes_nothing() {
-    assert_withheld_by_each_pass(&["a `b\nc` @ `d`", "<b>a `b\nc` @ `d`</b>", "a `b\nc` {% x %} @ `d`"]);
+    assert_withheld_by_each_pass(&[
+        "a `b\nc` @ `d`",
+        "<b>a `b\nc` @ `d`</b>",
+        "a `b\nc` {% x %} @ `d`",
+        "a `b\n<i>c` @ `d`</i>",
+    ]);
 }
 
 #[test]

@@ -200,7 +200,9 @@ impl Reader<'_> {
             self.nesting == Nesting::Everywhere || self.closing_tags.last().is_some_and(|last| start < *last);
         let is_in_list = self.nesting == Nesting::InElements && self.blocks.is_in_list();
         let mut line = self.blocks.classify(text, is_nested || is_in_list);
-        let is_html = line.role == Role::Html || line.role == Role::ParagraphContinuation && self.is_raw_html;
+        let is_continuation = line.role == Role::ParagraphContinuation;
+        let was_raw_html = self.is_raw_html;
+        let is_html = line.role == Role::Html || is_continuation && was_raw_html;
         self.is_raw_html =
             is_html && self.nesting == Nesting::InElements && !self.resumes_markdown(line.content);
         match line.role {
@@ -223,10 +225,15 @@ impl Reader<'_> {
 
         // A stray backtick must not turn a closing tag, a template statement or the end of a formula into code.
         let is_boundary = || closes_element || content.starts_with("$$") || content.contains("{%");
-        if line.role == Role::ParagraphContinuation && is_boundary() {
-            self.boundaries.push(start);
+        match line.role {
+            role if !role.is_paragraph() => (role, end),
+            _ if self.is_raw_html => (Role::Html, end),
+            role if is_continuation && !was_raw_html => {
+                self.boundaries.extend((role == Role::ParagraphStart || is_boundary()).then_some(start));
+                (Role::ParagraphContinuation, end)
+            }
+            _ => (Role::ParagraphStart, end),
         }
-        (if line.role.is_paragraph() && self.is_raw_html { Role::Html } else { line.role }, end)
     }
 
     /// Opens or closes a wrapper, and returns whether the fence belongs to one.
