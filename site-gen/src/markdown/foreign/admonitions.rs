@@ -12,7 +12,7 @@
 
 use crate::markdown::AlertKind;
 use crate::markdown::html::{self, Token};
-use crate::markdown::source::tags::{Kind, Tag};
+use crate::markdown::source::tags::{Kind, Statement, Tag};
 
 /// The kind of container that a line opens.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -275,9 +275,9 @@ fn component(line: &str) -> Option<Opening<'_>> {
 
 /// The content of `{{# … }}` or `{% … %}`, if that is the whole line.
 fn statement_inside(line: &str) -> Option<&str> {
-    let inside = |start: &str, end: &str| line.trim().strip_prefix(start)?.strip_suffix(end);
+    let statement = Statement::whole(line).map(|it| &line.trim()["{%".len()..it.length - "%}".len()]);
     let directive = crate::markdown::include::directive(line.trim()).and_then(|rest| rest.strip_suffix("}}"));
-    directive.or_else(|| inside("{%", "%}")).filter(|inside| !inside.contains('}')).map(str::trim)
+    directive.or(statement).filter(|inside| !inside.contains('}')).map(str::trim)
 }
 
 fn shortcode(line: &str) -> Option<Opening<'_>> {

@@ -3,6 +3,7 @@
 use super::admonitions::arguments;
 use super::program::MAX_TAG_BYTES;
 use crate::markdown::source::code::{Code, Nesting};
+use crate::markdown::source::tags::Statement;
 
 /// The start of an include that was written with custom delimiters. Unlike other tags, it is never an example in code.
 pub(crate) const REQUIRED_INCLUDE: &str = "{%+ include ";
@@ -32,19 +33,18 @@ impl<'a> Tag<'a> {
     /// Parses the tag at the start of `text`. A tag with an unknown option is rejected, because that option might leave out
     /// a part of the file.
     pub(in crate::markdown) fn at(text: &'a str) -> Option<Self> {
-        let rest =
-            text.strip_prefix("{%")?.trim_start_matches(['-', '+']).trim_start().strip_prefix("include")?;
-        let rest = rest.strip_prefix("-markdown").unwrap_or(rest).strip_prefix(char::is_whitespace)?;
-        let (inside, _) = rest[..rest.floor_char_boundary(MAX_TAG_BYTES)].split_once("%}")?;
-        let length = text.len() - rest.len() + inside.len() + "%}".len();
-        let inside = inside.trim_end_matches('-').trim();
+        let statement = Statement::at(&text[..text.floor_char_boundary(MAX_TAG_BYTES)])
+            .filter(|statement| matches!(statement.name, "include" | "include-markdown"))?;
+
+        let inside = statement.arguments.trim_start();
         let quote = inside.chars().next().filter(|first| matches!(first, '"' | '\''))?;
         let (file, options) = inside[1..].split_once(quote)?;
+
         let is_known = |(key, value): &(&str, &str)| {
             OPTIONS.contains(&&*key.replace('_', "-")) || (*key, *value) == ("recursive", "true")
         };
         let is_valid = !file.is_empty() && !file.contains("://") && arguments(options).iter().all(is_known);
-        is_valid.then_some(Self { length, file, options })
+        is_valid.then_some(Self { length: statement.length, file, options })
     }
 }
 

@@ -20,6 +20,7 @@ use super::shortcode::Shortcode;
 use super::values::Substitution;
 use crate::base::diagnostic::SIMPLIFIED;
 use crate::markdown::source::code::{Code, Nesting};
+use crate::markdown::source::tags::Statement;
 
 /// A placeholder for a part of a URL that only another generator can resolve. It is invisible, in case the URL is
 /// rendered as text.
@@ -107,14 +108,14 @@ impl Found<'_> {
             );
         }
         // An include with an unknown option is not supported, and may span several lines.
-        if content.starts_with("{%")
-            && let Some((call, _)) =
-                self.text[..self.text.floor_char_boundary(MAX_TAG_BYTES)].split_once("%}")
-            && call.split_whitespace().nth(1) == Some("include-markdown")
-            && call.len() + "%}".len() >= line.trim_end().len()
+        let start = line.len() - line.trim_start().len();
+        if let Some(call) =
+            Statement::at(&self.text[start..self.text.floor_char_boundary(start + MAX_TAG_BYTES)])
+            && call.name == "include-markdown"
+            && start + call.length >= line.trim_end().len()
         {
             let hint = "name one local file and remove options such as `exclude`, or paste the content into the page";
-            return self.unsupported(0..call.len() + "%}".len(), "include-markdown", hint);
+            return self.unsupported(0..start + call.length, "include-markdown", hint);
         }
         // A directive for an mdBook preprocessor may span several lines.
         if content.starts_with("{{#")

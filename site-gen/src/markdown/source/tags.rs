@@ -145,7 +145,7 @@ impl<'a> Statement<'a> {
         let mut signs = rest.match_indices('%').map(|(at, _)| rest.split_at(at));
         let (written, end) = signs.find(|(before, end)| end.starts_with("%}") || before.ends_with('{'))?;
 
-        let inside = written.trim_matches(|c: char| c == '-' || c.is_whitespace());
+        let inside = written.trim_matches(|c: char| matches!(c, '-' | '+') || c.is_whitespace());
         let (name, arguments) = inside.split_once(char::is_whitespace).unwrap_or((inside, ""));
         end.starts_with("%}").then_some(Self { name, arguments, length: written.len() + "{%%}".len() })
     }
