@@ -125,7 +125,7 @@ fn assert_withheld_in(project: &Project, texts: &[&str], hidden: &str) {
     for (number, text) in texts.iter().enumerate() {
         project.write(
             &format!("docs/page{number}.md"),
-            format!("# Tides\n\n{}\n\nzzshown\n", text.replace('@', hidden)),
+            format!("---\ntitle: Tides\n---\n\n{}\n\nzzshown\n", text.replace('@', hidden)),
         );
     }
 
@@ -234,11 +234,21 @@ fn a_backtick_that_a_pass_removes_exposes_nothing() {
     let texts = [
         "a {/* ` */} @ `c`",
         "a {/* } ` */} @ `c`",
+        "{/*\na\n\nb ` c\n*/} @ `d`",
         "a <Badge text={'`'} /> @ `c`",
         "a {{< ad \"`\" >}} @ `c`",
     ];
     assert_withheld(DOCUSAURUS, &texts, "<Secret>zzhidden</Secret>");
     assert_withheld(DOCUSAURUS, &texts, "{/* zzhidden */}");
+}
+
+#[test]
+fn a_backtick_in_a_summary_or_a_liquid_comment_exposes_nothing() {
+    let hidden = "<span hidden>zzhidden</span>";
+    assert_withheld(MKDOCS, &["<details><summary>`</summary> @ `c`\n\n</details>"], hidden);
+
+    let jekyll = ("_config.yml", "title: Tides\ntheme: minima");
+    assert_withheld(jekyll, &["a {% comment %}`{% endcomment %} @ `c`"], hidden);
 }
 
 #[test]
@@ -265,6 +275,20 @@ fn backticks_in_an_html_block_expose_nothing() {
 }
 
 #[test]
+fn a_comment_that_opens_within_a_line_cannot_shield_a_later_paragraph() {
+    let texts =
+        ["<p>Comments start with `<!--`.</p>\n\n@\n\nThey end with `-->`.", "a <!-- b\n\n@\n\nc --> d"];
+    assert_withheld(VITEPRESS, &texts, "<div v-if=\"false\">zzhidden</div>");
+    assert_withheld(MKDOCS, &texts, "<div hidden>zzhidden</div>");
+}
+
+#[test]
+fn a_typo_at_the_end_of_a_closing_shortcode_exposes_nothing() {
+    let texts = ["{{< comment >}}@{{< /comment}}", "{{< comment >}}@{{< /comment\n>}}"];
+    assert_withheld(("site.toml", "content = 'docs'"), &texts, "zzhidden");
+}
+
+#[test]
 fn a_sample_beside_dollar_signs_brackets_or_pipes_is_still_code() {
     let built = |config, texts: &[&str], sample| {
         let page = format!("# Tides\n\n{}\n", texts.join("\n\n").replace('@', sample));
@@ -278,6 +302,12 @@ fn a_sample_beside_dollar_signs_brackets_or_pipes_is_still_code() {
         "[`a`][`b`] and `@`",
         "A { needs a `}`, as in `@`",
         "If a<b, `a => b` is `@`",
+        "Type {name, then `}` and `@`",
+        "Use $_ or `$_`, as in `@`",
+        "For $n items, use `^\\d+$` and `@`",
+        "Prices in US$/`$` are `@`",
+        "a[i][`]`] is `@`",
+        "A comment ends with `*/}`, unlike `@`",
         "| a |\n|-|\n| `a \\| @` |",
     ];
     built(VITEPRESS, &texts, "<span hidden>zzsample</span>");

@@ -7,6 +7,7 @@ use super::conditions::Chain;
 use super::{Page, Reason, TemplateLanguage};
 use crate::markdown::html::{self, Token};
 use crate::markdown::source::closing_tags::ClosingTags;
+use crate::markdown::source::lines::last_line;
 use crate::markdown::source::tags::{Kind, Tag};
 
 const DIRECTIVES: [&str; 5] = ["v-if", "v-else-if", "v-else", "v-show", "v-for"];
@@ -30,11 +31,27 @@ impl<'a> Page<'a> {
             let start = self.find("<", *at)?;
             *at = start + 1;
             if self.text[*at..].starts_with("!--") {
-                *at = self.after("-->", *at);
+                *at = self.comment_end(start).unwrap_or(*at);
             } else if let Some(tag) = Tag::at(self.text, start) {
                 return Some(Tag { name: tag.name.split('.').next()?, ..tag });
             }
         }
+    }
+
+    /// Returns the offset after the comment at `start`. One that opens within a line must end in the same paragraph.
+    fn comment_end(&self, start: usize) -> Option<usize> {
+        if last_line(&self.text[..start]).1.is_empty() {
+            return Some(self.after("-->", start + 1));
+        }
+
+        let mut end = start;
+        for line in self.text[start..].split_inclusive('\n').take_while(|line| !line.trim().is_empty()) {
+            if let Some(at) = line.find("-->") {
+                return Some(end + at + "-->".len());
+            }
+            end += line.len();
+        }
+        None
     }
 
     /// Hides the elements that browsers don't display, such as `<div hidden>`.

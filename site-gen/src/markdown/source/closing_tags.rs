@@ -28,7 +28,8 @@ impl ClosingTags {
 
             let delimiter = before.trim_end().strip_suffix(['<', '%']);
             if let Some(before) = delimiter.and_then(|before| before.strip_suffix("{{")) {
-                let name = rest.trim_start().split([' ', '>', '%', '{']).next().unwrap_or_default();
+                let ends_name = |c: char| c.is_whitespace() || ">%{}".contains(c);
+                let name = rest.trim_start().split(ends_name).next().unwrap_or_default();
                 tags.shortcodes.entry(name.to_owned()).or_default().push(before.len());
             }
         }

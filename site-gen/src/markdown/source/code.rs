@@ -158,8 +158,21 @@ impl Code {
 
     fn add_spans(&mut self, text: &str, inline: Range<usize>, boundaries: &[usize]) {
         let boundaries = boundaries.iter().rev().map_while(|at| at.checked_sub(inline.start));
-        let spans = spans::find(&text[inline.clone()], boundaries).into_iter();
-        self.ranges.extend(spans.map(|span| inline.start + span.start..inline.start + span.end));
+        let earlier = spans::ENCLOSURES.map(|enclosure| self.end_of_earlier(text, inline.clone(), enclosure));
+
+        let spans = spans::find(&text[inline.clone()], boundaries.chain(earlier.into_iter().flatten()));
+        self.ranges.extend(spans.into_iter().map(|span| inline.start + span.start..inline.start + span.end));
+    }
+
+    /// Returns the offset in a paragraph at which an enclosure ends that was opened before it.
+    fn end_of_earlier(&self, text: &str, paragraph: Range<usize>, enclosure: (&str, &str)) -> Option<usize> {
+        let (opening, closing) = enclosure;
+        let end = spans::end_of(&text[paragraph.clone()], closing)?;
+
+        let before = &text[..paragraph.start];
+        let last_closing = before.rfind(closing).unwrap_or(0);
+        let start = last_closing + before[last_closing..].rfind(opening)?;
+        (!self.contains(start)).then_some(end)
     }
 }
 

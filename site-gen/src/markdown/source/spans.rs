@@ -3,9 +3,11 @@
 //! CommonMark pairs backticks from left to right. But a backtick may belong to other syntax, such as a formula, the label
 //! of a link, or a comment that a pass removes, and then all later backticks pair differently. That can depend on settings
 //! and included files that a pass doesn't have. So if such syntax could end inside a span, neither that span nor any later
-//! one counts as code, and the text that is hidden in them stays hidden.
+//! one counts as code, and the text that is hidden in them stays hidden. A pass then also acts on the samples in those
+//! spans, so only syntax that is unlikely to be punctuation has this effect.
 
 use std::borrow::Cow;
+use std::cell::LazyCell;
 use std::ops::Range;
 
 use pulldown_cmark::{Event, Options, Parser};
@@ -14,6 +16,10 @@ use super::lines::{is_footnote, prefix_length};
 use super::tags::Tag;
 use crate::markdown::foreign::braces;
 use crate::markdown::{Dialect, attributes, literal_chars};
+
+/// The opening and closing delimiters of the text that a pass removes from a paragraph.
+pub(super) const ENCLOSURES: [(&str, &str); 4] =
+    [("{/*", "*/}"), ("{ /*", "*/"), ("{% comment %}", "{% endcomment %}"), ("<summary>", "</summary>")];
 
 /// Returns the ranges of the spans, in order. A pass may divide the paragraph at the offsets in `boundaries`.
 pub(super) fn find(paragraph: &str, boundaries: impl IntoIterator<Item = usize>) -> Vec<Range<usize>> {
@@ -59,10 +65,9 @@ fn commonmark_spans(text: &str) -> Vec<Range<usize>> {
     spans.map(|(_, span)| span.start - 1..span.end - 1).collect()
 }
 
-/// Returns the ends of the MDX comments, expressions, tags and link labels that start outside `spans`.
+/// Returns the ends of the enclosures, expressions, tags and link labels that start outside `spans`.
 fn markup_ends(text: &str, spans: &[Range<usize>]) -> Vec<usize> {
-    let last_comment_end = std::cell::LazyCell::new(|| text.rfind("*/}").unwrap_or(0));
-    let has_value = |tag: &Tag<'_>| ["=\"", "='", "={"].iter().any(|start| tag.arguments.contains(start));
+    let last_closings = LazyCell::new(|| ENCLOSURES.map(|(_, closing)| text.rfind(closing).unwrap_or(0)));
 
     let mut ends = Vec::new();
     for (start, _) in text.match_indices(['{', '<', '[']) {
@@ -72,25 +77,38 @@ fn markup_ends(text: &str, spans: &[Range<usize>]) -> Vec<usize> {
             continue;
         }
 
-        let length = match rest.as_bytes() {
-            [b'{', b'/', b'*', ..] if start < *last_comment_end => {
-                rest.find("*/}").map(|at| at + "*/}".len())
-            }
-            // A brace before a space and a `<` without attributes are more likely to be punctuation.
-            [b'{', next, ..] if *next != b' ' || rest.starts_with("{ /*") => braces(rest),
-            [b'<', ..] => Tag::at(rest, 0).filter(has_value).map(|tag| tag.range.end),
-            [b'[', ..] if before.ends_with(']') => label_length(rest),
-            _ => None,
+        let enclosure = ENCLOSURES.iter().position(|(opening, _)| rest.starts_with(opening));
+        let length = match enclosure.filter(|index| start < last_closings[*index]) {
+            Some(index) => end_of(rest, ENCLOSURES[index].1),
+            None if rest.starts_with('[') => label_length(rest).filter(|_| before.ends_with(']')),
+            None => quoting_markup_length(rest),
         };
         ends.extend(length.map(|length| start + length));
     }
     ends
 }
 
-/// Returns the length of the link label at the start of `text`, with its brackets.
+/// Returns the offset after the first `closing` in `text`.
+pub(super) fn end_of(text: &str, closing: &str) -> Option<usize> {
+    text.find(closing).map(|at| at + closing.len())
+}
+
+/// Returns the length of the tag or expression at the start of `text`, if it has a string that could hold a backtick.
+/// Any other brace or `<` is more likely to be punctuation.
+fn quoting_markup_length(text: &str) -> Option<usize> {
+    if text.starts_with('{') {
+        return braces(text).filter(|length| text[..*length].contains(['"', '\'']));
+    }
+
+    let has_value = |tag: &Tag<'_>| ["=\"", "='", "={"].iter().any(|start| tag.arguments.contains(start));
+    Tag::at(text, 0).filter(has_value).map(|tag| tag.range.end)
+}
+
+/// Returns the length of the link label at the start of `text`, with its brackets. Without a letter, it is punctuation.
 fn label_length(text: &str) -> Option<usize> {
     let mut brackets = text.match_indices(['[', ']']).skip(1).filter(|(at, _)| !text[..*at].ends_with('\\'));
-    brackets.next().filter(|(_, bracket)| *bracket == "]").map(|(at, _)| at + 1)
+    let (end, bracket) = brackets.next()?;
+    (bracket == "]" && text[..end].contains(char::is_alphabetic)).then_some(end + 1)
 }
 
 /// Returns the ends of the formulas that the parser finds, whether or not the project has enabled them.

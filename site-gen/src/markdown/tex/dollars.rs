@@ -57,11 +57,14 @@ fn is_marked(tex: &str) -> bool {
     tex.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).is_some_and(|inside| !inside.contains('`'))
 }
 
-/// Whether a text has backticks, and would be a formula in any project if they were letters. A generator with formulas
-/// doesn't start a code span at such a backtick.
+/// Whether a single word has a backtick inside it, and would be a formula in any project if that were a letter. A
+/// generator with formulas doesn't start a code span at such a backtick.
 fn owns_backticks(before: &str, tex: &str, behind: &str) -> bool {
-    let behind = if behind.starts_with('`') { "x" } else { behind };
-    tex.contains('`') && is_formula(before, &tex.replace('`', "x"), behind, Dialect::default())
+    // The closing sign is more likely to be in code if it follows a space or touches the edge of a span.
+    let may_be_in_code = tex.contains(char::is_whitespace) || behind.starts_with('`');
+    tex.contains('`')
+        && !may_be_in_code
+        && is_formula(before, &tex.replace('`', "x"), behind, Dialect::default())
 }
 
 /// Whether a text has a TeX command such as `\le`.
