@@ -19,6 +19,9 @@ struct Created;
 /// The maximum number of clients whose full names fit in one row.
 const ROOMY: usize = 5;
 
+/// The distance between the server and the nearest client on a phone.
+const NARROW_LINK_LENGTH: i64 = 44;
+
 pub(super) fn facts(change: &Change<Node>) -> Vec<Fact> {
     let created = change.sent.iter().filter(|sent| matches!(sent.message, Message::Created(..)));
     created.map(|sent| Fact::event(sent.to, Created)).collect()
@@ -50,6 +53,7 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, ZooKeeper>) -> Scene {
     let view = View { moment, server, deletion: moment.ghost.deletion.as_ref(), clients, queue };
     view.layout(&mut drawing, rules);
     view.clients.iter().for_each(|id| view.connect(&mut drawing, *id));
+    view.suggest_wall(&mut drawing);
     view.watches(&mut drawing);
     let is_wide = drawing.pick(true, false);
     drawing.messages(moment.messages(), 0, |transit| view.style(transit, is_wide));
@@ -102,7 +106,7 @@ impl View<'_, '_> {
             Part::space().named("clients").grow(1),
         ];
         drawing.arrange(Part::column(rows.into_iter().chain(below)).gap(0));
-        let link_length = drawing.pick(60, 44);
+        let link_length = drawing.pick(60, NARROW_LINK_LENGTH);
         // A caption can be wider than its column. Each client gets a cell as wide as the row, so that no caption moves it.
         let Some(area) = drawing.area("clients") else { return };
         for (client, id) in clients {
@@ -297,6 +301,22 @@ impl View<'_, '_> {
             drawing.label(lock, id, Side::Left);
         }
         drawing.wire(Wire::new(SERVER, id).ends((x, server.bottom() + 4), (x, client.y - 5)));
+    }
+
+    /// Among a phone's crowded links, gives a single isolated client the longest wall that fits. A shorter one would vanish
+    /// in the gap for a message that is still in flight.
+    fn suggest_wall(&self, drawing: &mut Drawing) {
+        const CLEARANCE: i64 = 8;
+
+        let is_crowded = drawing.pick(false, self.clients.len() > ROOMY);
+        let mut isolated = self.clients.iter().filter(|id| !self.moment.log.is_connected(**id, SERVER));
+        let (true, Some(id), None) = (is_crowded, isolated.next(), isolated.next()) else { return };
+        let areas = [SERVER, *id, self.clients[0], self.clients[1]].map(|id| drawing.area(id));
+        let [Some(server), Some(client), Some(first), Some(second)] = areas else { return };
+
+        let reach = (second.center().x - first.center().x).abs() - CLEARANCE;
+        let center = Point { x: client.center().x, y: server.bottom() + NARROW_LINK_LENGTH / 2 };
+        drawing.suggest_wall(center.offset(-reach, 0), center.offset(reach, 0));
     }
 
     /// Whether a message is the notification that woke a client, which hasn't set its next watch yet.

@@ -6,6 +6,8 @@ use super::node::{Message, Node, Phase, Rules, SERVER, Server, Till};
 use super::{LEAVE, Options, ZooKeeper};
 use crate::registered;
 use demos_engine::conformance::cases;
+use demos_engine::conformance::free_play::Trial;
+use demos_engine::conformance::picture::problems;
 use demos_engine::figure::{Demo, Settings, Value};
 use demos_engine::lesson::Choice;
 use demos_engine::sim::{Action, Event, Intervention, NodeId, Process, World};
@@ -153,4 +155,14 @@ fn a_client_that_releases_the_lock_does_not_count_as_woken() {
     run.request(holder, LEAVE);
     run.wait(40);
     assert_eq!(run.0.cluster().ghost().woken, 2);
+}
+
+#[test]
+fn a_wall_among_eight_clients_stays_visible_while_a_message_passes_it() {
+    let actions = "isolate:3,play:1300,request:6:leave,pass,drop:103,play:2600,request:9:leave,play:2900,crash:2,\
+        play:2700,heal,step,drop:154,play:4000,isolate:3";
+    let mut trial = Trial::new(registered("zookeeper"), "scenario=herd;tills=8;once=true", 0).unwrap();
+    actions.split(',').for_each(|action| trial.act(action));
+
+    assert_eq!(problems(trial.player.run(), trial.player.cursor()), []);
 }
