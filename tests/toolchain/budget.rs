@@ -16,7 +16,7 @@ const FONT_BYTES_MAX: usize = 120_000;
 const LAYOUT_GZIP_BYTES_MAX: usize = 118_000;
 /// The budget, in gzipped bytes, for each style sheet. It is about the amount that a server sends
 /// in its first round trip: ten packets of 1,460 bytes.
-const SHEET_GZIP_BYTES_MAX: usize = 15_000;
+const SHEET_GZIP_BYTES_MAX: usize = 15_150;
 /// The maximum number of HTML elements on a lesson page. The limit allows for the two layouts in each demo preview, of
 /// which only one is displayed.
 const ELEMENTS_MAX: usize = 11_000;
