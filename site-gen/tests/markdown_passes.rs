@@ -275,6 +275,17 @@ fn backticks_in_an_html_block_expose_nothing() {
 }
 
 #[test]
+fn backticks_in_an_html_block_of_an_included_file_expose_nothing() {
+    let native = [("site.toml", "content = 'docs'"), ("templates/components/staff.html", "")];
+    let mdbook = [("book.toml", "[book]\nsrc = 'docs'"), ("docs/SUMMARY.md", "- [Tides](page0.md)")];
+    for (files, hidden) in [(native, "<Staff>zzhidden</Staff>"), (mdbook, "<span hidden>zzhidden</span>")] {
+        let project = Project::of(&files);
+        project.write("part.md", format!("  <div>\n  ` {hidden} `\n  </div>\n"));
+        assert_withheld_in(&project, &["{{#include ../part.md}}"], "");
+    }
+}
+
+#[test]
 fn a_comment_that_opens_within_a_line_cannot_shield_a_later_paragraph() {
     let texts =
         ["<p>Comments start with `<!--`.</p>\n\n@\n\nThey end with `-->`.", "a <!-- b\n\n@\n\nc --> d"];

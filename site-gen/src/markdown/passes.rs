@@ -108,7 +108,8 @@ impl Passes<'_> {
         // An included file loses the indentation that all its lines share.
         let is_outdented = source.included_by.is_some()
             && source.text.lines().all(|line| line.is_empty() || line.starts_with([' ', '\t']));
-        let nesting = Nesting::of(source.is_mdx() || is_outdented, self.concealment.is_some());
+        let nesting = Nesting::of(source.is_mdx(), self.concealment.is_some());
+        let nesting = if is_outdented { nesting.outdented() } else { nesting };
 
         let (expanded, mut problems) = templates.expand(source, nesting, values)?;
         if source.included_by.is_some() {

@@ -108,10 +108,9 @@ impl Concealment {
         let front_matter = Value::from_iter(values.unwrap_or_default());
         let scope = Scope { language: self.language, project: &self.variables, page: &front_matter };
         let is_mdx = path.name().ends_with(".mdx");
+        let nesting = Nesting::of(source.is_mdx() || self.language == TemplateLanguage::Jsx, true);
         // Any part of an included file may be selected, and then loses its indentation.
-        let has_no_indented_code =
-            source.included_by.is_some() || source.is_mdx() || self.language == TemplateLanguage::Jsx;
-        let nesting = Nesting::of(has_no_indented_code, true);
+        let nesting = if source.included_by.is_some() { nesting.outdented() } else { nesting };
         let code = Code::in_dialect(text, start, nesting, dialect);
         let mut page = Page { start, dialect, code, ..Page::new(text, scope) };
 

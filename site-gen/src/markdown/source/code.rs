@@ -22,6 +22,9 @@ pub(in crate::markdown) enum Nesting {
     InComponents,
     /// Also in HTML elements and lists, where other generators disagree with CommonMark.
     InElements,
+    /// In any line of an included file whose indentation may be removed. Unlike in MDX, an HTML block has no code
+    /// spans.
+    Outdented,
     /// As in MDX and in templates.
     Everywhere,
 }
@@ -34,6 +37,11 @@ impl Nesting {
             (false, true) => Self::InElements,
             (false, false) => Self::InComponents,
         }
+    }
+
+    /// Returns the nesting of a text whose indentation may be removed. That of MDX doesn't change.
+    pub(in crate::markdown) fn outdented(self) -> Self {
+        if self == Self::Everywhere { self } else { Self::Outdented }
     }
 }
 
@@ -209,15 +217,16 @@ impl Reader<'_> {
         self.follows_tag = content.starts_with('<') && content.trim_end().ends_with('>');
 
         let closes_element = self.closing_tags.range(start..end).next().is_some();
-        let is_nested =
-            self.nesting == Nesting::Everywhere || self.closing_tags.last().is_some_and(|last| start < *last);
+        let is_nested = matches!(self.nesting, Nesting::Outdented | Nesting::Everywhere)
+            || self.closing_tags.last().is_some_and(|last| start < *last);
         let is_in_list = self.nesting == Nesting::InElements && self.blocks.is_in_list();
         let mut line = self.blocks.classify(text, is_nested || is_in_list);
         let is_continuation = line.role == Role::ParagraphContinuation;
         let was_raw_html = self.is_raw_html;
         let is_html = line.role == Role::Html || is_continuation && was_raw_html;
-        self.is_raw_html =
-            is_html && self.nesting == Nesting::InElements && !self.resumes_markdown(line.content);
+        self.is_raw_html = is_html
+            && matches!(self.nesting, Nesting::InElements | Nesting::Outdented)
+            && !self.resumes_markdown(line.content);
         match line.role {
             Role::OpeningFence(fence) if self.toggle_wrapper(fence, line.content) => line.role = Role::Single,
             Role::ParagraphStart | Role::ParagraphContinuation | Role::TableRow | Role::Html => {
