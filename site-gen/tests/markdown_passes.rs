@@ -300,6 +300,31 @@ fn a_typo_at_the_end_of_a_closing_shortcode_exposes_nothing() {
 }
 
 #[test]
+fn a_typo_at_the_end_of_a_closing_tag_exposes_nothing() {
+    let page = "# Tides\n\nEbb <span hidden>zzhidden</spané>\n";
+    let site = Project::of(&[MKDOCS, ("docs/index.md", page)]).built();
+    assert_contains(site.text("index.html"), &["Ebb"]);
+    assert_lacks(site.text("index.html"), &["zzhidden"]);
+}
+
+#[test]
+fn a_space_may_precede_the_name_in_the_closing_tag_of_a_component() {
+    let site = native("<Note>\nEbb\n</ Note>\n\nFlood");
+    assert_contains(site.text("index.html"), &["</div>\n<p>Flood"]);
+
+    assert_withheld(DOCUSAURUS, &["<Secret>@</ Secret>"], "zzhidden");
+    // To a browser, this is a comment.
+    assert_withheld(MKDOCS, &["<span hidden>a</ span>@</span>"], "zzhidden");
+    assert_withheld(VITEPRESS, &["<my-el v-if=\"false\">a</ my-el>@</my-el>"], "zzhidden");
+}
+
+#[test]
+fn quotes_nested_in_an_attribute_expose_nothing() {
+    let texts = ["<div hidden data-src=\"{{ \"/a.json\" | relative_url }}\">\n@\n</div>"];
+    assert_withheld(("_config.yml", "title: Tides\ntheme: minima"), &texts, "zzhidden");
+}
+
+#[test]
 fn a_sample_beside_dollar_signs_brackets_or_pipes_is_still_code() {
     let built = |config, texts: &[&str], sample| {
         let page = format!("# Tides\n\n{}\n", texts.join("\n\n").replace('@', sample));

@@ -4,13 +4,13 @@ use std::ops::Range;
 
 use foldhash::HashMap;
 
-use super::tags::{Tag, split_name};
+use super::tags::{Tag, split_closing_name};
 
 /// The offsets of the closing tags, in order, by name. Those in code count too. Only the start of a tag has to be well
 /// formed, so that a typo at its end doesn't reveal a hidden body.
 #[derive(Debug, Clone, Default)]
 pub(in crate::markdown) struct ClosingTags {
-    /// The names are in lowercase, and that of a member such as `</Tabs.Item>` is reduced to its component.
+    /// Indexed by [`element_key`].
     elements: HashMap<String, Vec<usize>>,
     shortcodes: HashMap<String, Vec<usize>>,
 }
@@ -22,8 +22,8 @@ impl ClosingTags {
             let before = &text[..slash];
             let rest = &text[slash + 1..];
             if before.ends_with('<') {
-                let name = split_name(rest).0.split('.').next().unwrap_or_default();
-                tags.elements.entry(name.to_ascii_lowercase()).or_default().push(slash - 1);
+                let (name, _) = split_closing_name(rest);
+                tags.elements.entry(element_key(name)).or_default().push(slash - 1);
             }
 
             let delimiter = before.trim_end().strip_suffix(['<', '%']);
@@ -36,9 +36,9 @@ impl ClosingTags {
         tags
     }
 
-    /// Whether an element with this name, in any letter case, is closed anywhere.
+    /// Whether an element with the same [`element_key`] is closed anywhere.
     pub(in crate::markdown) fn has_element(&self, name: &str) -> bool {
-        self.elements.contains_key(&name.to_ascii_lowercase())
+        self.elements.contains_key(&element_key(name))
     }
 
     pub(in crate::markdown) fn has_shortcode(&self, name: &str) -> bool {
@@ -58,7 +58,7 @@ impl ClosingTags {
         name: &str,
         range: Range<usize>,
     ) -> Option<Tag<'a>> {
-        let candidates = [self.shortcodes.get(name), self.elements.get(&name.to_ascii_lowercase())];
+        let candidates = [self.shortcodes.get(name), self.elements.get(&element_key(name))];
         let first_of_each_form = candidates.into_iter().filter_map(|starts| {
             within(starts, range.clone())
                 .filter_map(|start| Tag::at(text, start))
@@ -66,6 +66,13 @@ impl ClosingTags {
         });
         first_of_each_form.min_by_key(|tag| tag.range.start)
     }
+}
+
+/// Returns the lowercase start of a name, up to a period or a non-ASCII character. This reduces a member such as `Tabs.Item`
+/// to its component, and tolerates a typo such as `</spané>`.
+fn element_key(name: &str) -> String {
+    let length = name.find(|c: char| !c.is_ascii_alphanumeric() && !"-_".contains(c)).unwrap_or(name.len());
+    name[..length].to_ascii_lowercase()
 }
 
 fn within(starts: Option<&Vec<usize>>, range: Range<usize>) -> impl Iterator<Item = usize> {

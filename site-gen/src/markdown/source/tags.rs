@@ -75,7 +75,7 @@ impl<'a> Tag<'a> {
     }
 
     fn element(text: &'a str) -> Option<Self> {
-        if let Some((name, rest)) = text.strip_prefix("</").map(split_name) {
+        if let Some((name, rest)) = text.strip_prefix("</").map(split_closing_name) {
             let length = text.len() - rest.trim_start().strip_prefix('>')?.len();
             return Some(Self {
                 form: Form::Element,
@@ -193,6 +193,13 @@ pub(in crate::markdown) fn pairs<'a>(text: &'a str, starts: &[char]) -> Vec<Pair
 /// Splits a text after the name of the tag or argument at its start.
 pub(in crate::markdown) fn split_name(text: &str) -> (&str, &str) {
     text.split_at(text.find(|c: char| !c.is_alphanumeric() && !"-_.".contains(c)).unwrap_or(text.len()))
+}
+
+/// Like [`split_name`], for the text after `</`. As in JSX, whitespace may precede a capitalized name.
+pub(super) fn split_closing_name(text: &str) -> (&str, &str) {
+    let trimmed = text.trim_start();
+    let is_component = trimmed.starts_with(|first: char| first.is_ascii_uppercase());
+    split_name(if is_component { trimmed } else { text })
 }
 
 /// Whether an element's name belongs to HTML, and so never calls a component.
