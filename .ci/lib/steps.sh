@@ -389,7 +389,8 @@ step_windows() {
   start_wine "$folder/wine"
   check_out_as_on_windows "$folder/checkout"
   copy_book "$folder/checkout" "$book"
-  site_gen build --demos built-in --config "$book/site.toml" --out "$book/linux"
+  # The Windows program embeds Boa in either tier, so the book to compare with needs it too.
+  SITE_GEN_TEST_NO_INTERPRETER=0 site_gen build --demos built-in --config "$book/site.toml" --out "$book/linux"
 
   cd "$folder/checkout"
   export CARGO_TARGET_DIR=$folder/target
