@@ -144,22 +144,25 @@ impl<'a> Files<'a> {
     fn read(&mut self, path: &Path, is_owners: bool, source: &Source) -> Result<String, Refusal> {
         let unreadable =
             |error: std::io::Error| Refusal::new(error.to_string(), "check the file's permissions");
-        let real = path.canonicalize().map_err(unreadable)?;
-        if let Some(name) = self.names.get(&real) {
+        let canonical = path.canonicalize().map_err(unreadable)?;
+        if let Some(name) = self.names.get(&canonical) {
             return Ok(name.clone());
         }
-        let is_in = |folder: &Path| folder.canonicalize().is_ok_and(|folder| is_open(&folder, &real));
+
+        let is_in = |folder: &Path| folder.canonicalize().is_ok_and(|folder| is_open(&folder, &canonical));
         if !is_owners && !is_in(self.root) && !is_in(self.content) {
             let reason = "it leads to a hidden file or out of the project";
             return Err(Refusal::new(reason, "copy the file into the project"));
         }
-        let mut bytes = fs::read(&real).map_err(unreadable)?;
+
+        let mut bytes = fs::read(&canonical).map_err(unreadable)?;
         let name = self.free_name(path);
         let is_authors = !is_owners || is_in(self.content);
         if is_authors && !self.config.trust_raw_html && could_run_script(&name, &bytes) {
             let hint = "remove its scripts, or move it out of the content folder";
             return Err(Refusal::new("it could run scripts on the site's origin", hint));
         }
+
         if name.ends_with(".css") {
             let css = text::decode(bytes)
                 .map_err(|_| Refusal::new("it is not valid UTF-8", "save the file as UTF-8"))?;
@@ -167,11 +170,13 @@ impl<'a> Files<'a> {
                 let reason = "it sets the colors or the font size of the whole page for another theme";
                 return Err(Refusal::new(reason, ""));
             }
+
             // Record the name before reading the file's references, because style sheets may import each other.
-            self.names.insert(real.clone(), name.clone());
+            self.names.insert(canonical.clone(), name.clone());
             bytes = self.with_references(path, &css, source).into_bytes();
         }
-        self.names.insert(real, name.clone());
+
+        self.names.insert(canonical, name.clone());
         self.statics.insert(name.clone(), bytes);
         Ok(name)
     }
@@ -222,10 +227,12 @@ impl<'a> Files<'a> {
             let problem = Diagnostic::warning("blocked-resource", file, blocked.message());
             return Err(Box::new(problem.one_of(blocked.cause())));
         }
+
         let (written, suffix) = url.split_at(url.find(['?', '#']).unwrap_or(url.len()));
         if written.is_empty() || written.contains(':') || written.starts_with("//") {
             return Ok(None);
         }
+
         let candidates = match written.starts_with('/') {
             true => {
                 [vec![self.content.join(linked_path("", written))], images::shared_files(self.root, written)]
@@ -238,6 +245,7 @@ impl<'a> Files<'a> {
             Some(path) => self.read(&path, false, source).map_err(|refusal| refusal.reason),
             None => Err("the file does not exist".to_owned()),
         };
+
         let fragment = suffix.find('#').map_or("", |start| &suffix[start..]);
         name.map(|name| Some(format!("url(\"{}{fragment}\")", &name[FOLDER.len()..]))).map_err(|reason| {
             let rule = if source.is_inherited { "ignored-setting" } else { "dead-link" };

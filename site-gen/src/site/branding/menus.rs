@@ -47,18 +47,25 @@ impl Menus {
             });
             resolved.collect()
         };
+
         let header = resolve_all("links", &config.branding.links);
         let footer = resolve_all("footer_links", &config.branding.footer_links);
-        let link = config.frame.announcement.as_ref().and_then(|it| {
-            Some(Link { label: it.text.clone(), url: it.url.clone()?, source: it.source.clone() })
+
+        let link = config.frame.announcement.as_ref().and_then(|announcement| {
+            Some(Link {
+                label: announcement.text.clone(),
+                url: announcement.url.clone()?,
+                source: announcement.source.clone(),
+            })
         });
         let announcement = resolve_all("announcement", link.as_slice()).pop();
-        problems.extend(config.frame.announcement.iter().flat_map(|it| {
-            it.omitted_urls.iter().map(|url| {
+        problems.extend(config.frame.announcement.iter().flat_map(|announcement| {
+            announcement.omitted_urls.iter().map(|url| {
                 let message = format!("an announcement has only one link, so the link to `{url}` is omitted");
-                it.source.invalid("announcement", &message, "remove the link")
+                announcement.source.invalid("announcement", &message, "remove the link")
             })
         }));
+
         Self { header, footer, announcement, problems }
     }
 
