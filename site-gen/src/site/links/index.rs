@@ -34,20 +34,22 @@ pub(in crate::site) struct LinkIndex<'a> {
 impl<'a> LinkIndex<'a> {
     pub(in crate::site) fn of(site: &'a Site, project: &Project) -> Self {
         let permalinks = if project.links.permalinks { Permalinks::of(site) } else { Permalinks::default() };
-        let (mut by_url, mut by_name) = (HashMap::default(), HashMap::<_, Vec<_>>::default());
+
+        let mut by_url = HashMap::default();
+        let mut by_name = HashMap::<_, Vec<_>>::default();
         for (index, page) in site.pages.iter().enumerate() {
-            by_name
-                .entry(page.place.trim_end_matches('/').rsplit('/').next().unwrap_or_default())
-                .or_default()
-                .push(index);
+            let name = page.place.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
+            by_name.entry(name).or_default().push(index);
             by_url.entry(page.url.clone()).or_insert(index);
         }
+
         for (index, page) in site.pages.iter().enumerate().filter(|(_, page)| !page.is_borrowed) {
-            for url in site.publication(page).into_iter().flat_map(|it| &it.original_urls) {
+            for url in site.publication(page).into_iter().flat_map(|publication| &publication.original_urls) {
                 let path = url.strip_suffix("index.html").unwrap_or_else(|| url.trim_end_matches(".html"));
                 by_url.entry(normal(path, "index.html")).or_insert(index);
             }
         }
+
         // Docusaurus URLs use a page's `id` instead of its file name, and omit numeric prefixes.
         for (index, page) in site.pages.iter().enumerate() {
             by_url.entry(without_numbers(&page.url)).or_insert(index);
@@ -61,16 +63,11 @@ impl<'a> LinkIndex<'a> {
                 by_url.entry(normal(&names.join("/"), "index.html")).or_insert(index);
             }
             for other_url in other_urls(page, project) {
-                by_url
-                    .entry(
-                        site.in_language(
-                            page,
-                            &format!("{}/index.html", other_url.trim_end_matches(".html")),
-                        ),
-                    )
-                    .or_insert(index);
+                let url = format!("{}/index.html", other_url.trim_end_matches(".html"));
+                by_url.entry(site.in_language(page, &url)).or_insert(index);
             }
         }
+
         // Iterate in reverse, so that the first redirect for a URL wins.
         let moved = project.redirects.iter().rev().map(|Redirect { from, to }| {
             let to = if is_address(to) { to.clone() } else { format!("/{}", to.trim_start_matches('/')) };

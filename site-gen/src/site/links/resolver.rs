@@ -32,41 +32,45 @@ pub(in crate::site) fn targets<'a>(
 ) -> Vec<Target> {
     let Some(document) = &page.document else { return Vec::new() };
     let resolver = Resolver::of(site, page, &document.path, config, named);
+
     // Collect the arguments of Hugo's `ref` and `relref` shortcodes. Such a link is also resolved from the site root,
     // from the parent of the page's bundle, and finally by name anywhere in the site.
     let refs = LazyCell::new(|| -> HashSet<&str> {
         let arguments =
-            document.text.match_indices("ref").map(|(at, sign)| &document.text[at + sign.len()..]);
+            document.text.match_indices("ref").map(|(at, keyword)| &document.text[at + keyword.len()..]);
         let arguments = arguments
             .filter(|rest| rest.starts_with(char::is_whitespace))
             .map(|rest| &rest[..rest.floor_char_boundary(NAME_MAX)]);
-        let named = arguments.map(str::trim_start).filter_map(|rest| match rest.strip_prefix(['"', '`']) {
+        let paths = arguments.map(str::trim_start).filter_map(|rest| match rest.strip_prefix(['"', '`']) {
             Some(quoted) => quoted.split(['"', '`', '#']).next(),
             None => {
                 rest.split([' ', '\n', '%', '>', '#']).next().filter(|_| config.project.links.unquoted_refs)
             }
         });
-        named.collect()
+        paths.collect()
     });
+
     // A link in an included file is resolved relative to that file first, and then relative to the including page.
     let resolved = |link: &'a Link| {
-        let own =
+        let from_include =
             link.folder.as_deref().map(|folder| Resolver { folder, ..resolver }.resolve(&link.destination));
-        own.filter(|target| !matches!(target, Target::Dead(_)))
+        from_include
+            .filter(|target| !matches!(target, Target::Dead(_)))
             .unwrap_or_else(|| resolver.resolve(&link.destination))
     };
+
     let targets = document.links.iter().map(|link| match resolved(link) {
         Target::Dead(_) if link.destination.split('#').next().is_some_and(|path| refs.contains(path)) => {
             let from = |start: &str| {
                 resolver.resolve(&format!("{start}{}", link.destination.trim_start_matches('/')))
             };
-            let beside = || {
+            let from_bundle_parent = || {
                 Some(from("../"))
                     .filter(|target| document.path.stem() == "index" && !matches!(target, Target::Dead(_)))
             };
             match from("/") {
                 dead @ Target::Dead(_) => {
-                    beside().or_else(|| resolver.anywhere(&link.destination)).unwrap_or(dead)
+                    from_bundle_parent().or_else(|| resolver.anywhere(&link.destination)).unwrap_or(dead)
                 }
                 target => target,
             }
@@ -399,6 +403,7 @@ impl<'a, 's> Resolver<'a, 's> {
             }
         }
         paths.extend(self.below_base_path(path).filter(|_| written.starts_with('/')));
+
         // VitePress's rewrites may publish a top-level folder at the site root, so try an absolute link inside the
         // page's top-level folder.
         if self.project.links.rewrites && written.starts_with('/') {
@@ -406,9 +411,14 @@ impl<'a, 's> Resolver<'a, 's> {
         }
         // When VitePress moves a page, the page's links are relative to its new location.
         if self.project.links.rewrites && !written.starts_with('/') {
-            let urls = self.site.publication(self.page).into_iter().flat_map(|it| &it.original_urls);
+            let urls = self
+                .site
+                .publication(self.page)
+                .into_iter()
+                .flat_map(|publication| &publication.original_urls);
             paths.extend(urls.map(|url| normal(SourcePath::new(url).folder(), written)));
         }
+
         for path in paths.clone() {
             let is_clamped = self.project.links.stops_at_root;
             let inside = without_routes(self.site, path.trim_start_matches("../"));
@@ -416,17 +426,19 @@ impl<'a, 's> Resolver<'a, 's> {
                 paths.push(inside);
             }
         }
+
         let translated: Vec<_> = paths.iter().map(|path| self.site.in_language(self.page, path)).collect();
-        let own = paths
+        let without_language = paths
             .iter()
             .filter_map(|path| Some(path.strip_prefix(self.language)?.strip_prefix('/')?.to_owned()));
-        let own: Vec<_> = own.collect();
+        let without_language: Vec<_> = without_language.collect();
         // If the default language has its own folder, its URLs may omit that folder.
-        let own = [own, paths.iter().map(|path| normal(&self.site.own_home, path)).collect()].concat();
+        let in_default_home: Vec<_> = paths.iter().map(|path| normal(&self.site.own_home, path)).collect();
+
         // Docusaurus prefers pages in the reader's language.
         match self.project.links.prefers_translations {
-            true => [translated, paths, own].concat(),
-            false => [paths, translated, own].concat(),
+            true => [translated, paths, without_language, in_default_home].concat(),
+            false => [paths, translated, without_language, in_default_home].concat(),
         }
     }
 
