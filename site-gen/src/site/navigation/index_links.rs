@@ -116,6 +116,7 @@ fn entries(pieces: &[Piece]) -> HashMap<usize, usize> {
     let mut is_heading = false;
     let mut is_linked = false;
     let mut follows_words = false;
+
     for piece in pieces {
         match piece {
             Piece::Markdown(Event::Start(Tag::List(_))) | Piece::TableStart { .. } => {

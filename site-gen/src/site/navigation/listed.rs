@@ -41,6 +41,7 @@ impl Contents {
         if !self.is_whole || self.entries.is_empty() {
             return BTreeMap::new();
         }
+
         let all = self.all_shown(site);
         // Several sidebars may have been combined, so groups with the same name are merged.
         let is_sidebar = self.whole_folders.is_some();
@@ -48,12 +49,14 @@ impl Contents {
         if site.homes.is_empty() {
             return BTreeMap::from([(String::new(), nested(site, "", joined(all)))]);
         }
-        let named = self.places.keys().filter_map(|path| listed_page(site, path));
-        let has_own: BTreeSet<&str> = named
+
+        let listed_pages = self.places.keys().filter_map(|path| listed_page(site, path));
+        let listed_homes: BTreeSet<&str> = listed_pages
             .map(|page| &site.pages[page])
             .filter(|page| page.folder != site.home(&page.folder) || !page.is_index())
             .map(|page| site.home(&page.folder))
             .collect();
+
         let in_language = |home: &str, all: &[Listed]| {
             joined(only(all, |page| site.home(&site.pages[page].folder) == home))
         };
@@ -61,18 +64,20 @@ impl Contents {
         let is_original = |page: PageIndex| site.home(&site.pages[page].folder) == site.own_home;
         let is_kept_whole = self.has_bare_names && all.iter().filter_map(|entry| entry.page).all(is_original);
         let original = if is_kept_whole { joined(all.clone()) } else { in_language(&site.own_home, &all) };
+
         // A page that exists only in a translation is listed only in that translation's navigation.
         let is_foreign = |page: PageIndex| {
             let page = &site.pages[page];
             page.is_borrowed && site.original(page).is_some_and(|original| site.pages[original].is_borrowed)
         };
+
         // A summary also covers its pages at the root if every language has a folder.
-        let root =
-            (self.has_bare_names && has_own.contains("") && !site.homes.contains_key("")).then(String::new);
-        let each = site.homes.keys().chain(&root).map(|home| {
+        let root = (self.has_bare_names && listed_homes.contains("") && !site.homes.contains_key(""))
+            .then(String::new);
+        let by_home = site.homes.keys().chain(&root).map(|home| {
             let mut entries = if *home == site.own_home {
                 original.clone()
-            } else if has_own.contains(home.as_str()) {
+            } else if listed_homes.contains(home.as_str()) {
                 let rest = Entry { is_folder: true, path: home.clone(), ..Entry::default() };
                 let has_rest = self.has("/") && site.own_home.is_empty() && !self.has(&format!("{home}/"));
                 let rest = self.shown(site, &rest).into_iter().filter(|_| has_rest);
@@ -85,6 +90,7 @@ impl Contents {
             } else {
                 moved_to(site, home, &original)
             };
+
             if is_sidebar {
                 entries = only(&entries, |page| !is_foreign(page));
             }
@@ -95,7 +101,7 @@ impl Contents {
             }
             (home.clone(), nested(site, home, entries))
         });
-        each.collect()
+        by_home.collect()
     }
 
     /// Returns the entries of a summary that belongs to the language whose root folder is `home`.
@@ -131,6 +137,7 @@ impl Contents {
             translations: Translations::new(),
         };
         let is_new = |index: &PageIndex| !self.has(site.pages[*index].file());
+
         if *is_folder {
             let index = site.folders.get(path).map(|folder| folder.index);
             let index = index.filter(|index| site.pages[*index].document.is_some()).filter(is_new);
@@ -140,18 +147,25 @@ impl Contents {
                 .map(added)
                 .collect();
         }
+
         // A path with a trailing slash, such as `api/` in MkDocs, expands to the folder's index and pages.
         if let Some((path, folder)) = path.strip_suffix('/').and_then(|path| site.folders.get_key_value(path))
         {
             let name = name.as_ref().unwrap_or(&site.pages[folder.index].title);
-            let own = (Some(folder.index).filter(is_new), name.as_str(), *indent, style.is_open);
-            return [own].into_iter().chain(self.unlisted(site, path, indent + 1)).map(added).collect();
+            let index_entry = (Some(folder.index).filter(is_new), name.as_str(), *indent, style.is_open);
+            return [index_entry]
+                .into_iter()
+                .chain(self.unlisted(site, path, indent + 1))
+                .map(added)
+                .collect();
         }
+
         let url = is_address(path).then(|| path.clone()).or_else(|| listed_file(site, path));
         let url = url.or_else(|| future_url.clone());
         if url.is_none() && self.unresolved.iter().any(|(other, _)| other == path) {
             return Vec::new();
         }
+
         let section =
             path.split_once('#').and_then(|(path, id)| Some((listed_page(site, path)?, id.to_owned())));
         let name = name.as_ref().or(section.as_ref().map(|(_, id)| id)).cloned().unwrap_or_default();
@@ -251,33 +265,37 @@ fn joined(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
     let mut groups: Vec<Vec<Listed>> = Vec::new();
     let mut by_name: BTreeMap<String, usize> = BTreeMap::new();
     for group in with_indexes(site, entries).chunk_by(|_, next| next.depth > 0) {
-        let (head, below) = (&group[0], &group[1..]);
+        let head = &group[0];
+        let children = &group[1..];
         let page = head.page.map(|page| &site.pages[page]);
         let name = page.map_or(&head.name, |page| page.label.as_ref().unwrap_or(&page.title)).to_lowercase();
         if name.is_empty() || head.depth > 0 || head.address.is_some() || head.section.is_some() {
             groups.push(group.to_vec());
             continue;
         }
+
         // If a folder and an author's group are merged, the author's group determines the position, even if the folder
         // comes first.
         let is_folder = |first: &usize| groups[*first][0].is_added && groups[*first][0].page.is_none();
         if let Some(first) = by_name
             .get(&name)
             .copied()
-            .filter(|first| !head.is_added && !below.is_empty() && is_folder(first))
+            .filter(|first| !head.is_added && !children.is_empty() && is_folder(first))
         {
             let added = std::mem::take(&mut groups[first]);
             by_name.insert(name, groups.len());
             groups.push([group, &added[1..]].concat());
             continue;
         }
-        let fits = |first: &&mut Vec<Listed>| {
-            first[0].page.and(head.page).is_none() && (head.is_added || first.len() == 1 || below.is_empty())
+
+        let can_merge = |first: &&mut Vec<Listed>| {
+            first[0].page.and(head.page).is_none()
+                && (head.is_added || first.len() == 1 || children.is_empty())
         };
-        match by_name.get(&name).map(|first| &mut groups[*first]).filter(fits) {
+        match by_name.get(&name).map(|first| &mut groups[*first]).filter(can_merge) {
             Some(first) => {
                 first[0].page = first[0].page.or(head.page);
-                first.extend_from_slice(below);
+                first.extend_from_slice(children);
             }
             None => {
                 by_name.entry(name).or_insert(groups.len());

@@ -42,7 +42,8 @@ impl Contents {
         let paths = paths.filter(|path| !file.is_empty() && (path.is_markdown() || is_gone(path.as_str())));
         let missing =
             paths.filter(|path| listed_page(site, path.as_str()).is_none() && path.name() != "SUMMARY.md");
-        let missed = std::cell::LazyCell::new(|| MissingTargets::of(site));
+
+        let missing_targets = std::cell::LazyCell::new(|| MissingTargets::of(site));
         let folder = file.strip_suffix("SUMMARY.md").unwrap_or_default();
         let reported = missing.take(MISSING_MAX).map(|path| {
             let verdict = site.selection.verdict(path.as_str());
@@ -50,35 +51,37 @@ impl Contents {
                 Some(reason) => format!("is not published because {reason}"),
                 None => "does not exist".to_owned(),
             };
-            let problem = Diagnostic::warning(
-                "dead-link",
-                file,
-                format!("the navigation lists `{path}`, but that page {state}"),
-            );
+            let message = format!("the navigation lists `{path}`, but that page {state}");
+            let problem = Diagnostic::warning("dead-link", file, message);
+
             let written = path.as_str().strip_prefix(folder).unwrap_or(path.as_str());
             let mut starts = text.match_indices(written).map(|(start, _)| start);
             let start = starts.find(|start| !text[..*start].ends_with(char::is_alphanumeric));
-            let place = start.map(|start| start..start + written.len());
+            let span = start.map(|start| start..start + written.len());
+
             let mut paths = [path.to_string(), format!("{path}index.md")].into_iter();
             let cause = paths
-                .find(|path| missed.has(path))
-                .map_or(MISSING_ENTRIES.to_owned(), |path| missed.cause(&path));
-            let problem = problem.at(text, place.unwrap_or_default()).hint(MISSING_HINT);
-            match site.selection.tolerated.contains(&path) || verdict == Some(&Verdict::Draft) {
+                .find(|path| missing_targets.has(path))
+                .map_or(MISSING_ENTRIES.to_owned(), |path| missing_targets.cause(&path));
+            let problem = problem.at(text, span.unwrap_or_default()).hint(MISSING_HINT);
+            let is_tolerated = site.selection.tolerated.contains(&path) || verdict == Some(&Verdict::Draft);
+            match is_tolerated {
                 true => problem.one_of(TOLERATED_LINKS).note(),
                 false => problem.one_of(cause),
             }
         });
+
         let unresolved = self.unresolved.iter().filter(|(path, _)| {
             listed_file(site, path).is_none() && !site.folders.contains_key(path.as_str())
         });
         let unresolved = unresolved.map(|(path, problem)| {
             let mut paths = ["", ".md", ".html"].into_iter().map(|suffix| format!("{path}{suffix}"));
-            match paths.find(|path| missed.has(path)) {
-                Some(path) => problem.clone().one_of(missed.cause(&path)),
+            match paths.find(|path| missing_targets.has(path)) {
+                Some(path) => problem.clone().one_of(missing_targets.cause(&path)),
                 None => problem.clone(),
             }
         });
+
         reported.chain(unresolved).collect()
     }
 }

@@ -126,42 +126,45 @@ impl Contents {
         let whole_folders: Vec<_> = self.places.keys().filter(|path| path.ends_with('/')).cloned().collect();
         let is_whole = |entry: &Entry| entry.is_folder && self.has(&format!("{}/", entry.path));
         self.entries.iter().find(|entry| is_whole(entry) || is_page(entry))?;
+
         // The positions of the first and last listed pages in each folder, except for folders that are listed as a
         // whole.
         let mut ends: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
-        for (place, entry) in self.entries.iter().enumerate().filter(|(_, entry)| is_page(entry)) {
-            let mut above = std::iter::successors(parent(&entry.path), |folder| parent(folder));
+        for (position, entry) in self.entries.iter().enumerate().filter(|(_, entry)| is_page(entry)) {
+            let mut ancestors = std::iter::successors(parent(&entry.path), |folder| parent(folder));
             if let Some((folder, _)) = entry.path.rsplit_once('/').filter(|_| adds_pages)
-                && !above.any(|folder| self.has(&format!("{folder}/")))
+                && !ancestors.any(|folder| self.has(&format!("{folder}/")))
             {
-                ends.entry(folder).or_insert((place, place)).1 = place;
+                ends.entry(folder).or_insert((position, position)).1 = position;
             }
         }
-        let mut all = Self { unresolved, whole_folders: Some(whole_folders), ..Self::whole() };
-        for (place, entry) in self.entries.iter().enumerate() {
+
+        let mut sidebar = Self { unresolved, whole_folders: Some(whole_folders), ..Self::whole() };
+        for (position, entry) in self.entries.iter().enumerate() {
             let Entry { is_folder, path, name, translations, indent, style, .. } = entry;
-            let has_more = self.entries.get(place + 1).is_some_and(|next| next.indent > *indent);
+            let has_children = self.entries.get(position + 1).is_some_and(|next| next.indent > *indent);
             if *is_folder && (adds_pages || is_whole(entry)) {
-                all.add_folder(path.clone(), *indent);
-            } else if !is_folder && (has_more || !path.is_empty()) {
-                all.add(path.clone(), name.clone(), *indent);
-                all.translate_last(translations.iter());
-                all.style_last(style.clone());
+                sidebar.add_folder(path.clone(), *indent);
+            } else if !is_folder && (has_children || !path.is_empty()) {
+                sidebar.add(path.clone(), name.clone(), *indent);
+                sidebar.translate_last(translations.iter());
+                sidebar.style_last(style.clone());
             }
+
             let page = SourcePath::new(path);
-            if let Some((first, _)) = ends.get(page.folder()).filter(|(_, last)| !has_more && *last == place)
+            if let Some((first, _)) =
+                ends.get(page.folder()).filter(|(_, last)| !has_children && *last == position)
             {
                 // If a folder's only listed page is its index, nest the folder's other pages under that index.
-                all.add_folder(
-                    page.folder().to_owned(),
-                    indent + usize::from(*first == place && page.is_index()),
-                );
+                let is_only_index = *first == position && page.is_index();
+                sidebar.add_folder(page.folder().to_owned(), indent + usize::from(is_only_index));
             }
         }
+
         if adds_pages {
-            all.add_folder(String::new(), 0);
+            sidebar.add_folder(String::new(), 0);
         }
-        Some(all)
+        Some(sidebar)
     }
 
     /// Ungroups a leading "Home" group that starts with the front page, because that page is shown above all groups.
