@@ -54,6 +54,7 @@ impl SiteComponents {
             may_be_component(name) && (name.ends_with(".md") || !text.contains("endcomponent"))
         };
         let mut texts: BTreeMap<_, _> = theme.templates.extract_if(.., is_component).collect();
+
         // A file that a page template includes is part of the layout, wherever it is.
         loop {
             let is_partial = |name: &String, _: &mut String| {
@@ -68,6 +69,7 @@ impl SiteComponents {
         if texts.is_empty() {
             return Self::default();
         }
+
         let compiled = ComponentTemplates::compile(
             TemplateFiles { texts, folders },
             &globals(config),

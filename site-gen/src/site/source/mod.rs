@@ -72,21 +72,24 @@ impl SourceTree {
         texts: Option<&PageTexts>,
     ) -> Result<Self, Error> {
         let root = fs::canonicalize(content).map_err(Error::io("read the content folder", content))?;
-        let others: Vec<PathBuf> =
+        let excluded: Vec<PathBuf> =
             not_content.iter().filter_map(|path| fs::canonicalize(path).ok()).collect();
-        let mut tree = Self::default();
+
         let is_content = |entry: &DirEntry| {
-            let is_other = match entry.path_is_symlink() {
-                true => fs::canonicalize(entry.path()).is_ok_and(|path| others.contains(&path)),
-                false => others.iter().any(|other| other == entry.path()),
+            let is_excluded = match entry.path_is_symlink() {
+                true => fs::canonicalize(entry.path()).is_ok_and(|path| excluded.contains(&path)),
+                false => excluded.iter().any(|path| path == entry.path()),
             };
             // `.well-known` is hidden but holds standardized URLs, such as `.well-known/security.txt`.
-            let is_known = entry.depth() == 1 && entry.file_name() == WELL_KNOWN;
-            !is_other && !is_generated(entry) && (is_known || !is_hidden(entry.file_name()))
+            let is_well_known = entry.depth() == 1 && entry.file_name() == WELL_KNOWN;
+            !is_excluded && !is_generated(entry) && (is_well_known || !is_hidden(entry.file_name()))
         };
         let walk = WalkDir::new(&root).follow_links(true).sort_by_file_name().into_iter();
         let mut walk = walk.filter_entry(|entry| entry.depth() == 0 || is_content(entry));
-        let (mut files, mut folders) = (Vec::new(), 0);
+
+        let mut tree = Self::default();
+        let mut files = Vec::new();
+        let mut folders = 0;
         while let Some(entry) = walk.next() {
             match entry {
                 // A broken link fails before it can be filtered. Editors use such links as hidden lock files.
@@ -96,9 +99,9 @@ impl SourceTree {
                 Err(problem) => tree.problems.push(unwalkable(&root, &problem)),
                 Ok(entry)
                     if entry.path_is_symlink()
-                        && let Some(why) = refused(&root, &entry, &mut folders) =>
+                        && let Some(reason) = refused(&root, &entry, &mut folders) =>
                 {
-                    let message = format!("this symbolic link {why}");
+                    let message = format!("this symbolic link {reason}");
                     let problem = Diagnostic::warning("symlink", relative(&root, entry.path()), message);
                     tree.problems.push(problem.hint(
                         "the link is not followed; replace it with a copy of its target, or remove it",
@@ -111,6 +114,7 @@ impl SourceTree {
                 Ok(_) => {}
             }
         }
+
         let parts = parallel::map(files.chunks(16), |files| {
             let mut part = Self::default();
             files.iter().for_each(|file| part.add(&root, file, texts));

@@ -53,12 +53,14 @@ impl Theme {
         let mut theme = Self { statics, ..Self::default() };
         let mut files =
             overlay(&BUILT_IN_TEMPLATES, folders.iter().map(|(templates, _)| templates.as_path()))?;
+
         // Diagnostics refer to the last folder that contains the template.
-        let place = |name: &str| {
+        let display_path = |name: &str| {
             let mut folders = folders.iter().rev().map(|(templates, _)| templates.join(name));
             let found = folders.clone().find(|path| path.exists()).or_else(|| folders.next());
             found.unwrap_or_default().display().to_string()
         };
+
         for (name, bytes) in &files {
             let table = name.strip_prefix("words/").and_then(|name| name.strip_suffix(".toml"));
             let Some(language) = table else { continue };
@@ -69,22 +71,21 @@ impl Theme {
                     continue;
                 }
             }
+
             let text = match text::decode(bytes.clone()) {
                 Ok(text) => text,
                 Err(error) => {
-                    theme.problems.push(error.diagnostic(place(name)));
+                    theme.problems.push(error.diagnostic(display_path(name)));
                     continue;
                 }
             };
             if let Err(error) = theme.words.add(language, &text) {
-                let problem = Diagnostic::error(
-                    "template",
-                    place(name),
-                    format!("invalid translation file: {}", error.message()),
-                );
+                let message = format!("invalid translation file: {}", error.message());
+                let problem = Diagnostic::error("template", display_path(name), message);
                 theme.problems.push(problem.at(&text, error.span().unwrap_or_default()));
             }
         }
+
         // Skip editor backups and notes.
         files.retain(|name, _| {
             name.rsplit_once('.').is_some_and(|(_, extension)| {
@@ -96,10 +97,11 @@ impl Theme {
                 Ok(text) => {
                     theme.templates.insert(name, text);
                 }
-                Err(error) => theme.problems.push(error.diagnostic(place(&name))),
+                Err(error) => theme.problems.push(error.diagnostic(display_path(&name))),
             }
         }
-        let unused = theme.unused(place);
+
+        let unused = theme.unused(display_path);
         theme.problems.extend(unused);
         Ok(theme)
     }
