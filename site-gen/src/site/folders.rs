@@ -36,6 +36,7 @@ pub(super) fn group_by_folder(
     // In some projects, a README next to an index file is published as a separate page. In others, it is meant only for
     // readers of the repository.
     let has_readme_pages = config.project.pages.readme_beside_index;
+
     for placed in placed {
         let mut folder = placed.place.folder().to_owned();
         let group = grouped.entry(folder.clone()).or_default();
@@ -46,24 +47,26 @@ pub(super) fn group_by_folder(
                 || first.place.stem() == "_index"
                     && !placed.is_readme()
                     && !config.project.pages.section_indexes;
-            let (winner, left) = if is_first_overridden { (placed, first) } else { (first, placed) };
-            if has_readme_pages && left.is_readme() && !winner.is_readme() {
+            let (winner, loser) = if is_first_overridden { (placed, first) } else { (first, placed) };
+            if has_readme_pages && loser.is_readme() && !winner.is_readme() {
                 let place = SourcePath::new(join(&folder, "readme.md"));
-                group.pages.insert(left.place.name().to_owned(), Placed { place, ..left });
+                group.pages.insert(loser.place.name().to_owned(), Placed { place, ..loser });
             } else {
-                problems.push(duplicate_index(&left.document.path, &winner.document.path, config));
-                group.also.push(left.document.path.clone());
+                problems.push(duplicate_index(&loser.document.path, &winner.document.path, config));
+                group.also.push(loser.document.path.clone());
             }
             group.index = Some(winner);
         } else {
             group.index = Some(placed);
         }
+
         while let Some(above) = parent(&folder).map(str::to_owned) {
             let name = folder[above.len()..].trim_start_matches('/').to_owned();
             grouped.entry(above.clone()).or_default().folders.insert(name);
             folder = above;
         }
     }
+
     promote_sibling_pages(&mut grouped);
     if let Some(root) = grouped.get_mut("") {
         promote_home_page(root);
@@ -277,21 +280,23 @@ fn index_page(
     language: String,
 ) -> Page {
     let is_borrowed = placed.as_ref().is_some_and(|placed| placed.borrowed.is_some());
-    let (document, title, label) =
-        match placed.map(|placed| titles::resolve_title(site, &placed, config, contents)) {
-            Some(Titled { document, title, label }) => (Some(document), config.set(&language, &title), label),
-            None if path.is_empty() => (None, config.title.clone(), None),
-            None => {
-                let name = contents.name(&format!("{path}/")).or_else(|| contents.folder_name(path));
-                let name = name.or_else(|| config.project.navigation.folder_title(path));
-                let by_folder = || titles::of_name(path.rsplit('/').next().unwrap_or(path), config);
-                (None, name.map_or_else(by_folder, str::to_owned), None)
-            }
-        };
+    let titled = placed.map(|placed| titles::resolve_title(site, &placed, config, contents));
+    let (document, title, label) = match titled {
+        Some(Titled { document, title, label }) => (Some(document), config.set(&language, &title), label),
+        None if path.is_empty() => (None, config.title.clone(), None),
+        None => {
+            let name = contents.name(&format!("{path}/")).or_else(|| contents.folder_name(path));
+            let name = name.or_else(|| config.project.navigation.folder_title(path));
+            let by_folder = || titles::of_name(path.rsplit('/').next().unwrap_or(path), config);
+            (None, name.map_or_else(by_folder, str::to_owned), None)
+        }
+    };
+
     // A generated home page opens with the tagline that the original one probably had.
     let tagline =
         config.project.metadata.description.as_ref().filter(|_| path.is_empty() && document.is_none());
     let introduction = tagline.map(|_| config.description.clone()).unwrap_or_default();
+
     Page {
         url: join(path, "index.html"),
         title,

@@ -62,11 +62,13 @@ impl Site {
     ) -> Vec<FileEntry> {
         let omissions: HashMap<&str, &str> =
             omissions.map(|problem| (problem.file.as_str(), problem.message.as_str())).collect();
+
         let entries = self.selection.verdicts.iter().map(|(path, verdict)| {
             let file = displayed(config.project.layout.on_disk(content, path.as_str()));
             let file = file.strip_prefix("./").map_or(file.clone(), str::to_owned);
             let url = self.file_url(path.as_str());
             let url = self.host_url(url, config).unwrap_or(url);
+
             let mut pages =
                 self.by_source.get(path).map(|index| &self.pages[*index]).into_iter().chain(&self.not_found);
             match pages.find(|page| page.file() == path.as_str()) {

@@ -52,17 +52,21 @@ pub(super) fn placed(
     {
         folders.extend(declared.keys().cloned());
     }
+
     // If every language has a folder, the default language moves to the root, so that its URLs need no prefix.
     let is_inside = |document: &Arc<Document>| {
         plain(&document.path).split_once('/').is_some_and(|(folder, _)| folders.contains(folder))
     };
-    let own = folders.iter().find(|folder| folder.eq_ignore_ascii_case(&config.language));
-    let own = own.filter(|_| documents.iter().all(is_inside)).map(|folder| format!("{folder}/"));
+    let default_prefix = folders.iter().find(|folder| folder.eq_ignore_ascii_case(&config.language));
+    let default_prefix =
+        default_prefix.filter(|_| documents.iter().all(is_inside)).map(|folder| format!("{folder}/"));
+
     let mut placed: Vec<Placed> = Vec::with_capacity(documents.len());
     for document in &documents {
         let inside = || {
             let path = plain(&document.path);
-            SourcePath::new(own.as_ref().and_then(|own| path.strip_prefix(own)).unwrap_or(path))
+            let relative = default_prefix.as_ref().and_then(|prefix| path.strip_prefix(prefix));
+            SourcePath::new(relative.unwrap_or(path))
         };
         let place = match beside(&document.path, &paths, declared) {
             Some((tag, path)) if tag != config.language => SourcePath::new(format!("{tag}/{path}")),
@@ -72,25 +76,31 @@ pub(super) fn placed(
         };
         placed.push(Placed { document: document.clone(), place, borrowed: None });
     }
-    let first = |place: &SourcePath| place.as_str().split_once('/').map_or("", |(first, _)| first).to_owned();
+
+    let top_folder =
+        |place: &SourcePath| place.as_str().split_once('/').map_or("", |(first, _)| first).to_owned();
     let mut homes: Homes = placed
         .iter()
-        .map(|placed| (first(&placed.place), &placed.document.path))
-        .filter(|(folder, path)| folders.contains(folder) || (own.is_none() && first(path) != *folder))
+        .map(|placed| (top_folder(&placed.place), &placed.document.path))
+        .filter(|(folder, path)| {
+            folders.contains(folder) || (default_prefix.is_none() && top_folder(path) != *folder)
+        })
         .map(|(folder, _)| (folder.clone(), declared.get(&folder).cloned().unwrap_or(folder)))
         .collect();
     if homes.is_empty() {
         return (placed, homes);
     }
+
     // If the default language has no folder of its own, it owns the root and all pages outside the language folders.
-    let own = homes.keys().find(|folder| folder.eq_ignore_ascii_case(&config.language)).cloned();
-    if own.is_none() {
+    let default_home = homes.keys().find(|folder| folder.eq_ignore_ascii_case(&config.language)).cloned();
+    if default_home.is_none() {
         homes.insert(String::new(), config.language.clone());
     }
-    let own = own.unwrap_or_default();
-    add_fallback_pages(&mut placed, &homes, &own, &withheld(selection, &config.language));
+    let default_home = default_home.unwrap_or_default();
+
+    add_fallback_pages(&mut placed, &homes, &default_home, &withheld(selection, &config.language));
     if config.project.pages.translations_are_not_fallbacks {
-        placed.retain(|page| page.borrowed.as_ref().is_none_or(|source| *source == own));
+        placed.retain(|page| page.borrowed.as_ref().is_none_or(|source| *source == default_home));
     }
     (placed, homes)
 }
@@ -239,23 +249,26 @@ const MIN_MATCHING_PAGES: usize = 3;
 fn folders(documents: &[Arc<Document>]) -> BTreeSet<String> {
     let paths: BTreeSet<&str> =
         documents.iter().map(|document| without_extension(document.path.as_str())).collect();
-    let mut inside: BTreeMap<&str, Vec<(&str, &Document)>> = BTreeMap::new();
+    let mut candidates: BTreeMap<&str, Vec<(&str, &Document)>> = BTreeMap::new();
     for document in documents {
         if let Some((folder, rest)) =
             document.path.as_str().split_once('/').filter(|(folder, _)| language::is_tag(folder))
         {
-            inside.entry(folder).or_default().push((without_extension(rest), document));
+            candidates.entry(folder).or_default().push((without_extension(rest), document));
         }
     }
+
     // If there are several folders named like languages and no pages outside them, all of them are language folders.
-    if inside.len() > 1 && inside.values().map(Vec::len).sum::<usize>() == documents.len() {
-        return inside.into_keys().map(str::to_owned).collect();
+    if candidates.len() > 1 && candidates.values().map(Vec::len).sum::<usize>() == documents.len() {
+        return candidates.into_keys().map(str::to_owned).collect();
     }
-    let others: Vec<&str> = inside.keys().copied().collect();
+
+    let others: Vec<&str> = candidates.keys().copied().collect();
     let outside = documents.iter().map(Arc::as_ref).filter(|document| {
-        !document.path.as_str().split_once('/').is_some_and(|(folder, _)| inside.contains_key(folder))
+        !document.path.as_str().split_once('/').is_some_and(|(folder, _)| candidates.contains_key(folder))
     });
-    let is_rest_plain = outside.clone().next().is_some() && !has_non_ascii_titles(outside);
+    let is_rest_ascii = outside.clone().next().is_some() && !has_non_ascii_titles(outside);
+
     let is_language = |folder: &str, pages: &[(&str, &Document)]| {
         let declares_language = |document: &Document| {
             document.front_matter.language.as_deref().is_some_and(|tag| tag.eq_ignore_ascii_case(folder))
@@ -266,17 +279,19 @@ fn folders(documents: &[Arc<Document>]) -> BTreeSet<String> {
                     .iter()
                     .any(|other| *other != folder && paths.contains(format!("{other}/{rest}").as_str()))
         };
+
         let names = pages.iter().map(|(rest, _)| *rest);
-        let deep: Vec<_> =
+        let non_index_names: Vec<_> =
             names.clone().filter(|rest| !["README", "index", "_index"].contains(rest)).collect();
-        let paired = deep.iter().filter(|rest| is_paired(rest)).count();
+        let paired = non_index_names.iter().filter(|rest| is_paired(rest)).count();
         pages.iter().any(|(_, document)| declares_language(document))
-            || (deep.is_empty() && names.clone().any(is_paired))
-            || paired * 2 > deep.len()
+            || (non_index_names.is_empty() && names.clone().any(is_paired))
+            || paired * 2 > non_index_names.len()
             || paired >= MIN_MATCHING_PAGES
-            || (is_rest_plain && has_non_ascii_titles(pages.iter().map(|(_, document)| *document)))
+            || (is_rest_ascii && has_non_ascii_titles(pages.iter().map(|(_, document)| *document)))
     };
-    inside
+
+    candidates
         .iter()
         .filter(|(folder, pages)| is_language(folder, pages))
         .map(|(folder, _)| (*folder).to_owned())

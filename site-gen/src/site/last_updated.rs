@@ -30,7 +30,9 @@ pub(crate) fn dates<'a>(
     let on_disk =
         |page: &SourcePath| config.project.layout.on_disk(content, page.as_str()).canonicalize().ok();
     let files: Vec<(&SourcePath, PathBuf)> = pages.filter_map(|page| Some((page, on_disk(page)?))).collect();
-    let (mut dates, mut unknown) = (Dates::new(), 0);
+
+    let mut dates = Dates::new();
+    let mut unknown = 0;
     for files in by_repository(&files) {
         let Some(folder) = common_folder(&files) else { continue };
         let log = match log(folder) {
@@ -40,6 +42,7 @@ pub(crate) fn dates<'a>(
                 continue;
             }
         };
+
         let commits = last_commits(&log);
         for (page, file) in &files {
             match file.strip_prefix(folder).ok().and_then(|path| commits.get(path)) {
@@ -49,6 +52,7 @@ pub(crate) fn dates<'a>(
             }
         }
     }
+
     notes.extend((unknown > 0).then(|| {
         source.ignored(format!(
             "the `last_updated` date is unknown for {unknown} of {} pages because this is a shallow clone; run \

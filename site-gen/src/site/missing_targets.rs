@@ -128,7 +128,7 @@ pub(super) fn beside(selection: &Selection, config: &Config) -> BTreeMap<String,
 /// Returns the reason that a page is missing, if it is a draft or corresponds to one of the original generator's files
 /// outside the content.
 fn absence_reason(site: &Site, path: &str) -> Option<Absence> {
-    let at = |url: &Path| {
+    let absence_at = |url: &Path| {
         let url = untranslated(site, url.to_str()?).trim_end_matches(".html");
         let whole = format!("{url}/");
         let folders = whole.match_indices('/').take(DEPTH_MAX).map(|(end, _)| &whole[..end]);
@@ -137,19 +137,22 @@ fn absence_reason(site: &Site, path: &str) -> Option<Absence> {
         let below = || folders.find_map(|folder| site.beside.get(&format!("{folder}/")));
         site.beside.get(url).or_else(below).copied()
     };
-    let mut url = Path::new(path.trim_start_matches("../"));
+
     // The link may lead into the generator's own folder next to the content folder, so also try the path without that
     // folder.
     let in_its_folder = || {
         let (_, rest) = path.strip_prefix("../")?.trim_start_matches("../").split_once('/')?;
-        at(Path::new(rest)).filter(|absence| *absence == Absence::Reported)
+        absence_at(Path::new(rest)).filter(|absence| *absence == Absence::Reported)
     };
-    let found = at(url).or_else(|| {
+
+    let mut url = Path::new(path.trim_start_matches("../"));
+    let found = absence_at(url).or_else(|| {
         site.routes.iter().find_map(|route| {
             url = url.strip_prefix(route).ok()?;
-            at(url)
+            absence_at(url)
         })
     });
+
     // A draft or withheld page is always inside the content folder, so it can't explain a link that leads out of that
     // folder.
     found

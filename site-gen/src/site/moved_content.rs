@@ -47,7 +47,8 @@ pub(super) fn read<'a>(
     config: &'a Config,
     named: &LinkIndex<'a>,
 ) -> (Moves, Vec<Diagnostic>) {
-    let (mut moves, mut problems) = (Moves::new(), Vec::new());
+    let mut moves = Moves::new();
+    let mut problems = Vec::new();
     for (index, page) in site.pages.iter().enumerate() {
         let Some(document) = page.document.as_deref() else { continue };
         let values = match document.front_matter.extra.get(KEY) {
@@ -55,6 +56,7 @@ pub(super) fn read<'a>(
             Some(Value::Array(values)) => values.as_slice(),
             Some(value) => std::slice::from_ref(value),
         };
+
         for value in values {
             let resolve = |path: &str| links::from_page(site, page, &document.path, config, named, path);
             match former_page(value, index, resolve) {
@@ -70,6 +72,7 @@ pub(super) fn read<'a>(
             }
         }
     }
+
     for (former, moved) in &mut moves {
         moved.pages.dedup();
         moved.anchors = forwarded_anchors(site, *former, &moved.pages);

@@ -36,25 +36,22 @@ impl Site {
                 && path.stem().bytes().all(|byte| byte.is_ascii_digit())
                 && path.stem() != "404"
         };
-        let statuses: Vec<_> = documents
+        let status_folders: Vec<_> = documents
             .iter()
             .filter(|document| is_status(&document.path))
             .map(|document| document.path.folder().to_owned())
             .collect();
         let is_match = |path: &SourcePath| {
-            is_not_found(path, config) && !statuses.iter().any(|folder| folder == path.folder())
+            is_not_found(path, config) && !status_folders.iter().any(|folder| folder == path.folder())
         };
+
         let mut found: Vec<_> = documents.extract_if(.., |document| is_match(&document.path)).collect();
         found.sort_by_key(|document| {
-            (
-                document
-                    .path
-                    .as_str()
-                    .split(['/', '.'])
-                    .any(|name| language::is_tag(name) && name != config.language),
-                document.path.stem() == "404",
-            )
+            let mut names = document.path.as_str().split(['/', '.']);
+            let is_translation = names.any(|name| language::is_tag(name) && name != config.language);
+            (is_translation, document.path.stem() == "404")
         });
+
         let mut found = found.into_iter();
         if !self.files.contains_key(URL) {
             self.not_found = found.next().map(|document| Page {
@@ -72,6 +69,7 @@ impl Site {
                 targets: Vec::new(),
             });
         }
+
         let used = self.not_found.as_ref().map_or(URL, Page::file);
         let message =
             format!("this page is not published because the site already uses `{used}` as its 404 page");

@@ -18,6 +18,7 @@ const GENERATED_FILES: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
 /// with another URL.
 pub(super) fn aliases(site: &Site, project: &Project) -> (BTreeMap<String, PageIndex>, Vec<Diagnostic>) {
     let pages: HashMap<&str, &Page> = site.pages.iter().map(|page| (page.url.as_str(), page)).collect();
+
     let mut redirects: BTreeMap<String, PageIndex> = BTreeMap::new();
     let mut problems = Vec::new();
     for (index, page) in site.pages.iter().enumerate() {
@@ -29,8 +30,9 @@ pub(super) fn aliases(site: &Site, project: &Project) -> (BTreeMap<String, PageI
                 problems.push(problem.hint("use a path such as `old/page/` or `old/page.html`"));
                 continue;
             };
+
             let url = site.in_language(page, &url);
-            let taken = if url == page.url {
+            let conflict = if url == page.url {
                 Some("this page itself".to_owned())
             } else if let Some(other) = pages.get(url.as_str()) {
                 Some(format!("the page `{}`", other.title))
@@ -43,12 +45,13 @@ pub(super) fn aliases(site: &Site, project: &Project) -> (BTreeMap<String, PageI
                 let other = redirects.get(&url).filter(|other| **other != index);
                 other.map(|other| format!("an alias of `{}`", site.pages[*other].title))
             };
-            match taken {
+
+            match conflict {
                 None => {
                     redirects.insert(url, index);
                 }
-                Some(what) => {
-                    let message = format!("the alias `{alias}` conflicts with {what} at `{url}`");
+                Some(owner) => {
+                    let message = format!("the alias `{alias}` conflicts with {owner} at `{url}`");
                     let problem = problem(document, alias, "same-url", message);
                     problems.push(problem.hint("remove the alias, or rename the conflicting page or file"));
                 }
@@ -71,6 +74,7 @@ impl Site {
         if original.is_empty() && moved.is_empty() {
             return Vec::new();
         }
+
         let mut taken = TakenUrls::of(self);
         let mut problems = Vec::new();
         for (old, index) in original {
@@ -79,6 +83,7 @@ impl Site {
             if old == page.url || self.redirects.get(&old) == Some(&index) {
                 continue;
             }
+
             if old.to_lowercase() == page.url.to_lowercase() && taken.has_only(&page.url) {
                 self.other_spellings.insert(old, index);
             } else if is_plain(&old) && taken.claim(&old) {
@@ -93,6 +98,7 @@ impl Site {
                 problems.push(problem.hint(hint).one_of("such URLs").note());
             }
         }
+
         let moved = moved.into_iter().filter_map(|(old, page)| Some((url(&old)?, page)));
         self.redirects.extend(moved.filter(|(url, _)| taken.claim(url)));
         problems

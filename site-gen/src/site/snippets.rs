@@ -55,19 +55,28 @@ impl Selection {
         if self.includers.is_empty() {
             return Vec::new();
         }
+
         let (drafts, published): (Vec<_>, Vec<_>) =
             documents.iter().partition(|document| is_draft(document, config));
         let drafts = BTreeSet::from_iter(drafts.into_iter().map(|draft| &draft.path));
         let roles = Roles::of(published.iter().copied().cloned().collect(), config);
-        let included = Vec::from_iter(
-            published.into_iter().filter(|it| self.includers.contains_key(&it.path) && self.allows(&it.path)),
-        );
-        self.snippets = included.iter().filter(|it| roles.is_snippet(it)).map(|it| it.path.clone()).collect();
+
+        let included =
+            Vec::from_iter(published.into_iter().filter(|document| {
+                self.includers.contains_key(&document.path) && self.allows(&document.path)
+            }));
+        self.snippets = included
+            .iter()
+            .filter(|document| roles.is_snippet(document))
+            .map(|document| document.path.clone())
+            .collect();
+
         let mut notes = Vec::new();
         for Document { path, text, .. } in included.into_iter().map(Arc::as_ref) {
             let pages = self.including_pages(path);
             let is_private = pages.iter().all(|page| drafts.contains(page) || !self.allows(page));
             let Some(example) = pages.first().filter(|_| is_private) else { continue };
+
             let reason = format!("only unpublished pages such as `{}` include it", example.as_str());
             notes.push(if self.snippets.contains(path) {
                 let message = format!("this file is withheld because {reason}");

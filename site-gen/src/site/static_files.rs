@@ -33,6 +33,7 @@ impl Site {
         if files.is_empty() {
             return Vec::new();
         }
+
         let mut taken = TakenUrls::of(self);
         let entries = files.into_iter().map(|StaticFile { source, url, bytes }| {
             let file = source.display().to_string();
@@ -62,6 +63,7 @@ impl Site {
                 }
                 Ok(_) => ("a page or another file has its URL", "rename one of them"),
             };
+
             let message = format!("this static file is not published because {reason}");
             problems.push(Diagnostic::warning("lost-url", &file, &message).hint(hint).one_of(message).note());
             FileEntry::withheld(file, reason)

@@ -54,23 +54,24 @@ fn name_of(place: &SourcePath) -> &str {
 pub(super) fn resolve_title(site: &Site, placed: &Placed, config: &Config, contents: &Contents) -> Titled {
     let Placed { document, place, .. } = placed;
     let home = site.home(place.folder());
+
     let name = |path: &str| {
         let folder = || contents.name(&format!("{}/", path.rsplit_once('/')?.0));
         contents.name(path).or_else(|| folder().filter(|_| place.is_index()))
     };
-    let own = name(document.path.as_str());
-    let path = match own {
+    let own_name = name(document.path.as_str());
+    let path = match own_name {
         Some(_) => document.path.as_str(),
         None => place.as_str()[home.len()..].trim_start_matches('/'),
     };
     let original = name(path);
-    let listed =
-        original.and_then(|name| contents.translated(site, home, name, contents.translations(path))).or(own);
-    let is_front = place.is_index() && place.folder() == home;
-    let document = match listed
-        .or(original)
-        .or(Some(config.title.as_str()).filter(|title| is_front && !title.is_empty()))
-    {
+    let listed = original
+        .and_then(|name| contents.translated(site, home, name, contents.translations(path)))
+        .or(own_name);
+
+    let is_home_page = place.is_index() && place.folder() == home;
+    let site_title = Some(config.title.as_str()).filter(|title| is_home_page && !title.is_empty());
+    let document = match listed.or(original).or(site_title) {
         Some(name) => Arc::clone(document).with_listed_title(Some(name)),
         None => {
             // Derive the fallback title from the page's place in the site, because a translation's file name includes a
@@ -78,19 +79,21 @@ pub(super) fn resolve_title(site: &Site, placed: &Placed, config: &Config, conte
             let is_tagged = place.name() != document.path.name() && !document.path.is_index();
             let untagged =
                 Some(name_of(place)).filter(|stem| is_tagged || of_name(stem, config) != title_of_name(stem));
-            let opened = match site.opening_with_section.contains(&document.path) {
+            let titled = match site.opening_with_section.contains(&document.path) {
                 true => Arc::clone(document),
                 false => Arc::clone(document).with_title_from_heading(),
             };
-            opened.with_listed_title(untagged.map(|stem| of_name(stem, config)).as_deref())
+            titled.with_listed_title(untagged.map(|stem| of_name(stem, config)).as_deref())
         }
     };
+
     let front_matter = &document.front_matter;
     let is_link_title =
         |label: &&str| front_matter.extra.get("linkTitle").is_some_and(|title| title == label);
     let is_read = |label: &&str| !config.project.navigation.ignores_link_titles || !is_link_title(label);
     let label =
         listed.map(str::to_owned).or_else(|| front_matter.label.as_deref().filter(is_read).map(plain_title));
+
     let has_markup = config.project.has_tool() && front_matter.title.is_some();
     let title = if has_markup { plain_title(&document.title) } else { document.title.clone() };
     // A heading that consists of placeholders may leave a title of only dashes and spaces. Label such a page with its

@@ -95,6 +95,7 @@ impl Site {
         if conflicting.is_empty() {
             return Vec::new();
         }
+
         taken.extend(
             self.files.keys().flat_map(|url| folders_of(url).chain([url.as_str()])).map(str::to_owned),
         );
@@ -108,6 +109,7 @@ impl Site {
             self.files.insert(url.clone(), bytes);
             moved.insert(old, url);
         }
+
         for target in self.pages.iter_mut().flat_map(|page| &mut page.targets) {
             if let Target::File(url) = target
                 && let Some(new) = moved.get(url)
@@ -116,6 +118,7 @@ impl Site {
             }
         }
         self.moved_files.clone_from(&moved);
+
         let reported = moved.into_iter().map(|(old, new)| {
             let message =
                 format!("this file has the same URL as a page, so it is published as `{new}` instead");
