@@ -178,11 +178,13 @@ fn content_pages<'a>(
     destination: &dyn Destination,
 ) -> Vec<Rendered> {
     let Shared { site, config, .. } = *shared;
+
     // If two pages have the same URL, only the later page is rendered. The conflict is reported elsewhere.
     let mut pages: BTreeMap<&str, usize> = site.pages.iter().map(|page| page.url.as_str()).zip(0..).collect();
     pages.retain(|_, index| !site.is_redirected(&site.pages[*index]));
-    let is_respelled: BTreeSet<usize> = site.other_spellings.values().copied().collect();
-    let respelled = Mutex::new(BTreeMap::new());
+
+    let respelled_pages: BTreeSet<usize> = site.other_spellings.values().copied().collect();
+    let respelled_html = Mutex::new(BTreeMap::new());
     let rendered = parallel::map(pages, |(url, index)| {
         let page = &site.pages[index];
         let template = match page.kind {
@@ -191,13 +193,13 @@ fn content_pages<'a>(
         };
         guarded(page.file(), || {
             let key = page_keys(index);
-            if is_respelled.contains(&index) || !destination.reuse(url, key) {
+            if respelled_pages.contains(&index) || !destination.reuse(url, key) {
                 let html =
                     templates.render(template, &shared.page(index, card(index), key), site.language(page))?;
-                if is_respelled.contains(&index) {
+                if respelled_pages.contains(&index) {
                     let html = Bytes::from(site_files::for_any_spelling(&html, page));
                     destination.add(url, html.clone());
-                    respelled.lock().unwrap_or_else(PoisonError::into_inner).insert(index, html);
+                    respelled_html.lock().unwrap_or_else(PoisonError::into_inner).insert(index, html);
                 } else {
                     destination.put(url, key, html.into());
                 }
@@ -205,8 +207,9 @@ fn content_pages<'a>(
             Ok(())
         })
     });
-    let respelled = respelled.into_inner().unwrap_or_else(PoisonError::into_inner);
-    site_files::add_old_urls(site, config, &respelled, destination);
+
+    let respelled_html = respelled_html.into_inner().unwrap_or_else(PoisonError::into_inner);
+    site_files::add_old_urls(site, config, &respelled_html, destination);
     rendered
 }
 

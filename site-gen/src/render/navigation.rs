@@ -77,7 +77,7 @@ impl Navigation {
     pub(super) fn new(site: &Site, config: &Config, words: &Tables, playgrounds: &[Playground<'_>]) -> Self {
         let has_tree = config.frame.has_tree();
         let folders = parallel::map(site.folders.iter().filter(|_| !has_tree), |(path, folder)| {
-            let stretches = (0..folder.children.len().max(1)).step_by(RANGE_MAX).map(|own| {
+            let chunks = (0..folder.children.len().max(1)).step_by(RANGE_MAX).map(|own| {
                 let mut writer =
                     Writer { site, frame: &config.frame, words, folder: path, own, parts: Vec::new() };
                 writer.html("<ul>");
@@ -86,8 +86,9 @@ impl Navigation {
                 writer.html("</ul>");
                 Chunk::new(site, writer.parts)
             });
-            (path.clone(), stretches.collect())
+            (path.clone(), chunks.collect())
         });
+
         let names = parallel::map(&site.pages, name_key);
         let beside = site.folders.iter().map(|(path, folder)| {
             let mut parts = Parts::default();
@@ -96,11 +97,13 @@ impl Navigation {
             }
             (path.clone(), parts.key())
         });
+
         let playgrounds = playgrounds.iter().map(|playground| {
             let title = say(words.of(site.language(&site.pages[playground.home_page])), playground::TITLE);
             (playground.home.to_owned(), (playground.url(), title.to_owned()))
         });
         let playgrounds: HashMap<_, _> = playgrounds.collect();
+
         let homes = site.folders.iter().filter(|(path, root)| {
             site.home(path) == path.as_str()
                 && (has_tree || site.listed(&site.pages[root.index]).len() > COMPLETE_MAX)
@@ -109,6 +112,7 @@ impl Navigation {
             let words = words.of(site.language(&site.pages[root.index]));
             (path.clone(), Sidebar::new(site, config, words, root.index, playgrounds.get(path)))
         });
+
         Self {
             folders: folders.into_iter().collect(),
             sidebars: sidebars.collect(),
@@ -234,16 +238,19 @@ fn listed(site: &Site, from: &Page) -> String {
     let entry = |to: &Page| {
         format!("<li><a{}{}>{}</a>", link_attributes(from, to), progress_attributes(site, to), title(to))
     };
+
     let home = site.first_page(from).unwrap_or_default();
     let mut html = format!("<ul>{}", entry(&site.pages[home]));
+
     // The depth of the previous entry, whose `<li>` element has not been closed yet.
-    let mut depth = None;
-    for Listed { page, name, address: elsewhere, section, depth: own, role, .. } in listed {
-        match depth {
-            Some(depth) if *own <= depth => html += &format!("</li>{}", "</ul></li>".repeat(depth - own)),
+    let mut open_depth = None;
+    for Listed { page, name, address, section, depth, role, .. } in listed {
+        match open_depth {
+            Some(open) if *depth <= open => html += &format!("</li>{}", "</ul></li>".repeat(open - depth)),
             _ => html += "<ul>",
         }
-        depth = Some(*own);
+        open_depth = Some(*depth);
+
         html += &match (page, section) {
             (Some(page), _) => entry(&site.pages[*page]),
             (None, Some((page, id))) => {
@@ -253,7 +260,7 @@ fn listed(site: &Site, from: &Page) -> String {
             (None, None) if *role == Role::Part => {
                 format!("<li><span class=\"part\">{}</span>", escaped(name))
             }
-            (None, None) => match elsewhere {
+            (None, None) => match address {
                 Some(file) if !is_address(file) => {
                     format!(
                         "<li><a href=\"{}\">{}</a>",
@@ -268,7 +275,8 @@ fn listed(site: &Site, from: &Page) -> String {
             },
         };
     }
-    html + &"</li></ul>".repeat(depth.map_or(0, |depth| depth + 1)) + "</li></ul>"
+
+    html + &"</li></ul>".repeat(open_depth.map_or(0, |depth| depth + 1)) + "</li></ul>"
 }
 
 struct Writer<'a> {

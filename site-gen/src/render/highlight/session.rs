@@ -125,27 +125,31 @@ fn plain_prompt(line: &str) -> Option<Prompt> {
     if let Some(command) = after_arrow_prompt(line) {
         return Some(Prompt { length: line.len() - command.len(), language: "bash" });
     }
+
     let head = &line[..line.floor_char_boundary(MAX_PROMPT_BYTES)];
-    let (at, sign) = head.char_indices().find(|(at, character)| {
-        let behind = &line[at + character.len_utf8()..];
+    let (offset, symbol) = head.char_indices().find(|(offset, character)| {
+        let after = &line[offset + character.len_utf8()..];
         let is_drive = *character == '>' && line.get(1..3) == Some(":\\");
-        "$#%>❯➜λ".contains(*character) && (behind.is_empty() || behind.starts_with(' ') || is_drive)
+        "$#%>❯➜λ".contains(*character) && (after.is_empty() || after.starts_with(' ') || is_drive)
     })?;
-    let end = at + sign.len_utf8();
-    let before = &line[..at];
-    let first = before.split(' ').next().unwrap_or_default();
-    let is_place = (first.contains('@') || first.starts_with(['~', '/']) || first.contains(":~"))
-        && before.split_whitespace().count() <= 2
-        && !before.ends_with(|last: char| sign == '%' && last.is_ascii_digit());
+    let end = offset + symbol.len_utf8();
+
+    let before = &line[..offset];
+    let first_word = before.split(' ').next().unwrap_or_default();
+    let is_host_or_path =
+        (first_word.contains('@') || first_word.starts_with(['~', '/']) || first_word.contains(":~"))
+            && before.split_whitespace().count() <= 2
+            && !before.ends_with(|last: char| symbol == '%' && last.is_ascii_digit());
     let is_name = before.starts_with(|first: char| first.is_ascii_lowercase())
         && before.chars().all(|c| c.is_ascii_alphanumeric() || "-_.:=".contains(c));
-    let language = match sign {
+
+    let language = match symbol {
         '$' | '❯' | '➜' | 'λ' if before.is_empty() => "bash",
-        '$' | '#' | '%' | '❯' if is_place => "bash",
+        '$' | '#' | '%' | '❯' if is_host_or_path => "bash",
         '#' | '>' if is_name && before.ends_with('=') => "sql",
         '$' | '#' if is_name && !before.contains('=') => "bash",
         '>' if before == ">>" => "py",
-        '>' if first == "PS" => "ps1",
+        '>' if first_word == "PS" => "ps1",
         '>' if before.get(1..3) == Some(":\\") => "bat",
         '>' if is_name && before.len() > 2 && !before.ends_with('-') => "",
         _ => return None,
@@ -181,13 +185,15 @@ fn command<'a>(lines: &[&'a str], first: Prompt) -> Vec<(&'a str, &'a str)> {
     let mut command = vec![lines[0].split_at(first.length)];
     let mut shell = Shell::default();
     let mut has_secondary = None;
+
     for line in lines[1..].iter().take(MAX_COMMAND_LINES) {
         let (_, last) = command[command.len() - 1];
-        let signs: &[&str] = if first.language == "py" { &["..."] } else { &[">>", ">", "->"] };
-        let secondary = signs.iter().find_map(|sign| {
-            let rest = line.trim_start().strip_prefix(sign)?;
+        let markers: &[&str] = if first.language == "py" { &["..."] } else { &[">>", ">", "->"] };
+        let secondary = markers.iter().find_map(|marker| {
+            let rest = line.trim_start().strip_prefix(marker)?;
             rest.strip_prefix(' ').or(rest.is_empty().then_some(rest))
         });
+
         let continues = match first.language {
             "bash" => shell.read(last),
             "ps1" => last.ends_with(['`', '|']) || line.starts_with(">>"),
@@ -200,11 +206,13 @@ fn command<'a>(lines: &[&'a str], first: Prompt) -> Vec<(&'a str, &'a str)> {
         if shell.here_document.is_none() && prompt(line).is_some() {
             break;
         }
+
         // An indented `>` is a redirection. In a here-document, either all lines have a prompt or none has.
         let is_prompt = *has_secondary.get_or_insert(line.starts_with('>') || first.language != "bash");
         let text = secondary.filter(|_| is_prompt).unwrap_or(line);
         command.push(line.split_at(line.len() - text.len()));
     }
+
     // A quote or bracket that is never closed is probably part of a placeholder, so the lines after it are output.
     if first.language == "bash" && command.last().is_some_and(|(_, last)| shell.read(last)) {
         let joined = command.iter().take_while(|(_, text)| text.ends_with('\\')).count();

@@ -54,13 +54,16 @@ struct Lexer<'a> {
 impl Lexer<'_> {
     /// Reads commands up to the end, a closing backtick or, if `in_substitution`, an unmatched `)`.
     fn commands(&mut self, in_substitution: bool) {
-        let (mut expect, mut parentheses) = (Expect::Command, 0_usize);
+        let mut expect = Expect::Command;
+        let mut parentheses = 0_usize;
         let mut follows_blank = true;
+
         while let Some(byte) = self.scanner.peek(0) {
             // In a pattern such as `@(a|b)#c`, a `#` after a bracket is an ordinary character.
             let may_start_comment =
                 follows_blank || !matches!(expect, Expect::Condition | Expect::CasePattern);
             follows_blank = is_blank(byte) || byte == b'\n' || byte == b';';
+
             match byte {
                 b' ' | b'\t' => self.scanner.take_while(is_blank, PLAIN),
                 b'\n' => expect = self.line_break(expect),
@@ -185,6 +188,7 @@ impl Lexer<'_> {
         let length = self.scanner.span(0, |byte| !ends_word(byte) && !is_special(byte));
         let is_whole = self.scanner.peek(length).is_none_or(|byte| ends_word(byte) || byte == b'`');
         let literal = if is_whole { &self.scanner.rest()[..length] } else { "" };
+
         if let Some((class, next)) = reserved(literal, expect) {
             self.scanner.take(length, class);
             if literal == "=~" {
@@ -192,13 +196,16 @@ impl Lexer<'_> {
             }
             return next;
         }
-        if is_number(literal) && matches!(self.scanner.peek(length), Some(b'<' | b'>')) {
+
+        let is_file_descriptor = is_number(literal) && matches!(self.scanner.peek(length), Some(b'<' | b'>'));
+        if is_file_descriptor {
             self.scanner.take(length, NUMBER);
             return expect;
         }
         if matches!(expect, Expect::Command | Expect::Declaration) && self.assignment() {
             return if self.scanner.peek(0) == Some(b'(') { Expect::ArrayElement } else { expect };
         }
+
         match expect {
             Expect::Command | Expect::FunctionName if !self.scanner.rest().starts_with('-') => {
                 self.word_parts(FUNCTION);

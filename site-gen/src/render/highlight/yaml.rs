@@ -62,6 +62,7 @@ impl Lexer<'_> {
     fn token(&mut self, byte: u8, column: usize) -> bool {
         let in_flow = self.flow_depth > 0;
         self.in_plain_value = false;
+
         match byte {
             b'#' => self.scanner.take(self.scanner.line().len(), COMMENT),
             b'-' | b'?' | b':' if is_separator(self.scanner.peek(1)) => {
@@ -138,9 +139,10 @@ impl Lexer<'_> {
 
     fn quoted(&mut self, quote: u8) {
         let escape = if quote == b'"' { b'\\' } else { b'\'' };
-        let is_escape = |pair: (Option<u8>, Option<u8>)| {
-            pair.0 == Some(escape) && (quote == b'"' || pair.1 == Some(quote))
+        let is_escape = |(first, second): (Option<u8>, Option<u8>)| {
+            first == Some(escape) && (quote == b'"' || second == Some(quote))
         };
+
         let mut end = 1;
         loop {
             end = self.scanner.span(end, |byte| byte != quote && byte != escape && byte != b'{');
@@ -148,7 +150,7 @@ impl Lexer<'_> {
                 // Quotes that come in pairs inside a template's tag don't end the scalar.
                 let rest = &self.scanner.rest()[end..];
                 let is_balanced =
-                    |tag: &usize| rest[..*tag].matches(char::from(quote)).count().is_multiple_of(2);
+                    |length: &usize| rest[..*length].matches(char::from(quote)).count().is_multiple_of(2);
                 end += template_length(rest).filter(is_balanced).unwrap_or(1);
                 continue;
             }
@@ -157,6 +159,7 @@ impl Lexer<'_> {
             }
             end += 2;
         }
+
         let is_key = self.is_key(end + 1);
         let mut scalar = self.scanner.split_off(end + 1);
         let class = if is_key { KEY } else { STRING };
@@ -167,6 +170,7 @@ impl Lexer<'_> {
                 _ => scalar.take(scalar.span(1, |byte| byte != escape), class),
             }
         }
+
         // Inside a flow collection, as in JSON, the colon after a quoted key needn't be followed by a space.
         if is_key && self.flow_depth > 0 {
             self.scanner.eat(":", PUNCTUATION);

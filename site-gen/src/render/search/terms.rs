@@ -110,30 +110,35 @@ pub(super) fn merged<'a>(
     let heads = cursors
         .iter_mut()
         .enumerate()
-        .filter_map(|(place, cursor)| Some(Reverse((cursor.advance()?, place))));
+        .filter_map(|(segment, cursor)| Some(Reverse((cursor.advance()?, segment))));
     let mut heads: BinaryHeap<_> = heads.collect();
+
     let mut merge_term = move |shard: &mut Shard<'a>| {
         let Reverse((key, _)) = *heads.peek()?;
-        let (mut term, mut last) =
-            (Term { text: str::from_utf8(key.1).ok()?, is_word: false, sections: 0 }, 0);
+        let mut term = Term { text: str::from_utf8(key.1).ok()?, is_word: false, sections: 0 };
+        let mut last_section = 0;
+
         while let Some(mut head) = heads.peek_mut().filter(|head| head.0.0 == key) {
-            let Reverse((_, place)) = *head;
-            let Cursor { first, entry, .. } = &cursors[place];
-            number(first + entry.ends.0 - last, &mut shard.distances);
+            let Reverse((_, segment)) = *head;
+            let Cursor { first, entry, .. } = &cursors[segment];
+            number(first + entry.ends.0 - last_section, &mut shard.distances);
             shard.distances.extend(entry.distances);
             shard.weights.extend(entry.weights);
             term.sections += entry.weights.len();
             term.is_word |= entry.is_word;
-            last = first + entry.ends.1;
-            match cursors[place].advance() {
-                Some(next) => *head = Reverse((next, place)),
+            last_section = first + entry.ends.1;
+
+            match cursors[segment].advance() {
+                Some(next) => *head = Reverse((next, segment)),
                 None => drop(PeekMut::pop(head)),
             }
         }
         Some(term)
     };
+
     std::iter::from_fn(move || {
-        let (mut shard, mut bytes) = (Shard::default(), 0);
+        let mut shard = Shard::default();
+        let mut bytes = 0;
         while bytes <= shard_bytes
             && let Some(term) = merge_term(&mut shard)
         {

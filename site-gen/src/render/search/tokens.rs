@@ -176,10 +176,12 @@ impl Tokens {
         let mut pieces = 0;
         self.whole.clear();
         let mut at = start;
+
         loop {
             at = self.piece(at);
             self.parts(take);
             lower(&self.letters, &mut self.term);
+
             let suffix = self.symbol_suffix(at);
             if !suffix.is_empty() {
                 take(truncate_term(&self.term), Role::Part);
@@ -187,6 +189,7 @@ impl Tokens {
                 at += suffix.len();
             }
             self.whole.push_str(&self.term);
+
             if let Some(version) =
                 self.term.strip_prefix('v').filter(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
             {
@@ -194,12 +197,14 @@ impl Tokens {
             }
             take(truncate_term(&self.term), Role::Piece);
             pieces += 1;
+
             let joins = matches!(self.text.get(at), Some('-' | '_' | '.' | '\u{2010}' | '\u{200c}'));
             if !joins || !self.text.get(at + 1).is_some_and(|next| is_spaced(*next)) {
                 break;
             }
             at += 1;
         }
+
         if (2..=PIECES_IN_COMPOUND_MAX).contains(&pieces) {
             take(truncate_term(&self.whole), Role::Compound);
         }

@@ -119,42 +119,48 @@ struct Entry<'a> {
 impl<'a> Inverted<'a> {
     pub(super) fn of(pages: &'a [Counts]) -> Self {
         let averages = averages(&pages.iter().flat_map(|page| &page.sections).collect::<Vec<_>>());
+
         // Terms are looked up once per page rather than once per section.
         let mut known: HashMap<&str, usize> = HashMap::default();
         let mut terms: Vec<Entry<'_>> = Vec::new();
-        let mut places: Vec<Vec<usize>> = Vec::new();
+        let mut term_ids_by_page: Vec<Vec<usize>> = Vec::new();
         for page in pages {
-            let of_page = page.terms.split([' ']).zip(&page.are_words).map(|(term, is_word)| {
-                let place = *known.entry(term).or_insert_with(|| {
+            let term_ids = page.terms.split([' ']).zip(&page.are_words).map(|(term, is_word)| {
+                let id = *known.entry(term).or_insert_with(|| {
                     terms.push(Entry { term, is_word: false, range: 0..0 });
                     terms.len() - 1
                 });
-                terms[place].is_word |= is_word;
-                place
+                terms[id].is_word |= is_word;
+                id
             });
-            let of_page: Vec<usize> = of_page.collect();
+            let term_ids: Vec<usize> = term_ids.collect();
             for term in page.sections.iter().flat_map(|section| &section.terms) {
-                terms[of_page[*term as usize]].range.end += 1;
+                terms[term_ids[*term as usize]].range.end += 1;
             }
-            places.push(of_page);
+            term_ids_by_page.push(term_ids);
         }
         drop(known);
+
         // Give each term an empty range, with room for as many postings as were counted.
         let mut total = 0;
         for Entry { range, .. } in &mut terms {
-            (*range, total) = (total..total, total + range.end);
+            let count = range.end;
+            *range = total..total;
+            total += count;
         }
+
         let mut postings = vec![(0, 0); total];
         let mut numbers = 0..;
-        for (page, places) in pages.iter().zip(places) {
+        for (page, term_ids) in pages.iter().zip(term_ids_by_page) {
             for (section, number) in page.sections.iter().zip(numbers.by_ref()) {
                 for (term, weight) in section.terms.iter().zip(section.weights(&averages)) {
-                    let range = &mut terms[places[*term as usize]].range;
+                    let range = &mut terms[term_ids[*term as usize]].range;
                     postings[range.end] = (number, weight);
                     range.end += 1;
                 }
             }
         }
+
         terms.sort_by_cached_key(|entry| sort_key(entry.term.as_bytes()));
         Self { terms, postings }
     }
@@ -227,14 +233,17 @@ impl Counter {
             Field::Prose => Some(2),
             Field::Above | Field::Code => None,
         };
+
         let field = field as usize;
         let Self { tokens, places, latest, terms, done } = self;
-        let number = done.len();
+        let section_number = done.len();
         let Some(SectionCounts { lengths, .. }) = done.last_mut() else { return };
+
         let mut count = |term: &str, role: Role| {
             if role == Role::Piece {
                 lengths[field] += 1.0;
             }
+
             let (place, is_word) = match places.get_mut(term) {
                 Some(known) => known,
                 None => {
@@ -244,14 +253,17 @@ impl Counter {
                 }
             };
             *is_word |= role != Role::Compound;
-            let latest = &mut latest[*place as usize];
-            if latest.0 != number {
-                *latest = (number, terms.len());
+
+            let (latest_section, position) = &mut latest[*place as usize];
+            if *latest_section != section_number {
+                *latest_section = section_number;
+                *position = terms.len();
                 terms.push((*place, [0; FIELD_COUNT]));
             }
-            let count = &mut terms[latest.1].1[field];
+            let count = &mut terms[*position].1[field];
             *count = count.saturating_add(if role == Role::Part { PART } else { WHOLE });
         };
+
         tokens.each(text, &mut count);
         if let Some(shortest) = shortest_operator {
             operators(text).filter(|term| term.len() >= shortest).for_each(|term| count(term, Role::Piece));

@@ -149,12 +149,15 @@ pub(super) fn finish(
     language: &str,
     destination: &dyn Destination,
 ) {
-    let (mut sections, mut places, mut terms) = (0, Vec::new(), Vec::new());
+    let mut sections = 0;
+    let mut places = Vec::new();
+    let mut terms = Vec::new();
     for segment in segments {
         places.extend(segment.places.iter().map(|(first, name)| json!([sections + first, name])));
         terms.push((sections, &segment.terms));
         sections += segment.sections;
     }
+
     // Frequent and rare words are collected separately, because a misspelling usually refers to a frequent word.
     let mut words = [Vec::new(), Vec::new()];
     // Each shard is listed under the shortest prefix of its first term that sorts after the previous shard's terms.
@@ -166,14 +169,16 @@ pub(super) fn finish(
         for term in shard.terms.iter().filter(|term| term.is_word) {
             words[usize::from(term.sections < FREQUENT)].push(term.text);
         }
-        let first = last.zip(shard.terms.first()).map(|(last, first)| distinguishing(last, first.text));
+        let prefix = last.zip(shard.terms.first()).map(|(last, first)| distinguishing(last, first.text));
         last = shard.terms.last().map(|term| term.text);
-        (first.unwrap_or_default(), shard)
+        (prefix.unwrap_or_default(), shard)
     });
-    let write = |(first, shard)| (first, name(&add(destination, "terms", encoded(shard))).to_owned());
+
+    let write = |(prefix, shard)| (prefix, name(&add(destination, "terms", encoded(shard))).to_owned());
     let mut terms: Vec<_> = shards.par_bridge().map(write).collect();
     terms.sort_unstable();
     let words = words.map(|words| add(destination, "words", json!(front_coded(words.into_iter()))));
+
     let index = json!({
         "language": language,
         "languages": language_runs(segments, page_languages),
