@@ -59,12 +59,14 @@ impl Converter {
         let tex = expanded.ok_or_else(|| {
             format!("it is longer than {MAX_FORMULA_BYTES} bytes, or its macros expand recursively")
         })?;
+
         if tex.trim().is_empty() {
             return Ok(String::new());
         }
         if has_bare_percentage(&tex) {
             return Err(r"`%` starts a comment, which hides the rest of the line; write `\%`".to_owned());
         }
+
         let display = if is_block { MathDisplay::Block } else { MathDisplay::Inline };
         let convert = || {
             let normalized = |tex: &str| {
@@ -84,6 +86,7 @@ impl Converter {
         };
         let mathml = catch_panic_on_stack(STACK_PER_BYTE * tex.len().max(64), convert)
             .ok_or("the MathML converter failed")??;
+
         rewritten(&mathml)
             .map(equations::decode)
             .ok_or_else(|| "it contains markup, a label or a URL that is not allowed in formulas".to_owned())
@@ -162,9 +165,9 @@ pub(in crate::markdown) fn plain(mathml: &str) -> String {
         match token {
             Token::Text(more) => text.push_str(more),
             Token::Open(tag) => {
-                if let Some((around, count)) = open.last_mut() {
+                if let Some((parent, count)) = open.last_mut() {
                     *count += 1;
-                    text.push_str(match (around.as_str(), *count) {
+                    text.push_str(match (parent.as_str(), *count) {
                         ("msup", 2) | ("msubsup" | "munderover", 3) => "^",
                         ("msub" | "msubsup" | "munderover", 2) => "_",
                         ("mfrac", 2) => "/",
@@ -172,8 +175,9 @@ pub(in crate::markdown) fn plain(mathml: &str) -> String {
                         _ => "",
                     });
                 }
+
                 // A group of several symbols needs parentheses to read as a unit.
-                let is_in_fraction = open.last().is_some_and(|(around, _)| around == "mfrac");
+                let is_in_fraction = open.last().is_some_and(|(parent, _)| parent == "mfrac");
                 let is_group = tag.name == "mrow" && (is_in_fraction || text.ends_with(['^', '_', '√']));
                 text.push_str(if is_group {
                     "("
@@ -182,6 +186,7 @@ pub(in crate::markdown) fn plain(mathml: &str) -> String {
                 } else {
                     ""
                 });
+
                 if !tag.source.ends_with("/>") {
                     open.push((if is_group { "(".to_owned() } else { tag.name }, 0));
                 }
@@ -190,17 +195,18 @@ pub(in crate::markdown) fn plain(mathml: &str) -> String {
                 Some((name, _)) if name == "(" => text.push(')'),
                 Some((name, _))
                     if name == "msup"
-                        && let Some((_, raised)) =
+                        && let Some((_, superscript)) =
                             [("^2", '²'), ("^3", '³')].into_iter().find(|(end, _)| text.ends_with(end)) =>
                 {
                     text.truncate(text.len() - 2);
-                    text.push(raised);
+                    text.push(superscript);
                 }
                 _ => {}
             },
             Token::Comment | Token::RawText(_) => {}
         }
     }
+
     // U+2061 is the invisible operator that follows a function name, so it becomes a space.
     [("&lt;", "<"), ("&gt;", ">"), ("&amp;", "&"), ("\u{2061}", " "), (" (", "(")]
         .iter()
