@@ -42,6 +42,7 @@ fn add(contents: &mut Contents, value: &Value, label: Option<&str>, indent: usiz
         Value::String(path) => {
             let path = path.replace('\\', "/");
             let path = path.trim_start_matches("./").trim_start_matches('/');
+
             // The `literate-nav` plugin allows wildcards. A pattern such as `a/*.md` stands for the whole folder, and one
             // such as `a/0*.md` is expanded once the pages are known.
             let selects_pages =
@@ -69,9 +70,9 @@ fn add(contents: &mut Contents, value: &Value, label: Option<&str>, indent: usiz
                     indent,
                 );
             }
-            items
-                .iter()
-                .for_each(|item| add(contents, item, None, indent + usize::from(label.is_some()), style));
+
+            let item_indent = indent + usize::from(label.is_some());
+            items.iter().for_each(|item| add(contents, item, None, item_indent, style));
         }
         Value::Object(labeled) => {
             labeled.iter().for_each(|(label, value)| add(contents, value, Some(label), indent, style))
