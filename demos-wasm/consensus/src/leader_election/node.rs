@@ -162,6 +162,7 @@ impl Node {
     fn ring(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
         let id = out.id();
         let next = out.peers().find(|&peer| peer > id).unwrap_or(NodeId(0));
+
         match event {
             Event::Receive { message: Message::Highest(highest), .. } if highest > id => {
                 self.role = Role::Asks;

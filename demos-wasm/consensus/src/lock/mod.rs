@@ -188,12 +188,14 @@ impl Demo for Lock {
             Node::File(_, file) => {
                 let caption = if file.lost.is_empty() { "" } else { "order lost!" };
                 let mut view = NodeView::new(NodeStyle::Outside, caption).durable("highest token", file.seen);
+
                 let block = |state, order: &Order| Block {
                     state,
                     label: order.token.to_string(),
                     words: format!("order from {}, written with token {}", order.till, order.token),
                     group: u32::from(order.till.0),
                 };
+
                 // List the lost orders before the order that replaced them.
                 let (last, before) =
                     file.orders.split_last().map_or((None, &[][..]), |(last, rest)| (Some(last), rest));

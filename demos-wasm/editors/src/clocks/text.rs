@@ -116,6 +116,7 @@ fn read(diagram: &mut Diagram, kind: char, numbers: &str) -> Option<()> {
             if diagram.lines().len() >= LINES_MAX {
                 return None;
             }
+
             let (is_negative, digits) = match numbers.strip_prefix('-') {
                 Some(digits) => (true, digits),
                 None => (false, numbers),
@@ -126,6 +127,7 @@ fn read(diagram: &mut Diagram, kind: char, numbers: &str) -> Option<()> {
             if !LocalClock::OFFSETS.contains(&clock.offset_ms) {
                 return None;
             }
+
             diagram.push_line();
             diagram.set_clock(ProcessId::at(diagram.lines().len() - 1), clock);
         }
@@ -135,6 +137,7 @@ fn read(diagram: &mut Diagram, kind: char, numbers: &str) -> Option<()> {
             if !LocalClock::RATES.contains(&rate_percent) {
                 return None;
             }
+
             let clock = diagram.line(process)?.clock;
             diagram.set_clock(process, LocalClock { rate_percent, ..clock });
         }
@@ -153,6 +156,7 @@ fn read(diagram: &mut Diagram, kind: char, numbers: &str) -> Option<()> {
             if at > TIME_MAX || diagram.ids() >= EVENTS_MAX || diagram.at_time(process, at).is_some() {
                 return None;
             }
+
             diagram.push_event(process, at);
         }
         'X' => {
@@ -170,12 +174,14 @@ fn read(diagram: &mut Diagram, kind: char, numbers: &str) -> Option<()> {
             let message = Message { send: event(send)?, receive: event(receive)? };
             let from = diagram.place(message.send)?;
             let to = diagram.place(message.receive)?;
+
             // Allow several messages per event, unlike the editor, so that a link can also hold a small imported log
             // with broadcasts.
             let is_full = diagram.messages().len() >= MESSAGES_MAX;
             if is_full || from.process == to.process || from.at >= to.at {
                 return None;
             }
+
             diagram.push_message(message);
         }
         _ => return None,

@@ -379,6 +379,7 @@ impl Graph<'_> {
         let is_ahead = |side| (0..self.tokens.actors.len()).any(|entry| self.leads(side, entry));
         let fixed = |text: &str, color| Some((text.to_owned(), color));
         let ahead = |server| Some((format!("{server} is ahead"), Color::Ink));
+
         match (self.comparison.outcome, self.returned) {
             (Outcome::Lost, _) if self.missing().0.is_empty() => {
                 fixed("overwritten: the writer hadn’t read it", Color::Red)
