@@ -381,6 +381,7 @@ impl Values {
             }
 
             if !needed.is_empty() {
+                // `Player::unmet_requirement` parses the message and the hint.
                 return Err(SettingsError {
                     key: (*name).to_owned(),
                     message: format!(

@@ -566,12 +566,14 @@ impl FaultInjector {
                 let servers: Vec<NodeId> =
                     run.roster().ids().filter(|id| !id.is_client() && *id != sender).collect();
                 let middle = self.one_of(&servers);
+
                 let mut others: Vec<NodeId> = run.roster().ids().filter(|id| Some(*id) != middle).collect();
                 let mut sides = [Vec::new(), Vec::new()];
                 while !others.is_empty() {
                     let node = others.swap_remove(self.below(others.len() as u64));
                     sides[others.len() % 2].push(node);
                 }
+
                 for &here in &sides[0] {
                     for &there in &sides[1] {
                         self.then.extend([Intervention::Cut(here, there), Intervention::Cut(there, here)]);

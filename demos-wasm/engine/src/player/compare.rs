@@ -333,14 +333,18 @@ impl Player {
             Compare::Option(name) => (name, None),
             Compare::Value(name) => (name, Some(value)),
             Compare::ShowFirst | Compare::ShowSecond => {
-                self.comparison.iter_mut().for_each(|it| it.is_second_shown = compare == Compare::ShowSecond);
+                if let Some(comparison) = &mut self.comparison {
+                    comparison.is_second_shown = compare == Compare::ShowSecond;
+                }
                 return PageRequest::None;
             }
         };
+
         let Some(option) = self.figure.options().iter().find(|spec| spec.name == name) else {
             self.refuse(&SettingsError::no_option(name, self.figure.options()));
             return PageRequest::None;
         };
+
         // A flag has only one other value, so ignore any value that the command supplies.
         let is_flag = matches!(option.kind, OptionKind::Flag { .. });
         let candidates = match value {
@@ -353,6 +357,7 @@ impl Player {
                 Err(problem) => self.refuse(&problem),
             }
         }
+
         // If the reader has chosen only the option, don't scroll away before they choose its value.
         if value.is_none() && !is_flag { PageRequest::None } else { PageRequest::Look }
     }

@@ -43,16 +43,21 @@ impl Player {
             "m" => Action::SwitchSides(selected?).into(),
             _ => Action::PickNode(NodeId::parse_word(key).filter(|id| id.index() < self.run.nodes())?).into(),
         };
+
         let request = self.execute(self.mode.translate(command)?, "");
+
         // The node stays selected, so that a second key can follow the first.
-        if let (
-            Some(id),
+        let keeps_selection = matches!(
+            command,
             Command::Intervene(_)
-            | Command::Action(
-                Action::CrashOrRestart(_) | Action::Isolate(_) | Action::SwitchSides(_) | Action::Request(..),
-            ),
-        ) = (selected, command)
-        {
+                | Command::Action(
+                    Action::CrashOrRestart(_)
+                        | Action::Isolate(_)
+                        | Action::SwitchSides(_)
+                        | Action::Request(..)
+                )
+        );
+        if keeps_selection && let Some(id) = selected {
             self.input.selection = Selection::Node(id);
         }
         request
@@ -64,38 +69,44 @@ impl Player {
             self.transport(Transport::Aim, value)?;
             return Some(PageRequest::None);
         }
+
         // Toggling a panel keeps the notice, which the reader may still be reading.
         if !matches!(command, Command::Toggle(_)) {
             self.page.notice.clear();
             self.input.refusal_left = 0;
         }
+
         // Every command closes the menu, unless it opens one.
-        let (menu, selection) = (self.input.menu.take(), self.input.selection);
+        let menu = self.input.menu.take();
+        let selection = self.input.selection;
         self.playback.is_aiming = false;
-        let (actions, runs) = (self.action_count(), self.earlier_runs.len());
+
+        let actions_before = self.action_count();
+        let runs_before = self.earlier_runs.len();
         let request = self.dispatch(command, value)?;
+
         let is_repeated = menu.is_some() && menu == self.input.menu && selection == self.input.selection;
-        let has_acted = self.mode.example().is_none() && self.action_count() > actions;
+        let has_acted = self.mode.example().is_none() && self.action_count() > actions_before;
+        let is_node_or_link = matches!(selection, Selection::Node(_) | Selection::Link(..));
         if command == Transport::Speed.into() {
             // The arrow keys change the speed one value at a time.
             self.input.menu = menu;
-        } else if self.panels.lab
-            && has_acted
-            && matches!(selection, Selection::Node(_) | Selection::Link(..))
-        {
+        } else if self.panels.lab && has_acted && is_node_or_link {
             // In the Lab, readers combine several faults on one node or link.
             (self.input.menu, self.input.selection) = (menu, selection);
         } else if is_repeated || menu.is_some() && self.input.menu.is_none() {
             (self.input.menu, self.input.selection) = (None, Selection::None);
         }
-        let is_same_run = self.earlier_runs.len() == runs && command != General::Undo.into();
+
+        let is_same_run = self.earlier_runs.len() == runs_before && command != General::Undo.into();
         if is_same_run && has_acted {
-            self.input.undo_points.push(actions);
+            self.input.undo_points.push(actions_before);
             self.run.view.selected_token = None;
             if let Command::Action(_) | Command::Intervene(_) | Command::Edit(_) = command {
                 self.resume();
             }
         }
+
         self.synchronize();
         Some(request)
     }
@@ -152,7 +163,8 @@ impl Player {
         match select {
             Select::Answer(index) => self.mode.choose(&self.run, index.map(Choice::Answer)),
             Select::Mark => {
-                self.select(Select::Answer(usize::parse_word(value).and_then(|it| it.checked_sub(1))), "")
+                let index = usize::parse_word(value).and_then(|number| number.checked_sub(1));
+                self.select(Select::Answer(index), "")
             }
             Select::Link(a, b) => self.pick_link(a, b),
             Select::Event(step) => {

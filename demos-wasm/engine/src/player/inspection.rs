@@ -82,11 +82,13 @@ fn difference(one: &DemoRun, other: &DemoRun) -> Option<String> {
             *run.digests().get(index)?,
         ))
     };
+
     let length = one.records().len().max(other.records().len());
     if let Some(index) = (0..length).find(|index| step(one, *index) != step(other, *index)) {
-        let words =
+        let sentence =
             |run: &DemoRun| run.records().get(index).map_or(String::new(), |record| record.sentence.clone());
-        let (first, second) = (words(one), words(other));
+        let first = sentence(one);
+        let second = sentence(other);
         let detail = if first == second {
             format!("“{first}”")
         } else {
@@ -94,6 +96,7 @@ fn difference(one: &DemoRun, other: &DemoRun) -> Option<String> {
         };
         return Some(format!("two runs with the same seed differ at step {}: {detail}", index + 1));
     }
+
     let picture = |run: &DemoRun| {
         let mut html = Html::new();
         run.static_picture(Arrangement::Wide, run.now().0 * 1_000, &mut html);

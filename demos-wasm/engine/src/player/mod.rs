@@ -350,26 +350,30 @@ impl Player {
     /// Updates the selection, the verdict on the prediction, the completed missions, the view and the comparison to match the
     /// current position.
     fn synchronize(&mut self) {
-        let (roster, sent) = (self.run.roster(), self.run.flights().len());
-        let exists = match self.input.selection {
+        let roster = self.run.roster();
+        let sent = self.run.flights().len();
+        let selection_exists = match self.input.selection {
             Selection::None => true,
             Selection::Node(id) => roster.has(id),
             Selection::Link(a, b) => roster.has(a) && roster.has(b),
             Selection::Message(message) => message.index() < sent,
         };
-        if !exists {
+        if !selection_exists {
             (self.input.selection, self.input.menu) = (Selection::None, None);
         }
+
         self.follow_example();
         self.mode.judge(&mut self.run, &self.page.question);
         self.input.has_read_outcome = self.input.has_read_outcome && self.phase() == Phase::Answered;
         if let Some(mission) = self.presenter().completed_mission(&self.run) {
             self.page.record_solved(mission);
         }
+
         if !self.is_playing() {
             self.playback.tempo.reset();
         }
         self.playback.destination.take_if(|_| !self.playback.is_playing);
+
         let shows_episodes = self.shows_episodes();
         let acted_at = self.run.logged().1.last().map(|action| action.at.0 * 1_000);
         let is_reading =
@@ -380,6 +384,7 @@ impl Player {
         (view.flight_min, view.loss_lifetime) =
             if shows_episodes { self.playback.tempo.lifetimes(self.playback.cursor) } else { (0, 0) };
         view.is_reading = shows_episodes && is_reading;
+
         if let Some(comparison) = &mut self.comparison {
             comparison.follow(&self.run, self.playback.cursor);
         }

@@ -121,30 +121,40 @@ impl Outline {
             }
             _ => settings.clone(),
         };
-        let (mut run, solution) = (figure.open(&settings).ok()?, solution(current));
-        let (mut positions, mut needed, mut offers) = (vec![run.opening()], Vec::new(), Vec::new());
+        let mut run = figure.open(&settings).ok()?;
+        let solution = solution(current);
+
+        let mut positions = vec![run.opening()];
+        let mut needed = Vec::new();
         for action in &solution {
             if let Intervention::Request(_, request) = action.what {
                 positions.push(action.step);
                 needed.push(request);
             }
         }
+
         run.replay(solution);
         play_to_end(&mut run);
-        let (pauses, declared) = (pauses(&run), figure.main_requests());
+
+        let pauses = pauses(&run);
+        let declared = figure.main_requests();
+        let mut offers = Vec::new();
         for &position in positions.iter().chain(&pauses) {
             run.seek(position);
             add_offers(&run, &mut offers);
         }
         find_declared(&mut run, declared, &mut offers);
+
         // A mission's task leaves no room for a second row of buttons.
         let room = if current.mission().is_some() { REQUESTS_MAX } else { declared.len().max(REQUESTS_MAX) };
+
         run.seek(run.opening());
         run.view.shows_controls = true;
         let layout = run.layout(run.now().0 * 1_000, Arrangement::Wide);
         let (has_buttons, has_text_boxes, has_drag_areas) = layout
-            .map(|it| (it.has_buttons, it.has_text_boxes, !it.drag_areas.is_empty()))
+            .map(|layout| (layout.has_buttons, layout.has_text_boxes, !layout.drag_areas.is_empty()))
             .unwrap_or_default();
+
         Some(Self {
             pauses,
             requests: main_requests(&offers, &needed, declared, room),

@@ -121,8 +121,10 @@ impl Score<'_> {
         let is_prologue = self.is_opening
             && self.is_told
             && self.records.iter().skip(position).any(|record| record.note.is_some());
+
         let mut beats = Vec::new();
-        let (mut from, mut shown) = (cursor, 0);
+        let mut from = cursor;
+        let mut shown = 0;
         let mut traffic = Traffic::of(self.flights);
         for (step, record) in self.records.iter().enumerate().skip(position) {
             let to = (record.at.0 * 1_000).max(from);
@@ -132,11 +134,12 @@ impl Score<'_> {
                 beats.push(Beat { show: Show::Flow, position: step, from, to, lasts: duration });
                 from = to;
             }
+
             let is_last = is_stop(record, self.is_told);
-            let rest =
+            let simultaneous =
                 self.records.iter().enumerate().skip(step + 1).take_while(|(_, next)| next.at == record.at);
             // If several important events are simultaneous, pause only on the last.
-            let is_latest = || !rest.into_iter().any(|(next, _)| self.is_held(next));
+            let is_latest = || !simultaneous.into_iter().any(|(next, _)| self.is_held(next));
             let is_calm = self.is_opening && shown < CALM;
             if is_last || !is_prologue && !is_calm && self.is_held(step) && is_latest() {
                 let duration = if is_last { 0 } else { pace.hold };
@@ -152,11 +155,13 @@ impl Score<'_> {
                 break;
             }
         }
+
         // Add an empty interval at the end, so that the final steps are played even if playback doesn't stop on any of
         // them.
         if beats.last().is_none_or(|beat| !self.is_end(beat)) && self.records.len() > position {
             beats.push(Beat { show: Show::Flow, position: self.records.len(), from, to: from, lasts: 0 });
         }
+
         if self.is_opening {
             stretch(&mut beats);
         }

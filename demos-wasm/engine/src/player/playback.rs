@@ -350,10 +350,12 @@ impl Player {
                 self.playback.is_playing = false;
                 break;
             };
+
             self.reach(beat.position);
             if !self.playback.is_playing {
                 break;
             }
+
             let spent = (self.playback.director.spent + left).min(beat.lasts);
             left -= spent - self.playback.director.spent;
             self.playback.director.spent = spent;
@@ -363,6 +365,7 @@ impl Player {
                 Show::Flow if is_discrete => beat.at(beat.lasts * 6 / 10),
                 _ => beat.at(spent),
             };
+
             if beat.show == Show::Skip {
                 // Don't go past the position at which the next interval starts, even if more steps occur at the same
                 // instant.
@@ -376,18 +379,20 @@ impl Player {
                     break;
                 }
             }
-            let is_over = spent == beat.lasts;
-            if is_over {
+
+            let is_finished = spent == beat.lasts;
+            if is_finished {
                 self.playback.cursor = beat.to;
                 self.playback.director.beat += 1;
                 self.playback.director.spent = 0;
             }
             self.playback.director.valid_for = self.present();
-            if is_over && self.has_stopped() {
+
+            if is_finished && self.has_stopped() {
                 self.playback.is_playing = false;
                 self.pause_free_play();
             }
-            if !is_over {
+            if !is_finished {
                 break;
             }
         }

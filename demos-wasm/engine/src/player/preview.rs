@@ -143,6 +143,7 @@ fn stage(widget: &dyn Widget) -> String {
         }
         None => "<div class=\"demo-shell sheet\"".to_owned(),
     };
+
     let mut stage = String::from(">");
     let mut place = Place::Front;
     for part in (0..).map_while(|index| widget.part(index)) {
@@ -158,6 +159,7 @@ fn stage(widget: &dyn Widget) -> String {
                 Place::Lab => "<div class=\"lab\">",
             });
         }
+
         let mut html = Html::new();
         widget.write(part.name, &mut html);
         if let Some((name, value)) = layout_attribute(part.name, html.as_str()) {
@@ -166,6 +168,7 @@ fn stage(widget: &dyn Widget) -> String {
         let html = inert(html.as_str());
         stage.push_str(&format!("<div class=\"{0}\" data-region=\"{0}\">{html}</div>", part.name));
     }
+
     root + &stage
         + "</div><button type=\"button\" class=\"fullscreen\" aria-label=\"Full screen\" title=\"Full screen\" aria-pressed=\"false\" disabled>\
          <svg viewBox=\"0 0 24 24\" aria-hidden=\"true\"><path d=\"M4 4h6v2H6v4H4zm10 0h6v6h-2V6h-4zM4 14h2v4h4v2H4zm14 0h2v6h-6v-2h4z\"/></svg>\

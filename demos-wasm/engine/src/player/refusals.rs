@@ -24,6 +24,7 @@ pub(super) fn refusal(run: &DemoRun, what: Intervention) -> String {
     let node = what.nodes().0.filter(|id| run.roster().has(*id));
     let is_down = node.is_some_and(|id| !run.is_up(id));
     let is_paused = node.is_some_and(|id| run.is_paused(id));
+
     match (what, node) {
         (
             Intervention::Drop(id)

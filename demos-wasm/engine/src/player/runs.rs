@@ -300,11 +300,15 @@ impl Player {
 
     /// Rewrites a scenario's refusal of an option with the title and the labels that readers see. Returns `None` for
     /// any other error.
+    ///
+    /// This parses the text of `Values::check_requirements`, because the error arrives through the public `Figure`
+    /// trait, and a new field in [`SettingsError`] would break code that constructs one.
     fn unmet_requirement(&self, problem: &SettingsError) -> Option<String> {
         let (id, _) = problem.message.strip_prefix('`')?.split_once("` can't be played")?;
         let scenario = self.figure.scenarios().iter().find(|run| run.id == id).map(|run| run.title);
         let title =
             scenario.or_else(|| Some(self.figure.missions().iter().find(|run| run.id == id)?.title))?;
+
         let key = &problem.key;
         let mut rest = problem.notice().split_once(" can't")?.1.to_owned();
         match self.figure.options().iter().find(|spec| spec.name == key)?.kind {
@@ -317,6 +321,7 @@ impl Player {
             OptionKind::Flag { .. } => rest = rest.replace("= true", "= on").replace("= false", "= off"),
             OptionKind::Integer { .. } => {}
         }
+
         let rest = rest.replace(&format!("{key} ="), &format!("“{}” set to", self.label(key)));
         Some(format!("“{title}” can't{rest}"))
     }

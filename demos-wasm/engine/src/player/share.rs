@@ -235,10 +235,10 @@ impl Player {
     /// Returns `None` and shows a notice if the link is rejected.
     pub(super) fn open_link(&mut self, state: &str) -> Option<Replay> {
         let opened = replay::replay(self.figure, state).and_then(|opened| {
-            let beside = opened.comparison(self.figure, state)?;
-            Ok((opened, beside))
+            let comparison = opened.comparison(self.figure, state)?;
+            Ok((opened, comparison))
         });
-        let (Replayed { run, settings, replay }, beside) = match opened {
+        let (Replayed { run, settings, replay }, comparison) = match opened {
             Ok(opened) => opened,
             Err(refusal) => {
                 match refusal {
@@ -248,17 +248,20 @@ impl Player {
                 return None;
             }
         };
+
         // The link's comparison replaces the current one, even if the link has none.
         self.comparison = None;
         self.begin(run, settings);
-        self.comparison = beside;
+        self.comparison = comparison;
+
         if replay == Replay::Guided {
             self.playback.cursor = self.opening_cursor();
         } else {
             if self.run.mission().is_some() {
                 self.mode = Mission::of_link(state, false);
             }
-            let time = field(state, "t").and_then(|it| it.parse().ok()).unwrap_or(0);
+
+            let time = field(state, "t").and_then(|text| text.parse().ok()).unwrap_or(0);
             // The time can be past a scheduled event that has no effect. Trying to take it discards it, as playback did.
             let is_overdue = self.run.next_at().is_some_and(|next| next.0 * 1_000 < time);
             if is_overdue && replay == Replay::Same && self.run.forward() {
@@ -266,6 +269,7 @@ impl Player {
             }
             self.show_time(time);
         }
+
         self.page.suggestion = None;
         if has_flag(state, TRY_IT) {
             self.restore_suggestion();
@@ -277,6 +281,7 @@ impl Player {
                 self.mode = Box::new(FreePlay { guided: Some(self.settings.clone()) });
             }
         }
+
         self.synchronize();
         if replay != Replay::Same {
             self.say(replay.notice(replay::is_old(self.figure, state)));

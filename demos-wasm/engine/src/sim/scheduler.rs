@@ -306,6 +306,7 @@ impl Scheduler {
         {
             return None;
         }
+
         match what {
             Intervention::Crash(id) => {
                 let step = self.perform(cluster, Action::Crash(id), narrate)?;
@@ -353,8 +354,8 @@ impl Scheduler {
             Intervention::Release(message) => self.hold(message, false),
             Intervention::Swap(message, other) => self.swap(message, other),
             Intervention::Pause(id) => {
-                let can = cluster.is_up(id) && !self.is_paused(id);
-                can.then(|| {
+                let can_pause = cluster.is_up(id) && !self.is_paused(id);
+                can_pause.then(|| {
                     self.set_paused(id, true);
                     Step::default()
                 })

@@ -7,14 +7,19 @@ const LIVE: [&str; 4] = [" data-do=\"", " data-pull=\"", " data-at=\"", " data-k
 ///
 /// Angle brackets and quotes are escaped in text and in values, so they delimit tags and attributes.
 pub(super) fn inert(html: &str) -> String {
-    let (mut output, mut rest, mut is_open) = (String::with_capacity(html.len()), html, false);
+    let mut output = String::with_capacity(html.len());
+    let mut rest = html;
+    let mut is_open = false;
+
     while let Some((before, after)) = rest.split_once('<') {
         let (tag, after) = after.split_once('>').unwrap_or((after, ""));
-        let has =
-            |attribute| tag.split('"').step_by(2).flat_map(|it| it.split(' ')).any(|it| it == attribute);
+        let has = |attribute| {
+            tag.split('"').step_by(2).flat_map(|unquoted| unquoted.split(' ')).any(|word| word == attribute)
+        };
         let name = tag.split(' ').next().unwrap_or_default();
         output.push_str(before);
         rest = after;
+
         match name {
             "details" => is_open = has("open"),
             "/summary" if !is_open => rest = &rest[rest.find("</details>").unwrap_or(0)..],
@@ -24,8 +29,10 @@ pub(super) fn inert(html: &str) -> String {
             }
             _ => {}
         }
+
+        let is_shape = matches!(name, "g" | "line");
         let mut kept = tag.to_owned();
-        for attribute in &LIVE[..if matches!(name, "g" | "line") { 4 } else { 3 }] {
+        for attribute in &LIVE[..if is_shape { 4 } else { 3 }] {
             if let Some((before, after)) = kept.split_once(attribute) {
                 kept = before.to_owned() + after.split_once('"').map_or("", |(_, after)| after);
             }
@@ -35,6 +42,7 @@ pub(super) fn inert(html: &str) -> String {
         }
         output.extend(["<", &kept, ">"]);
     }
+
     output + rest
 }
 

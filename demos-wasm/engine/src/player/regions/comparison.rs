@@ -76,8 +76,9 @@ fn difference(player: &Player, comparison: &Comparison, html: &mut Html) {
         ),
     }
     put!(html, "</p>");
-    if let Some(found) =
-        comparison.difference.as_ref().filter(|found| found.position != player.run.position())
+
+    if let Some(found) = &comparison.difference
+        && found.position != player.run.position()
     {
         button(html, Transport::GoTo(found.position), "Go to the divergence");
     }

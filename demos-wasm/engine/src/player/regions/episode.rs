@@ -38,13 +38,13 @@ pub(in crate::player) fn panel(player: &Player, html: &mut Html) {
     put!(html, "<div class=\"episode\" data-key=\"episode\" aria-hidden=\"{}\">", player.panels.lab);
     if let Some(caption) = player.run.selection_caption() {
         let last = caption.matches(" › ").count();
-        for (place, text) in caption.split(" › ").enumerate() {
-            let class = match place {
+        for (index, text) in caption.split(" › ").enumerate() {
+            let class = match index {
                 _ if last == 0 => "said",
-                _ if place == last => "beat is-outcome",
+                _ if index == last => "beat is-outcome",
                 _ => "beat",
             };
-            beat(player, class, &format!("selection {place}"), text, html);
+            beat(player, class, &format!("selection {index}"), text, html);
         }
     } else if let Some(episode) = player.episode() {
         beats(player, episode, &episode.beats, html);
@@ -53,7 +53,7 @@ pub(in crate::player) fn panel(player: &Player, html: &mut Html) {
             Some(_) if player.is_stopped_by_violation() => {
                 beat(player, "beat is-waiting", "paused", "Paused. Select Play to continue", html)
             }
-            Some(it) => wait(player, it, html),
+            Some(pending) => wait(player, pending, html),
             None => {}
         }
     } else if player.is_free() && player.page.suggestion.is_some() {

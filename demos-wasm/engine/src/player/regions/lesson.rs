@@ -44,8 +44,10 @@ pub(in crate::player) fn answers(
         Choices::Marks(items) => ("answers several", items),
         Choices::Server { .. } | Choices::Percent => return,
     };
+
     put!(html, "<div class=\"{}\" role=\"group\" aria-label=\"{}\">", class, question);
-    let (is_multiple, marks) = (matches!(choices, Choices::Marks(_)), chosen.unwrap_or(0));
+    let is_multiple = matches!(choices, Choices::Marks(_));
+    let marks = chosen.unwrap_or(0);
     for (index, item) in items.iter().chain(is_multiple.then_some(&"None")).enumerate() {
         // In a multiple selection, each command holds the complete answer that results from pressing the button.
         let (answer, is_on) = match index {
@@ -53,13 +55,14 @@ pub(in crate::player) fn answers(
             _ if index < items.len() => (marks ^ 1 << index, marks >> index & 1 == 1),
             _ => (0, chosen == Some(0)),
         };
+
         let (class, symbol) = match is_right.filter(|_| is_on) {
             Some(true) => ("right", "✓ "),
             Some(false) => ("wrong", "✗ "),
             None => ("", ""),
         };
-        let (key, label) =
-            (if is_multiple { index.to_string() } else { String::new() }, format!("{symbol}{item}"));
+        let key = if is_multiple { index.to_string() } else { String::new() };
+        let label = format!("{symbol}{item}");
         Button { class, key: &key, ..Button::new(Select::Answer(Some(answer)), &label) }
             .pressed(is_on)
             .write(html);

@@ -23,7 +23,9 @@ const RATES: [u16; 5] = [50, 90, 100, 110, 200];
 /// Writes the open menu, if there is one. `data-anchor` is the command of the element that it belongs to.
 pub(super) fn menu(player: &Player, html: &mut Html) {
     let Some(menu) = player.input.menu else { return };
-    let (mut items, is_complete) = (Html::new(), menu == Menu::AllActions || player.panels.lab);
+    let is_complete = menu == Menu::AllActions || player.panels.lab;
+
+    let mut items = Html::new();
     let (anchor, title): (Command<'_>, String) = match (menu, player.input.selection) {
         (Menu::Stack(from, to), _) => {
             message_buttons(player, &mut items, &|sender, receiver| (sender, receiver) == (from, to));
@@ -56,6 +58,7 @@ pub(super) fn menu(player: &Player, html: &mut Html) {
             )
         }
     };
+
     put!(
         html,
         "<div class=\"menu\" role=\"dialog\" tabindex=\"-1\" aria-label=\"{}\" data-key=\"{} {}\" data-anchor=\"{}\"><p>{}</p>",
@@ -66,6 +69,7 @@ pub(super) fn menu(player: &Player, html: &mut Html) {
         title
     );
     html.add(&items);
+
     if menu == Menu::Selection && !is_complete && !items.as_str().is_empty() {
         button(html, Select::AllActions, "More…");
     }
@@ -201,6 +205,7 @@ fn link_actions(player: &Player, html: &mut Html, (a, b): (NodeId, NodeId), is_c
     if !is_complete {
         return;
     }
+
     for (from, to) in [(a, b), (b, a)] {
         let link = links.get(from, to);
         put!(
@@ -220,6 +225,7 @@ fn link_actions(player: &Player, html: &mut Html, (a, b): (NodeId, NodeId), is_c
         }
         put!(html, "</div>");
     }
+
     message_buttons(player, html, &|from, to| [(a, b), (b, a)].contains(&(from, to)));
 }
 

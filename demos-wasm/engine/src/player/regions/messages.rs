@@ -16,6 +16,7 @@ pub(super) fn messages(player: &Player, html: &mut Html) {
     if !player.figure.cards() {
         return;
     }
+
     let is_manual = player.run.scheduler().is_manual();
     put!(
         html,
@@ -31,6 +32,7 @@ pub(super) fn messages(player: &Player, html: &mut Html) {
     for (verb, label) in PLACES {
         put!(html, "<span class=\"place\" data-drop=\"{}\" aria-hidden=\"true\">{}</span>", verb, label);
     }
+
     put!(html, "</div><ul class=\"inboxes\">");
     for to in player.nodes() {
         put!(

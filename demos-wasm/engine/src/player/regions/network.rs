@@ -47,6 +47,7 @@ fn splitter(player: &Player, html: &mut Html) {
             if usize::from(player.input.groups.of(position)) != group {
                 continue;
             }
+
             // The reader can drag a node's button to another group, or press it to move the node to the next group.
             put!(
                 html,
@@ -61,10 +62,12 @@ fn splitter(player: &Player, html: &mut Html) {
         }
         put!(html, "</div>");
     }
+
     put!(html, "</div><div class=\"presets\">");
-    for (place, (name, _)) in PRESETS.iter().enumerate() {
-        button(html, Select::Preset(place), name);
+    for (index, (name, _)) in PRESETS.iter().enumerate() {
+        button(html, Select::Preset(index), name);
     }
+
     let apply = Button { class: "primary", ..Button::new(Action::PartitionGroups, "Partition the groups") };
     apply.enabled(player.input.groups != Partition::default()).write(html);
     put!(html, "</div></div>");

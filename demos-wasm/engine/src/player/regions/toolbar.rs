@@ -21,6 +21,7 @@ pub(in crate::player) fn tools(player: &Player, html: &mut Html) {
     if !player.page.is_live {
         return;
     }
+
     if player.is_in_control() || player.input.tool.is_some() {
         put!(
             html,
@@ -33,14 +34,17 @@ pub(in crate::player) fn tools(player: &Player, html: &mut Html) {
     if player.is_in_control() {
         bar::slider_marks(player, html);
     }
+
     if let Some(suggestion) = player.experiment() {
         experiment::controls(player, suggestion, html);
-    } else if let Some(suggestion) = player.page.suggestion.as_ref().filter(|it| !it.names_setting())
+    } else if let Some(suggestion) = &player.page.suggestion
+        && !suggestion.names_setting()
         && matches!(player.phase(), Phase::Free | Phase::Asking | Phase::Guided)
     {
         lesson::suggestion(&suggestion.text, html);
         experiment::recap(suggestion, html);
     }
+
     if let Some(tool) = player.input.tool {
         put!(html, "<div class=\"targets\" role=\"group\" aria-label=\"Targets\">");
         button(html, Select::Nothing, "Cancel");
@@ -56,6 +60,7 @@ pub(in crate::player) fn tools(player: &Player, html: &mut Html) {
         }
         put!(html, "</div>");
     }
+
     menu::menu(player, html);
 }
 

@@ -81,6 +81,7 @@ pub(super) fn fingerprint(run: &DemoRun) -> String {
 pub(super) fn replay(figure: &dyn Figure, state: &str) -> Result<Replayed, Refusal> {
     let is_old = is_old(figure, state);
     let is_unversioned = is_old && version(state).is_none();
+
     let mut settings = parse_settings(state);
     if is_unversioned {
         legacy::restore_defaults(figure.info().id, &mut settings);
@@ -90,20 +91,23 @@ pub(super) fn replay(figure: &dyn Figure, state: &str) -> Result<Replayed, Refus
         Err(_) if is_old => return guided(figure, state),
         Err(problem) => return Err(Refusal::Settings(problem)),
     };
+
     let written = field(state, "do").unwrap_or_default();
     let mut actions = parse_actions(written);
-    let position = field(state, "at").and_then(|it| it.parse().ok()).unwrap_or_else(|| run.opening());
+    let position = field(state, "at").and_then(|text| text.parse().ok()).unwrap_or_else(|| run.opening());
     if is_too_long(position, &actions) {
         return Err(Refusal::TooLong);
     }
+
     if is_unversioned {
         actions.retain_mut(|action| translate(figure, &run, action));
     }
     run.replay(actions);
     run.seek(position);
-    let is_whole =
-        run.interventions().len() == written.split(',').filter(|action| !action.is_empty()).count();
-    let replay = match (is_whole, is_old) {
+
+    let action_count = written.split(',').filter(|action| !action.is_empty()).count();
+    let is_complete = run.interventions().len() == action_count;
+    let replay = match (is_complete, is_old) {
         (false, true) => return guided(figure, state),
         (false, false) => Replay::Incomplete,
         (true, _) if is_same(figure, state, &run) => Replay::Same,
