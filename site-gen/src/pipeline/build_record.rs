@@ -44,37 +44,43 @@ impl Record {
     }
 
     fn key(options: &BuildOptions, inputs: &Inputs) -> Option<Key> {
+        let context = &inputs.context;
         let mut parts = Parts::default();
-        parts.add(format!("{options:?}")).add(format!("{:?}", inputs.context.config));
-        parts.add(format!("{:?}", inputs.context.folders));
+        parts.add(format!("{options:?}")).add(format!("{:?}", context.config));
+        parts.add(format!("{:?}", context.folders));
         // Include the diagnostics in the key, because the saved report repeats their file names as the user sees them.
-        parts.add(format!("{:?}{:?}", inputs.context.problems.content, inputs.context.problems.elsewhere));
-        parts.add(format!("{:?}", inputs.context.theme.words));
-        for (name, text) in &inputs.context.theme.templates {
+        parts.add(format!("{:?}{:?}", context.problems.content, context.problems.elsewhere));
+
+        parts.add(format!("{:?}", context.theme.words));
+        for (name, text) in &context.theme.templates {
             parts.add(name).add(text);
         }
-        for (name, bytes) in &inputs.context.theme.statics {
+        for (name, bytes) in &context.theme.statics {
             parts.add(name).add(bytes);
         }
-        parts.add(format!("{:?}", inputs.context.dates));
-        parts.add(inputs.context.demos.catalog.key()).add("pages");
+
+        parts.add(format!("{:?}", context.dates));
+        parts.add(context.demos.catalog.key()).add("pages");
         let pages = parallel::map(&inputs.tree.pages, |(path, text)| key(&[path.as_str(), text]));
-        parts.add(pages.concat()).add(inputs.context.components.key());
+        parts.add(pages.concat()).add(context.components.key());
         parts.add_value(&inputs.page_inputs).add("files");
         for (path, bytes) in &inputs.tree.files {
             parts.add(path.as_str()).add(bytes);
         }
+
         // The build date affects the output only through the selection of pages.
-        parts.add(format!("{:?}", inputs.context.selection));
-        for file in &inputs.context.static_files {
+        parts.add(format!("{:?}", context.selection));
+        for file in &context.static_files {
             parts.add(format!("{:?}{}{:?}", file.source, file.url, file.bytes.as_ref().err()));
             parts.add(file.bytes.as_deref().unwrap_or_default());
         }
-        let has_exercises = !inputs.context.config.exercises.is_empty();
-        if has_exercises || inputs.tree.pages.values().any(|text| text.contains("demo")) {
-            parts.add(demos::state(options, inputs.context.folders.statics.as_deref())?);
+
+        let has_exercises = !context.config.exercises.is_empty();
+        let may_need_demos = has_exercises || inputs.tree.pages.values().any(|text| text.contains("demo"));
+        if may_need_demos {
+            parts.add(demos::state(options, context.folders.statics.as_deref())?);
         }
-        parts.add(demos::widget::state(&inputs.context.config, options)?);
+        parts.add(demos::widget::state(&context.config, options)?);
         Some(parts.key())
     }
 

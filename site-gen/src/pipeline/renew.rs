@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use demos::pack::provider::{Migration, Request};
 
@@ -43,11 +43,13 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
             "cannot read the configuration; run `site-gen check` for details".to_owned(),
         ));
     }
+
     let inputs = stages::load(found, &mut Loader::default(), options, progress)?;
     if let Some(failure) = inputs.context.demos.catalog.failures().first() {
         return Err(Error::Environment(format!("{}; run `site-gen check` for details", failure.message)));
     }
     let Parsed { context, documents, .. } = stages::parse(inputs, progress, &Cache::default());
+
     progress.stage("updating saved runs");
     let mut renewals = Vec::new();
     for document in documents {
@@ -57,32 +59,39 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
             let Some(provided) = context.demos.catalog.find(&demo) else { continue };
             let mut request = Request::new(&demo);
             request.run = Some(old.clone());
+
             let line = Place::of(&document.text, fence.place_of(&old)).line;
-            let failed = |Failure { message, .. }| {
+            let to_error = |Failure { message, .. }| {
                 Error::Environment(format!(
                     "{}:{line}: cannot update this saved run: {message}",
                     displayed(&file)
                 ))
             };
-            let new = match provided.provider().migrate(&request).map_err(failed)? {
+            let new = match provided.provider().migrate(&request).map_err(to_error)? {
                 Migration::Unchanged => continue,
                 Migration::Renewed(link) => Some(link),
                 _ => None,
             };
+
             let is_renewed = new.is_some();
             renewals.push(Renewal { file: file.clone(), line, demo, is_renewed });
             links.extend(new.map(|new| (old, format!("#{new}"))));
         }
+
         if !links.is_empty() {
-            let bytes = fs::read(&file).map_err(Error::io("read", &file))?;
-            // Use reverse order, so that a link is replaced before any shorter link that is its prefix.
-            let bytes = text::edit(&bytes, |text| {
-                links.iter().rev().fold(text, |text, (old, new)| text.replace(old, new))
-            });
-            fs::write(&file, bytes).map_err(Error::io("write", &file))?;
+            replace_links(&file, &links)?;
         }
     }
     Ok(renewals)
+}
+
+/// Rewrites a file, replacing each key of `links` with its value.
+fn replace_links(file: &Path, links: &BTreeMap<String, String>) -> Result<(), Error> {
+    let bytes = fs::read(file).map_err(Error::io("read", file))?;
+    // Use reverse order, so that a link is replaced before any shorter link that is its prefix.
+    let bytes =
+        text::edit(&bytes, |text| links.iter().rev().fold(text, |text, (old, new)| text.replace(old, new)));
+    fs::write(file, bytes).map_err(Error::io("write", file))
 }
 
 /// If a `demo` block has a saved run, returns the block, the demo's ID and the run's link.

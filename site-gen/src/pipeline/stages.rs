@@ -1,32 +1,36 @@
 //! The stages of a build, in order. Each stage takes the result of the previous stage.
+//!
+//! The two longest stages, `load` and `link`, have their own files.
+
+mod link;
+mod load;
+
+pub(super) use self::link::link;
+pub(super) use self::load::{load, load_cached};
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use super::build_record::Record;
-use super::discover::{Folders, Found};
-use super::files::{FileList, mark_branding};
-use super::{BuildReport, Outcome, other_configs};
-use crate::adapters::Selected;
-use crate::base::date::Clock;
+use super::discover::Folders;
+use super::files::FileList;
+use super::{BuildReport, Outcome};
 use crate::base::output::{BuildSettings, Committed, DemoQuality, Destination, Staged};
 use crate::base::path::{SourcePath, displayed};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel};
 use crate::demos::LiveDemos;
 use crate::demos::packs::{Loader, SiteDemos};
-use crate::lints::policy::{self, Problems};
+use crate::lints::policy::Problems;
 use crate::markdown::{Document, Included, PageInputs, ParseOptions};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
-use crate::site::host_files::HostFolders;
 use crate::site::inventory::{FileEntry, FileStatus};
 use crate::site::publication::Selection;
-use crate::site::source::{PageTexts, Sandbox, SiteComponents, SourceTree, Theme};
+use crate::site::source::{SiteComponents, SourceTree, Theme};
 use crate::site::static_files::StaticFile;
-use crate::site::syntaxes::Syntaxes;
-use crate::site::{self, FilesByName, Site, active_content, branding, history, last_updated};
+use crate::site::{self, FilesByName, Site, history, last_updated};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, ModuleTime, Progress, Severity, lints, render};
 
 /// The state that each stage passes to the next.
@@ -62,126 +66,6 @@ pub(super) struct Inputs {
     pub(super) page_inputs: BTreeMap<SourcePath, PageInputs>,
     /// The individual files that the build looked for, such as includes, whether or not they exist.
     pub(super) requested: Vec<PathBuf>,
-}
-
-/// Reads the theme, the content, the files that pages include, and the demo packs.
-pub(super) fn load(
-    found: Found,
-    packs: &mut Loader,
-    options: &BuildOptions,
-    progress: &dyn Progress,
-) -> Result<Inputs, Error> {
-    load_cached(found, None, packs, options, progress)
-}
-
-/// Like [`load`], but takes unchanged pages from `texts`.
-pub(super) fn load_cached(
-    found: Found,
-    texts: Option<&PageTexts>,
-    packs: &mut Loader,
-    options: &BuildOptions,
-    progress: &dyn Progress,
-) -> Result<Inputs, Error> {
-    progress.stage("reading content");
-    let (mut tree, selected) =
-        if found.is_incomplete { Default::default() } else { select(&found, texts, options, progress)? };
-    let Selected { mut selection, static_files, diagnostics: of_selection, mut requested } = selected;
-    let Found { mut config, folders, mut diagnostics, is_incomplete, .. } = found;
-    let is_incomplete =
-        is_incomplete || of_selection.iter().any(|problem| problem.severity == Severity::Error);
-    diagnostics.extend(of_selection);
-    let at_root =
-        (folders.templates.clone().unwrap_or_default(), folders.statics.clone().unwrap_or_default());
-    let own = folders.theme.as_ref().map(|folder| (folder.join("templates"), folder.join("static")));
-    let theme_folders = Vec::from_iter([at_root].into_iter().chain(own));
-    let mut theme = Theme::read_all(&theme_folders)?;
-    let template_keys = lints::ignored_front_matter::keys_in_templates(&theme);
-    let mut dates = last_updated::Dates::new();
-    let template_folders = theme_folders.iter().map(|(templates, _)| templates.clone()).collect();
-    let mut components = SiteComponents::load(&mut theme, template_folders, &config, &mut diagnostics);
-    let mut page_inputs = BTreeMap::new();
-    if is_incomplete {
-        // Discard the content and the configuration, so that no page is processed and `[rules]` cannot downgrade these
-        // errors to warnings.
-        (config, tree) = Default::default();
-        diagnostics.retain(|problem| problem.severity == Severity::Error);
-    } else {
-        let sandbox =
-            Sandbox::new(&folders.content, options.root(), &config.project)?.withholding(&selection);
-        page_inputs = tree.load_pages(&sandbox, &config, &mut components, texts, &mut selection.includers);
-        requested.extend(sandbox.into_requested());
-        let own =
-            theme_folders.iter().rev().map(|(_, statics)| statics.clone()).filter(|statics| statics.is_dir());
-        let hosts = HostFolders { root: options.root(), content: &folders.content, own: own.collect() };
-        requested.extend(hosts.load(&mut config, &mut tree, &mut theme, &mut diagnostics));
-        diagnostics.extend(config.unused_url_style(&options.config));
-        config.wants_advice |= tree.pages.keys().any(|path| site::module_number(path.name()).is_some());
-        diagnostics.append(&mut theme.problems);
-        diagnostics.extend(branding::load(&mut config, options.root(), &folders.content, &mut theme));
-        config.syntaxes = Syntaxes::load(&config.syntax_files, options, &mut diagnostics);
-        config.has_plain_headings = theme.has_plain_headings();
-        diagnostics.extend(site::frame::fit_to_theme(&mut config, &theme));
-        diagnostics.extend(lints::blocked_resource::check(&theme, &config, &theme_folders));
-        requested.extend(site::exercises::load(&mut config, options, &mut diagnostics));
-        dates = last_updated::dates(tree.pages.keys(), &folders.content, &config, &mut diagnostics);
-    }
-    let demos = packs.load(&config.packs, options, progress, &mut diagnostics)?;
-    let problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: diagnostics };
-    let mut texts_with_allow = lints::silencing(&tree.pages);
-    texts_with_allow.extend(lints::silencing(&components.originals()));
-    let inventory = Vec::new();
-    let context = Context {
-        config,
-        config_file: crate::base::path::displayed(&options.config),
-        folders,
-        theme,
-        components,
-        demos,
-        problems,
-        dates,
-        selection,
-        static_files,
-        inventory,
-        is_incomplete,
-        template_keys,
-        texts_with_allow,
-    };
-    Ok(Inputs { context, tree, page_inputs, requested })
-}
-
-/// Reads the content, and keeps only what the project publishes.
-fn select(
-    found: &Found,
-    texts: Option<&PageTexts>,
-    options: &BuildOptions,
-    progress: &dyn Progress,
-) -> Result<(SourceTree, Selected), Error> {
-    let Found { config, folders, rules, .. } = found;
-    found.check_content_key(options)?;
-    let mut tree = SourceTree::read_cached(&folders.content, &folders.not_content, texts)?;
-    let links = tree.apply_layout_cached(&folders.content, options.root(), &config.project, texts)?;
-    if config.dialect.syntax().bare_metadata {
-        tree.convert_bare_metadata();
-    }
-
-    let clock = Clock::new(found.date);
-    let mut selected = rules.select(&tree, &folders.content, config, &clock);
-    selected.requested.extend(links);
-    selected.selection.other_configs =
-        other_configs::find(found, &selected.selection, options, &clock, progress);
-    selected.requested.extend(selected.selection.other_configs.iter().map(|other| other.file.clone()));
-    clock.check()?;
-    other_configs::skip_unapplied_config(&mut selected.selection);
-    selected.selection.outside_nested_content =
-        other_configs::outside_nested_content(found, &selected.selection, options);
-
-    // Another generator decides by itself which snippets and attachments it publishes.
-    if !config.project.has_tool() {
-        selected.selection.note_withheld_references(&tree);
-        selected.selection.note_withheld_includes(&tree);
-    }
-    tree.apply_selection(&selected.selection, config);
-    Ok((tree, selected))
 }
 
 /// The result of the parse stage.
@@ -262,87 +146,6 @@ pub(super) fn parse(
 pub(super) struct Linked {
     context: Context,
     site: Site,
-}
-
-/// Decides which documents and files are published, assigns their URLs, and resolves their links.
-pub(super) fn link(
-    Parsed { context, mut documents, frozen, mut tree }: Parsed,
-    progress: &dyn Progress,
-) -> Linked {
-    progress.stage("resolving links");
-    let Context { config, folders, mut problems, dates, mut selection, .. } = context;
-    let mut omitted =
-        if config.trust_raw_html { Vec::new() } else { active_content::without_script(&mut tree) };
-    selection.refused = omitted.iter().map(|problem| problem.file.clone()).collect();
-    let mut non_pages = if config.project.pages.skips_non_documentation {
-        site::remove_non_documentation(&mut documents)
-    } else {
-        Vec::new()
-    };
-    let with_nested_pages =
-        documents.iter().map(|page| Arc::clone(frozen.get(&page.path).unwrap_or(page))).collect();
-    selection.skip_nested_files(&mut documents, &config);
-
-    let (mut config, unread_sidebar) = config.completed_by(&documents);
-    problems.content.extend(config.keep_progress_key(with_nested_pages, &documents, &context.theme));
-    problems.elsewhere.extend(config.resolve_progress_key(&context.theme));
-
-    non_pages.extend(site::remove_partials(&mut documents, &tree.brought, &config));
-    non_pages.extend(selection.withhold_snippets(&documents, &config));
-    problems.content.extend(documents.iter().flat_map(|document| document.problems.clone()));
-    problems
-        .content
-        .extend(documents.iter().filter_map(|page| config.privacy_note(page, &context.template_keys)));
-    problems.content.extend(lints::malformed_entry::check(&documents, &config));
-
-    let hidden = site::hidden_texts(&documents, &context.components.originals(), &config);
-    let other_configs = std::mem::take(&mut selection.other_configs);
-    let (mut site, assembly) = Site::of_selection(documents, tree.files, selection, &config);
-    site.translate_names(&config, &context.theme.words);
-    if !context.theme.has_own_template("index.html") {
-        site.start_at_only_page();
-    }
-    site.dates = dates;
-    site.syntaxes = config.syntaxes.clone();
-    site.url_style = config.effective_url_style();
-    problems.elsewhere.append(&mut site.menus.problems);
-
-    let needs_links = folders.needs_links(&config);
-    if needs_links {
-        site.keep_linked_files();
-    }
-    problems.content.extend(site.withhold_private_files(hidden, &config, &context.theme));
-    problems.content.extend(site.nested_file_notes(needs_links));
-
-    let unreadable = problems.content.iter().filter(|problem| {
-        [RuleId::Encoding, RuleId::Symlink, RuleId::Unreadable].iter().any(|rule| problem.is(*rule))
-    });
-    let omissions = assembly.iter().filter(|problem| !problem.is(RuleId::UnlistedChapter));
-    let omissions = omissions.chain(unreadable).chain(&omitted).chain(&non_pages);
-    let mut inventory = site.inventory(&folders.content, &config, omissions);
-    mark_branding(&mut inventory, &config.brand_assets, &context.theme);
-    policy::retain_linked(&mut omitted, &site, needs_links);
-    site.mark_reported(&omitted);
-    let undecodable: Vec<_> =
-        problems.content.iter().filter(|problem| problem.is(RuleId::Encoding)).cloned().collect();
-    site.mark_reported(&undecodable);
-
-    problems.add_omitted(omitted, &site, &config, &folders.content);
-    problems.add_assembly(assembly, &site, &config);
-    problems.content.extend(non_pages);
-    problems.elsewhere.extend(unread_sidebar.into_iter().chain(site.missing_entries(&config.contents)));
-
-    let mut reports = Vec::from_iter(other_configs.iter().filter_map(|other| other.report(&site)));
-    reports.extend(site::withhold::check(&site, &config, &context.config_file));
-    let is_incomplete =
-        context.is_incomplete || reports.iter().any(|report| report.severity == Severity::Error);
-    problems.elsewhere.extend(reports);
-
-    let (dates, selection) = Default::default();
-    Linked {
-        context: Context { config, folders, problems, dates, selection, inventory, is_incomplete, ..context },
-        site,
-    }
 }
 
 impl Context {

@@ -30,17 +30,20 @@ pub fn copy_template(options: &BuildOptions, name: &str) -> Result<PathBuf, Erro
             "there is no built-in template `{name}`; use {names}, or a translation such as `words/uk.toml`"
         ))
     })?;
+
     let folders = discover(options)?.folders;
     let mut candidates: Vec<PathBuf> =
         folders.templates.into_iter().chain(folders.theme.map(|theme| theme.join("templates"))).collect();
     if options.theme.is_some() {
         candidates.reverse();
     }
+
     let mut overrides = candidates.iter().map(|folder| folder.join(&file_name));
     if let Some(existing) = overrides.find(|file| file.symlink_metadata().is_ok()) {
         let existing = displayed(existing);
         return Err(Error::Environment(format!("`{existing}` already exists; rename it to get a new copy")));
     }
+
     let folder = candidates.first().ok_or_else(|| {
         let remedy = match folders.is_whole_project {
             true => "create a folder, and name it with `theme` in `site.toml`",
@@ -51,6 +54,7 @@ pub fn copy_template(options: &BuildOptions, name: &str) -> Result<PathBuf, Erro
              and to `build`"
         ))
     })?;
+
     let path = folder.join(file_name);
     let parent = path.parent().unwrap_or(folder);
     fs::create_dir_all(parent).map_err(Error::io("create", parent))?;

@@ -1,0 +1,233 @@
+//! The load stage, which reads the inputs of a build.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+
+use super::{Context, Inputs};
+use crate::adapters::Selected;
+use crate::base::date::Clock;
+use crate::base::path::{SourcePath, displayed};
+use crate::demos::packs::{Loader, SiteDemos};
+use crate::lints::policy::Problems;
+use crate::markdown::PageInputs;
+use crate::pipeline::discover::{Folders, Found};
+use crate::pipeline::other_configs;
+use crate::site::config::Config;
+use crate::site::host_files::HostFolders;
+use crate::site::publication::Selection;
+use crate::site::source::{PageTexts, Sandbox, SiteComponents, SourceTree, Theme};
+use crate::site::static_files::StaticFile;
+use crate::site::syntaxes::Syntaxes;
+use crate::site::{self, branding, last_updated};
+use crate::{BuildOptions, Diagnostic, Error, Progress, Severity, lints};
+
+/// Reads the theme, the content, the files that pages include, and the demo packs.
+pub(in crate::pipeline) fn load(
+    found: Found,
+    packs: &mut Loader,
+    options: &BuildOptions,
+    progress: &dyn Progress,
+) -> Result<Inputs, Error> {
+    load_cached(found, None, packs, options, progress)
+}
+
+/// Like [`load`], but takes unchanged pages from `texts`.
+pub(in crate::pipeline) fn load_cached(
+    found: Found,
+    texts: Option<&PageTexts>,
+    packs: &mut Loader,
+    options: &BuildOptions,
+    progress: &dyn Progress,
+) -> Result<Inputs, Error> {
+    progress.stage("reading content");
+    let (tree, selected) =
+        if found.is_incomplete { Default::default() } else { select(&found, texts, options, progress)? };
+    let mut inputs = PartialInputs::with_theme(found, tree, selected)?;
+
+    if inputs.is_incomplete {
+        inputs.discard_content_and_config();
+    } else {
+        inputs.load_pages(texts, options)?;
+        inputs.load_host_files(options);
+        inputs.enable_advice_for_modules();
+        inputs.load_appearance(options);
+        inputs.load_exercises(options);
+        inputs.load_dates();
+    }
+
+    let demos = packs.load(&inputs.config.packs, options, progress, &mut inputs.diagnostics)?;
+    Ok(inputs.finish(demos, options))
+}
+
+/// Reads the content, and keeps only what the project publishes.
+fn select(
+    found: &Found,
+    texts: Option<&PageTexts>,
+    options: &BuildOptions,
+    progress: &dyn Progress,
+) -> Result<(SourceTree, Selected), Error> {
+    let Found { config, folders, rules, .. } = found;
+    found.check_content_key(options)?;
+    let mut tree = SourceTree::read_cached(&folders.content, &folders.not_content, texts)?;
+    let links = tree.apply_layout_cached(&folders.content, options.root(), &config.project, texts)?;
+    if config.dialect.syntax().bare_metadata {
+        tree.convert_bare_metadata();
+    }
+
+    let clock = Clock::new(found.date);
+    let mut selected = rules.select(&tree, &folders.content, config, &clock);
+    selected.requested.extend(links);
+    selected.selection.other_configs =
+        other_configs::find(found, &selected.selection, options, &clock, progress);
+    selected.requested.extend(selected.selection.other_configs.iter().map(|other| other.file.clone()));
+    clock.check()?;
+    other_configs::skip_unapplied_config(&mut selected.selection);
+    selected.selection.outside_nested_content =
+        other_configs::outside_nested_content(found, &selected.selection, options);
+
+    // Another generator decides by itself which snippets and attachments it publishes.
+    if !config.project.has_tool() {
+        selected.selection.note_withheld_references(&tree);
+        selected.selection.note_withheld_includes(&tree);
+    }
+    tree.apply_selection(&selected.selection, config);
+    Ok((tree, selected))
+}
+
+/// The parts of [`Inputs`] and its [`Context`] that have been read so far.
+struct PartialInputs {
+    config: Config,
+    folders: Folders,
+    tree: SourceTree,
+    selection: Selection,
+    static_files: Vec<StaticFile>,
+    theme_folders: Vec<(PathBuf, PathBuf)>,
+    theme: Theme,
+    template_keys: BTreeSet<String>,
+    components: SiteComponents,
+    page_inputs: BTreeMap<SourcePath, PageInputs>,
+    dates: last_updated::Dates,
+    requested: Vec<PathBuf>,
+    /// Diagnostics whose file names are relative to the working directory.
+    diagnostics: Vec<Diagnostic>,
+    is_incomplete: bool,
+}
+
+impl PartialInputs {
+    /// Starts from the selected content, and reads the theme and its components.
+    fn with_theme(found: Found, tree: SourceTree, selected: Selected) -> Result<Self, Error> {
+        let Found { config, folders, mut diagnostics, is_incomplete, .. } = found;
+        let has_selection_error =
+            selected.diagnostics.iter().any(|problem| problem.severity == Severity::Error);
+        diagnostics.extend(selected.diagnostics);
+
+        let theme_folders = theme_folders(&folders);
+        let mut theme = Theme::read_all(&theme_folders)?;
+        let template_keys = lints::ignored_front_matter::keys_in_templates(&theme);
+        let template_folders = theme_folders.iter().map(|(templates, _)| templates.clone()).collect();
+        let components = SiteComponents::load(&mut theme, template_folders, &config, &mut diagnostics);
+
+        Ok(Self {
+            config,
+            folders,
+            tree,
+            selection: selected.selection,
+            static_files: selected.static_files,
+            theme_folders,
+            theme,
+            template_keys,
+            components,
+            page_inputs: BTreeMap::new(),
+            dates: last_updated::Dates::new(),
+            requested: selected.requested,
+            diagnostics,
+            is_incomplete: is_incomplete || has_selection_error,
+        })
+    }
+
+    /// Ensures that no page is processed, and that `[rules]` cannot downgrade the errors to warnings.
+    fn discard_content_and_config(&mut self) {
+        self.config = Config::default();
+        self.tree = SourceTree::default();
+        self.diagnostics.retain(|problem| problem.severity == Severity::Error);
+    }
+
+    /// Rewrites the pages, and reads the files that they include.
+    fn load_pages(&mut self, texts: Option<&PageTexts>, options: &BuildOptions) -> Result<(), Error> {
+        let Self { config, folders, tree, selection, components, .. } = self;
+        let sandbox = Sandbox::new(&folders.content, options.root(), &config.project)?.withholding(selection);
+        self.page_inputs = tree.load_pages(&sandbox, config, components, texts, &mut selection.includers);
+        self.requested.extend(sandbox.into_requested());
+        Ok(())
+    }
+
+    /// Reads the host files, and reports a URL style that has no effect.
+    fn load_host_files(&mut self, options: &BuildOptions) {
+        let Self { config, folders, tree, theme, theme_folders, diagnostics, requested, .. } = self;
+        let static_folders = theme_folders.iter().rev().map(|(_, statics)| statics.clone());
+        let own = static_folders.filter(|folder| folder.is_dir()).collect();
+        let hosts = HostFolders { root: options.root(), content: &folders.content, own };
+
+        requested.extend(hosts.load(config, tree, theme, diagnostics));
+        diagnostics.extend(config.unused_url_style(&options.config));
+    }
+
+    fn enable_advice_for_modules(&mut self) {
+        let has_modules = self.tree.pages.keys().any(|path| site::module_number(path.name()).is_some());
+        self.config.wants_advice |= has_modules;
+    }
+
+    /// Reads the branding and the syntax grammars, fits the configuration to the theme, and reports the theme's problems.
+    fn load_appearance(&mut self, options: &BuildOptions) {
+        let Self { config, folders, theme, theme_folders, diagnostics, .. } = self;
+        diagnostics.append(&mut theme.problems);
+        diagnostics.extend(branding::load(config, options.root(), &folders.content, theme));
+        config.syntaxes = Syntaxes::load(&config.syntax_files, options, diagnostics);
+
+        config.has_plain_headings = theme.has_plain_headings();
+        diagnostics.extend(site::frame::fit_to_theme(config, theme));
+        diagnostics.extend(lints::blocked_resource::check(theme, config, theme_folders));
+    }
+
+    fn load_exercises(&mut self, options: &BuildOptions) {
+        self.requested.extend(site::exercises::load(&mut self.config, options, &mut self.diagnostics));
+    }
+
+    fn load_dates(&mut self) {
+        let pages = self.tree.pages.keys();
+        self.dates = last_updated::dates(pages, &self.folders.content, &self.config, &mut self.diagnostics);
+    }
+
+    fn finish(mut self, demos: SiteDemos, options: &BuildOptions) -> Inputs {
+        let problems =
+            Problems { content: std::mem::take(&mut self.tree.problems), elsewhere: self.diagnostics };
+        let mut texts_with_allow = lints::silencing(&self.tree.pages);
+        texts_with_allow.extend(lints::silencing(&self.components.originals()));
+
+        let context = Context {
+            config: self.config,
+            config_file: displayed(&options.config),
+            folders: self.folders,
+            theme: self.theme,
+            components: self.components,
+            demos,
+            problems,
+            dates: self.dates,
+            selection: self.selection,
+            static_files: self.static_files,
+            inventory: Vec::new(),
+            is_incomplete: self.is_incomplete,
+            template_keys: self.template_keys,
+            texts_with_allow,
+        };
+        Inputs { context, tree: self.tree, page_inputs: self.page_inputs, requested: self.requested }
+    }
+}
+
+/// Returns the `templates/` and `static/` folders of the project's root, then those of its theme.
+fn theme_folders(folders: &Folders) -> Vec<(PathBuf, PathBuf)> {
+    let at_root =
+        (folders.templates.clone().unwrap_or_default(), folders.statics.clone().unwrap_or_default());
+    let in_theme = folders.theme.as_ref().map(|folder| (folder.join("templates"), folder.join("static")));
+    [at_root].into_iter().chain(in_theme).collect()
+}
