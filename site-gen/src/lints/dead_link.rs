@@ -34,72 +34,74 @@ const SCHEMES: &str = "about bitcoin blob callto chrome cid cursor data did doi 
 const DOMAINS: [&str; 9] = ["ai", "app", "com", "dev", "edu", "gov", "io", "net", "org"];
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
-    let (mut dead, mut odd) = (Vec::new(), Vec::new());
+    let mut dead = Vec::new();
+    let mut other_problems = Vec::new();
     for page in site.pages.iter().chain(&site.not_found).filter(|page| !page.is_borrowed) {
         let Some(document) = &page.document else { continue };
-        odd.extend(super::wiki_links::check(document));
+        other_problems.extend(super::wiki_links::check(document));
         dead.extend(document.links.iter().zip(&page.targets).filter_map(|(link, target)| match target {
             Target::Dead(path) => Some((document, link, path.as_str())),
             Target::Other(url) => {
-                odd.extend(unusual_scheme(document, link, url));
+                other_problems.extend(unusual_scheme(document, link, url));
                 None
             }
             _ => None,
         }));
     }
+
     let prefix = outside_prefix(dead.iter().map(|(_, _, path)| *path));
     let missed = MissingTargets::of(site);
     let mut files = LazyCell::new(|| Files::of(site));
-    let mut defined = HashMap::default();
-    let found = dead.into_iter().map(|(document, link, path)| {
-        if site.absence(path) == Some(Absence::Generated) {
-            return generated(document, link).one_of(missed.cause(path));
+    let mut labels_by_page = HashMap::default();
+    let dead_links = dead.into_iter().map(|(document, link, path)| {
+        match site.absence(path) {
+            Some(Absence::Generated) => return generated(document, link).one_of(missed.cause(path)),
+            Some(Absence::Outside) => return outside(document, link),
+            Some(Absence::Draft) => return draft(document, link).one_of("links to drafts"),
+            Some(Absence::Withheld) => return withheld(document, link).one_of("links to withheld pages"),
+            Some(Absence::Tolerated) => return withheld(document, link).one_of(TOLERATED_LINKS).note(),
+            _ => {}
         }
-        if site.absence(path) == Some(Absence::Outside) {
-            return outside(document, link);
-        }
-        if site.absence(path) == Some(Absence::Draft) {
-            return draft(document, link).one_of("links to drafts");
-        }
-        if site.absence(path) == Some(Absence::Withheld) {
-            return withheld(document, link).one_of("links to withheld pages");
-        }
-        if site.absence(path) == Some(Absence::Tolerated) {
-            return withheld(document, link).one_of(TOLERATED_LINKS).note();
-        }
+
         let explanation = backslashes(document, link).or_else(|| {
-            non_path_hint(link, defined.entry(document.path.as_str()).or_insert_with(|| labels(document)))
+            non_path_hint(
+                link,
+                labels_by_page.entry(document.path.as_str()).or_insert_with(|| labels(document)),
+            )
         });
         if let Some(hint) = explanation {
             return dead_link_diagnostic(site, document, link, path, None, prefix)
                 .hint(hint)
                 .one_of(format!("links to `{}`", link.destination));
         }
+
         // Don't suggest the current page just because its name is similar.
         let is_other = |file: &str| file != document.path.as_str() || path.ends_with(document.path.name());
         let nearest =
             files.nearest(path).filter(|file| is_other(file) && is_plausible_target(site, link, file));
+
         // If the link contains a macro or its target was excluded, that cause has already been reported, so the dead
         // link is only advice.
         let is_advice = link.destination.contains("{{") || site.absence(path) == Some(Absence::Reported);
         let problem =
             Diagnostic { is_advice, ..dead_link_diagnostic(site, document, link, path, nearest, prefix) };
-        let problem = match missed
-            .whole_folder(path)
-            .filter(|_| !link.is_image && nearest.is_none() && problem.cause.is_none())
-        {
+
+        let may_be_generated = !link.is_image && nearest.is_none() && problem.cause.is_none();
+        let problem = match missed.whole_folder(path).filter(|_| may_be_generated) {
             Some(folder) => {
                 problem.hint(format!("if `{folder}/` is generated, generate it before building; {ELSEWHERE}"))
             }
             None => problem,
         };
+
         match problem.cause {
             Some(_) => problem,
             None if nearest.is_some() || link.is_image => problem.one_of(missed.place(path)),
             None => problem.one_of(missed.cause(path)),
         }
     });
-    found.chain(odd).collect()
+
+    dead_links.chain(other_problems).collect()
 }
 
 fn is_outside(path: &str) -> bool {
@@ -233,6 +235,7 @@ fn dead_link_diagnostic(
     };
     let guess =
         nearest.map(|nearest| format!("did you mean `{}`?", relative_url(document.path.as_str(), nearest)));
+
     if is_outside(path) {
         let problem = warning("points outside the content folder");
         return match guess {
@@ -243,17 +246,19 @@ fn dead_link_diagnostic(
                 .one_of("links that point outside the content folder"),
         };
     }
-    if path.split('/').any(|name| name.starts_with('.') && !name.starts_with(".."))
-        || site.has_only_files(path)
-    {
+
+    let is_hidden = path.split('/').any(|name| name.starts_with('.') && !name.starts_with(".."));
+    if is_hidden || site.has_only_files(path) {
         let problem = warning("points to a hidden file or a folder without pages, which is not published");
         let for_image = "to publish it, add its hidden folder to `hidden_includes` in `site.toml`";
         return problem.hint(if link.is_image { for_image } else { ELSEWHERE }).one_of("such links");
     }
+
     if site.absence(path) == Some(Absence::Reported) {
         return warning(&format!("is broken: `{path}` is not published"))
             .hint("another diagnostic says why; `site-gen check --format json` lists them all");
     }
+
     let is_page = SourcePath::new(path).is_markdown() && !link.is_image;
     let hint = match guess {
         Some(guess) if is_page => format!("{guess} {RENAMED}"),

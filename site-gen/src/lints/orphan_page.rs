@@ -25,6 +25,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     if site.sources().any(|path| path.stem() == "_index") {
         return Vec::new();
     }
+
     let linked = linked(site);
     let root = site.folders.get("").map(|folder| folder.index);
     let orphans = site.pages.iter().enumerate().filter(|(index, _)| {
@@ -35,6 +36,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     if orphans.len() * 3 > site.pages.len() {
         return Vec::new();
     }
+
     let diagnostics = orphans
         .into_iter()
         .filter(|(index, _)| !site.in_navigation.contains(index))
@@ -43,26 +45,27 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         .filter_map(|(_, page)| {
             let document =
                 page.document.as_ref().filter(|document| !CUSTOMARY.contains(&document.path.stem()))?;
-            let folder = site.folders.get(index_folder(&page.folder, page.is_index()));
-            let index = folder.and_then(|folder| site.pages[folder.index].document.as_ref());
-            let hint = match index {
-                _ if let Some(summary) = site.omitted_by_summary.get(document.path.as_str()) => {
-                    listing_hint(summary)
-                }
-                Some(index) => {
-                    format!(
-                        "link to it from `{}`, or set `draft: true` between two `---` lines at the \
-                         top of this page",
-                        index.path
-                    )
-                }
-                None => "link to it from a related page".to_owned(),
-            };
             let problem =
                 Diagnostic::warning("orphan-page", document.path.as_str(), "no page links to this one");
-            Some(problem.hint(hint))
+            let folder = index_folder(&page.folder, page.is_index());
+            Some(problem.hint(orphan_hint(site, document.path.as_str(), folder)))
         });
     diagnostics.collect()
+}
+
+/// Suggests where to link to `file`. `folder` is the folder whose index would list it.
+fn orphan_hint(site: &Site, file: &str, folder: &str) -> String {
+    if let Some(summary) = site.omitted_by_summary.get(file) {
+        return listing_hint(summary);
+    }
+
+    match site.folders.get(folder).and_then(|folder| site.pages[folder.index].document.as_ref()) {
+        Some(index) => format!(
+            "link to it from `{}`, or set `draft: true` between two `---` lines at the top of this page",
+            index.path
+        ),
+        None => "link to it from a related page".to_owned(),
+    }
 }
 
 /// Returns an `unlisted-chapter` note for each page that its summary omits and no written page links to, unless the

@@ -142,6 +142,7 @@ fn diagnostic(document: &Document, span: Range<usize>, answer: &str, reason: Ung
                 .note();
         }
     };
+
     let message = format!("the answer `{answer}` {problem}, so readers must grade themselves");
     let warning = document.warning(QUESTION, span, message).hint(hint);
     // An answer in words is probably meant to be open-ended, and a doubtful one may have no mistake.
