@@ -94,6 +94,8 @@ pub(in crate::markdown) struct Fault {
     pub(in crate::markdown) hint: Option<String>,
     pub(in crate::markdown) rule: &'static str,
     pub(in crate::markdown) severity: Severity,
+    /// Whether the text is not valid TOML.
+    pub(in crate::markdown) is_syntax_error: bool,
 }
 
 const OWN_KEYS: &[&str] = &["id", "seed", "scenario", "ask", "predict", "caption", "run", "compare"];
@@ -128,7 +130,14 @@ pub(in crate::markdown) fn read(code: &str, catalog: &Catalog) -> (Option<DemoFe
         if reported_lines.insert(line_start) {
             let hint = corrected(code[line_start..].lines().next().unwrap_or_default());
             let hint = hint.map(|line| format!("a demo's settings are TOML, so write `{line}`"));
-            reader.fault(problem.span(), format!("invalid TOML: {}", problem.message()), hint);
+            reader.faults.push(Fault {
+                place: problem.span(),
+                message: format!("invalid TOML: {}", problem.message()),
+                hint,
+                rule: "demo",
+                severity: Severity::Error,
+                is_syntax_error: true,
+            });
         }
     }
     if !reader.faults.is_empty() {
@@ -329,7 +338,14 @@ impl Reader<'_> {
         let message =
             format!("`{id}` has changed since this run was saved, so {outcome}; run `site-gen renew`");
         let hint = Some("`site-gen renew` updates the saved runs in your pages".to_owned());
-        self.faults.push(Fault { place, message, hint, rule: "saved-run", severity: Severity::Note });
+        self.faults.push(Fault {
+            place,
+            message,
+            hint,
+            rule: "saved-run",
+            severity: Severity::Note,
+            is_syntax_error: false,
+        });
         Some(saved.state)
     }
 
@@ -401,7 +417,14 @@ impl Reader<'_> {
     }
 
     fn fault(&mut self, place: Option<Range<usize>>, message: String, hint: Option<String>) {
-        self.faults.push(Fault { place, message, hint, rule: "demo", severity: Severity::Error });
+        self.faults.push(Fault {
+            place,
+            message,
+            hint,
+            rule: "demo",
+            severity: Severity::Error,
+            is_syntax_error: false,
+        });
     }
 }
 

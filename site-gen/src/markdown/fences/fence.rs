@@ -147,11 +147,7 @@ impl Fence {
                 hint: fault.hint.clone(),
                 ..Diagnostic::error(fault.rule, path.as_str(), &fault.message).in_place(place(span))
             };
-            if fault.message.starts_with("invalid TOML") {
-                crate::base::lookalikes::explain(problem, text)
-            } else {
-                problem
-            }
+            if fault.is_syntax_error { crate::base::lookalikes::explain(problem, text) } else { problem }
         };
         self.demo_faults.iter().map(diagnostic).collect()
     }
