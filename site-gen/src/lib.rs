@@ -28,4 +28,4 @@ pub use pipeline::files::FileList;
 pub use pipeline::renew::{Renewal, renew};
 pub use pipeline::template_copy::{copy_template, template_names};
 pub use pipeline::{Build, BuildReport, Builder, Generated, Made, Outcome, build, generate};
-pub use site::inventory::{FileEntry, FileStatus};
+pub use site::publication::inventory::{FileEntry, FileStatus};

@@ -19,9 +19,9 @@ use crate::base::{guard, parallel, values};
 use crate::markdown::{front_matter_values, has_noindex_tag};
 use crate::site::config::Config;
 use crate::site::project::{Layout, Mount};
+use crate::site::publication::static_files::StaticFile;
 use crate::site::publication::{Selection, Verdict, Visibility};
 use crate::site::source::SourceTree;
-use crate::site::static_files::StaticFile;
 use crate::{Diagnostic, Severity};
 
 const BACKUP: &str = "it is an editor's backup";

@@ -4,8 +4,8 @@ use crate::Diagnostic;
 use crate::base::output::Destination;
 use crate::site::Site;
 use crate::site::config::Config;
+use crate::site::publication::static_files::StaticFile;
 use crate::site::source::Theme;
-use crate::site::static_files::StaticFile;
 
 const MIB: usize = 1 << 20;
 

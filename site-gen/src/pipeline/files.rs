@@ -7,7 +7,7 @@ use super::{Build, stages};
 use crate::demos::packs::Loader;
 use crate::site::branding::BrandAssets;
 use crate::site::cache::Cache;
-use crate::site::inventory::{FileEntry, FileStatus};
+use crate::site::publication::inventory::{FileEntry, FileStatus};
 use crate::site::source::Theme;
 use crate::{Diagnostic, Error, Output, Progress, render};
 

@@ -10,7 +10,7 @@ use crate::adapters::Selected;
 use crate::base::date::Clock;
 use crate::base::images::has_image_extension;
 use crate::base::path::{SourcePath, displayed, is_open, real_path};
-use crate::site::other_config::OtherConfig;
+use crate::site::publication::other_config::OtherConfig;
 use crate::site::publication::{Selection, Verdict};
 use crate::site::source::SourceTree;
 use crate::{BuildOptions, Progress, Severity, adapters};

@@ -7,8 +7,8 @@ use super::branding::Menus;
 use super::config::Config;
 use super::navigation::Navigations;
 use super::navigation::index_links::IndexLinks;
-use super::private_files::HiddenText;
 use super::project::UrlNames;
+use super::publication::private_files::HiddenText;
 use super::publication::{Selection, Verdict};
 use super::{
     Contents, Folder, Page, PageIndex, Site, Target, folders, languages, linked_files, links,

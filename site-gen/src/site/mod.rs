@@ -1,6 +1,5 @@
 //! The site model: its pages, their order, their URLs and the links between them.
 
-pub(crate) mod active_content;
 pub(crate) mod allow_comments;
 mod assemble;
 pub(crate) mod branding;
@@ -12,39 +11,29 @@ pub(crate) mod exercises;
 mod folders;
 pub(crate) mod frame;
 pub(crate) mod history;
-pub(crate) mod host_files;
 pub(crate) mod hosts;
 mod inferred;
-pub(crate) mod inventory;
 mod languages;
 pub(crate) mod last_updated;
 mod links;
 mod missing_targets;
 pub(crate) mod moved_content;
 pub(crate) mod navigation;
-mod non_pages;
 mod not_found;
-pub(crate) mod other_config;
 pub(crate) mod pack_config;
 mod page;
-mod private_files;
 mod progress_key;
 pub(crate) mod project;
-mod public_folder;
 pub(crate) mod publication;
 mod redirects;
-mod snippets;
 pub(crate) mod source;
-pub(crate) mod static_files;
 pub(crate) mod syntaxes;
 mod time;
 mod titles;
 mod translated_names;
-mod unpublished;
 mod url_conflicts;
 pub(crate) mod url_style;
 pub(crate) mod widgets;
-pub(crate) mod withhold;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,14 +46,14 @@ pub(crate) use missing_targets::{COMMON_CAUSE_MIN, MissingTargets, TOLERATED_LIN
 pub use navigation::order::module_number;
 pub(crate) use navigation::order::numbered;
 pub use navigation::{Contents, Listed};
-pub(crate) use non_pages::{is_non_documentation, remove_non_documentation, remove_partials};
 pub use page::{Folder, Page, PageIndex, PageKind};
-pub(crate) use private_files::hidden_texts;
-pub(crate) use snippets::Includers;
+pub(crate) use publication::non_pages::{is_non_documentation, remove_non_documentation, remove_partials};
+pub(crate) use publication::private_files::hidden_texts;
+pub(crate) use publication::snippets::Includers;
+pub(crate) use publication::unpublished::{is_draft, is_marked_as_draft};
 pub(crate) use time::Rates;
 pub use time::Time;
 pub(crate) use titles::plain_title;
-pub(crate) use unpublished::{is_draft, is_marked_as_draft};
 
 use self::project::Absence;
 use crate::base::path::SourcePath;
@@ -199,7 +188,7 @@ impl Site {
         self.files.retain(|path, _| {
             !needs_link(&self.selection, path)
                 || linked.contains(path.as_str())
-                || host_files::is_host_file(path)
+                || publication::host_files::is_host_file(path)
         });
     }
 

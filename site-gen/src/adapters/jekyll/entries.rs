@@ -11,8 +11,8 @@ use crate::adapters::shared::publisher::{Location, Source};
 use crate::adapters::shared::settings::{Settings, strings};
 use crate::base::glob::{PatternSyntax, Patterns};
 use crate::base::path::normal;
-use crate::site::host_files::is_host_file;
 use crate::site::publication::Verdict;
+use crate::site::publication::host_files::is_host_file;
 
 const EXCLUDE: Setting = Setting { key: "exclude", syntax: PatternSyntax::Fnmatch, scope: Scope::Files };
 

@@ -10,9 +10,10 @@ use crate::base::rules::RuleId;
 use crate::lints::policy;
 use crate::markdown::Document;
 use crate::pipeline::files::mark_branding;
-use crate::site::other_config::OtherConfig;
+use crate::site::publication::active_content;
+use crate::site::publication::other_config::OtherConfig;
 use crate::site::source::SourceTree;
-use crate::site::{self, Site, active_content};
+use crate::site::{self, Site};
 use crate::{Diagnostic, Progress, Severity, lints};
 
 /// Decides which documents and files are published, assigns their URLs, and resolves their links.
@@ -171,7 +172,7 @@ impl Linker {
         let Context { config, config_file, problems, is_incomplete, .. } = &mut self.context;
         let mut reports =
             Vec::from_iter(self.deferred.other_configs.iter().filter_map(|other| other.report(site)));
-        reports.extend(site::withhold::check(site, config, config_file));
+        reports.extend(site::publication::withhold::check(site, config, config_file));
 
         *is_incomplete |= reports.iter().any(|report| report.severity == Severity::Error);
         problems.elsewhere.extend(reports);

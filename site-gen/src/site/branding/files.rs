@@ -11,8 +11,8 @@ use crate::base::css::{self, Reference};
 use crate::base::path::{displayed, is_open, linked_path};
 use crate::base::url::decoded;
 use crate::base::{images, text};
-use crate::site::active_content::could_run_script;
 use crate::site::config::Config;
+use crate::site::publication::active_content::could_run_script;
 
 /// The maximum nesting depth of `@import` rules.
 const IMPORTS_MAX: usize = 16;

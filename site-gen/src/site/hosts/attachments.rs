@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::access::{AccessRules, Audiences, RULE, SITE_WIDE};
 use super::rules::as_folder;
 use crate::site::config::Config;
-use crate::site::host_files::is_host_file;
+use crate::site::publication::host_files::is_host_file;
 use crate::site::source::Theme;
 use crate::site::{PageIndex, Site, Target};
 use crate::{Diagnostic, Severity};

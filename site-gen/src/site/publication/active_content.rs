@@ -28,7 +28,7 @@ pub(crate) fn without_script(tree: &mut SourceTree) -> Vec<Diagnostic> {
 }
 
 /// Returns whether a file with this name and content could run a script when a reader opens its URL.
-pub(super) fn could_run_script(name: &str, bytes: &[u8]) -> bool {
+pub(in crate::site) fn could_run_script(name: &str, bytes: &[u8]) -> bool {
     // Some hosts choose the content type from any of a name's extensions. If there is no extension, the browser guesses
     // the type.
     let mut extensions = name.split('.').skip(1);

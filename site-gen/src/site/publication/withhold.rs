@@ -1,9 +1,9 @@
 //! Detects `[withhold]` patterns that were written relative to `site.toml` instead of the content folder.
 
-use super::Site;
-use super::config::Config;
 use crate::Diagnostic;
 use crate::base::path::normal;
+use crate::site::Site;
+use crate::site::config::Config;
 
 /// Returns an error for each pattern that withholds nothing, but names a published file from the site's folder.
 pub(crate) fn check(site: &Site, config: &Config, config_file: &str) -> Vec<Diagnostic> {

@@ -1,10 +1,32 @@
-//! Publication decisions: one [`Verdict`] for each source file. A file without a verdict is not published.
+//! Which files are published?
+//!
+//! Each source file gets one [`Verdict`]. A file without a verdict is not published. Read this file first, and then:
+//!
+//! 1. `unpublished` applies the verdicts and withholds drafts.
+//! 2. `non_pages`, `snippets` and `private_files` withhold Markdown that isn't for readers, and the files that only
+//!    unpublished text uses.
+//! 3. `static_files`, `public_folder` and `host_files` add files to the root of the site.
+//! 4. `active_content` detects the files that could run scripts.
+//! 5. `withhold` and `other_config` report patterns and configurations that have no effect.
+//! 6. `inventory` lists the resulting status of each file.
+
+pub(crate) mod active_content;
+pub(crate) mod host_files;
+pub(crate) mod inventory;
+pub(super) mod non_pages;
+pub(crate) mod other_config;
+pub(super) mod private_files;
+mod public_folder;
+pub(super) mod snippets;
+pub(crate) mod static_files;
+pub(super) mod unpublished;
+pub(crate) mod withhold;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use self::other_config::OtherConfig;
 use super::Includers;
-use super::other_config::OtherConfig;
 use crate::base::path::SourcePath;
 
 /// The listings in which a published page appears.

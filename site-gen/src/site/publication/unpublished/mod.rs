@@ -1,17 +1,20 @@
-//! Applies the [`Selection`](super::publication::Selection) to a site, and withholds drafts in any project.
+//! Which pages are withheld?
+//!
+//! This file applies the [`Selection`](super::Selection) to a site, and withholds drafts in any project. Read it before
+//! `privacy_flags`, which handles the front matter with which other tools keep a page private.
 
 mod privacy_flags;
 
 use std::sync::Arc;
 
-use super::cascade::name_and_language;
-use super::config::Config;
 use super::host_files::is_host_file;
-use super::publication::{Publication, Verdict, Visibility};
-use super::{Contents, Page, Site};
+use super::{Publication, Verdict, Visibility};
 use crate::base::path::{SourcePath, normal};
 use crate::base::rules::RuleId;
 use crate::markdown::Document;
+use crate::site::cascade::name_and_language;
+use crate::site::config::Config;
+use crate::site::{Contents, Page, Site};
 use crate::{Diagnostic, Severity};
 
 /// Whether a page is withheld as a draft.
@@ -70,7 +73,7 @@ fn doubtful_draft(document: &Document) -> Option<Diagnostic> {
 
 impl Site {
     /// Removes the drafts from `documents`, and hides the unlisted pages from the navigation.
-    pub(super) fn take_drafts(
+    pub(in crate::site) fn take_drafts(
         &mut self,
         documents: &mut Vec<Arc<Document>>,
         config: &Config,
@@ -148,7 +151,7 @@ impl Site {
         if let [home, only] = &self.pages[..]
             && !self.has_tool
             && home.document.is_none()
-            && home.kind == super::PageKind::Folder
+            && home.kind == crate::site::PageKind::Folder
             && !only.is_hidden()
         {
             self.redirects.insert(home.url.clone(), 1);
@@ -172,7 +175,7 @@ impl Site {
     }
 
     /// Records the pages that cannot be converted, so that links to them don't produce additional diagnostics.
-    pub(super) fn mark_unconverted(&mut self) {
+    pub(in crate::site) fn mark_unconverted(&mut self) {
         let unconverted =
             self.selection.verdicts.iter().filter(|(_, verdict)| **verdict == Verdict::Unconverted);
         let paths: Vec<_> = unconverted.map(|(path, _)| path.clone()).collect();
@@ -183,14 +186,14 @@ impl Site {
 
     /// Returns whether `page` is a generated index that replaces a page that could not be converted. The replaced
     /// page's anchors are unknown.
-    pub(super) fn replaces_unconverted_page(&self, page: &Page) -> bool {
+    pub(in crate::site) fn replaces_unconverted_page(&self, page: &Page) -> bool {
         page.document.is_none()
             && (self.unread_indexes.contains(&page.folder)
                 || self.unread_indexes.contains(&normal(&page.language, &page.folder)))
     }
 
     /// Redirects the root to a book's first chapter, unless the book has a home page.
-    pub(super) fn start_at_first_chapter(&mut self, contents: &Contents) {
+    pub(in crate::site) fn start_at_first_chapter(&mut self, contents: &Contents) {
         let home =
             self.folders.get("").map(|root| &self.pages[root.index]).filter(|home| home.document.is_none());
         let chapters =
@@ -207,7 +210,7 @@ impl Site {
     }
 
     /// Returns a note that names the published pages that are missing from the book's `SUMMARY.md`, if there are any.
-    pub(super) fn unlisted_chapters(&self, contents: &Contents) -> Option<Diagnostic> {
+    pub(in crate::site) fn unlisted_chapters(&self, contents: &Contents) -> Option<Diagnostic> {
         const NAMED_MAX: usize = 10;
         self.selection.verdict("SUMMARY.md")?;
         let pages = self.pages.iter().filter(|page| page.document.is_some() && !page.is_borrowed);

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
-use super::publication::Verdict;
-use super::{Site, Target, linked_files};
+use super::Verdict;
 use crate::Diagnostic;
 use crate::base::path::{SourcePath, displayed};
+use crate::site::{Site, Target, linked_files};
 
 /// A `site.toml`, or another generator's configuration, that covers some of a build's pages.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,15 +2,15 @@
 
 use bytes::Bytes;
 
-use super::Site;
-use super::redirects::TakenUrls;
+use crate::site::Site;
+use crate::site::redirects::TakenUrls;
 
 const PUBLIC: &str = "public/";
 
 impl Site {
     /// Adds the files in `public/` at the site's root, so that links can find them. Files named `index.html` are added
     /// later, once the URLs of the pages are known.
-    pub(super) fn publish_public_folder(&mut self) {
+    pub(in crate::site) fn publish_public_folder(&mut self) {
         for (url, bytes) in self.public_folder().into_iter().filter(|(url, _)| !url.ends_with("index.html")) {
             // A host file may already have been added at this URL.
             if *self.files.entry(url.clone()).or_insert_with(|| bytes.clone()) == bytes {
@@ -21,7 +21,7 @@ impl Site {
 
     /// Publishes each `index.html` in `public/` at the site's root if its URL is unused. Then removes the originals of
     /// the files published at the root, unless a page refers to them under `public/`.
-    pub(super) fn finish_public_folder(&mut self) {
+    pub(in crate::site) fn finish_public_folder(&mut self) {
         let mut taken = TakenUrls::of(self);
         for (url, bytes) in self.public_folder() {
             if url.ends_with("index.html") && taken.claim(&url) {
@@ -37,7 +37,7 @@ impl Site {
 
     /// Returns the URL at which the content file at `path` is published, which differs from `path` if the file is in
     /// `public/` or was moved.
-    pub(super) fn file_url<'a>(&'a self, path: &'a str) -> &'a str {
+    pub(in crate::site) fn file_url<'a>(&'a self, path: &'a str) -> &'a str {
         let url = path.strip_prefix(PUBLIC).filter(|url| self.public_files.contains(*url)).unwrap_or(path);
         self.moved_files.get(url).map_or(url, String::as_str)
     }

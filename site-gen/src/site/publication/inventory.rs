@@ -5,12 +5,12 @@ use std::path::Path;
 use foldhash::HashMap;
 use serde::Serialize;
 
-use super::config::Config;
 use super::host_files::is_host_file;
-use super::publication::{Verdict, Visibility};
-use super::{Page, Site};
+use super::{Verdict, Visibility};
 use crate::Diagnostic;
 use crate::base::path::{SourcePath, displayed};
+use crate::site::config::Config;
+use crate::site::{Page, Site};
 
 /// Whether a source file is part of the site.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -42,7 +42,7 @@ pub struct FileEntry {
 }
 
 impl FileEntry {
-    pub(super) fn withheld(file: String, reason: &str) -> Self {
+    pub(in crate::site) fn withheld(file: String, reason: &str) -> Self {
         Self { file, status: FileStatus::Withheld, reason: reason.to_owned(), url: None, original_url: None }
     }
 

@@ -1,6 +1,8 @@
-//! Detects Markdown that isn't meant for readers. In a plain repository, that means third-party packages, page
-//! templates, test data and instructions for programs. In another generator's project, it means partials of other
-//! pages.
+//! Which Markdown isn't meant for readers?
+//!
+//! In a plain repository, that means third-party packages, page templates, test data and instructions for programs. In
+//! another generator's project, it means partials of other pages. Read this file before `nested_sites`, which handles
+//! sites in subfolders.
 
 mod nested_sites;
 
@@ -9,13 +11,13 @@ use std::sync::Arc;
 
 use foldhash::HashSet;
 
-use super::Contents;
-use super::navigation::Navigations;
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::base::path::linked_path;
 use crate::markdown::{Document, FrontMatter};
+use crate::site::Contents;
 use crate::site::config::Config;
+use crate::site::navigation::Navigations;
 
 const FOLDERS: [&str; 9] = [
     "__snapshots__",
@@ -96,7 +98,7 @@ pub(crate) fn remove_partials(
 }
 
 /// The evidence that an included file is also meant to be a page.
-pub(super) struct Roles {
+pub(in crate::site) struct Roles {
     navigations: Navigations,
     /// Whether only the summary makes a file a page.
     is_book: bool,
@@ -108,7 +110,7 @@ pub(super) struct Roles {
 }
 
 impl Roles {
-    pub(super) fn of(mut documents: Vec<Arc<Document>>, config: &Config) -> Self {
+    pub(in crate::site) fn of(mut documents: Vec<Arc<Document>>, config: &Config) -> Self {
         let count = documents.len();
         let navigations = Navigations::take(&mut documents, config, |_| true);
         let is_book = config.project.pages.summary_defines_pages && documents.len() < count;
@@ -131,7 +133,7 @@ impl Roles {
 
     /// Whether an included file is evidently not meant to be a page. If the navigation is automatic, a file with a
     /// heading may be a page although nothing links to it.
-    pub(super) fn is_snippet(&self, document: &Document) -> bool {
+    pub(in crate::site) fn is_snippet(&self, document: &Document) -> bool {
         let is_unlisted = self.navigations.main != Contents::default()
             || !self.navigations.translated.is_empty()
             || has_underscore(&document.path);

@@ -10,12 +10,12 @@ use std::path::{Path, PathBuf};
 use walkdir::WalkDir;
 
 use super::active_content::could_run_script;
-use super::config::Config;
-use super::hosts::{AZURE, HostFile};
-use super::source::{SourceTree, Theme, WELL_KNOWN, is_generated};
 use crate::Diagnostic;
 use crate::base::path::{SourcePath, displayed, is_hidden, real_path};
 use crate::base::text::ReadError;
+use crate::site::config::Config;
+use crate::site::hosts::{AZURE, HostFile};
+use crate::site::source::{SourceTree, Theme, WELL_KNOWN, is_generated};
 
 const RULE: &str = "host-file";
 

@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::config::Config;
-use super::is_draft;
 use super::non_pages::Roles;
-use super::publication::{Selection, Verdict};
-use super::source::SourceTree;
+use super::{Selection, Verdict};
 use crate::Diagnostic;
 use crate::base::path::{SourcePath, linked_path};
 use crate::markdown::{Document, active_directives, commented_includes, includes};
+use crate::site::config::Config;
+use crate::site::is_draft;
+use crate::site::source::SourceTree;
 
 /// For each included file, the pages that include it.
 pub(crate) type Includers = BTreeMap<SourcePath, BTreeSet<SourcePath>>;
@@ -33,7 +33,7 @@ impl Selection {
     }
 
     /// Returns the pages that include `file`, directly or through snippets.
-    pub(super) fn including_pages(&self, file: &SourcePath) -> BTreeSet<&SourcePath> {
+    pub(in crate::site) fn including_pages(&self, file: &SourcePath) -> BTreeSet<&SourcePath> {
         let mut found = BTreeSet::new();
         let mut waiting = Vec::from_iter(self.includers.get(file));
         while let Some(includers) = waiting.pop() {

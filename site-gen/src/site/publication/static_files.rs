@@ -2,13 +2,13 @@
 
 use std::path::PathBuf;
 
-use super::Site;
 use super::active_content::could_run_script;
-use super::config::Config;
 use super::host_files::is_host_file;
 use super::inventory::FileEntry;
-use super::redirects::TakenUrls;
 use crate::Diagnostic;
+use crate::site::Site;
+use crate::site::config::Config;
+use crate::site::redirects::TakenUrls;
 
 /// A file from one of another generator's static folders.
 #[derive(Debug)]

@@ -1,4 +1,7 @@
-//! Withholds the images and downloads that only unpublished text refers to, such as the figures of a draft.
+//! Which images and downloads does only unpublished text refer to?
+//!
+//! This file withholds them, such as the figures of a draft. Read it before `mentions`, which finds the files that a
+//! text refers to.
 
 mod mentions;
 
@@ -9,16 +12,16 @@ use std::sync::Arc;
 use pulldown_cmark::Event;
 
 use self::mentions::{FileIndex, Files, Scan};
-use super::config::Config;
 use super::host_files::is_host_file;
-use super::missing_targets::DEPTH_MAX;
-use super::publication::{Selection, Verdict};
-use super::source::{SourceTree, Theme, is_built_in};
-use super::{Page, Site, is_draft, linked_files};
+use super::{Selection, Verdict};
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::base::url::{decoded, is_address};
 use crate::markdown::{Document, Link, Piece};
+use crate::site::config::Config;
+use crate::site::missing_targets::DEPTH_MAX;
+use crate::site::source::{SourceTree, Theme, is_built_in};
+use crate::site::{Page, Site, is_draft, linked_files};
 
 const REASON: &str = "only unpublished text refers to it";
 
@@ -130,10 +133,10 @@ impl HiddenText {
 
 /// The files that public text refers to.
 #[derive(Default)]
-pub(super) struct PublicUses<'a> {
-    pub(super) files: Files<'a>,
+pub(in crate::site) struct PublicUses<'a> {
+    pub(in crate::site) files: Files<'a>,
     /// The files whose paths directly follow an unknown host in the code on a page, as in a `curl` command.
-    pub(super) on_unknown_hosts: Files<'a>,
+    pub(in crate::site) on_unknown_hosts: Files<'a>,
 }
 
 impl<'a> PublicUses<'a> {
@@ -245,7 +248,7 @@ impl Site {
     }
 
     /// Returns the files that `hidden` or a withheld page refers to, and that no published page links to.
-    pub(super) fn unlinked_attachments(
+    pub(in crate::site) fn unlinked_attachments(
         &self,
         mut hidden: Vec<HiddenText>,
         config: &Config,
@@ -288,7 +291,7 @@ impl Site {
     }
 
     /// Indexes the site's files. Unpublished ones count, so that a path to one is not taken for a namesake.
-    pub(super) fn file_index<'a>(&'a self, config: &'a Config) -> FileIndex<'a> {
+    pub(in crate::site) fn file_index<'a>(&'a self, config: &'a Config) -> FileIndex<'a> {
         let sources = self.selection.verdicts.keys().chain(self.selection.includers.keys());
         let sources = sources.filter(|path| !path.is_markdown()).map(SourcePath::as_str);
         let files = sources.chain(self.files.keys().map(String::as_str));
@@ -296,7 +299,7 @@ impl Site {
     }
 
     /// Returns the files that are used by the settings, the theme, and the pages and files that the predicates accept.
-    pub(super) fn public_uses<'a>(
+    pub(in crate::site) fn public_uses<'a>(
         &'a self,
         index: &FileIndex<'a>,
         is_public: impl Fn(&Page) -> bool,
