@@ -9,7 +9,7 @@ use super::share_link;
 use super::suggestions::Guesses;
 use crate::Diagnostic;
 use crate::markdown::{Document, Link};
-use crate::site::moved_content::figures;
+use crate::site::urls::moved_content::figures;
 use crate::site::{Anchor, AnchorState, Page, PageIndex, Site, Target, letters, relative_url};
 use crate::site::{COMMON_CAUSE_MIN, MISSION_PREFIX, SHARE_PREFIX, mission_targets};
 

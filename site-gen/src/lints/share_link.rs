@@ -5,7 +5,7 @@ use demos::player::parse_settings;
 
 use crate::Diagnostic;
 use crate::markdown::{Document, Link};
-use crate::site::moved_content::figures;
+use crate::site::urls::moved_content::figures;
 use crate::site::{PageIndex, SHARE_PREFIX, Site};
 
 /// Validates a link like the `run` of a `demo` code block. `fragment` is its resolved anchor on the `target` page.

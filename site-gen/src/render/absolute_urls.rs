@@ -11,7 +11,7 @@ use crate::base::output::Destination;
 use crate::base::path::normal;
 use crate::markdown::rewrite_attributes;
 use crate::site::config::Config;
-use crate::site::url_style::UrlStyle;
+use crate::site::urls::url_style::UrlStyle;
 use crate::site::{EMBEDDED, Site, relative_url};
 
 /// A destination that rewrites the URLs in generated pages, then passes the pages to another destination.

@@ -10,9 +10,10 @@ use super::navigation::index_links::IndexLinks;
 use super::project::UrlNames;
 use super::publication::private_files::HiddenText;
 use super::publication::{Selection, Verdict};
+use super::urls::moved_content;
 use super::{
     Contents, Folder, Page, PageIndex, Site, Target, folders, languages, linked_files, links,
-    missing_targets, moved_content, titles,
+    missing_targets, titles,
 };
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;

@@ -17,7 +17,6 @@ mod languages;
 pub(crate) mod last_updated;
 mod links;
 mod missing_targets;
-pub(crate) mod moved_content;
 pub(crate) mod navigation;
 mod not_found;
 pub(crate) mod pack_config;
@@ -25,14 +24,12 @@ mod page;
 mod progress_key;
 pub(crate) mod project;
 pub(crate) mod publication;
-mod redirects;
 pub(crate) mod source;
 pub(crate) mod syntaxes;
 mod time;
 mod titles;
 mod translated_names;
-mod url_conflicts;
-pub(crate) mod url_style;
+pub(crate) mod urls;
 pub(crate) mod widgets;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -86,7 +83,7 @@ pub struct Site {
     /// The pages that the host's access rules protect.
     restrictions: hosts::Restrictions,
     /// The forwarding rules of the pages that content has moved from.
-    moves: moved_content::Moves,
+    moves: urls::moved_content::Moves,
     /// The decision, for each source file, on whether and how it is published.
     selection: publication::Selection,
     /// A map from the path of each file that conflicted with a page's URL to the file's new URL.
@@ -110,7 +107,7 @@ pub struct Site {
     /// The site's own grammars.
     pub(crate) syntaxes: syntaxes::Syntaxes,
     /// The format of page URLs.
-    pub(crate) url_style: url_style::UrlStyle,
+    pub(crate) url_style: urls::url_style::UrlStyle,
     /// The author-defined navigation, by each language's root folder.
     listed: BTreeMap<String, Vec<Listed>>,
     /// The summaries, which define the navigation instead of becoming pages.

@@ -4,7 +4,7 @@ use super::Shared;
 use crate::base::words::say;
 use crate::render::demo::settings_text;
 use crate::render::text::escaped;
-use crate::site::moved_content::{Figure, Location};
+use crate::site::urls::moved_content::{Figure, Location};
 use crate::site::{Page, relative_url};
 
 impl Shared<'_> {

@@ -1,7 +1,7 @@
 //! Records where exercises appear, so that each can link to the next one and to the other stages of its series.
 
-use crate::site::moved_content::FigureIds;
 use crate::site::publication::Visibility;
+use crate::site::urls::moved_content::FigureIds;
 use crate::site::{Page, Site, relative_url};
 
 /// An exercise on a page.

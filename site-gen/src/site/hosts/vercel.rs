@@ -9,7 +9,7 @@ use super::{HostFile, RULE, applies_to_get, items};
 use crate::Diagnostic;
 use crate::base::values::{self, Format};
 use crate::site::config::Config;
-use crate::site::url_style::UrlStyle;
+use crate::site::urls::url_style::UrlStyle;
 
 /// Returns the rules that apply before Vercel looks for a file. `rewrites` apply only afterward.
 pub(super) fn rules(file: &HostFile) -> Vec<Rule<'_>> {

@@ -13,7 +13,8 @@ use crate::base::url::is_address;
 use crate::markdown::{FrontMatter, slug};
 use crate::site::missing_targets::DEPTH_MAX;
 use crate::site::project::{Project, Redirect, UrlNames};
-use crate::site::{Page, PageIndex, Site, redirects};
+use crate::site::urls::redirects;
+use crate::site::{Page, PageIndex, Site};
 
 /// Lookup tables that find a page by any of the URLs or names that a link may use for it.
 pub(in crate::site) struct LinkIndex<'a> {

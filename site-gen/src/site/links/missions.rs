@@ -3,7 +3,7 @@
 use super::{Anchor, AnchorState, Target};
 use crate::base::url::decoded;
 use crate::markdown::{Link, slug};
-use crate::site::moved_content::FigureIds;
+use crate::site::urls::moved_content::FigureIds;
 use crate::site::{Page, Site};
 
 /// The start of a fragment that names a mission.

@@ -3,7 +3,7 @@
 use super::{Anchor, AnchorState, Target};
 use crate::markdown::Link;
 use crate::site::Site;
-use crate::site::moved_content::figures;
+use crate::site::urls::moved_content::figures;
 
 /// The start of a share link's fragment, which continues with `FIGURE:STATE`.
 pub(crate) const SHARE_PREFIX: &str = "demo:";

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 
 use crate::site::Site;
-use crate::site::redirects::TakenUrls;
+use crate::site::urls::redirects::TakenUrls;
 
 const PUBLIC: &str = "public/";
 

@@ -8,7 +8,7 @@ use super::inventory::FileEntry;
 use crate::Diagnostic;
 use crate::site::Site;
 use crate::site::config::Config;
-use crate::site::redirects::TakenUrls;
+use crate::site::urls::redirects::TakenUrls;
 
 /// A file from one of another generator's static folders.
 #[derive(Debug)]

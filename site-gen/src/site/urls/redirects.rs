@@ -4,19 +4,21 @@ use std::collections::BTreeMap;
 
 use foldhash::{HashMap, HashSet};
 
-use super::{Page, PageIndex, SEARCH_INDEX, Site, join};
 use crate::Diagnostic;
 use crate::base::path::normal;
 use crate::markdown::{Document, is_plain};
-use crate::site::EMBEDDED;
 use crate::site::project::Project;
+use crate::site::{EMBEDDED, Page, PageIndex, SEARCH_INDEX, Site, join};
 
 /// Files that the build generates alongside the pages.
 const GENERATED_FILES: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
 
 /// Returns a map from each valid alias URL to its page, and a diagnostic for each alias that is invalid or conflicts
 /// with another URL.
-pub(super) fn aliases(site: &Site, project: &Project) -> (BTreeMap<String, PageIndex>, Vec<Diagnostic>) {
+pub(in crate::site) fn aliases(
+    site: &Site,
+    project: &Project,
+) -> (BTreeMap<String, PageIndex>, Vec<Diagnostic>) {
     let pages: HashMap<&str, &Page> = site.pages.iter().map(|page| (page.url.as_str(), page)).collect();
 
     let mut redirects: BTreeMap<String, PageIndex> = BTreeMap::new();
@@ -108,7 +110,7 @@ impl Site {
     /// hosts serve that file at `/guide`, and some at `/guide/`, so a redirect there could lead to itself.
     ///
     /// A copy works only if the URLs in it are absolute. A relative redirect ends in `index.html`, and needs no copy.
-    pub(super) fn copy_shadowed_pages(&mut self) {
+    pub(in crate::site) fn copy_shadowed_pages(&mut self) {
         let pages: HashSet<&str> = self.pages.iter().map(|page| page.url.as_str()).collect();
         let is_shadowing = |url: &str| {
             url.strip_suffix(".html")
@@ -119,7 +121,7 @@ impl Site {
 
     /// Returns the URLs that the original generator gave to pages, each with its page. The URLs of untranslated
     /// fallback pages come last.
-    pub(super) fn original_urls(&self, project: &Project) -> Vec<(String, PageIndex)> {
+    pub(in crate::site) fn original_urls(&self, project: &Project) -> Vec<(String, PageIndex)> {
         let (mut own, mut fallbacks) = (Vec::new(), Vec::new());
         for (index, page) in self.pages.iter().enumerate() {
             let urls = self.publication(page).into_iter().flat_map(|publication| &publication.original_urls);
@@ -141,14 +143,14 @@ impl Site {
 }
 
 /// The URLs that a site uses, compared as a case-insensitive file system would.
-pub(super) struct TakenUrls {
+pub(in crate::site) struct TakenUrls {
     /// The number of files at each lowercase URL.
     files: HashMap<String, usize>,
     folders: HashSet<String>,
 }
 
 impl TakenUrls {
-    pub(super) fn of(site: &Site) -> Self {
+    pub(in crate::site) fn of(site: &Site) -> Self {
         let mut taken = Self { files: HashMap::default(), folders: HashSet::default() };
         let urls =
             site.pages.iter().map(|page| &page.url).chain(site.files.keys()).chain(site.redirects.keys());
@@ -170,9 +172,10 @@ impl TakenUrls {
     }
 
     /// Marks `url` as used and returns `true`, unless it is reserved or conflicts with an existing file or folder.
-    pub(super) fn claim(&mut self, url: &str) -> bool {
+    pub(in crate::site) fn claim(&mut self, url: &str) -> bool {
         let url = url.to_lowercase();
-        let is_reserved = url.len() > super::NAME_MAX || url.starts_with(EMBEDDED) || url == SEARCH_INDEX;
+        let is_reserved =
+            url.len() > crate::site::NAME_MAX || url.starts_with(EMBEDDED) || url == SEARCH_INDEX;
         let mut above = url.match_indices('/').map(|(end, _)| &url[..end]);
         let is_free = !is_reserved
             && !self.files.contains_key(&url)
@@ -186,7 +189,7 @@ impl TakenUrls {
 }
 
 /// Converts an alias to a path from the root. In Hugo, an alias without a leading slash is a sibling of its page.
-pub(super) fn from_root(page: &Page, alias: &str, project: &Project) -> String {
+pub(in crate::site) fn from_root(page: &Page, alias: &str, project: &Project) -> String {
     let alias = alias.trim();
     if !project.links.relative_aliases || alias.is_empty() || alias.starts_with('/') {
         return alias.to_owned();

@@ -6,11 +6,11 @@ use std::ops::Range;
 
 use serde_json::Value;
 
-use super::config::Config;
-use super::links::{self, LinkIndex};
-use super::{Anchor, AnchorState, Page, PageIndex, Site, Target, relative_url};
 use crate::base::catalog::Demo;
 use crate::markdown::{DemoFence, Document, Fence};
+use crate::site::config::Config;
+use crate::site::links::{self, LinkIndex};
+use crate::site::{Anchor, AnchorState, Page, PageIndex, Site, Target, relative_url};
 use crate::{Diagnostic, Severity};
 
 const KEY: &str = "moved_from";
@@ -39,10 +39,10 @@ pub(crate) struct MovedContent {
 }
 
 /// The forwarding rules of each page that content has moved from.
-pub(super) type Moves = BTreeMap<PageIndex, MovedContent>;
+pub(in crate::site) type Moves = BTreeMap<PageIndex, MovedContent>;
 
 /// Reads `moved_from` on every page, and reports invalid values.
-pub(super) fn read<'a>(
+pub(in crate::site) fn read<'a>(
     site: &'a Site,
     config: &'a Config,
     named: &LinkIndex<'a>,
@@ -205,7 +205,7 @@ impl Site {
     }
 
     /// Points the site's own links at the current locations of forwarded anchors, with a note for each.
-    pub(super) fn follow_moved_anchors(&mut self) -> Vec<Diagnostic> {
+    pub(in crate::site) fn follow_moved_anchors(&mut self) -> Vec<Diagnostic> {
         let (mut followed, mut notes) = (Vec::new(), Vec::new());
         for (index, page) in self.pages.iter().enumerate() {
             let Some(document) = page.document.as_deref() else { continue };

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use super::config::Config;
 use crate::Diagnostic;
+use crate::site::config::Config;
 
 /// The `url_style` setting, which controls the form of links to pages.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub(crate) enum UrlStyle {
 
 impl UrlStyle {
     /// The name of each style in `site.toml`, paired with the style.
-    pub(super) const NAMES: [(&'static str, Self); 3] = [
+    pub(in crate::site) const NAMES: [(&'static str, Self); 3] = [
         ("index-html", Self::IndexHtml),
         ("trailing-slash", Self::TrailingSlash),
         ("no-trailing-slash", Self::NoTrailingSlash),

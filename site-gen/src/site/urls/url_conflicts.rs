@@ -3,12 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Page, PageIndex, Site, Target, join, redirects};
+use super::redirects;
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::markdown::{is_plain, slug};
-use crate::site::EMBEDDED;
 use crate::site::project::Project;
+use crate::site::{EMBEDDED, Page, PageIndex, Site, Target, join};
 
 /// Folders that are reserved for generated files.
 const RESERVED_FOLDERS: [&str; 2] = ["assets/", EMBEDDED];
@@ -21,7 +21,7 @@ fn folders_of(url: &str) -> impl Iterator<Item = &str> {
 impl Site {
     /// Adds redirects for the pages' aliases and for another generator's `moved` URLs, and returns diagnostics for all
     /// URL conflicts.
-    pub(super) fn resolve_url_conflicts(
+    pub(in crate::site) fn resolve_url_conflicts(
         &mut self,
         project: &Project,
         moved: Vec<(String, PageIndex)>,
@@ -47,7 +47,7 @@ impl Site {
     /// Assigns unique URLs to pages that share a URL with another page or a file, using their file names or a number.
     /// Other generators distinguish such pages by date or extension, or publish only one, so the conflict is not an
     /// error.
-    pub(super) fn deduplicate_urls(&mut self) {
+    pub(in crate::site) fn deduplicate_urls(&mut self) {
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         self.pages.iter().for_each(|page| *counts.entry(page.url.clone()).or_default() += 1);
         let mut given = BTreeSet::new();
@@ -67,7 +67,7 @@ impl Site {
     }
 
     /// Converts each URL that has a space to slugs, unless the result is taken. The former URL becomes a redirect.
-    pub(super) fn slugify_urls(&mut self) {
+    pub(in crate::site) fn slugify_urls(&mut self) {
         let mut taken: BTreeSet<_> = self.pages.iter().map(|page| page.url.to_lowercase()).collect();
         for index in 0..self.pages.len() {
             let page = &self.pages[index];
