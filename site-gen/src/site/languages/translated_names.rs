@@ -1,9 +1,9 @@
 //! Translates the site's title and the labels of its navigation with the site's own tables in `templates/words/`.
 
-use super::Site;
-use super::config::Config;
-use super::languages::home_of;
+use super::home_of;
 use crate::base::words::Tables;
+use crate::site::Site;
+use crate::site::config::Config;
 
 impl Config {
     /// Returns the site's title in a language. It isn't translated if that would split readers' progress.

@@ -1,10 +1,16 @@
-//! Determines each page's language and its translations.
+//! Which language is a page in, and what are its translations?
 //!
 //! A language either has a top-level folder in the content (`uk/guide.md`) or has its pages beside the originals
 //! (`guide.uk.md`). Either way, it is published in its own folder. An untranslated page is copied there in the site's
 //! default language, so that readers stay within their language's pages. A translation that has barely started gets no
 //! copies, because six translated pages would double a site of seven hundred. In that case, the original shows a notice
 //! that it isn't translated.
+//!
+//! Read this file first. Then `translated_names` translates the site's title and navigation labels, and `history`
+//! detects outdated translations.
+
+pub(crate) mod history;
+mod translated_names;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
