@@ -13,8 +13,8 @@ use crate::base::path::displayed;
 use crate::base::url::is_address;
 use crate::markdown::{Concealment, TemplateLanguage};
 use crate::site::config::Config;
+use crate::site::config::project::Project;
 use crate::site::frame::PageLayout;
-use crate::site::project::Project;
 use crate::site::source::has_pages;
 use crate::{BuildOptions, Diagnostic, Severity};
 

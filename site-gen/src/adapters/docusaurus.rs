@@ -33,8 +33,8 @@ use crate::base::javascript;
 use crate::base::language;
 use crate::base::path::SourcePath;
 use crate::markdown::{Concealment, Syntax, TemplateLanguage, is_plain, title_of_name};
+use crate::site::config::project::{Absence, Mount, Project};
 use crate::site::plain_title;
-use crate::site::project::{Absence, Mount, Project};
 use crate::site::source::has_pages;
 
 const FILES: &[&str] = &["docusaurus.config", "website/docusaurus.config", "sidebars", "website/sidebars"];

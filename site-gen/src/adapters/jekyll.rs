@@ -21,7 +21,7 @@ use super::shared::{generated, plugins};
 use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 use crate::markdown::{Concealment, Syntax, TemplateLanguage, UNKNOWN};
-use crate::site::project::{Project, Variables};
+use crate::site::config::project::{Project, Variables};
 
 /// The configuration files. Jekyll reads only the first one that exists.
 const FILES: [&str; 3] = ["_config.yml", "_config.yaml", "_config.toml"];

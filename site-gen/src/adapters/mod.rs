@@ -29,7 +29,7 @@ use self::shared::publisher::Generator;
 use self::shared::scripts::Scripts;
 use self::shared::settings::Settings;
 use crate::Diagnostic;
-use crate::site::project::Project;
+use crate::site::config::project::Project;
 
 /// All adapters, in order of precedence. If a project is configured for several tools, the first match sets the
 /// conventions.

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::shared::files::{Folder, Located};
-use crate::site::project::Project;
+use crate::site::config::project::Project;
 
 /// The maximum length of a name that is used as a title, in bytes.
 const NAME_MAX: usize = 64;

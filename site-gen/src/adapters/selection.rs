@@ -18,7 +18,7 @@ use crate::base::url::is_address;
 use crate::base::{guard, parallel, values};
 use crate::markdown::{front_matter_values, has_noindex_tag};
 use crate::site::config::Config;
-use crate::site::project::{Layout, Mount};
+use crate::site::config::project::{Layout, Mount};
 use crate::site::publication::static_files::StaticFile;
 use crate::site::publication::{Selection, Verdict, Visibility};
 use crate::site::source::SourceTree;

@@ -22,7 +22,7 @@ use crate::base::javascript::{self, Node};
 use crate::base::path::normal;
 use crate::base::values;
 use crate::markdown::{Concealment, IdStyle, Syntax, TemplateLanguage};
-use crate::site::project::{Absence, Project, UrlNames};
+use crate::site::config::project::{Absence, Project, UrlNames};
 
 const FILES: &[&str] = &["astro.config"];
 

@@ -26,8 +26,8 @@ use crate::base::path::real_path;
 use crate::base::url::is_address;
 use crate::base::values;
 use crate::markdown::{Concealment, IdStyle, Syntax, TemplateLanguage};
+use crate::site::config::project::Project;
 use crate::site::navigation::UnlistedPages;
-use crate::site::project::Project;
 
 const FOLDER: &str = ".vitepress";
 

@@ -11,7 +11,7 @@ use super::{Bundle, bundle_of, pack_assets};
 use crate::base::catalog::Demo;
 use crate::base::parallel;
 use crate::site::Site;
-use crate::site::pack_config::EmitDemos;
+use crate::site::config::pack_config::EmitDemos;
 use crate::{BuildOptions, Diagnostic, Error, Progress};
 
 /// The demos that run in the browser, and their files. Each demo gets an embed page.

@@ -8,7 +8,7 @@ use super::suggestions::Files;
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::markdown::{Document, Link, link_definition};
-use crate::site::project::Absence;
+use crate::site::config::project::Absence;
 use crate::site::{MissingTargets, Site, TOLERATED_LINKS, Target, relative_url};
 
 /// The maximum number of a page's anchors to search when deciding whether to suggest that page in a hint.

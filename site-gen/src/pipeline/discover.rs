@@ -8,7 +8,7 @@ use crate::base::path::{displayed, is_hidden, real_path};
 use crate::base::rules::RuleId;
 use crate::base::text::{self, ReadError};
 use crate::site::config::Config;
-use crate::site::project::Project;
+use crate::site::config::project::Project;
 use crate::{BuildDate, BuildOptions, Diagnostic, Error, Severity};
 
 /// The complete configuration of a build.

@@ -25,7 +25,7 @@ pub(super) use self::lines::clear_line_caches;
 use self::scanner::Scanner;
 use super::text::{escaped_text as escaped, push_escaped};
 use crate::base::diagnostic::nearest;
-use crate::site::syntaxes::Syntaxes;
+use crate::site::config::syntaxes::Syntaxes;
 
 static SYNTAXES: LazyLock<SyntaxSet> = LazyLock::new(two_face::syntax::extra_newlines);
 

@@ -2,8 +2,8 @@
 
 use super::text::escaped;
 use crate::markdown::WidgetFence;
+use crate::site::config::widgets::Published;
 use crate::site::relative_url;
-use crate::site::widgets::Published;
 
 /// The width of the text column, in CSS pixels. A wider widget extends into the margins.
 const COLUMN: u16 = 656;

@@ -12,8 +12,9 @@ use crate::base::path::{is_hidden, real_path};
 use crate::demos::packs::CrateSources;
 use crate::demos::widget;
 use crate::pipeline::discover::Found;
+use crate::site::branding;
+use crate::site::config::syntaxes;
 use crate::site::source::WELL_KNOWN;
-use crate::site::{branding, syntaxes};
 
 /// The maximum length of a chain of symbolic links. The limit ends a cycle.
 const LINKS_MAX: usize = 40;

@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use super::branding::Menus;
 use super::config::Config;
+use super::config::project::UrlNames;
 use super::navigation::Navigations;
 use super::navigation::index_links::IndexLinks;
-use super::project::UrlNames;
 use super::publication::private_files::HiddenText;
 use super::publication::{Selection, Verdict};
 use super::urls::moved_content;

@@ -5,11 +5,11 @@ use std::path::Path;
 
 use foldhash::{HashMap, HashSet};
 
+use super::config::project::{Absence, Project};
 use super::{Contents, Site, Target, join};
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;
 use crate::site::config::Config;
-use crate::site::project::{Absence, Project};
 use crate::site::publication::{Selection, Verdict};
 
 /// The number of missing files in a folder, or headings on a page, that suggests a common cause: they moved together,

@@ -11,24 +11,18 @@ pub(crate) mod exercises;
 mod folders;
 pub(crate) mod frame;
 pub(crate) mod hosts;
-mod inferred;
 pub(crate) mod languages;
 pub(crate) mod last_updated;
 mod links;
 mod missing_targets;
 pub(crate) mod navigation;
 mod not_found;
-pub(crate) mod pack_config;
 mod page;
-mod progress_key;
-pub(crate) mod project;
 pub(crate) mod publication;
 pub(crate) mod source;
-pub(crate) mod syntaxes;
 mod time;
 mod titles;
 pub(crate) mod urls;
-pub(crate) mod widgets;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -50,7 +44,7 @@ pub(crate) use time::Rates;
 pub use time::Time;
 pub(crate) use titles::plain_title;
 
-use self::project::Absence;
+use self::config::project::Absence;
 use crate::base::path::SourcePath;
 
 /// The folder of standalone demo pages.
@@ -97,13 +91,13 @@ pub struct Site {
     /// The date of each page's last commit; empty unless `last_updated` is on.
     pub(crate) dates: last_updated::Dates,
     /// The files of the widgets that pages show.
-    pub(crate) widgets: widgets::Published,
+    pub(crate) widgets: config::widgets::Published,
     /// The style sheet and scripts that all exercises share.
     pub(crate) exercises: exercises::Published,
     /// The other hosts that pages may load from.
     pub(crate) allow: crate::base::allow_list::AllowList,
     /// The site's own grammars.
-    pub(crate) syntaxes: syntaxes::Syntaxes,
+    pub(crate) syntaxes: config::syntaxes::Syntaxes,
     /// The format of page URLs.
     pub(crate) url_style: urls::url_style::UrlStyle,
     /// The author-defined navigation, by each language's root folder.

@@ -17,8 +17,8 @@ use crate::base::glob::PatternSyntax;
 use crate::base::path::{SourcePath, normal};
 use crate::base::values::{self, Format};
 use crate::markdown::slug;
+use crate::site::config::project::{Layout, Mount};
 use crate::site::navigation::order::without_number;
-use crate::site::project::{Layout, Mount};
 use crate::site::publication::{Publication, Verdict, Visibility};
 
 #[derive(Debug)]

@@ -13,7 +13,7 @@ use crate::adapters::shared::script_evaluator::Evaluator;
 use crate::adapters::shared::script_values::literal_text;
 use crate::adapters::shared::scripts::Script;
 use crate::base::values;
-use crate::site::project::Project;
+use crate::site::config::project::Project;
 
 pub(super) fn read(
     site: &Located<'_>,

@@ -34,8 +34,8 @@ use crate::base::language;
 use crate::base::path::SourcePath;
 use crate::base::values::{self, member};
 use crate::markdown::{Brackets, IdStyle, Syntax};
+use crate::site::config::project::{Absence, LinkPolicy, PageRules, Project, Redirect, UrlNames, Variables};
 use crate::site::plain_title;
-use crate::site::project::{Absence, LinkPolicy, PageRules, Project, Redirect, UrlNames, Variables};
 
 pub(super) struct Hugo;
 

@@ -14,7 +14,7 @@ use crate::adapters::shared::publisher::{Location, Source};
 use crate::adapters::shared::settings::{Settings, strings};
 use crate::base::values::{self, member};
 use crate::markdown::is_plain;
-use crate::site::project::{Absence, Mount, Project};
+use crate::site::config::project::{Absence, Mount, Project};
 use crate::site::publication::Verdict;
 
 /// The maximum number of mounts to read. The same limit applies to themes.

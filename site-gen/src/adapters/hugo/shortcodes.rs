@@ -6,7 +6,7 @@ use walkdir::WalkDir;
 use super::inner;
 use crate::adapters::shared::files::Located;
 use crate::base::path::SourcePath;
-use crate::site::project::{IncludeRules, Project, ShortcodeFile};
+use crate::site::config::project::{IncludeRules, Project, ShortcodeFile};
 
 /// The folders that contain shortcode templates, in order of precedence.
 const FOLDERS: [&str; 2] = ["shortcodes", "_shortcodes"];

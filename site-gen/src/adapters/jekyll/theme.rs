@@ -7,7 +7,7 @@ use crate::adapters::shared::files::Located;
 use crate::adapters::shared::frame::{content_path, edit_url, reference};
 use crate::adapters::shared::settings::{Settings, strings};
 use crate::site::branding::Branding;
-use crate::site::project::Project;
+use crate::site::config::project::Project;
 
 pub(super) fn read(site: &Located<'_>, settings: &Settings, project: &mut Project) {
     let is_on = |key: &str| settings.get(key) == Some(&Value::Bool(true));

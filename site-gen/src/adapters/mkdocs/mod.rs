@@ -23,7 +23,7 @@ use crate::Diagnostic;
 use crate::base::path::{SourcePath, linked_path};
 use crate::base::values;
 use crate::markdown::{Brackets, Changes, Concealment, Dialect, IdStyle, MARKS, Syntax, TemplateLanguage};
-use crate::site::project::{IncludeRules, Mount, Project, Redirect, Variables};
+use crate::site::config::project::{IncludeRules, Mount, Project, Redirect, Variables};
 
 const FILES: &[&str] = &["mkdocs.yml", "mkdocs.yaml", "zensical.toml"];
 

@@ -9,7 +9,7 @@ use super::files::{Folder, Located};
 use super::publisher::{Location, lost_urls};
 use crate::Diagnostic;
 use crate::base::path::{SourcePath, linked_path};
-use crate::site::project::{Absence, Mount, Project};
+use crate::site::config::project::{Absence, Mount, Project};
 
 /// Records that the original generator publishes `static/`, and records the URLs of any symbolic links in it that point
 /// outside the project.

@@ -9,8 +9,8 @@ use super::files::{ConfigFile, Folder, Located};
 use super::settings::Settings;
 use crate::Diagnostic;
 use crate::base::path::displayed;
+use crate::site::config::project::{Project, Redirect};
 use crate::site::hosts::{AZURE, HostFile, PAGES_WORKFLOW};
-use crate::site::project::{Project, Redirect};
 
 /// Files that contain a `redirects` list, each with the keys for an entry's old and new URL.
 const TABLES: [(&str, [&str; 2]); 2] =

@@ -22,7 +22,7 @@ mod sidebar_keys;
 use std::collections::BTreeMap;
 
 use crate::base::language;
-use crate::site::project::Absence;
+use crate::site::config::project::Absence;
 
 /// The maximum number of languages in a project. Each language gets a copy of every page.
 const LOCALES_MAX: usize = 50;

@@ -11,7 +11,7 @@ use super::javascript_syntax;
 use crate::Diagnostic;
 use crate::base::javascript::{self, Node};
 use crate::base::path::linked_path;
-use crate::site::project::{Mount, Project, Redirect};
+use crate::site::config::project::{Mount, Project, Redirect};
 
 /// The extensions of scripts, in order of precedence.
 pub(in crate::adapters) const EXTENSIONS: [&str; 6] = ["js", "ts", "mjs", "mts", "cjs", "json"];

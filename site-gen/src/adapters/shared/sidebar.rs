@@ -10,9 +10,9 @@ use crate::base::language::is_tag;
 use crate::base::path::{SourcePath, normal};
 use crate::base::url::is_address;
 use crate::markdown::title_of_name;
+use crate::site::config::project::Project;
 use crate::site::frame::EntryStyle;
 use crate::site::navigation::{Sidebar, SidebarItem, SidebarLink, SourceFile, UnlistedPages};
-use crate::site::project::Project;
 use crate::site::{NAME_MAX, plain_title};
 
 /// The maximum depth to which lists, and variables that refer to lists, are followed.

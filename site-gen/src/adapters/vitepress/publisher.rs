@@ -18,7 +18,7 @@ use crate::adapters::shared::scripts::Scripts;
 use crate::base::glob::PatternSyntax;
 use crate::base::javascript;
 use crate::base::path::normal;
-use crate::site::project::{Mount, Project};
+use crate::site::config::project::{Mount, Project};
 use crate::site::publication::Verdict;
 
 const EXCLUDE: Setting = Setting { key: "srcExclude", syntax: PatternSyntax::Glob, scope: Scope::Pages };

@@ -9,7 +9,7 @@ use serde_json::Value;
 use crate::base::diagnostic::Place;
 use crate::demos::sources::write_engine;
 use crate::demos::toolchain::{TARGET, ensure_target, reproducible};
-use crate::site::pack_config::PackConfig;
+use crate::site::config::pack_config::PackConfig;
 use crate::{BuildOptions, Diagnostic, Error, Progress};
 
 /// The path, relative to a pack's crate, of the copy of the engine's source that optimized builds use.

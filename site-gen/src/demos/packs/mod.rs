@@ -21,7 +21,7 @@ use super::{sources, toolchain};
 use crate::base::catalog::{Catalog, Demo, Failure, Provider as _};
 use crate::base::hash::{Key, Parts};
 use crate::demos::crate_files::Selection;
-use crate::site::pack_config::{NAME_RULE, PackConfig, is_valid_name};
+use crate::site::config::pack_config::{NAME_RULE, PackConfig, is_valid_name};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, Progress};
 
 /// The file name of the compiled module that authors commit in a pack's crate folder.

@@ -9,7 +9,7 @@ use serde::Deserialize;
 
 use super::package::Package;
 use super::{Failure, compiler_errors, stamp};
-use crate::site::widgets::Target;
+use crate::site::config::widgets::Target;
 use crate::{Error, Progress};
 
 const WASM_TARGET: &str = "wasm32-unknown-unknown";

@@ -23,8 +23,8 @@ use crate::base::minify;
 use crate::markdown::WIDGET;
 use crate::site::Site;
 use crate::site::config::Config;
+use crate::site::config::widgets::{Module, Target, Widget};
 use crate::site::source::{Theme, is_built_in};
-use crate::site::widgets::{Module, Target, Widget};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, Progress};
 
 const LOADER: &str = "widget-loader.js";

@@ -11,7 +11,7 @@ use walkdir::WalkDir;
 use super::Failure;
 use crate::Error;
 use crate::base::path::is_hidden;
-use crate::site::widgets::Target;
+use crate::site::config::widgets::Target;
 
 /// The suffix of the WebAssembly module's file name.
 const WASM: &str = "_bg.wasm";

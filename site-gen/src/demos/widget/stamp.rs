@@ -14,7 +14,7 @@ use crate::base::hash::Parts;
 use crate::base::output::MARKER;
 use crate::base::path::is_hidden;
 use crate::demos::crate_files::{self, Selection};
-use crate::site::widgets::Target;
+use crate::site::config::widgets::Target;
 
 const FILE: &str = "site-gen.json";
 

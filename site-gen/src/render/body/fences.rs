@@ -8,7 +8,7 @@ use crate::markdown::{Document, Fence, WidgetFence};
 use crate::render::text::escaped;
 use crate::render::{demo, demo_styles, diagram, exercise, highlight, mermaid, tokens, widget};
 use crate::site::cache::Cache;
-use crate::site::syntaxes::Syntaxes;
+use crate::site::config::syntaxes::Syntaxes;
 use crate::site::{module_number, relative_url};
 
 impl Writer<'_> {

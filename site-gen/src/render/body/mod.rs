@@ -24,7 +24,7 @@ use crate::base::words::{Words, say};
 use crate::markdown::grading::Locale;
 use crate::markdown::{AlertKind, Document, LINK_CLASS, Piece, SELECTED_TAB, TAB_LINK};
 use crate::site::cache::Cache;
-use crate::site::project::CodeRules;
+use crate::site::config::project::CodeRules;
 use crate::site::urls::moved_content::FigureIds;
 use crate::site::{Page, Site, relative_url};
 

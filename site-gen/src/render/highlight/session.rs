@@ -1,7 +1,7 @@
 //! Terminal transcripts: tells prompts, commands and output apart, so that only commands are highlighted and copied.
 
 use super::{balanced_lines, escaped, highlight_with};
-use crate::site::syntaxes::Syntaxes;
+use crate::site::config::syntaxes::Syntaxes;
 
 /// The labels of transcripts.
 const SESSIONS: [&str; 11] = [

@@ -5,11 +5,11 @@ use std::path::{Component, Path, PathBuf};
 use serde_json::{Map, Value as Json};
 use toml::de::DeValue;
 
+use super::project::{Project, Variables};
 use super::{Reader, Value};
 use crate::Diagnostic;
 use crate::base::path::{displayed, real_path};
 use crate::site::branding::Setting;
-use crate::site::project::{Project, Variables};
 
 /// The values that `site.toml` sets.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use super::pack_config::{EmitDemos, NAME_RULE, PackConfig, is_valid_name};
+use super::widgets::{Target, Widget};
 use super::{Reader, Value};
 use crate::base::diagnostic::Place;
 use crate::site::exercises::{Entry, NAME_LENGTH_MAX};
-use crate::site::pack_config::{EmitDemos, NAME_RULE, PackConfig, is_valid_name};
-use crate::site::widgets::{Target, Widget};
 
 /// What a table such as `[widgets.NAME]` accepts.
 struct Kind {

@@ -13,7 +13,7 @@ use crate::base::images::{has_image_extension, shared_url};
 use crate::base::path::{SourcePath, case_folded, normal};
 use crate::base::url::{decoded, for_markdown, fragment};
 use crate::site::config::Config;
-use crate::site::project::Absence;
+use crate::site::config::project::Absence;
 use crate::site::{Homes, Site, languages};
 
 /// The folders from which a path is tried again.

@@ -17,7 +17,7 @@ use crate::base::path::{SourcePath, linked_path, normal};
 use crate::base::url::decoded;
 use crate::markdown::{Link, is_safe_url};
 use crate::site::config::Config;
-use crate::site::project::{Project, Redirect};
+use crate::site::config::project::{Project, Redirect};
 use crate::site::{NAME_MAX, Page, PageIndex, Site};
 
 /// The maximum number of redirects to follow. The limit prevents an infinite loop.

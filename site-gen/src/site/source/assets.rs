@@ -7,7 +7,7 @@ use super::Sandbox;
 use crate::base::images::{self, has_image_extension, outside_url, shared_files, shared_url};
 use crate::base::path::{SourcePath, linked_path};
 use crate::markdown::PageInputs;
-use crate::site::project::{Layout, mounted};
+use crate::site::config::project::{Layout, mounted};
 
 impl Sandbox<'_> {
     /// Like [`Sandbox::assets`], for a page and its includes. Paths in an included file are relative to that file or to

@@ -11,7 +11,7 @@ use crate::markdown::{
     IncludeFailure, IncludedFile, PageInputs, Passes, REQUIRED_INCLUDE, Source, active_directives,
     commented_includes, includes, shortcode_includes,
 };
-use crate::site::project::{ShortcodeFile, mounted};
+use crate::site::config::project::{ShortcodeFile, mounted};
 
 /// The maximum total size of a page's included files, in bytes. A separate limit is needed because one file can be
 /// included under many names.

@@ -8,7 +8,7 @@ use super::{PageTexts, SourceTree, relative};
 use crate::base::images::has_image_extension;
 use crate::base::path::{SourcePath, is_hidden};
 use crate::site::config::Config;
-use crate::site::project::{Mount, Project};
+use crate::site::config::project::{Mount, Project};
 use crate::site::publication::Selection;
 use crate::{Diagnostic, Error};
 

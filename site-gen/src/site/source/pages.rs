@@ -17,7 +17,7 @@ use crate::markdown::{
 use crate::site::Includers;
 use crate::site::cascade::{Cascades, is_section};
 use crate::site::config::Config;
-use crate::site::project::Project;
+use crate::site::config::project::Project;
 
 /// The maximum length of a variable's value, in bytes. The limit is low because a page may use the value thousands of
 /// times.

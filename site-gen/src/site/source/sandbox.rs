@@ -12,7 +12,7 @@ use crate::base::path::{SourcePath, is_open, real_path};
 use crate::base::rules::RuleId;
 use crate::base::text;
 use crate::markdown::IncludeFailure;
-use crate::site::project::{Mount, Project};
+use crate::site::config::project::{Mount, Project};
 use crate::site::publication::{Selection, Verdict};
 use crate::{Diagnostic, Error, Severity};
 

@@ -7,7 +7,7 @@ use foldhash::{HashMap, HashSet};
 use crate::Diagnostic;
 use crate::base::path::normal;
 use crate::markdown::{Document, is_plain};
-use crate::site::project::Project;
+use crate::site::config::project::Project;
 use crate::site::{EMBEDDED, Page, PageIndex, SEARCH_INDEX, Site, join};
 
 /// Files that the build generates alongside the pages.

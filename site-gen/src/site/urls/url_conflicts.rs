@@ -7,7 +7,7 @@ use super::redirects;
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::markdown::{is_plain, slug};
-use crate::site::project::Project;
+use crate::site::config::project::Project;
 use crate::site::{EMBEDDED, Page, PageIndex, Site, Target, join};
 
 /// Folders that are reserved for generated files.

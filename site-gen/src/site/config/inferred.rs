@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use pulldown_cmark::Event;
 
-use super::config::Config;
-use super::is_draft;
+use super::Config;
 use super::progress_key::{first_page, is_front, site_name, summary_of};
-use super::titles::is_generic;
 use crate::Diagnostic;
 use crate::base::language;
 use crate::markdown::{Document, Piece};
+use crate::site::is_draft;
+use crate::site::titles::is_generic;
 
 impl Config {
     /// Fills in the language, the navigation and the title. Returns a warning if the project's sidebar names none of the pages.

@@ -8,12 +8,12 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use super::branding::Branding;
-use super::frame::Frame;
-use super::hosts::HostFile;
-use super::navigation::{Contents, Sidebar};
 use crate::base::values;
 use crate::markdown::{BodyVisibility, Concealment, Dialect, Syntax};
+use crate::site::branding::Branding;
+use crate::site::frame::Frame;
+use crate::site::hosts::HostFile;
+use crate::site::navigation::{Contents, Sidebar};
 
 /// The conventions and settings of a project, resolved once per build.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -8,14 +8,14 @@ use std::sync::Arc;
 
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
-use super::config::Config;
-use super::not_found::is_not_found;
-use super::source::Theme;
-use super::titles::is_generic;
-use super::{Contents, is_draft};
+use super::Config;
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::markdown::{Document, title_of_name};
+use crate::site::not_found::is_not_found;
+use crate::site::source::Theme;
+use crate::site::titles::is_generic;
+use crate::site::{Contents, is_draft};
 
 /// Roughly how many characters of a site's name fit into the header on a phone.
 const NAME_MAX: usize = 32;
@@ -90,7 +90,7 @@ pub(super) fn summary_of(documents: &[Arc<Document>]) -> Contents {
 }
 
 /// Returns the page that an untitled site is named after.
-pub(super) fn first_page<'a>(
+pub(in crate::site) fn first_page<'a>(
     documents: &'a [Arc<Document>],
     summary: &Contents,
     config: &Config,

@@ -22,8 +22,8 @@ pub(crate) struct PackConfig {
     pub(crate) name: String,
     /// A crate folder or a `.wasm` file, relative to `site.toml`.
     pub(crate) path: String,
-    pub(super) file: String,
-    pub(super) place: Place,
+    pub(in crate::site) file: String,
+    pub(in crate::site) place: Place,
 }
 
 impl PackConfig {

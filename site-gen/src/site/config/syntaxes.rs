@@ -8,11 +8,11 @@ use std::sync::Arc;
 use syntect::parsing::syntax_definition::{ContextReference, MatchOperation, Pattern};
 use syntect::parsing::{ParseSyntaxError, SyntaxDefinition, SyntaxReference, SyntaxSet, SyntaxSetBuilder};
 
-use super::branding::NamedFile;
 use crate::base::hash::Parts;
 use crate::base::memo::Memo;
 use crate::base::path::displayed;
 use crate::base::text;
+use crate::site::branding::NamedFile;
 use crate::{BuildOptions, Diagnostic};
 
 /// A site's own grammars.

@@ -1,11 +1,27 @@
-//! Reads `site.toml`. An unknown key or an invalid value produces a diagnostic with its line number.
+//! How is the project configured?
+//!
+//! This file reads `site.toml` into a [`Config`]. An unknown key or an invalid value produces a diagnostic with its
+//! line number. Read it first, and then:
+//!
+//! 1. `keys` lists every key.
+//! 2. `content`, `branding`, `frame` and `named_tables` read groups of keys, and `misplaced` finds keys in the wrong
+//!    table.
+//! 3. `pack_config`, `widgets` and `syntaxes` hold the demo packs, widgets and grammars that the keys name.
+//! 4. `project` holds what an adapter detected in another generator's project.
+//! 5. `inferred` and `progress_key` derive missing values from the pages.
 
 mod branding;
 mod content;
 mod frame;
+mod inferred;
 mod keys;
 mod misplaced;
 mod named_tables;
+pub(crate) mod pack_config;
+mod progress_key;
+pub(crate) mod project;
+pub(crate) mod syntaxes;
+pub(crate) mod widgets;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -14,12 +30,12 @@ use toml::de::{DeTable, DeValue};
 
 use self::content::ContentKeys;
 use self::keys::KEYS;
+use self::pack_config::{EmitDemos, PackConfig};
+use self::project::Project;
+use self::syntaxes::Syntaxes;
 use super::Contents;
 use super::branding::{BrandAssets, Branding, NamedFile, Source};
 use super::frame::Frame;
-use super::pack_config::{EmitDemos, PackConfig};
-use super::project::Project;
-use super::syntaxes::Syntaxes;
 use super::urls::url_style::UrlStyle;
 use crate::base::allow_list::AllowList;
 use crate::base::diagnostic::alternatives;
@@ -127,7 +143,7 @@ pub struct Config {
     /// The Markdown extensions that another generator's configuration enables. This is not a key in `site.toml`.
     pub dialect: Dialect,
     /// The enabled widgets, by name.
-    pub(crate) widgets: BTreeMap<String, super::widgets::Widget>,
+    pub(crate) widgets: BTreeMap<String, self::widgets::Widget>,
     /// The enabled exercises, by name.
     pub(crate) exercises: BTreeMap<String, super::exercises::Entry>,
     /// Whether pages include the exercises' solutions.

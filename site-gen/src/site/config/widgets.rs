@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Site;
 use crate::base::diagnostic::Place;
+use crate::site::Site;
 
 /// A widget that `site.toml` enables.
 #[derive(Debug, Clone, PartialEq, Eq)]
