@@ -7,9 +7,9 @@ use std::path::PathBuf;
 
 use super::discovery::{Discovery, discover_nested};
 use super::shared::publisher::{Context, Location, Source, Verdicts};
-use crate::site::cascade::folders_above;
 use crate::site::config::Config;
 use crate::site::is_non_documentation;
+use crate::site::pages::cascade::folders_above;
 use crate::site::publication::Verdict;
 use crate::site::source::SourceTree;
 use crate::{Diagnostic, Severity};

@@ -27,11 +27,12 @@ use crate::markdown::{Document, Included, PageInputs, ParseOptions};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
 use crate::site::languages::history;
+use crate::site::pages::last_updated;
 use crate::site::publication::Selection;
 use crate::site::publication::inventory::{FileEntry, FileStatus};
 use crate::site::publication::static_files::StaticFile;
 use crate::site::source::{SiteComponents, SourceTree, Theme};
-use crate::site::{self, FilesByName, Site, last_updated};
+use crate::site::{self, FilesByName, Site};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, ModuleTime, Progress, Severity, lints, render};
 
 /// The state that each stage passes to the next.

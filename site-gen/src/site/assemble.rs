@@ -8,12 +8,12 @@ use super::config::Config;
 use super::config::project::UrlNames;
 use super::navigation::Navigations;
 use super::navigation::index_links::IndexLinks;
+use super::pages::{folders, titles};
 use super::publication::private_files::HiddenText;
 use super::publication::{Selection, Verdict};
 use super::urls::moved_content;
 use super::{
-    Contents, Folder, Page, PageIndex, Site, Target, folders, languages, linked_files, links,
-    missing_targets, titles,
+    Contents, Folder, Page, PageIndex, Site, Target, languages, linked_files, links, missing_targets,
 };
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;

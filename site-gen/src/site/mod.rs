@@ -4,24 +4,17 @@ pub(crate) mod allow_comments;
 mod assemble;
 pub(crate) mod branding;
 pub(crate) mod cache;
-pub(crate) mod cascade;
-mod categories;
 pub(crate) mod config;
 pub(crate) mod exercises;
-mod folders;
 pub(crate) mod frame;
 pub(crate) mod hosts;
 pub(crate) mod languages;
-pub(crate) mod last_updated;
 mod links;
 mod missing_targets;
 pub(crate) mod navigation;
-mod not_found;
-mod page;
+pub(crate) mod pages;
 pub(crate) mod publication;
 pub(crate) mod source;
-mod time;
-mod titles;
 pub(crate) mod urls;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,14 +28,14 @@ pub(crate) use missing_targets::{COMMON_CAUSE_MIN, MissingTargets, TOLERATED_LIN
 pub use navigation::order::module_number;
 pub(crate) use navigation::order::numbered;
 pub use navigation::{Contents, Listed};
-pub use page::{Folder, Page, PageIndex, PageKind};
+pub use pages::page::{Folder, Page, PageIndex, PageKind};
+pub(crate) use pages::time::Rates;
+pub use pages::time::Time;
+pub(crate) use pages::titles::plain_title;
 pub(crate) use publication::non_pages::{is_non_documentation, remove_non_documentation, remove_partials};
 pub(crate) use publication::private_files::hidden_texts;
 pub(crate) use publication::snippets::Includers;
 pub(crate) use publication::unpublished::{is_draft, is_marked_as_draft};
-pub(crate) use time::Rates;
-pub use time::Time;
-pub(crate) use titles::plain_title;
 
 use self::config::project::Absence;
 use crate::base::path::SourcePath;
@@ -89,7 +82,7 @@ pub struct Site {
     /// The links in the header and the footer.
     pub(crate) menus: branding::Menus,
     /// The date of each page's last commit; empty unless `last_updated` is on.
-    pub(crate) dates: last_updated::Dates,
+    pub(crate) dates: pages::last_updated::Dates,
     /// The files of the widgets that pages show.
     pub(crate) widgets: config::widgets::Published,
     /// The style sheet and scripts that all exercises share.

@@ -16,7 +16,7 @@ use crate::adapters::shared::publisher::{Context, Publisher, Source, Verdicts, l
 use crate::adapters::shared::settings::strings;
 use crate::base::path::{SourcePath, normal};
 use crate::base::values::{self, member};
-use crate::site::cascade::{Rule, folders_above};
+use crate::site::pages::cascade::{Rule, folders_above};
 use crate::site::publication::{Publication, Verdict, Visibility};
 
 /// The extensions of the files that Hugo converts to pages.

@@ -12,7 +12,7 @@ use super::publisher::{Entry, Kind};
 use crate::adapters::shared::publisher::folder_url;
 use crate::base::path::normal;
 use crate::base::values::member;
-use crate::site::cascade::Rule;
+use crate::site::pages::cascade::Rule;
 
 /// The inputs from which a page's URL is built.
 pub(super) struct Page<'a> {

@@ -225,7 +225,7 @@ impl MkDocsPublisher {
             source.front_matter.clone()
         };
         let Some(name) = self.meta_file() else { return meta };
-        for folder in crate::site::cascade::folders_above(source.path.as_str()) {
+        for folder in crate::site::pages::cascade::folders_above(source.path.as_str()) {
             let inherited = defaults
                 .entry(folder.to_owned())
                 .or_insert_with(|| read_defaults(&self.content.join(folder).join(name), context));

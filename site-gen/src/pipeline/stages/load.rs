@@ -14,11 +14,12 @@ use crate::pipeline::discover::{Folders, Found};
 use crate::pipeline::other_configs;
 use crate::site::config::Config;
 use crate::site::config::syntaxes::Syntaxes;
+use crate::site::pages::last_updated;
 use crate::site::publication::Selection;
 use crate::site::publication::host_files::HostFolders;
 use crate::site::publication::static_files::StaticFile;
 use crate::site::source::{PageTexts, Sandbox, SiteComponents, SourceTree, Theme};
-use crate::site::{self, branding, last_updated};
+use crate::site::{self, branding};
 use crate::{BuildOptions, Diagnostic, Error, Progress, Severity, lints};
 
 /// Reads the theme, the content, the files that pages include, and the demo packs.

@@ -10,7 +10,7 @@ use crate::Diagnostic;
 use crate::base::language;
 use crate::markdown::{Document, Piece};
 use crate::site::is_draft;
-use crate::site::titles::is_generic;
+use crate::site::pages::titles::is_generic;
 
 impl Config {
     /// Fills in the language, the navigation and the title. Returns a warning if the project's sidebar names none of the pages.

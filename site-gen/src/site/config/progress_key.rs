@@ -12,9 +12,9 @@ use super::Config;
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::markdown::{Document, title_of_name};
-use crate::site::not_found::is_not_found;
+use crate::site::pages::not_found::is_not_found;
+use crate::site::pages::titles::is_generic;
 use crate::site::source::Theme;
-use crate::site::titles::is_generic;
 use crate::site::{Contents, is_draft};
 
 /// Roughly how many characters of a site's name fit into the header on a phone.

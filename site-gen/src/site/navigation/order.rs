@@ -10,7 +10,7 @@ use crate::base::collation::{Weight, sort_key};
 use crate::base::path::SourcePath;
 use crate::markdown::Document;
 use crate::site::config::Config;
-use crate::site::folders::FolderContents;
+use crate::site::pages::folders::FolderContents;
 use crate::site::{Site, join};
 
 /// Returns the names of the pages and subfolders of the folder `path`, in reading order.

@@ -11,9 +11,9 @@ use crate::Diagnostic;
 use crate::base::path::normal;
 use crate::base::url::decoded;
 use crate::markdown::Document;
-use crate::site::cascade::folders_above;
 use crate::site::frame::EntryStyle;
 use crate::site::links::without_numbers;
+use crate::site::pages::cascade::folders_above;
 
 /// All sidebars of a project, one after the other.
 #[derive(Debug, Clone, PartialEq, Eq)]

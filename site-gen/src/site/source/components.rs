@@ -17,9 +17,9 @@ use crate::markdown::{
     COMPONENT_FOLDERS, ComponentTemplates, PageValues, Passes, Source, Traced, front_matter_values,
     written_headings,
 };
-use crate::site::cascade::Cascades;
 use crate::site::config::Config;
 use crate::site::languages;
+use crate::site::pages::cascade::Cascades;
 
 /// Whether a file in `templates/` may define a component.
 pub(super) fn may_be_component(name: &str) -> bool {

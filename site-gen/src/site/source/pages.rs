@@ -15,9 +15,9 @@ use crate::markdown::{
     shortcode_includes,
 };
 use crate::site::Includers;
-use crate::site::cascade::{Cascades, is_section};
 use crate::site::config::Config;
 use crate::site::config::project::Project;
+use crate::site::pages::cascade::{Cascades, is_section};
 
 /// The maximum length of a variable's value, in bytes. The limit is low because a page may use the value thousands of
 /// times.

@@ -12,8 +12,8 @@ use super::{Publication, Verdict, Visibility};
 use crate::base::path::{SourcePath, normal};
 use crate::base::rules::RuleId;
 use crate::markdown::Document;
-use crate::site::cascade::name_and_language;
 use crate::site::config::Config;
+use crate::site::pages::cascade::name_and_language;
 use crate::site::{Contents, Page, Site};
 use crate::{Diagnostic, Severity};
 

@@ -6,20 +6,20 @@ use std::sync::Arc;
 use foldhash::HashSet;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
-use super::languages::Placed;
-use super::navigation::order::without_number;
-use super::{Contents, Site};
 use crate::base::guard::catch_panic;
 use crate::base::path::SourcePath;
 use crate::markdown::{Document, title_of_name};
 use crate::site::config::Config;
+use crate::site::languages::Placed;
+use crate::site::navigation::order::without_number;
+use crate::site::{Contents, Site};
 
 /// A document with its resolved title and navigation label.
-pub(super) struct Titled {
-    pub(super) document: Arc<Document>,
-    pub(super) title: String,
+pub(in crate::site) struct Titled {
+    pub(in crate::site) document: Arc<Document>,
+    pub(in crate::site) title: String,
     /// The label that replaces the title in the navigation, if one is set.
-    pub(super) label: Option<String>,
+    pub(in crate::site) label: Option<String>,
 }
 
 /// The headings of a table of contents, in lowercase.
@@ -28,7 +28,7 @@ const CONTENTS_HEADINGS: [&str; 5] =
 
 /// Returns the untitled pages whose first heading is not a title, because it starts a table of contents, or because
 /// a page with another name starts with it too.
-pub(super) fn opening_with_section(pages: &[Placed]) -> HashSet<SourcePath> {
+pub(in crate::site) fn opening_with_section(pages: &[Placed]) -> HashSet<SourcePath> {
     let mut by_heading = BTreeMap::<String, Vec<&Placed>>::new();
     for page in pages.iter().filter(|page| page.document.is_titled_by_file_name()) {
         if let Some(first) = page.document.headings.first() {

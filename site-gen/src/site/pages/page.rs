@@ -1,11 +1,12 @@
-//! Pages and folders of a [`Site`](super::Site).
+//! Pages and folders of a [`Site`](crate::site::Site).
 
 use std::sync::Arc;
 
-use super::{Target, time};
+use super::time;
 use crate::markdown::Document;
+use crate::site::Target;
 
-/// A page's index in [`Site::pages`](super::Site::pages), which is also its position in the reading order.
+/// A page's index in [`Site::pages`](crate::site::Site::pages), which is also its position in the reading order.
 pub type PageIndex = usize;
 
 /// A page of the site, either rendered from a Markdown file or generated as a folder's index.

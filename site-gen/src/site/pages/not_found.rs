@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
-use super::config::Config;
-use super::{Page, PageKind, Site, Target, relative_url};
 use crate::Diagnostic;
 use crate::base::language;
 use crate::base::path::SourcePath;
 use crate::markdown::Document;
+use crate::site::config::Config;
+use crate::site::{Page, PageKind, Site, Target, relative_url};
 
 const URL: &str = "404.html";
 
 /// Whether a file is the 404 page, in any language.
-pub(super) fn is_not_found(path: &SourcePath, config: &Config) -> bool {
+pub(in crate::site) fn is_not_found(path: &SourcePath, config: &Config) -> bool {
     let name = path
         .stem()
         .split_once('.')
@@ -25,7 +25,7 @@ pub(super) fn is_not_found(path: &SourcePath, config: &Config) -> bool {
 impl Site {
     /// Removes the 404 page from `documents`. A host serves only one 404 page, so its translations are reported as
     /// unused.
-    pub(super) fn take_not_found_page(
+    pub(in crate::site) fn take_not_found_page(
         &mut self,
         documents: &mut Vec<Arc<Document>>,
         config: &Config,
@@ -80,7 +80,7 @@ impl Site {
 
     /// Stores the targets of the 404 page's links. The link resolver can't look up the 404 page, so links to anchors
     /// within that page are left as written.
-    pub(super) fn set_not_found_targets(&mut self, mut targets: Vec<Target>) {
+    pub(in crate::site) fn set_not_found_targets(&mut self, mut targets: Vec<Target>) {
         let Some(page) = &mut self.not_found else { return };
         for (link, target) in page.document.iter().flat_map(|document| &document.links).zip(&mut targets) {
             if link.destination.starts_with('#') {

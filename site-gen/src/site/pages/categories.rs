@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::folders::FolderContents;
-use super::{NAME_MAX, Page, Site, join, links, titles};
+use super::titles;
 use crate::Diagnostic;
 use crate::base::{text, values};
 use crate::markdown::Document;
+use crate::site::{NAME_MAX, Page, Site, join, links};
 
 /// The keys that are applied or don't affect readers. The URL that `link.slug` names becomes a redirect.
 const KNOWN_KEYS: [&str; 9] = [
@@ -46,7 +47,7 @@ fn unknown_keys(name: &str, text: &str, category: &Value) -> Option<Diagnostic> 
 
 impl Site {
     /// Removes the category files from the published files, and stores each parsed category with its folder.
-    pub(super) fn take_categories(
+    pub(in crate::site) fn take_categories(
         &mut self,
         grouped: &mut BTreeMap<String, FolderContents>,
     ) -> Vec<Diagnostic> {

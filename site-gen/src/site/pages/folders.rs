@@ -3,31 +3,31 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::config::Config;
-use super::languages::Placed;
-use super::navigation::index_links::IndexLinks;
-use super::navigation::{Navigations, order};
 use super::titles::{self, Titled, is_generic};
-use super::{Contents, Folder, Page, PageIndex, PageKind, Site, join, parent};
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::markdown::title_of_name;
+use crate::site::config::Config;
+use crate::site::languages::Placed;
+use crate::site::navigation::index_links::IndexLinks;
+use crate::site::navigation::{Navigations, order};
+use crate::site::{Contents, Folder, Page, PageIndex, PageKind, Site, join, parent};
 
 /// The documents of a folder, before they are ordered.
 #[derive(Debug, Default)]
-pub(super) struct FolderContents {
-    pub(super) index: Option<Placed>,
+pub(in crate::site) struct FolderContents {
+    pub(in crate::site) index: Option<Placed>,
     /// The other candidates for the folder's index. Links to them lead to the chosen index.
-    pub(super) also: Vec<SourcePath>,
+    pub(in crate::site) also: Vec<SourcePath>,
     /// The pages, by file name.
-    pub(super) pages: BTreeMap<String, Placed>,
+    pub(in crate::site) pages: BTreeMap<String, Placed>,
     /// The names of subfolders that contain pages.
-    pub(super) folders: BTreeSet<String>,
+    pub(in crate::site) folders: BTreeSet<String>,
     /// The folder's parsed `_category_` file, with the keys `label`, `position` and `link`.
-    pub(super) category: serde_json::Value,
+    pub(in crate::site) category: serde_json::Value,
 }
 
-pub(super) fn group_by_folder(
+pub(in crate::site) fn group_by_folder(
     placed: Vec<Placed>,
     config: &Config,
     problems: &mut Vec<Diagnostic>,
@@ -120,7 +120,10 @@ fn promote_sibling_pages(grouped: &mut BTreeMap<String, FolderContents>) {
 impl Site {
     /// Makes the page with `slug: /` the home page in each language folder that has no index. The URL derived from the
     /// page's file name becomes a redirect.
-    pub(super) fn promote_translated_home_pages(&mut self, grouped: &mut BTreeMap<String, FolderContents>) {
+    pub(in crate::site) fn promote_translated_home_pages(
+        &mut self,
+        grouped: &mut BTreeMap<String, FolderContents>,
+    ) {
         for home in self.homes.keys() {
             if let Some(placed) = grouped.get_mut(home).and_then(promote_home_page) {
                 let by_name = format!("{}/index.html", join(home, placed.place.stem()));
@@ -131,7 +134,7 @@ impl Site {
 
     /// Adds a folder's index page, followed by all of its pages and subfolders, in reading order. `above` has the links
     /// that ordered the parent folder.
-    pub(super) fn add_folder(
+    pub(in crate::site) fn add_folder(
         &mut self,
         path: &str,
         above: &IndexLinks,
@@ -228,7 +231,7 @@ impl Site {
 
     /// Lists the pages of a hidden section directly under the parent folder, if the section contains most of the pages
     /// in its language. The original generator's theme used such a section as the menu.
-    pub(super) fn list_hidden_sections(&mut self) {
+    pub(in crate::site) fn list_hidden_sections(&mut self) {
         let mut totals: BTreeMap<String, usize> = BTreeMap::new();
         for page in self.pages.iter().filter(|page| !page.is_hidden()) {
             *totals.entry(self.home(&page.folder).to_owned()).or_default() += 1;

@@ -3,11 +3,11 @@
 use foldhash::HashMap;
 use serde_json::{Map, Value};
 
-use super::config::Config;
-use super::{join, parent};
 use crate::base::glob::{PatternSyntax, Patterns};
 use crate::base::path::SourcePath;
 use crate::base::{language, values};
+use crate::site::config::Config;
+use crate::site::{join, parent};
 
 /// The maximum number of entries in a cascade for which the target is evaluated. The targets of later entries are
 /// treated as unknown.
@@ -77,7 +77,7 @@ impl<'a> Rule<'a> {
 }
 
 /// All cascades of a site.
-pub(super) struct Cascades<'a> {
+pub(in crate::site) struct Cascades<'a> {
     /// Each section's rules, by the folder and the language suffix of its `_index.md`.
     sections: HashMap<(&'a str, &'a str), Vec<Rule<'a>>>,
     site: Vec<Rule<'a>>,
@@ -86,7 +86,10 @@ pub(super) struct Cascades<'a> {
 
 impl<'a> Cascades<'a> {
     /// Collects the cascades. `pages` yields the path and `cascade` value of each page whose front matter has that key.
-    pub(super) fn new(pages: impl Iterator<Item = (&'a SourcePath, &'a Value)>, config: &'a Config) -> Self {
+    pub(in crate::site) fn new(
+        pages: impl Iterator<Item = (&'a SourcePath, &'a Value)>,
+        config: &'a Config,
+    ) -> Self {
         let sections = pages.filter(|(path, _)| is_section(path));
         Self {
             sections: sections
@@ -98,7 +101,7 @@ impl<'a> Cascades<'a> {
     }
 
     /// Returns the value of the parameter `name` that `page` inherits from the nearest matching cascade rule.
-    pub(super) fn parameter(&'a self, page: &'a SourcePath, name: &str) -> Option<String> {
+    pub(in crate::site) fn parameter(&'a self, page: &'a SourcePath, name: &str) -> Option<String> {
         let mut rules = self.rules(page).filter(|rule| rule.unknown.is_none());
         values::scalar(rules.find_map(|rule| {
             values::at(rule.values, &format!("params.{name}")).or_else(|| values::at(rule.values, name))
@@ -107,7 +110,7 @@ impl<'a> Cascades<'a> {
 
     /// Returns the front matter that `page` inherits. As for [`Cascades::parameter`], the keys of `params` count as
     /// top-level keys too.
-    pub(super) fn inherited(&'a self, page: &'a SourcePath) -> Map<String, Value> {
+    pub(in crate::site) fn inherited(&'a self, page: &'a SourcePath) -> Map<String, Value> {
         let mut inherited = Map::new();
         for rule in self.rules(page).filter(|rule| rule.unknown.is_none()) {
             let tables = values::member(rule.values, "params").into_iter().chain([rule.values]);
@@ -138,7 +141,7 @@ impl<'a> Cascades<'a> {
 }
 
 /// Whether a page is the index of a section.
-pub(super) fn is_section(path: &SourcePath) -> bool {
+pub(in crate::site) fn is_section(path: &SourcePath) -> bool {
     name_and_language(path).0 == "_index"
 }
 
@@ -148,6 +151,6 @@ pub(crate) fn folders_above(path: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Splits `a/index.uk.md` into `index` and `uk`.
-pub(super) fn name_and_language(path: &SourcePath) -> (&str, &str) {
+pub(in crate::site) fn name_and_language(path: &SourcePath) -> (&str, &str) {
     path.stem().rsplit_once('.').filter(|(_, tag)| language::is_tag(tag)).unwrap_or((path.stem(), ""))
 }
