@@ -8,7 +8,7 @@ use foldhash::HashMap;
 
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
-use crate::site::allow_comments::{MARK, allow_comment_lines, is_allowed};
+use crate::site::links::allow_comments::{MARK, allow_comment_lines, is_allowed};
 
 /// Returns the pages that may contain an allow comment, which are the only pages that [`unsilenced`] needs.
 #[must_use]
@@ -42,7 +42,7 @@ pub fn unsilenced(diagnostics: Vec<Diagnostic>, pages: &BTreeMap<SourcePath, Str
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::site::allow_comments::allows;
+    use crate::site::links::allow_comments::allows;
 
     #[test]
     fn a_comment_allows_only_the_rules_it_names() {

@@ -124,7 +124,7 @@ pub(super) fn parse(
                     .wiki_targets
                     .insert(link.written.clone(), files.wiki_target(&page.path, &link.written));
             }
-            site::allow_comments::keep_allowed_wiki_links(page, &mut inputs.wiki_targets);
+            site::links::allow_comments::keep_allowed_wiki_links(page, &mut inputs.wiki_targets);
 
             let result = parse_page(&page.path, &page.text, &inputs);
             let differs =

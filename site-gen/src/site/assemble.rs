@@ -6,15 +6,14 @@ use std::sync::Arc;
 use super::branding::Menus;
 use super::config::Config;
 use super::config::project::UrlNames;
+use super::links::{self, missing_targets};
 use super::navigation::Navigations;
 use super::navigation::index_links::IndexLinks;
 use super::pages::{folders, titles};
 use super::publication::private_files::HiddenText;
 use super::publication::{Selection, Verdict};
 use super::urls::moved_content;
-use super::{
-    Contents, Folder, Page, PageIndex, Site, Target, languages, linked_files, links, missing_targets,
-};
+use super::{Contents, Folder, Page, PageIndex, Site, Target, languages, linked_files};
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;
 use crate::base::parallel;
@@ -111,7 +110,7 @@ impl Site {
         if config.url_prefix().is_some() {
             site.copy_shadowed_pages();
         }
-        super::allow_comments::keep_allowed_links(&mut site, config);
+        super::links::allow_comments::keep_allowed_links(&mut site, config);
         (site, problems)
     }
 

@@ -1,6 +1,5 @@
 //! The site model: its pages, their order, their URLs and the links between them.
 
-pub(crate) mod allow_comments;
 mod assemble;
 pub(crate) mod branding;
 pub(crate) mod cache;
@@ -9,8 +8,7 @@ pub(crate) mod exercises;
 pub(crate) mod frame;
 pub(crate) mod hosts;
 pub(crate) mod languages;
-mod links;
-mod missing_targets;
+pub(crate) mod links;
 pub(crate) mod navigation;
 pub(crate) mod pages;
 pub(crate) mod publication;
@@ -22,9 +20,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use unicode_normalization::UnicodeNormalization as _;
 
 pub use languages::Homes;
+pub(crate) use links::missing_targets::{COMMON_CAUSE_MIN, MissingTargets, TOLERATED_LINKS, published_at};
 pub use links::{Anchor, AnchorState, Target, relative_url};
 pub(crate) use links::{FilesByName, MISSION_PREFIX, SHARE_PREFIX, letters, mission_targets};
-pub(crate) use missing_targets::{COMMON_CAUSE_MIN, MissingTargets, TOLERATED_LINKS, published_at};
 pub use navigation::order::module_number;
 pub(crate) use navigation::order::numbered;
 pub use navigation::{Contents, Listed};

@@ -6,13 +6,13 @@ use std::sync::OnceLock;
 use foldhash::HashMap;
 
 use super::anchors::{Anchors, letters};
+use super::missing_targets::DEPTH_MAX;
 use super::permalinks::{Permalinks, urlized};
 use super::{Anchor, AnchorState, without_numbers};
 use crate::base::path::{linked_path, normal};
 use crate::base::url::is_address;
 use crate::markdown::{FrontMatter, slug};
 use crate::site::config::project::{Project, Redirect, UrlNames};
-use crate::site::missing_targets::DEPTH_MAX;
 use crate::site::urls::redirects;
 use crate::site::{Page, PageIndex, Site};
 

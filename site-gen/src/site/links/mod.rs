@@ -1,9 +1,18 @@
-//! Link resolution.
+//! Where does a link lead?
+//!
+//! Read this file first, and then:
+//!
+//! 1. `index` holds everything that a link can name, and `resolver` looks up each link.
+//! 2. `fallbacks`, `by_name` and `permalinks` find targets that are not at the written path.
+//! 3. `anchors`, `share_links` and `missions` resolve fragments.
+//! 4. `missing_targets` groups dead links by cause, and `allow_comments` keeps the ones that an author allows.
 
+pub(crate) mod allow_comments;
 mod anchors;
 mod by_name;
 mod fallbacks;
 mod index;
+pub(super) mod missing_targets;
 mod missions;
 mod permalinks;
 mod resolver;

@@ -8,8 +8,8 @@ use super::{Contents, Entry, Navigations};
 use crate::base::path::SourcePath;
 use crate::base::url::{decoded, is_address};
 use crate::markdown::Document;
-use crate::site::allow_comments::allowed_destinations;
 use crate::site::config::Config;
+use crate::site::links::allow_comments::allowed_destinations;
 use crate::site::links::{self, LinkIndex};
 use crate::site::{Site, Target};
 

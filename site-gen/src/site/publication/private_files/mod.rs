@@ -19,7 +19,7 @@ use crate::base::path::SourcePath;
 use crate::base::url::{decoded, is_address};
 use crate::markdown::{Document, Link, Piece};
 use crate::site::config::Config;
-use crate::site::missing_targets::DEPTH_MAX;
+use crate::site::links::missing_targets::DEPTH_MAX;
 use crate::site::source::{SourceTree, Theme, is_built_in};
 use crate::site::{Page, Site, is_draft, linked_files};
 

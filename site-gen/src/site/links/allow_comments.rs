@@ -5,17 +5,17 @@ use std::ops::Range;
 
 use foldhash::HashMap;
 
-use super::config::Config;
-use super::{Page, Site, Target};
 use crate::base::path::SourcePath;
 use crate::base::url::for_markdown;
 use crate::markdown::{Document, WikiFault, WikiTarget};
+use crate::site::config::Config;
+use crate::site::{Page, Site, Target};
 
 /// The prefix that marks an HTML comment as a directive for site-gen.
 pub(crate) const MARK: &str = "site-gen:";
 
 /// Turns the dead links that a comment allows into links to files, which another tool may add to the output.
-pub(super) fn keep_allowed_links(site: &mut Site, config: &Config) {
+pub(in crate::site) fn keep_allowed_links(site: &mut Site, config: &Config) {
     let pages = site.pages.iter().chain(&site.not_found);
     let kept = Vec::from_iter(pages.map(|page| allowed_links(site, page, config)));
     for (page, links) in site.pages.iter_mut().chain(&mut site.not_found).zip(kept) {
@@ -61,7 +61,7 @@ pub(crate) fn keep_allowed_wiki_links(document: &Document, targets: &mut BTreeMa
 }
 
 /// Returns the destinations of the links that a comment allows to be dead.
-pub(super) fn allowed_destinations(document: &Document) -> Vec<&str> {
+pub(in crate::site) fn allowed_destinations(document: &Document) -> Vec<&str> {
     let comments = allow_comment_lines(&document.text);
     let allowed = document.links.iter().filter(|link| allows_dead_link(document, &comments, &link.span));
     allowed.map(|link| link.destination.as_str()).collect()

@@ -5,12 +5,12 @@ use std::path::Path;
 
 use foldhash::{HashMap, HashSet};
 
-use super::config::project::{Absence, Project};
-use super::{Contents, Site, Target, join};
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;
 use crate::site::config::Config;
+use crate::site::config::project::{Absence, Project};
 use crate::site::publication::{Selection, Verdict};
+use crate::site::{Contents, Site, Target, join};
 
 /// The number of missing files in a folder, or headings on a page, that suggests a common cause: they moved together,
 /// or a program was meant to generate them.
@@ -42,7 +42,7 @@ impl<'a> MissingTargets<'a> {
 
     /// Whether `path` is known to be missing: dead links point to it or to several paths in its folder, or its omission
     /// has already been reported.
-    pub(super) fn has(&self, path: &str) -> bool {
+    pub(in crate::site) fn has(&self, path: &str) -> bool {
         let paths = self.by_folder.get(folder(self.site, path).0);
         self.common(path).or_else(|| self.common(&format!("{path}/"))).is_some()
             || paths.is_some_and(|paths| paths.contains(inner(self.site, path)))
@@ -96,7 +96,7 @@ fn parent_of_missing(folder: &str, is_there: bool) -> Option<&str> {
 }
 
 /// The maximum number of a URL's leading folders to look up. The limit bounds the work for a deeply nested URL.
-pub(super) const DEPTH_MAX: usize = 8;
+pub(in crate::site) const DEPTH_MAX: usize = 8;
 
 /// The label that groups the notes for links to [`Absence::Tolerated`] targets.
 pub(crate) const TOLERATED_LINKS: &str = "links to unpublished pages";
@@ -106,7 +106,7 @@ const UNREAD: &str = "entries for ignored pages";
 
 /// Returns the URLs that are known to have no page in this site, each with the reason. They belong to unpublished
 /// pages, or to pages that the original generator serves from outside the content folder.
-pub(super) fn beside(selection: &Selection, config: &Config) -> BTreeMap<String, Absence> {
+pub(in crate::site) fn beside(selection: &Selection, config: &Config) -> BTreeMap<String, Absence> {
     let accepts_links = config.project.links.accepts_withheld_targets;
     let withheld = selection.verdicts.iter().filter_map(|(path, verdict)| match verdict {
         Verdict::Draft | Verdict::Withheld(_) | Verdict::Ignored(_)
@@ -164,7 +164,7 @@ fn absence_reason(site: &Site, path: &str) -> Option<Absence> {
 }
 
 /// Returns the targets of dead links that are not the author's mistakes, each with the reason that it is missing.
-pub(super) fn absent(site: &Site, project: &Project) -> BTreeMap<String, Absence> {
+pub(in crate::site) fn absent(site: &Site, project: &Project) -> BTreeMap<String, Absence> {
     const FEEDS: [&str; 4] = ["atom.xml", "feed.xml", "index.xml", "rss.xml"];
     let absence =
         |path: &str| match project.has_tool() && FEEDS.iter().any(|feed| Path::new(path).ends_with(feed)) {
@@ -197,7 +197,7 @@ impl Site {
     }
 
     /// Like [`Site::mark_reported`], but takes file paths.
-    pub(super) fn mark_reported_files<'a>(&mut self, files: impl Iterator<Item = &'a str>) {
+    pub(in crate::site) fn mark_reported_files<'a>(&mut self, files: impl Iterator<Item = &'a str>) {
         let paths = files.flat_map(|file| {
             let url = ["/index.html", "/_index.html", ".html"].iter().find_map(|end| file.strip_suffix(end));
             url.into_iter().chain([file]).chain([published_at(file)])
