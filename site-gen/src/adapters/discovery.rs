@@ -12,9 +12,9 @@ use crate::base::language;
 use crate::base::path::displayed;
 use crate::base::url::is_address;
 use crate::markdown::{Concealment, TemplateLanguage};
+use crate::site::branding::frame::PageLayout;
 use crate::site::config::Config;
 use crate::site::config::project::Project;
-use crate::site::frame::PageLayout;
 use crate::site::source::has_pages;
 use crate::{BuildOptions, Diagnostic, Severity};
 

@@ -20,8 +20,8 @@ use crate::base::path::{SourcePath, linked_path, normal};
 use crate::base::url::is_address;
 use crate::markdown::{Brackets, IdStyle, Syntax};
 use crate::site::branding::Branding;
+use crate::site::branding::frame::Frame;
 use crate::site::config::project::{Project, Redirect};
-use crate::site::frame::Frame;
 use crate::site::publication::Verdict;
 
 const FILES: &[&str] = &["book.toml"];

@@ -11,8 +11,8 @@ use crate::base::{parallel, values};
 use crate::markdown::keys::{Key, Kind, Needs, SYNONYMS, is_privacy_flag};
 use crate::markdown::{Document, Wanted, front_matter_values};
 use crate::site::Site;
+use crate::site::branding::frame::PageLayout;
 use crate::site::config::Config;
-use crate::site::frame::PageLayout;
 use crate::site::source::Theme;
 
 /// The maximum number of diagnostics for one page, because locating each takes time.

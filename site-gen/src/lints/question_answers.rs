@@ -7,9 +7,9 @@ use crate::base::parallel;
 use crate::base::words::Tables;
 use crate::markdown::grading::{self, Locale, Question, SecondReading, Ungraded};
 use crate::markdown::{Document, Family, Piece, QUESTION};
+use crate::site::branding::frame::PageLayout;
 use crate::site::cache::Cache;
 use crate::site::config::Config;
-use crate::site::frame::PageLayout;
 use crate::site::{PageKind, Site};
 
 pub(crate) fn check(site: &Site, config: &Config, tables: &Tables, cache: &Cache) -> Vec<Diagnostic> {

@@ -22,8 +22,8 @@ use crate::base::hash::{Key, Parts};
 use crate::base::parallel;
 use crate::base::url::is_address;
 use crate::base::words::{Tables, say};
+use crate::site::branding::frame::Frame;
 use crate::site::config::Config;
-use crate::site::frame::Frame;
 use crate::site::navigation::Role;
 use crate::site::{Listed, Page, PageIndex, PageKind, Site, numbered, relative_url};
 

@@ -33,9 +33,9 @@ use crate::base::language;
 use crate::base::words::{Tables, say};
 use crate::demos::Bundle;
 use crate::markdown::{Asked, DemoFence, Document, Fence, Piece};
+use crate::site::branding::frame::PageLayout;
 use crate::site::cache::Cache;
 use crate::site::config::Config;
-use crate::site::frame::PageLayout;
 use crate::site::{Page, PageIndex, PageKind, Site, Target, relative_url};
 
 /// The default Content Security Policy, which allows no inline scripts or styles and no external resources.

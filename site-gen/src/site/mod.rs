@@ -5,7 +5,6 @@ pub(crate) mod branding;
 pub(crate) mod cache;
 pub(crate) mod config;
 pub(crate) mod exercises;
-pub(crate) mod frame;
 pub(crate) mod hosts;
 pub(crate) mod languages;
 pub(crate) mod links;

@@ -7,7 +7,7 @@ use super::themes;
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::frame::{announcement, content_path, edit_url, reference};
 use crate::adapters::shared::settings::Settings;
-use crate::site::frame::Frame;
+use crate::site::branding::frame::Frame;
 
 /// Parts of the names of themes whose section pages show only their own text.
 const WITHOUT_LISTS: [&str; 5] = ["book", "doks", "geekdoc", "hextra", "learn"];

@@ -9,7 +9,7 @@ use crate::adapters::shared::frame::{ALL_LEVELS, announcement, edit_url, referen
 use crate::adapters::shared::settings::{Settings, strings};
 use crate::base::url::is_address;
 use crate::base::values;
-use crate::site::frame::{Announcement, Frame, Versions};
+use crate::site::branding::frame::{Announcement, Frame, Versions};
 
 pub(super) fn read(site: &Located<'_>, settings: &Settings, diagnostics: &mut Vec<Diagnostic>) -> Frame {
     let open_levels = if has_feature(settings, "navigation.expand")

@@ -13,8 +13,8 @@ use crate::base::javascript::{self, Node};
 use crate::base::path::is_open;
 use crate::base::text;
 use crate::markdown::is_plain;
+use crate::site::branding::frame::PageLayout;
 use crate::site::config::Config;
-use crate::site::frame::PageLayout;
 
 /// A configuration file. It is parsed on first use.
 #[derive(Debug)]

@@ -9,7 +9,7 @@ use crate::base::path::{normal, real_path};
 use crate::base::url::is_address;
 use crate::markdown::PlainText;
 use crate::site::branding::Source;
-use crate::site::frame::{Announcement, Frame, NavigationStyle, PageLayout};
+use crate::site::branding::frame::{Announcement, Frame, NavigationStyle, PageLayout};
 
 /// The value of `open_levels` that expands every group.
 pub(in crate::adapters) const ALL_LEVELS: usize = usize::MAX;

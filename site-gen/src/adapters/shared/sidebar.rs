@@ -10,8 +10,8 @@ use crate::base::language::is_tag;
 use crate::base::path::{SourcePath, normal};
 use crate::base::url::is_address;
 use crate::markdown::title_of_name;
+use crate::site::branding::frame::EntryStyle;
 use crate::site::config::project::Project;
-use crate::site::frame::EntryStyle;
 use crate::site::navigation::{Sidebar, SidebarItem, SidebarLink, SourceFile, UnlistedPages};
 use crate::site::{NAME_MAX, plain_title};
 

@@ -186,7 +186,7 @@ impl PartialInputs {
         config.syntaxes = Syntaxes::load(&config.syntax_files, options, diagnostics);
 
         config.has_plain_headings = theme.has_plain_headings();
-        diagnostics.extend(site::frame::fit_to_theme(config, theme));
+        diagnostics.extend(site::branding::frame::fit_to_theme(config, theme));
         diagnostics.extend(lints::blocked_resource::check(theme, config, theme_folders));
     }
 

@@ -7,7 +7,7 @@ use super::Shared;
 use crate::base::allow_list::with_scheme;
 use crate::base::words::say;
 use crate::site::branding::MenuLink;
-use crate::site::frame::PageLayout;
+use crate::site::branding::frame::PageLayout;
 use crate::site::{Page, Site, Target, relative_url};
 
 /// The width available for links in the header, in characters. Links that don't fit go into a menu.

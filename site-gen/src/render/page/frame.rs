@@ -8,9 +8,9 @@ use super::{Shared, home};
 use crate::Output;
 use crate::base::url::is_address;
 use crate::render::assets::AssetUrls;
+use crate::site::branding::frame::PageLayout;
 use crate::site::config::Config;
 use crate::site::config::project::mounted;
-use crate::site::frame::PageLayout;
 use crate::site::source::{Theme, is_built_in};
 use crate::site::{Page, PageIndex, Site, relative_url};
 

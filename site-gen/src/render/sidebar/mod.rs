@@ -14,8 +14,8 @@ use super::ranges::RANGE_MAX;
 use super::text::escaped;
 use crate::base::hash::{self, Key};
 use crate::base::words::{Words, say};
+use crate::site::branding::frame::EntryStyle;
 use crate::site::config::Config;
-use crate::site::frame::EntryStyle;
 use crate::site::{Page, PageIndex, Site, relative_url};
 
 /// The number of tabs above which top-level pages move into the home page's tab.

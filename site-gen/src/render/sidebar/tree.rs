@@ -7,7 +7,7 @@ use crate::base::path::SourcePath;
 use crate::base::url::is_address;
 use crate::render::navigation::{progress_attributes, title};
 use crate::render::text::escaped;
-use crate::site::frame::{EntryStyle, Frame};
+use crate::site::branding::frame::{EntryStyle, Frame};
 use crate::site::navigation::Role;
 use crate::site::{Listed, Page, PageIndex, Site, relative_url};
 

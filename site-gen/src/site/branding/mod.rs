@@ -1,11 +1,19 @@
-//! The settings that give a site its own identity: logo, accent color, links, and extra style sheets and scripts.
+//! What gives a site its own look? Its logo, accent color, links, layout, and extra style sheets and scripts.
 //!
 //! These settings come from `site.toml` or from an adapter. A mistake in `site.toml` is an error. An unusable setting
 //! from another tool is only a note, because that tool's project must build without edits.
+//!
+//! Read this file first, and then:
+//!
+//! 1. `load` turns the settings into static files of the theme, and `files` reads the files that they name.
+//! 2. `accent`, `image_check` and `dark_logo` check the color and the images.
+//! 3. `menus` resolves the links in the header and the footer.
+//! 4. `frame` holds the settings for the layout, the sidebar, the announcement and the version switcher.
 
 mod accent;
 mod dark_logo;
 mod files;
+pub(crate) mod frame;
 mod image_check;
 mod load;
 mod menus;

@@ -11,7 +11,7 @@ use serde_json::Value;
 use crate::base::values;
 use crate::markdown::{BodyVisibility, Concealment, Dialect, Syntax};
 use crate::site::branding::Branding;
-use crate::site::frame::Frame;
+use crate::site::branding::frame::Frame;
 use crate::site::hosts::HostFile;
 use crate::site::navigation::{Contents, Sidebar};
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Contents, Entry, Role, Translations};
 use crate::base::path::SourcePath;
 use crate::base::url::is_address;
-use crate::site::frame::EntryStyle;
+use crate::site::branding::frame::EntryStyle;
 use crate::site::publication::Visibility;
 use crate::site::{PageIndex, Site, join};
 

@@ -21,7 +21,7 @@ pub use listed::Listed;
 use listed::trail;
 pub(crate) use sidebar::{Sidebar, SidebarItem, SidebarLink, UnlistedPages};
 
-use super::frame::EntryStyle;
+use super::branding::frame::EntryStyle;
 use super::{NAME_MAX, Site, parent};
 use crate::Diagnostic;
 use crate::base::path::SourcePath;

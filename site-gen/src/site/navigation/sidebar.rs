@@ -11,7 +11,7 @@ use crate::Diagnostic;
 use crate::base::path::normal;
 use crate::base::url::decoded;
 use crate::markdown::Document;
-use crate::site::frame::EntryStyle;
+use crate::site::branding::frame::EntryStyle;
 use crate::site::links::without_numbers;
 use crate::site::pages::cascade::folders_above;
 

@@ -2,11 +2,11 @@
 //!
 //! These settings come from `site.toml` or from an adapter. The default of each type is the book layout without extras.
 
-use super::branding::Source;
-use super::config::Config;
-use super::source::{Theme, is_built_in};
-use super::{Page, Site};
+use super::Source;
 use crate::Diagnostic;
+use crate::site::config::Config;
+use crate::site::source::{Theme, is_built_in};
+use crate::site::{Page, Site};
 
 /// The frame of a site's pages.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
