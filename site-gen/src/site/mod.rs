@@ -1,4 +1,21 @@
-//! The site model: its pages, their order, their URLs and the links between them.
+//! The site model: which pages and files does a site have, and how are they connected?
+//!
+//! Read [`Site`] first, and then `assemble`, which builds one from parsed documents. Each folder answers one question.
+//! In reading order:
+//!
+//! 1. `config`: How is the project configured?
+//! 2. `source`: What does a build read from disk?
+//! 3. `publication`: Which files are published?
+//! 4. `languages`: Which language is a page in?
+//! 5. `pages`: Which pages does the site have?
+//! 6. `navigation`: In which order do they appear?
+//! 7. `urls`: Which URLs lead to a page?
+//! 8. `links`: Where does a link lead?
+//! 9. `hosts`: How do the web host's rules interact with the URLs?
+//! 10. `branding`: What gives the site its own look?
+//! 11. `exercises`: Which exercises does it have?
+//!
+//! `cache` is not part of the model. It keeps results between builds.
 
 mod assemble;
 pub(crate) mod branding;

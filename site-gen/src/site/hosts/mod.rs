@@ -1,7 +1,12 @@
-//! The owner's rules for the web host, and how they interact with the site's URLs.
+//! How do the owner's rules for the web host interact with the site's URLs?
 //!
-//! `netlify`, `vercel`, `azure` and `apache` each parse one host's files into [`rules`]. The other modules check the
-//! site against those rules without knowing their syntax.
+//! Read in this order:
+//!
+//! 1. [`rules`] and `pattern` describe the rules in a form that is the same for every host.
+//! 2. `netlify`, `vercel`, `azure` and `apache` each parse one host's files. The other modules don't know their syntax.
+//! 3. `access` keeps protected text inside its access rules.
+//! 4. `attachments`, `reach`, `oversights` and `github_pages` find what those rules leave unprotected.
+//! 5. `redirects` and `headers` find the rules that conflict with the site's pages and features.
 
 mod access;
 mod apache;

@@ -1,4 +1,13 @@
-//! The navigation that an author wrote, from any source: a summary page, a list in a configuration file, or a sidebar.
+//! In which order do pages appear, and what does the navigation list?
+//!
+//! This file defines [`Contents`], the navigation that an author wrote. Read it first, and then:
+//!
+//! 1. `summary`, `sidebar`, `sidebar_pages` and `parents` read the forms in which it can be written.
+//! 2. `wildcards` and `summary_links` find the pages of its entries, and `by_language` chooses each language's
+//!    navigation.
+//! 3. `order` sorts the pages of a folder, with `index_links` and `numerals`.
+//! 4. `listed` and `neighbors` produce the entries, neighbors and breadcrumbs that readers see.
+//! 5. `missing` reports entries without a page, and pages without an entry.
 
 mod by_language;
 pub(super) mod index_links;

@@ -1,6 +1,13 @@
-//! The content folder, read from disk.
+//! What does a build read from disk?
 //!
-//! Symbolic links are followed as long as they stay inside the folder and do not form a cycle. The others are reported.
+//! This file reads the content folder. Symbolic links are followed as long as they stay inside the folder and do not
+//! form a cycle. The others are reported. Read it first, and then:
+//!
+//! 1. `layout` applies a project's layout, and `page_texts` caches texts between builds.
+//! 2. `pages` prepares pages for the parser. `bare_metadata`, `definitions` and `components` convert or extend their
+//!    text.
+//! 3. `sandbox` limits what pages may read, and `includes` and `assets` read the files that they refer to.
+//! 4. `theme` reads the templates and static files.
 
 mod assets;
 mod bare_metadata;

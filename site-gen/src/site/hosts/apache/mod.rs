@@ -1,4 +1,7 @@
-//! Parses the access rules and headers in an `.htaccess` file.
+//! Which access rules and headers does an `.htaccess` file set?
+//!
+//! Read `syntax` first, which splits the text into directives, and then this file. `authorization` evaluates who may
+//! open a folder, and `rewrite` evaluates a `RewriteRule`.
 
 mod authorization;
 mod rewrite;
