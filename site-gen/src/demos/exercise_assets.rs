@@ -30,7 +30,7 @@ pub(crate) fn add(
     let mut sheets = Vec::new();
     for &name in EXERCISE_SHEET.sources {
         let bytes = theme.statics.get(name).cloned().unwrap_or_default();
-        // A site may have an unrelated sheet with the same name, which must still be published.
+        // A site may have an unrelated sheet with the same name, which stays unless exercises use it as their sheet.
         if is_built_in(name, &bytes) || (is_used && name == EXERCISE_SHEET.name) {
             theme.statics.remove(name);
         }

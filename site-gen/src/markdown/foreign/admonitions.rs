@@ -161,7 +161,7 @@ fn indented(line: &str) -> Option<Opening<'_>> {
 
     let mut names = rest.split('"').next()?.split_whitespace();
     let first = names.clone().next().filter(|name| name.starts_with(|c: char| c.is_ascii_alphabetic()));
-    // An unknown name is a custom admonition, which is shown in the note style.
+    // An unknown name is a custom admonition, which is treated as a note.
     let (style, name) = names
         .find_map(|name| Some((style_of_name(name)?, name)))
         .or_else(|| Some((AlertKind::Note, first.or(quoted.and(Some("")))?)))?;

@@ -29,13 +29,14 @@ pub(in crate::pipeline) fn link(
     let with_nested_pages = pages_for_progress_key(&documents, &frozen);
     linker.skip_nested_files(&mut documents);
     linker.complete_config(&documents, with_nested_pages);
-    linker.remove_partials_and_snippets(&mut documents, &tree);
+    linker.omit_partials_and_snippets(&mut documents, &tree);
     linker.report_page_problems(&documents);
 
     let mut site = linker.assemble_site(documents, tree.files);
 
+    // The inventory lists every omission, so it comes before they are filtered.
     linker.take_inventory(&site);
-    linker.mark_reported_files(&mut site);
+    linker.filter_and_mark_omissions(&mut site);
     linker.report_omissions(&site);
     linker.check_withholding(&site);
     Linked { context: linker.context, site }
@@ -90,7 +91,7 @@ impl Linker {
         problems.elsewhere.extend(config.resolve_progress_key(theme));
     }
 
-    fn remove_partials_and_snippets(&mut self, documents: &mut Vec<Arc<Document>>, tree: &SourceTree) {
+    fn omit_partials_and_snippets(&mut self, documents: &mut Vec<Arc<Document>>, tree: &SourceTree) {
         let Context { config, selection, .. } = &mut self.context;
         self.deferred.non_pages.extend(site::remove_partials(documents, &tree.brought, config));
         self.deferred.non_pages.extend(selection.withhold_snippets(documents, config));
@@ -146,7 +147,7 @@ impl Linker {
     }
 
     /// Decides which omitted files to report, and marks them so that a dead link to one is only advice.
-    fn mark_reported_files(&mut self, site: &mut Site) {
+    fn filter_and_mark_omissions(&mut self, site: &mut Site) {
         let Context { config, folders, problems, .. } = &self.context;
         policy::retain_linked(&mut self.deferred.active_content, site, folders.needs_links(config));
         site.mark_reported(&self.deferred.active_content);

@@ -188,9 +188,9 @@ fn command<'a>(lines: &[&'a str], first: Prompt) -> Vec<(&'a str, &'a str)> {
 
     for line in lines[1..].iter().take(MAX_COMMAND_LINES) {
         let (_, last) = command[command.len() - 1];
-        let markers: &[&str] = if first.language == "py" { &["..."] } else { &[">>", ">", "->"] };
-        let secondary = markers.iter().find_map(|marker| {
-            let rest = line.trim_start().strip_prefix(marker)?;
+        let prompts: &[&str] = if first.language == "py" { &["..."] } else { &[">>", ">", "->"] };
+        let secondary = prompts.iter().find_map(|prompt| {
+            let rest = line.trim_start().strip_prefix(prompt)?;
             rest.strip_prefix(' ').or(rest.is_empty().then_some(rest))
         });
 

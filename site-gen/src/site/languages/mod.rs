@@ -63,9 +63,9 @@ pub(super) fn placed(
     let is_inside = |document: &Arc<Document>| {
         plain(&document.path).split_once('/').is_some_and(|(folder, _)| folders.contains(folder))
     };
-    let default_prefix = folders.iter().find(|folder| folder.eq_ignore_ascii_case(&config.language));
+    let default_folder = folders.iter().find(|folder| folder.eq_ignore_ascii_case(&config.language));
     let default_prefix =
-        default_prefix.filter(|_| documents.iter().all(is_inside)).map(|folder| format!("{folder}/"));
+        default_folder.filter(|_| documents.iter().all(is_inside)).map(|folder| format!("{folder}/"));
 
     let mut placed: Vec<Placed> = Vec::with_capacity(documents.len());
     for document in &documents {

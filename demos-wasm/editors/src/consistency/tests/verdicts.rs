@@ -194,8 +194,7 @@ fn causal_memory_lies_strictly_between_sequential_and_pram() {
     assert_eq!(strongest("0w0.1.1.2-0r1.n.3.4-1w1.1.1.2-1r0.n.3.4"), Some(Model::Causal));
 }
 
-/// Uses hill climbing to find the history that takes the most search steps for each model. `docs/performance.md` lists
-/// how long such histories take in a browser.
+/// Uses hill climbing to find the history that takes the most search steps for each model.
 #[test]
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn thirty_calls_are_judged_in_few_steps_with_a_witness_or_a_contradiction() {
