@@ -155,6 +155,18 @@ fn the_result_of_an_earlier_action_is_not_passed_off_as_the_latest_ones() {
 }
 
 #[test]
+fn a_beat_names_its_cause_because_another_action_may_precede_it() {
+    for (demo, actions, beat) in [
+        ("raft-election", "crash:1,restart:1,play:9000", "times out awaiting a heartbeat"),
+        ("raft-log", "request:65:,play:1000,crash:3,play:4000", "Ann’s write x=2 gets OK"),
+        ("crdt", "request:1:more,hurry:1,play:4000", "Phone merges from Laptop and now has 1 like"),
+    ] {
+        let story = story(demo, actions);
+        assert!(story.contains(beat), "{story}");
+    }
+}
+
+#[test]
 fn the_interleaving_mission_ends_after_the_merge() {
     let mut player =
         Player::new(find_run("crdt-text").unwrap(), "f", parse_settings("scenario=shuffled"), None).unwrap();

@@ -213,6 +213,8 @@ fn the_narration_keeps_up_with_quick_actions() {
     }
 }
 
+const PROCESSES: [&str; 3] = ["Ann", "Ben", "Cara"];
+
 /// The text of each beat on screen.
 fn beats(trial: &Trial) -> Vec<String> {
     let html = trial.player.region("story").into_string();
@@ -237,12 +239,19 @@ fn check_arithmetic(beats: &[String]) -> usize {
         if let [own, received] = &vectors(first)[..] {
             let mut expected =
                 Vec::from_iter(own.iter().zip(received).map(|(own, received)| *own.max(received)));
-            expected[["Ann", "Ben", "Cara"].iter().position(|name| *name == actor).unwrap()] += 1;
+            expected[PROCESSES.iter().position(|name| *name == actor).unwrap()] += 1;
             assert_eq!(vectors(second), [expected], "{beats:?}");
             merges += 1;
         }
     }
     merges
+}
+
+/// The vector that follows `words` in the description of the picture.
+fn described_vector(trial: &Trial, words: &str) -> Vec<u32> {
+    let description = trial.player.run().describe();
+    let (_, rest) = description.split_once(words).expect(words);
+    vectors(rest).remove(0)
 }
 
 #[test]
@@ -258,18 +267,27 @@ fn the_arithmetic_on_screen_is_right_when_actions_overlap() {
 
         let mut trial = Trial::new(DEMO, &format!("seed={seed}"), 0).unwrap();
         let mut random = Rng::new(seed);
+        let mut sent = Vec::new();
         for _ in 0..8 {
             let [from, to] = [(); 2].map(|()| random.within(&(1..=3)));
             let request = if from == to { "event".to_owned() } else { format!("send-S{to}") };
             trial.act(&format!("request:{from}:{request}"));
+            if from != to {
+                let sender = PROCESSES[usize::try_from(from).unwrap() - 1];
+                sent.push((sender.to_owned(), described_vector(&trial, &format!("{sender}’s clock is"))));
+            }
 
             for _ in 0..random.within(&(0..=10)) {
                 trial.act("play:250");
                 let beats = beats(&trial);
                 merges += check_arithmetic(&beats);
 
-                // A receipt in one beat must end with its receiver's clock.
-                if let Some((actor, rest)) = beats.last().unwrap().split_once(" takes the maximum and") {
+                // A receipt in one beat must name its sender, and end with its receiver's clock.
+                if let Some((actor, rest)) = beats.last().unwrap().split_once(" merges ") {
+                    let sender = rest.split_once('’').unwrap().0.to_owned();
+                    let received = described_vector(&trial, &format!("{actor} merged"));
+                    assert!(sent.contains(&(sender, received)), "seed {seed}: {beats:?}");
+
                     let clock = format!("{actor}’s clock is {}", rest.split_once(" is ").unwrap().1);
                     assert!(trial.player.run().describe().contains(&clock), "seed {seed}: {beats:?}");
                     whole_receipts += 1;

@@ -219,6 +219,17 @@ fn a_restart_does_not_make_a_committed_entry_look_tentative() {
 }
 
 #[test]
+fn a_crash_does_not_change_which_commits_a_server_is_shown_to_know() {
+    let mut trial = Trial::new(registered("raft-log"), "", 0).unwrap();
+    // The restart resets the commit index.
+    for (action, is_unaware) in [("crash:1", false), ("restart:1", true), ("crash:1", true)] {
+        trial.act(action);
+        let labels = labels(trial.player.run());
+        assert_eq!(labels.contains("unaware of the commit"), is_unaware, "{action}: {labels}");
+    }
+}
+
+#[test]
 fn an_overwritten_entry_is_marked_from_that_step_on() {
     let mut run = pause("raft-election", "partition;seed=7;nodes=3", "");
     let step = run.records().iter().position(|record| record.sentence.contains("replaces 1 entry")).unwrap();
