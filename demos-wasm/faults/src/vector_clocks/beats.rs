@@ -39,7 +39,7 @@ pub(super) fn beats(world: &World<Node>, ghost: &GhostState, change: &Change<Nod
             let merge = if node.takes_maximum {
                 format!("{id} takes the maximum of {} and {sender}’s {got}", event.before)
             } else {
-                format!("{id} copies the others’ entries from {got}")
+                format!("{id} copies the others’ entries from {sender}’s {got}")
             };
             vec![Beat::new(merge).notable(), Beat::outcome(tick)]
         }
@@ -60,12 +60,16 @@ fn has_data_in_flight(world: &World<Node>) -> bool {
 fn latest_event(world: &World<Node>, ghost: &GhostState) -> String {
     let index = ghost.events.len() - 1;
     let event = ghost.events[index];
-    if !matches!(event.kind, Kind::Receive(_)) || ghost.corrections()[index].is_some() {
+    let (Kind::Receive(send), None) = (event.kind, ghost.corrections()[index]) else {
         return tick(ghost, index);
-    }
+    };
 
-    let merge =
-        if world.node(event.process).process.takes_maximum { "takes the maximum" } else { "copies entries" };
+    let sender = ghost.events[send].process;
+    let merge = if world.node(event.process).process.takes_maximum {
+        format!("merges {sender}’s clock")
+    } else {
+        format!("copies from {sender}")
+    };
     format!("{} {merge} and adds 1: {} is {}", event.process, name(index), event.timestamp)
 }
 
@@ -73,9 +77,13 @@ fn latest_event(world: &World<Node>, ghost: &GhostState) -> String {
 fn tick(ghost: &GhostState, index: usize) -> String {
     let event = ghost.events[index];
     let vector = event.timestamp;
-    match ghost.corrections()[index] {
-        Some(correct) => format!("Event {} is {vector}, but should be {correct}", name(index)),
-        None => format!("{} adds 1, so event {} is {vector}", event.process, name(index)),
+    match (ghost.corrections()[index], event.kind) {
+        (Some(correct), Kind::Receive(send)) => {
+            let sender = ghost.events[send].process;
+            format!("With {sender}’s clock, {} is {vector}, but should be {correct}", name(index))
+        }
+        (Some(correct), _) => format!("Event {} is {vector}, but should be {correct}", name(index)),
+        (None, _) => format!("{} adds 1, so event {} is {vector}", event.process, name(index)),
     }
 }
 
