@@ -94,8 +94,16 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
         return Some(format!("{id} merges {changes} from {}", envelope.from));
     }
 
-    let verb = if merge.is_duplicate { "gets a duplicate" } else { "merges" };
-    let adverb = if merge.before.value(kind) == merge.after.value(kind) { "still" } else { "now" };
+    let is_unchanged = merge.before.value(kind) == merge.after.value(kind);
+    let verb = if merge.is_duplicate {
+        "gets a duplicate".to_owned()
+    } else if is_unchanged {
+        // Several peers can cause this beat. An episode drops the repeats only if their words are the same.
+        "merges from a peer".to_owned()
+    } else {
+        format!("merges from {}", envelope.from)
+    };
+    let adverb = if is_unchanged { "still" } else { "now" };
     Some(format!("{id} {verb} and {adverb} has {}", value(kind, &merge.after)))
 }
 

@@ -1,4 +1,4 @@
-//! The latest merge: what a replica had, what it received, and the result, side by side. Until there is a merge,
+//! One merge: what a replica had, what it received, and the result, side by side. Until there is a merge,
 //! its place shows the updates that each replica has made.
 
 use super::fit;
@@ -75,7 +75,7 @@ pub(super) fn draw(
     let [before, after] = [&merge.before, &merge.after].map(|it| words::state(config.rules.kind, it));
     let input = if merge.is_duplicate { ", received a duplicate," } else { "" };
     drawing.describe(format!(
-        "In the latest merge, {} had {before}{input} and now has {after}. The rule is: {rule}",
+        "In the merge shown, {} had {before}{input} and ended with {after}. The rule is: {rule}",
         merge.replica
     ));
 }

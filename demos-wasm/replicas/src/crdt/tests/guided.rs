@@ -326,7 +326,7 @@ fn the_scene_shows_each_replicas_own_updates_until_the_first_merge() {
         while !expected.iter().all(|text| run.describe().contains(text)) {
             assert!(run.is_guided() && run.forward(), "{}", run.describe());
         }
-        assert!(!run.describe().contains("latest merge"), "{}", run.describe());
+        assert!(!run.describe().contains("merge shown"), "{}", run.describe());
     }
 }
 
