@@ -109,16 +109,17 @@ fn client(
 
     if let Some(Reply::Ended { outcome, .. }) = change.replies.first() {
         let is_linearizable = ghost.breach(Property::Linearizability).is_none();
+        let noun = if matches!(operation.kind, Kind::Write(_)) { "write" } else { "swap" };
         let text = match outcome {
             Outcome::Done => match bare_majority(world, step.from, before) {
-                Some(servers) => format!("{id} gets OK for {label}, stored on {servers}"),
-                None => format!("{id} gets OK for {label}"),
+                Some(servers) => format!("{id}’s {noun} {label} gets OK, stored on {servers}"),
+                None => format!("{id}’s {noun} {label} gets OK"),
             },
             // After another client's write, the old value would otherwise look like a stale read.
             Outcome::Saw(value) if is_linearizable && is_client_writing(world, operation.key) => {
                 format!("{id}’s concurrent read gets {key}={}", value.0)
             }
-            Outcome::Saw(value) => format!("{id} gets {key}={}", value.0),
+            Outcome::Saw(value) => format!("{id}’s read gets {key}={}", value.0),
             Outcome::Mismatch | Outcome::Failed => format!("{id}’s swap fails: {key} had another value"),
             Outcome::Unknown if operation.kind == Kind::Read => format!("{id} gives up on the read"),
             Outcome::Unknown => format!("{id} gives up, unsure whether {label} took effect"),
@@ -308,10 +309,10 @@ fn election(world: &World<Member>, step: &Step<'_, Member>, before: &Server, aft
             return Some(Topic::Cluster.beat(format!("{id}, unaware of its removal, asks for votes")));
         }
         (Role::Follower { .. }, Role::PreCandidate { .. }) => {
-            format!("{id} times out and asks for pre-votes")
+            format!("{id} times out awaiting a heartbeat and asks for pre-votes")
         }
         (Role::Follower { .. }, Role::Candidate { .. }) if is_campaign => {
-            let text = format!("{id} times out and asks for votes");
+            let text = format!("{id} times out awaiting a heartbeat and asks for votes");
             // The episode of a request skips a term's later candidates, which leaves room for the winner.
             if servers.any(|it| it.id != id && it.term() == term) {
                 return Some(Topic::Cluster.beat(text).notable());

@@ -60,7 +60,7 @@ fn every_write_that_needs_the_slow_server_names_it() {
     for value in 4..10 {
         ["request:65:", "pass"].into_iter().for_each(|action| trial.act(action));
         let story = trial.player.region("story").into_string();
-        assert!(story.contains(&format!("OK for x={value}")) && story.contains("S4"), "{story}");
+        assert!(story.contains(&format!("x={value} gets OK")) && story.contains("S4"), "{story}");
     }
 }
 
