@@ -136,11 +136,10 @@ fn outline_copies(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: &Tally<'_
     drawing.require(cell(tally.server.id, last));
 }
 
-/// Whether an entry is hollow, because it is committed but this server doesn't know that.
+/// Whether an entry is hollow, because it is committed but this server doesn't know that, or didn't when it crashed.
 pub(super) fn is_unaware(cluster: &Cluster<'_>, server: &Server, index: LogIndex) -> bool {
     cluster.focus == Focus::Clients
         && index > server.commit_index
-        && cluster.world.is_up(server.id)
         && server.log().get(index).is_some_and(|entry| cluster.is_committed(index, entry))
 }
 
