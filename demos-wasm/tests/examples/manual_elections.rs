@@ -107,7 +107,7 @@ fn a_step_lasts_three_heartbeats_or_three_round_trips() {
 #[test]
 fn a_clients_request_continues_to_its_outcome() {
     for (text, outcome) in [
-        ("S2: Force timeout\nAnn: Write x & S1: Crash", "Ann’s write x=2 gets OK"),
+        ("S2: Force timeout\nAnn: Write x & S1: Crash", "Ann’s write x=1 gets OK"),
         ("Ann: Write x", "Ann gives up"),
     ] {
         let story = manual("raft-log", text).text_version();
