@@ -167,3 +167,10 @@ fn a_markdown_image_finds_the_only_image_of_its_name() {
     assert_eq!(site.problem("`img/old pier.png` is shown").severity, site_gen::Severity::Note);
     assert!(site.has_file("old pier") && !site.has_file("zz"));
 }
+
+#[test]
+fn a_dead_link_names_each_side_that_could_be_its_target() {
+    let site = wiki("[[Prices|Tolls#May]] ![[quay.png|Quay]]", &[]).built();
+    assert!(site.problem("Tolls").message.ends_with("named `Prices` or `Tolls`"));
+    assert!(site.problem("quay.png").message.ends_with("named `quay.png`"));
+}

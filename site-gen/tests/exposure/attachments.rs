@@ -183,3 +183,24 @@ fn a_public_use_of_a_namesake_does_not_excuse_an_exposed_file() {
             .assert_reports(&["error[access-rule]", "`/Pay plan.txt`"]);
     }
 }
+
+#[test]
+fn a_file_that_only_a_drafts_attachment_uses_is_withheld() {
+    let draft = format!("{DRAFT}![Plan](img/plan.svg)");
+    let files = [
+        ("content/next.md", draft.as_str()),
+        ("content/img/plan.svg", "<svg><image href='floor.svg'/><text>LICENSE</text></svg>"),
+        ("content/img/floor.svg", "<svg><use href='plan.svg#a'/><image href='../desk.png'/></svg>"),
+        ("content/img/LICENSE", ""),
+        ("content/img/desk.png", ""),
+        ("content/desk.png", ""),
+    ];
+
+    for (text, is_published) in
+        [("# Home", false), ("![Desk](desk.png)", true), ("![A](img/floor.svg)", true), ("`plan.svg`", true)]
+    {
+        let site = build(&files, &[("content/index.md", text)]);
+        assert_eq!(site.files.contains_key("desk.png"), is_published, "{text}");
+        assert!(site.has("img/LICENSE") && site.has("img/desk.png"), "{text}");
+    }
+}

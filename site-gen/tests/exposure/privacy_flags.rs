@@ -72,3 +72,8 @@ fn a_note_says_that_another_generator_publishes_a_flagged_page() {
     let site = build("private: true", ("mkdocs.yml", "site_name: T\ndocs_dir: content"));
     site.assert_reports(&["note[ignored-setting] content/diary.md:2", "is published despite"]);
 }
+
+#[test]
+fn a_note_does_not_respell_the_flag() {
+    build("private: yes", ("site.toml", "")).assert_reports(&["its `private` key makes it a draft"]);
+}
