@@ -131,6 +131,14 @@ impl HiddenText {
     }
 }
 
+/// Returns the files that the paths in an attachment lead to, such as the images in an SVG. Plain words don't count.
+fn dependencies<'a>(index: &FileIndex<'a>, path: &str, bytes: &[u8]) -> Files<'a> {
+    let text = std::str::from_utf8(bytes).unwrap_or_default();
+    let mentions = index.scan(SourcePath::new(path).folder(), text).mentions;
+    let paths = mentions.iter().filter(|mention| mention.has_folder() || mention.name.contains('.'));
+    paths.filter_map(|mention| mention.resolved).collect()
+}
+
 /// The files that public text refers to.
 #[derive(Default)]
 pub(in crate::site) struct PublicUses<'a> {
@@ -266,15 +274,21 @@ impl Site {
 
     fn private_files(&self, hidden: &[HiddenText], config: &Config, theme: &Theme) -> Vec<String> {
         let linked = linked_files(self.pages.iter().chain(&self.not_found));
-        let mut private = Files::from_iter(self.files.keys().map(String::as_str));
-        private.retain(|file| !linked.contains(file) && !is_host_file(file));
-        if private.is_empty() {
+        let mut unlinked = Files::from_iter(self.files.keys().map(String::as_str));
+        unlinked.retain(|file| !linked.contains(file) && !is_host_file(file));
+        if unlinked.is_empty() {
             return Vec::new();
         }
 
         let index = self.file_index(config);
-        let mentioned = hidden.iter().flat_map(|text| text.files(&index));
-        private = mentioned.map(|path| self.file_url(path)).filter(|file| private.contains(file)).collect();
+        let mut mentioned = Files::from_iter(hidden.iter().flat_map(|text| text.files(&index)));
+        let mut private = Files::new();
+        while let Some(path) = mentioned.pop_first() {
+            let file = self.file_url(path);
+            if unlinked.contains(file) && private.insert(file) {
+                mentioned.extend(dependencies(&index, path, &self.files[file]));
+            }
+        }
         if private.is_empty() {
             return Vec::new();
         }
