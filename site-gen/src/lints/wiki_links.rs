@@ -17,8 +17,11 @@ pub(super) fn check(document: &Document) -> impl Iterator<Item = Diagnostic> {
 /// Returns the end of a fault's message, its hint, and the label that groups such diagnostics.
 fn describe(fault: &WikiFault) -> (String, &'static str, &'static str) {
     match fault {
-        WikiFault::Missing(name) => (
-            format!("is broken: no page or attachment is named `{name}`"),
+        WikiFault::Missing(name, other) => (
+            match other {
+                Some(other) => format!("is broken: no page or attachment is named `{name}` or `{other}`"),
+                None => format!("is broken: no page or attachment is named `{name}`"),
+            },
             "correct the name, or create the file",
             "wiki links to missing files",
         ),

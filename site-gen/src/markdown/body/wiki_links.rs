@@ -40,8 +40,8 @@ pub(crate) struct WikiTarget {
 /// The reason why a wiki link doesn't work as it would in a wiki.
 #[derive(Debug, Clone, Hash, Serialize, Deserialize)]
 pub(crate) enum WikiFault {
-    /// No file has this name.
-    Missing(String),
+    /// No file has this name, or the name on the other side of the `|`, if that side could be the target too.
+    Missing(String, Option<String>),
     /// The file at this path is not published.
     Withheld(String),
     /// The files at these paths match equally well.

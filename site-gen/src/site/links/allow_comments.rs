@@ -52,7 +52,7 @@ pub(crate) fn keep_allowed_wiki_links(document: &Document, targets: &mut BTreeMa
 
     for link in &document.wiki_links {
         let Some(target) = targets.get_mut(&link.written) else { continue };
-        let Some(WikiFault::Missing(name)) = &target.fault else { continue };
+        let Some(WikiFault::Missing(name, _)) = &target.fault else { continue };
         if is_attachment(name) && allows_dead_link(document, &comments, &link.span) {
             target.destination = for_markdown(name) + &target.destination;
             target.fault = None;

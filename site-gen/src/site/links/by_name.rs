@@ -131,7 +131,11 @@ impl<'a> FilesByName<'a> {
         }
         let fault = match files[..] {
             _ if is_address(target) => None,
-            [] if !path.is_empty() => Some(WikiFault::Missing(path.to_owned())),
+            [] if !path.is_empty() => {
+                let other = self.split_section(page, label).0;
+                let could_be_target = !is_embed && !other.is_empty() && other != path;
+                Some(WikiFault::Missing(path.to_owned(), could_be_target.then(|| other.to_owned())))
+            }
             [_, _, ..] => {
                 Some(WikiFault::Ambiguous(files.iter().take(MATCHES_MAX).map(ToString::to_string).collect()))
             }
