@@ -85,24 +85,24 @@ impl Config {
         document: &Document,
         template_keys: &BTreeSet<String>,
     ) -> Option<Diagnostic> {
-        let (key, value) = flags(document).min_by_key(|(key, _)| template_keys.contains(*key))?;
+        let (key, _) = flags(document).min_by_key(|(key, _)| template_keys.contains(*key))?;
         let is_published = !is_marked_as_draft(document, self);
 
         let (message, hint) = if is_published && self.project.has_tool() && !self.drafts {
             (
                 format!(
-                    "this page is published despite `{key}: {value}`, because another generator's rules apply"
+                    "this page is published despite its `{key}` key, because another generator's rules apply"
                 ),
                 "to withhold the page, list it under `[withhold]` in `site.toml`",
             )
         } else if is_published && !self.project.has_tool() {
             (
-                format!("this page is published despite `{key}: {value}`, because a template reads that key"),
+                format!("this page is published despite its `{key}` key, because a template reads that key"),
                 "to withhold the page, write `draft: true`",
             )
         } else if self.is_flagged_draft(document) && !self.drafts {
             (
-                format!("this page is not published because `{key}: {value}` makes it a draft"),
+                format!("this page is not published because its `{key}` key makes it a draft"),
                 "to publish the page, remove the key",
             )
         } else {
