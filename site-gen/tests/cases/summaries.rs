@@ -51,6 +51,9 @@ fn a_linked_heading_is_listed_once() {
     let summary = "# Contents\n\n## [Port](index.md)\n\n## [Boats](a.md)\n\n## Sails\n\n- [Sails](b.md)";
     let files = [("content/SUMMARY.md", summary), ("content/a.md", "# A"), ("content/b.md", "# B")];
     let site = native("", "", &files);
-    assert_contains(site.text("index.html"), &["\"part\">Port", ">Boats</a>", "\"part\">Sails", ">Sails</a>"]);
+    assert_contains(
+        site.text("index.html"),
+        &["\"part\">Port", ">Boats</a>", "\"part\">Sails", ">Sails</a>"],
+    );
     assert_lacks(site.text("index.html"), &["\"part\">Boats"]);
 }
