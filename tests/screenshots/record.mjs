@@ -1,26 +1,48 @@
-// Records the README's animation: free play in `raft-log`, in which a write is replicated and a crashed leader is replaced.
+// Records the README's animation: a reader steps through the `demo` block that the README prints.
 //
-//   node tests/screenshots/record.mjs DIST docs/free-play.webp
+//   node tests/screenshots/record.mjs PROGRAM docs/free-play.webp
 //
-// DIST is the book, built with its demos. The script advances the page's clock itself, so a busy machine gives the same run.
+// PROGRAM is `site-gen`, which builds a page from the block. The script advances the page's clock itself, so a busy machine gives the same run.
 // Chromium is $CHROMIUM or /usr/bin/chromium. Before the first run: npm ci --ignore-scripts --prefix tests/screenshots
 
-import { resolve } from 'node:path';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import sharp from 'sharp';
 import { CHROMIUM } from '../chromium.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
+/** @typedef {{ png: Buffer, ms: number }} Frame */
 
-/** How long a frame is shown, in milliseconds. */
-const FRAME_MS = 80;
-/** How much faster than the demo the recording plays while the followers only wait for their timeouts. */
-const WAITING_SPEED = 5;
-/** How long the last frame is shown before the recording repeats, in milliseconds. */
-const ENDING_MS = 2500;
-/** The number of frames after which the script stops waiting for an event. */
-const FRAMES_MAX = 200;
+/** In this window, the demo is about as wide as a README on GitHub, so its text keeps its size there. */
+const VIEWPORT = { width: 880, height: 900 };
+/** How long a frame of motion is shown, in milliseconds. */
+const FRAME_MS = 60;
+/** How long the pointer rests on a button, in milliseconds. */
+const POINTING_MS = 600;
+/** How long a note is shown, in milliseconds. */
+const READING_MS = 3700;
+/** The number of frames after which the script stops waiting for a note. */
+const FRAMES_MAX = 300;
+
+/**
+ * Builds a site whose only page has the README's `demo` block.
+ * @param {string} program
+ * @param {string} folder An empty folder.
+ * @returns {string} The page's URL.
+ */
+function buildExample(program, folder) {
+  const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
+  const block = readme.match(/^```demo$.*?^```$/ms);
+  if (!block) throw new Error('README.md has no `demo` block');
+
+  writeFileSync(join(folder, 'index.md'), `# Example\n\n${block[0]}\n`);
+  execFileSync(program, ['build', folder, '--strict'], { stdio: 'inherit' });
+  return pathToFileURL(join(folder, 'dist/index.html')).href;
+}
 
 /** Runs in the page. Replaces animation frames with `advance`, which runs the pending callbacks. */
 function installClock() {
@@ -53,7 +75,7 @@ function drawRing({ x, y }) {
 }
 
 class Recorder {
-  /** @type {Buffer[]} */
+  /** @type {Frame[]} */
   frames = [];
 
   /** @param {Page} page */
@@ -62,83 +84,84 @@ class Recorder {
   }
 
   /**
-   * @param {number} count The number of frames to record.
-   * @param {number} [speed] A whole multiple of the demo's own speed.
+   * Advances the page by one frame, and records it.
+   * @param {number} [ms] How long the frame is shown.
    */
-  async play(count, speed = 1) {
+  async capture(ms = FRAME_MS) {
     const clip = await this.page.locator('.demo-stage').boundingBox();
     if (!clip) throw new Error('the demo is not visible');
-    for (let frame = 0; frame < count; frame += 1) {
-      // Advance in small steps, as a display would.
-      await this.page.evaluate(`for (let step = 0; step < ${2 * speed}; step += 1) advance(${FRAME_MS / 2})`);
-      this.frames.push(await this.page.screenshot({ clip }));
-    }
+
+    // Advance in small steps, as a display would.
+    await this.page.evaluate(`for (let step = 0; step < 2; step += 1) advance(${FRAME_MS / 2})`);
+    this.frames.push({ png: await this.page.screenshot({ clip }), ms });
   }
 
-  /**
-   * @param {string} selector The beat that must appear.
-   * @param {number} [speed]
-   */
-  async playUntil(selector, speed = 1) {
-    for (let frame = 0; frame < FRAMES_MAX; frame += 1) {
-      await this.play(1, speed);
-      if (await this.page.locator(`.episode > ${selector}`).count()) return;
+  /** Plays until a note appears, and leaves time to read it. */
+  async playToNote() {
+    const note = this.page.locator('.told .note');
+    for (let frame = 0; !(await note.isVisible()); frame += 1) {
+      if (frame === FRAMES_MAX) throw new Error('the next note never appeared');
+      await this.capture();
     }
-    throw new Error(`the episode never showed ${selector}`);
+
+    await this.capture(READING_MS);
   }
 
-  /** @param {string} selector The control to point at and then click. */
-  async click(selector) {
-    const box = await this.page.locator(selector).filter({ visible: true }).boundingBox();
-    if (!box) throw new Error(`${selector} is not visible`);
+  /** @param {import('playwright-core').Locator} button The button to point at and then click. */
+  async click(button) {
+    const box = await button.boundingBox();
+    if (!box) throw new Error('the button is not visible');
     const point = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     await this.page.evaluate(drawRing, point);
-    await this.play(5);
+    await this.capture(POINTING_MS);
+
     await this.page.mouse.click(point.x, point.y);
     await this.page.mouse.move(0, 0);
     await this.page.locator('#pointer-ring').evaluate((ring) => ring.remove());
-    await this.play(1);
+    await this.capture();
   }
 }
 
 /**
  * @param {Page} page
- * @param {string} dist The folder of the built book.
- * @returns {Promise<Buffer[]>} The frames, as PNG images.
+ * @param {string} url The page with the example.
+ * @returns {Promise<Frame[]>}
  */
-async function record(page, dist) {
+async function record(page, url) {
   await page.addInitScript(installClock);
-  await page.goto(`${pathToFileURL(resolve(dist, 'embed/raft-log/index.html'))}#demo:raft-log:free`);
+  await page.goto(url);
   await page.locator('.demo[data-live=true]').waitFor({ state: 'attached' });
   await page.evaluate(() => document.fonts.ready);
 
   const recorder = new Recorder(page);
-  await recorder.click('[data-do="request:65:"]');
-  await recorder.playUntil('.is-outcome');
-  await recorder.play(20);
-  await recorder.click('[data-do="select:1"] > .halo');
-  await recorder.click('[data-do="crash:1"]');
-  await recorder.play(20);
-  await recorder.playUntil(':nth-child(2):not(.is-waiting)', WAITING_SPEED);
-  await recorder.playUntil('.is-outcome');
-  await recorder.play(8);
+  const next = page.locator('.bar > [data-do=next-note]');
+  await recorder.playToNote();
+  while (await next.isVisible()) {
+    await recorder.click(next);
+    await recorder.playToNote();
+  }
   return recorder.frames;
 }
 
-const [dist, out, ...extra] = process.argv.slice(2);
+const [program, out, ...extra] = process.argv.slice(2);
 if (!out?.endsWith('.webp') || extra.length > 0) {
-  console.error('usage: node record.mjs DIST OUT.webp');
+  console.error('usage: node record.mjs PROGRAM OUT.webp');
   process.exit(2);
 }
 
 const browser = await chromium.launch({ ...CHROMIUM, args: [...CHROMIUM.args, '--hide-scrollbars'] });
+const folder = mkdtempSync(join(tmpdir(), 'site-gen-record-'));
 try {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, colorScheme: 'light' });
+  const url = buildExample(program, folder);
+  const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: 'light' });
   page.setDefaultTimeout(120_000);
-  const frames = await record(page, dist);
-  const delay = frames.map((_, index) => (index === frames.length - 1 ? ENDING_MS : FRAME_MS));
-  const { size } = await sharp(frames, { join: { animated: true } }).webp({ delay, quality: 50, minSize: true }).toFile(out);
+  const frames = await record(page, url);
+
+  const images = frames.map((frame) => frame.png);
+  const delay = frames.map((frame) => frame.ms);
+  const { size } = await sharp(images, { join: { animated: true } }).webp({ delay, quality: 50, minSize: true }).toFile(out);
   console.log(`${out}: ${delay.reduce((sum, ms) => sum + ms) / 1000} s, ${Math.round(size / 1000)} KB`);
 } finally {
+  rmSync(folder, { recursive: true });
   await browser.close();
 }
