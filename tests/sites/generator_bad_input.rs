@@ -425,6 +425,17 @@ fn missing_alt_text_is_reported_unless_the_image_is_decorative() {
 }
 
 #[test]
+fn a_list_of_tokens_has_the_values_of_the_sites_layout() {
+    let site = sandbox(&[("content/README.md", "# Look\n\n```style-tokens\n--serif text\n```\n")]);
+    site.write("site.toml", "title = \"Sandbox\"\nlayout = \"reference\"\n");
+    site.build_to_disk();
+
+    let html = site.read("dist/index.html");
+    assert!(html.contains("<span class=\"value\">var(--sans)</span>"), "{html}");
+    assert!(html.contains("font-family=\"var(--serif)\""), "{html}");
+}
+
+#[test]
 fn a_token_that_the_style_sheet_does_not_have_is_an_error_at_its_place() {
     let page = ("content/look.md", "# Look\n\n```style-tokens\n--ink   text\n--acent links\n```\n");
     let report = sandbox(&[page]).build_to_disk();

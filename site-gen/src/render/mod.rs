@@ -117,7 +117,7 @@ pub(crate) fn render(
     };
     let playgrounds = Playground::all(site, config);
     let navigation = Navigation::new(site, config, &theme.words, &playgrounds);
-    let tokens = tokens_of(theme, None);
+    let tokens = tokens_of(theme, config.frame.layout);
     let (printables, unprinted) = printable::plan(site, config);
     let shared = Shared {
         site,
@@ -340,10 +340,12 @@ pub struct Mistakes {
     pub templates: Vec<Diagnostic>,
 }
 
-/// Reads the design tokens of a theme, with the changes that the style sheet named `layout` makes.
-fn tokens_of(theme: &Theme, layout: Option<&str>) -> Tokens {
+/// Reads the design tokens of a theme, with the changes that `layout` makes.
+fn tokens_of(theme: &Theme, layout: PageLayout) -> Tokens {
+    let layout_sheet = (layout == PageLayout::Reference).then_some(page::REFERENCE_SHEET);
+
     // The first declaration of a token takes precedence, so the generated style sheet goes before `style.css`.
-    let sheets = [Some(GENERATED_SHEET), layout, Some("style.css")]
+    let sheets = [Some(GENERATED_SHEET), layout_sheet, Some("style.css")]
         .into_iter()
         .filter_map(|name| theme.statics.get(name?));
     Tokens::read(&sheets.filter_map(|css| std::str::from_utf8(css).ok()).collect::<String>())
@@ -352,7 +354,7 @@ fn tokens_of(theme: &Theme, layout: Option<&str>) -> Tokens {
 /// Returns the file name and bytes of each page's social card image. There are no cards without a base URL, because a
 /// card's URL must be absolute.
 fn cards(site: &Site, config: &Config, theme: &Theme, cache: &Cache) -> Vec<Option<(String, Bytes)>> {
-    let layout = (config.frame.layout == PageLayout::Reference).then_some(page::REFERENCE_SHEET);
+    let layout = config.frame.layout;
     let painter = config.base_url.as_ref().and_then(|_| Painter::new(theme, &tokens_of(theme, layout)));
     let Some(painter) = painter else { return Vec::new() };
     parallel::map(&site.pages, |page| {
@@ -377,7 +379,7 @@ pub fn undrawn(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
 /// Returns a `style-token` error for each design token that a code fence names but the style sheet doesn't define.
 #[must_use]
 pub fn unknown_tokens(site: &Site, theme: &Theme) -> Vec<Diagnostic> {
-    let tokens = tokens_of(theme, None);
+    let tokens = tokens_of(theme, PageLayout::default());
     let documents = site.pages.iter().filter_map(|page| page.document.as_deref());
     let fences = documents.flat_map(|document| document.fences.iter().map(move |fence| (document, fence)));
     let mut problems = Vec::new();

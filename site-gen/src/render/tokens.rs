@@ -75,7 +75,7 @@ fn sample(name: &str, value: &str) -> String {
         format!("<rect class=\"swatch\" width=\"100%\" height=\"100%\" fill=\"var({name})\"/>")
     } else if name.starts_with("--step-") {
         format!("<text x=\"50%\" y=\"72%\" text-anchor=\"middle\" font-size=\"var({name})\">Ag</text>")
-    } else if value.contains("serif") || value.contains("monospace") {
+    } else if ["serif", "sans", "mono"].iter().any(|family| value.contains(family)) {
         format!("<text x=\"50%\" y=\"72%\" text-anchor=\"middle\" font-family=\"var({name})\">Ag</text>")
     } else {
         // Any other token is assumed to be a length, and is shown as a centered line of that width.
