@@ -45,15 +45,3 @@ fn chapters_that_share_a_title_get_a_note() {
     let site = built(&["README.md", "a.md", "b.md"].map(|name| (name, "# Sailing"))).passing_strict();
     assert_eq!(site.problem("`Sailing`").rule, "duplicate-title");
 }
-
-#[test]
-fn a_linked_heading_is_listed_once() {
-    let summary = "# Contents\n\n## [Port](index.md)\n\n## [Boats](a.md)\n\n## Sails\n\n- [Sails](b.md)";
-    let files = [("content/SUMMARY.md", summary), ("content/a.md", "# A"), ("content/b.md", "# B")];
-    let site = native("", "", &files);
-    assert_contains(
-        site.text("index.html"),
-        &["\"part\">Port", ">Boats</a>", "\"part\">Sails", ">Sails</a>"],
-    );
-    assert_lacks(site.text("index.html"), &["\"part\">Boats"]);
-}

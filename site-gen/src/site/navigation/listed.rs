@@ -357,11 +357,6 @@ fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
     let is_shown =
         |entry: &Listed| if entry.page.is_some() { entry.page != home } else { !entry.name.is_empty() };
     for entry in without_empty(entries.into_iter().filter(is_shown)) {
-        // A linked heading needs its plain label only if the link is not shown.
-        if entry.role == Role::Part {
-            listed.pop_if(|label: &mut Listed| label.is_bare && label.name == entry.name);
-        }
-
         while open.pop_if(|indent| *indent >= entry.depth).is_some() {}
         open.push(entry.depth);
         listed.push(Listed { depth: open.len() - 1, ..entry });

@@ -87,16 +87,10 @@ impl Contents {
                         _ => path,
                     };
 
-                    // A link that is a whole heading leads its part.
-                    let label = self.entries.last().and_then(|entry| entry.name.as_deref());
-                    let is_part =
-                        lists == 0 && label == Some(name.as_str()) && ends_heading(&pieces[place + 1..]);
-                    let role = if is_below_list { Role::Suffix } else { Role::Chapter };
-
                     let count = self.entries.len();
                     self.add(path, Some(std::mem::take(name)), lists.saturating_sub(1));
                     if let Some(entry) = self.entries.get_mut(count) {
-                        entry.role = if is_part { Role::Part } else { role };
+                        entry.role = if is_below_list { Role::Suffix } else { Role::Chapter };
                         entry.destination = is_path.then(|| document.links[*link].destination.clone());
                     }
                     open = None;
@@ -108,12 +102,6 @@ impl Contents {
             }
         }
     }
-}
-
-/// Whether `rest` closes a heading before it has any content.
-fn ends_heading(rest: &[Piece]) -> bool {
-    let next = rest.iter().find(|piece| !matches!(piece, Piece::Markdown(Event::End(_))));
-    matches!(next, Some(Piece::HeadingEnd(_)))
 }
 
 /// Returns the body of a summary. A heading that was parsed as the title is put back if it follows a link to a page.
