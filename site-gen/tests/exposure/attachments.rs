@@ -185,12 +185,13 @@ fn a_public_use_of_a_namesake_does_not_excuse_an_exposed_file() {
 }
 
 #[test]
-fn a_file_that_only_a_drafts_attachment_uses_is_withheld() {
-    let draft = format!("{DRAFT}![Plan](img/plan.svg)");
+fn a_file_that_only_a_drafts_svg_uses_is_withheld() {
+    let draft = format!("{DRAFT}![Plan](img/plan.svg) [Notes](notes.txt)");
     let files = [
         ("content/next.md", draft.as_str()),
         ("content/img/plan.svg", "<svg><image href='floor.svg'/><text>LICENSE</text></svg>"),
         ("content/img/floor.svg", "<svg><use href='plan.svg#a'/><image href='../desk.png'/></svg>"),
+        ("content/notes.txt", "See img/desk.png"),
         ("content/img/LICENSE", ""),
         ("content/img/desk.png", ""),
         ("content/desk.png", ""),

@@ -131,8 +131,13 @@ impl HiddenText {
     }
 }
 
-/// Returns the files that the paths in an attachment lead to, such as the images in an SVG. Plain words don't count.
+/// Returns the files that the paths in an SVG image lead to. Plain words don't count, and neither do the paths in
+/// other attachments, which may only cite a public file.
 fn dependencies<'a>(index: &FileIndex<'a>, path: &str, bytes: &[u8]) -> Files<'a> {
+    if !path.to_ascii_lowercase().ends_with(".svg") {
+        return Files::new();
+    }
+
     let text = std::str::from_utf8(bytes).unwrap_or_default();
     let mentions = index.scan(SourcePath::new(path).folder(), text).mentions;
     let paths = mentions.iter().filter(|mention| mention.has_folder() || mention.name.contains('.'));
