@@ -154,7 +154,7 @@ pub(crate) fn export(live: &LiveDemos, mut theme: Theme) -> Result<Output, Vec<D
         cache: &Cache::default(),
         has_modules: false,
         printables: &super::printable::Printables::new(),
-        tokens: &tokens_of(&theme, None),
+        tokens: &tokens_of(&theme, config.frame.layout),
         tables: &theme.words,
     };
     for demo in &live.demos {
