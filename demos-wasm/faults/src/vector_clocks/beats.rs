@@ -66,7 +66,7 @@ fn latest_event(world: &World<Node>, ghost: &GhostState) -> String {
 
     let sender = ghost.events[send].process;
     let merge = if world.node(event.process).process.takes_maximum {
-        format!("merges {sender}’s clock")
+        format!("takes the maximum with {sender}’s clock")
     } else {
         format!("copies from {sender}")
     };

@@ -283,7 +283,7 @@ fn the_arithmetic_on_screen_is_right_when_actions_overlap() {
                 merges += check_arithmetic(&beats);
 
                 // A receipt in one beat must name its sender, and end with its receiver's clock.
-                if let Some((actor, rest)) = beats.last().unwrap().split_once(" merges ") {
+                if let Some((actor, rest)) = beats.last().unwrap().split_once(" takes the maximum with ") {
                     let sender = rest.split_once('’').unwrap().0.to_owned();
                     let received = described_vector(&trial, &format!("{actor} merged"));
                     assert!(sent.contains(&(sender, received)), "seed {seed}: {beats:?}");
