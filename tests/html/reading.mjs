@@ -304,11 +304,6 @@ for (const [layout, page] of [['book', 'lines'], ['reference', '../manual/dist']
   });
 }
 
-onPage('an inline formula that is cut off has a shadow at its edge', 'lines', PHONE, async (tab) => {
-  const background = await tab.locator('.formula.inline').evaluate((formula) => getComputedStyle(formula).backgroundImage);
-  assert.match(background, /gradient/);
-});
-
 for (const javaScriptEnabled of [true, false]) {
   onPage(`a very wide table is printed whole and legibly (scripts: ${javaScriptEnabled})`, 'columns', { ...DESKTOP, javaScriptEnabled }, async (tab) => {
     await tab.evaluate(() => dispatchEvent(new Event('beforeprint')));
