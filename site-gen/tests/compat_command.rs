@@ -195,8 +195,13 @@ fn json_list_of_files_follows_the_date() {
 fn json_list_of_demos() {
     let demos = json(&site(CLEAN), "demos --format json");
     assert!(demos.len() >= 22);
+
+    let raft = demos.iter().find(|demo| demo["id"] == "raft-log").unwrap();
+    assert!(raft["options"].as_array().unwrap().iter().any(|option| option["script_default"] == 5));
+
     for demo in demos {
         assert_fields(&demo, "id title summary source", "");
+        assert!(demo["manual_elections"].is_boolean() && demo["cuts"].is_boolean(), "{demo}");
         for option in demo["options"].as_array().unwrap() {
             assert_fields(option, "name unit summary", "");
             match option["type"].as_str().unwrap() {

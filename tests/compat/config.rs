@@ -9,7 +9,7 @@ const RULES: &str = "config crash dead-anchor dead-link demo diagram duplicate-h
     same-url skipped-level style-token symlink template unbalanced-tag unknown-language unknown-tag \
     unlisted-module unreadable unsupported blocked-resource ignored-setting pack saved-run widget \
     absolute-link exercise host-file large-file lost-url moved-anchor question unlisted-chapter access-rule \
-    link-syntax";
+    link-syntax duplicate-title";
 
 const EVERY_KEY: &str = r#"
 content = "pages"
@@ -222,6 +222,40 @@ fn the_keys_for_private_text_decide_whether_it_is_published() {
 }
 
 #[test]
+fn a_site_can_include_files_of_its_repository_and_add_grammars() {
+    let grammar =
+        "name: Knots\nscope: source.knot\ncontexts:\n  main:\n    - match: tie\n      scope: keyword\n";
+    let root = Project::of(&[
+        (".git/HEAD", ""),
+        ("bowline.txt", "tie it"),
+        ("docs/site.toml", "include_root = \"..\"\nsyntaxes = [\"knots.sublime-syntax\"]\n"),
+        ("docs/knots.sublime-syntax", grammar),
+        ("docs/content/README.md", "# Home\n\n```knots\n{{#include ../../bowline.txt}}\n```\n"),
+    ]);
+
+    let site = generate(&root.join("docs"));
+
+    assert_eq!(site.report.diagnostics, []);
+    assert!(text(&site, "index.html").contains(">tie</span> it"));
+}
+
+#[test]
+fn a_privacy_flag_makes_a_page_a_draft() {
+    for (flag, is_published) in [
+        ("private: false", true),
+        ("private: true", false),
+        ("publish: false", false),
+        ("published: false", false),
+    ] {
+        let page = format!("---\n{flag}\n---\n# A\n");
+        let root =
+            Project::of(&[("site.toml", ""), ("content/README.md", "# Home\n"), ("content/a.md", &page)]);
+
+        assert_eq!(generate(root.path()).output.files.contains_key("a/index.html"), is_published, "{flag}");
+    }
+}
+
+#[test]
 fn findings_about_publishing_keep_their_rule_ids() {
     let root = Project::of(&[
         ("site.toml", "base_url = \"https://example.org/\"\n"),
@@ -242,6 +276,8 @@ fn the_other_released_forms_of_values_are_accepted() {
         "logo = \"logo.svg\"",
         "accent = \"#00796b\"",
         "accent = \"#076\"",
+        "accent = \"teal\"",
+        "accent = \"rgb(0 121 107)\"",
         "last_updated = true",
         "layout = \"book\"",
         "hidden_includes = [\".generated/\"]",

@@ -40,7 +40,7 @@ fn fixture(name: &str) -> String {
 
 /// Joins the fixtures with this name in `fixtures/` and in each release's folder. Each holds what earlier ones lack.
 fn all_releases(name: &str) -> String {
-    let folders = [""].into_iter().chain(RELEASES).chain(["7c2d5ce9"]);
+    let folders = [""].into_iter().chain(RELEASES).chain(["7c2d5ce9", "66a2af1e"]);
     let files = folders.map(|release| fixture_path(release).join(name));
     let text: String =
         files.filter(|file| file.exists()).map(|file| fs::read_to_string(file).unwrap()).collect();

@@ -26,6 +26,7 @@ fn every_pack_builds_into_a_site_and_is_published() {
         ("1a235731", "episodes", "drawing", "two-phase-commit", crash),
         ("fcbcf868", "fitted", "drawing", "two-phase-commit", crash),
         ("7c2d5ce9", "scripted", "drawing", "two-phase-commit", crash),
+        ("66a2af1e", "cuts", "drawing", "two-phase-commit", crash),
     ] {
         let folder = fixture_path(release).join("packs");
         // The site uses no built-in demo, so nothing is compiled.
@@ -62,6 +63,12 @@ fn diagnostics(pack: &Path, settings: &str) -> Vec<(&'static str, String)> {
 fn a_released_pack_refuses_a_script() {
     let found = diagnostics(&fixture_path("1a235731/packs/episodes.wasm"), "steps = 'heal'");
     assert_eq!(found, [("demo", "`two-phase-commit` does not support `steps`".to_owned())]);
+}
+
+#[test]
+fn a_released_pack_with_cuts_plays_one() {
+    let script = r#"steps = "cut Checkout, Stock\n> Disconnected.\nheal""#;
+    assert_eq!(diagnostics(&fixture_path("66a2af1e/packs/cuts.wasm"), script), []);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Scripts that were written for 0.7.0, and the links that its player made for them.
+//! Scripts that were written for 0.7.0 and 0.8.0, and the links that their players made for them.
 //!
 //! `script-links.txt` has a paragraph for each block of `scripts.md`, with the link of every point at which it pauses.
 
@@ -44,12 +44,22 @@ fn assert_same_run(current: &str, released: &str) {
 #[test]
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn released_scripts_and_their_links_give_the_same_runs() {
-    let root = Project::of(&[("site.toml", ""), ("content/README.md", &fixture("7c2d5ce9/scripts.md"))]);
+    assert_released_runs("7c2d5ce9");
+}
+
+#[test]
+fn released_scripts_with_cuts_and_manual_elections_give_the_same_runs() {
+    assert_released_runs("66a2af1e");
+}
+
+fn assert_released_runs(release: &str) {
+    let scripts = fixture(&format!("{release}/scripts.md"));
+    let root = Project::of(&[("site.toml", ""), ("content/README.md", &scripts)]);
     let site = generate(root.path());
     assert_eq!(site.report.diagnostics, []);
 
     let tags: Vec<_> = text(&site, "index.html").split("<figure class=\"demo\"").skip(1).collect();
-    let recorded = fixture("7c2d5ce9/script-links.txt");
+    let recorded = fixture(&format!("{release}/script-links.txt"));
     assert_eq!(tags.len(), recorded.split("\n\n").count());
 
     for (tag, links) in tags.into_iter().zip(recorded.split("\n\n")) {

@@ -23,13 +23,14 @@ fn copy(starter: &str) -> Project {
 
 #[test]
 fn every_released_starter_builds_under_strict_with_its_urls_and_progress_key() {
-    // The reference starter is the same in 0.5.0 and 0.6.0.
+    // The reference starter is the same in 0.5.0 and 0.6.0, and in 0.7.0 and 0.8.0.
     for (starter, progress_key, pages) in [
         ("1a235731/starters/book", "My Track", BOOK_PAGES),
         ("1a235731/starters/reference", "My Project", REFERENCE_PAGES),
         ("fcbcf868/starters/book", "My Track", BOOK_PAGES),
         ("7c2d5ce9/starters/book", "my-site", BOOK_PAGES),
         ("7c2d5ce9/starters/reference", "my-site", REFERENCE_PAGES),
+        ("66a2af1e/starters/book", "my-site", BOOK_PAGES),
     ] {
         let site = generate(copy(starter).path());
 

@@ -165,3 +165,8 @@ fn the_pack_that_fits_the_window_looks_as_it_did() {
 fn the_pack_with_scripts_looks_as_it_did() {
     assert_released_look("7c2d5ce9", "scripted");
 }
+
+#[test]
+fn the_pack_with_cuts_looks_as_it_did() {
+    assert_released_look("66a2af1e", "cuts");
+}

@@ -23,8 +23,9 @@ async fn position(browser: &Browser) -> u64 {
 
 #[test]
 fn every_pack_plays_rewinds_takes_faults_and_restores_its_links() {
-    let [first, second, third, fourth, fifth, sixth, seventh] =
-        ["0c89bbb3", "0a2a2671", "bbd4cd05", "87423787", "1a235731", "fcbcf868", "7c2d5ce9"].map(serve);
+    let [first, second, third, fourth, fifth, sixth, seventh, eighth] =
+        ["0c89bbb3", "0a2a2671", "bbd4cd05", "87423787", "1a235731", "fcbcf868", "7c2d5ce9", "66a2af1e"]
+            .map(serve);
     in_chromium(async |browser| {
         for (server, pack, note) in [
             (&first, "scene", "each participant locks its data"),
@@ -35,6 +36,7 @@ fn every_pack_plays_rewinds_takes_faults_and_restores_its_links() {
             (&fifth, "episodes", "each participant locks its data"),
             (&sixth, "fitted", "each participant locks its data"),
             (&seventh, "scripted", "each participant locks its data"),
+            (&eighth, "cuts", "each participant locks its data"),
         ] {
             browser.open(&format!("{}{pack}/", server.url())).await;
             browser.until(LIVE).await;
@@ -54,7 +56,7 @@ fn every_pack_plays_rewinds_takes_faults_and_restores_its_links() {
             let crashed = "document.querySelector('.demo-stage [data-do=\"select:3\"]').matches('.crashed')";
             browser.until(&format!("!{crashed}")).await;
             // Since 0.4.0, faults are in a node's menu.
-            let has_menus = matches!(pack, "buttons" | "episodes" | "fitted" | "scripted");
+            let has_menus = matches!(pack, "buttons" | "episodes" | "fitted" | "scripted" | "cuts");
             for command in if has_menus { ["select:3", "crash:3"] } else { ["tool:crash", "select:3"] } {
                 click(&browser, command).await;
             }
