@@ -19,7 +19,7 @@ pub use base::error::Error;
 pub use base::options::{BuildOptions, DemoMode};
 pub use base::output::Output;
 #[doc(hidden)]
-pub use base::path::displayed;
+pub use base::path::{displayed, shell_word};
 pub use base::progress::{Progress, Silent};
 pub use lints::ModuleTime;
 pub use pipeline::demo_list::{DemoList, list_demos};

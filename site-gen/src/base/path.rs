@@ -105,6 +105,16 @@ pub fn displayed(path: impl AsRef<Path>) -> String {
     plain.replace(MAIN_SEPARATOR, "/")
 }
 
+/// Quotes an argument of a suggested command, if the shell needs that.
+#[must_use]
+pub fn shell_word(text: &str) -> String {
+    match text.chars().all(|character| character.is_alphanumeric() || "/.:_-=".contains(character)) {
+        true => text.to_owned(),
+        false if cfg!(windows) => format!("\"{text}\""),
+        false => format!("'{}'", text.replace('\'', r"'\''")),
+    }
+}
+
 pub(crate) fn is_hidden(name: &std::ffi::OsStr) -> bool {
     name.to_string_lossy().starts_with('.')
 }

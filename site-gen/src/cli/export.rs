@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use clap::Args;
 use site_gen::{BuildOptions, DemoMode, Error, displayed};
 
-use super::{CONTENT_FAULT, ProgressLine, SourceArguments, print_stdout};
+use super::{CONTENT_FAULT, ProgressLine, SourceArguments, print_diagnostics, print_stdout};
 
 #[derive(Debug, Args)]
 pub(super) struct Export {
@@ -35,9 +35,7 @@ impl Export {
         };
         let export =
             site_gen::export_demos(&options, &self.ids, self.url.as_deref(), &ProgressLine::default())?;
-        for text in site_gen::diagnostic::for_people(&export.diagnostics, false) {
-            eprintln!("{text}\n");
-        }
+        print_diagnostics(&site_gen::diagnostic::for_people(&export.diagnostics, false));
         if export.files_written == 0 {
             eprintln!("nothing written");
             return Ok(ExitCode::from(CONTENT_FAULT));

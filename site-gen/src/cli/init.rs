@@ -8,7 +8,7 @@ use include_dir::{Dir, File, include_dir};
 use site_gen::{Error, displayed};
 
 use super::workflow::{self, Location, Origin};
-use super::{adoption, sample_urls};
+use super::{adoption, alias, sample_urls};
 
 static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/first-site");
 
@@ -93,7 +93,7 @@ pub(super) fn write(folder: &Path, layout: Layout, mut origin: Origin) -> Result
     if let Some(page) = existing_page {
         report += &format!(
             "\nThe folder already has pages, such as `{}`, so no sample pages were added.\n\
-             To see the samples, run `site-gen init` in an empty folder.\n",
+             To see the samples, run `site-gen init FOLDER` with an empty folder.\n",
             displayed(page.strip_prefix(".").unwrap_or(&page))
         );
     }
@@ -114,9 +114,11 @@ pub(super) fn write(folder: &Path, layout: Layout, mut origin: Origin) -> Result
     report +=
         &format!("\nTo publish with GitHub Pages:\n- {}\n", location.remaining_steps(&origin).join("\n- "));
 
-    let place = if folder == Path::new(".") { String::new() } else { format!(" in `{}`", displayed(folder)) };
+    let runs_here = folder == Path::new(".") || alias::is_used();
+    let place = if runs_here { String::new() } else { format!(" in `{}`", displayed(folder)) };
     report += &format!(
-        "\nRun `site-gen serve --open`{place} to preview the site. It reloads whenever you save a file.\n"
+        "\nRun `site-gen serve --open`{place} to preview the site. It reloads whenever you save a file.\n\
+         `site-gen build` writes it to `dist`, for any static host.\n"
     );
     Ok(report)
 }

@@ -1,6 +1,7 @@
 //! Parses the arguments, runs the command, reports diagnostics, and returns the exit code.
 
 mod adoption;
+mod alias;
 mod demo_list;
 mod export;
 mod file_list;
@@ -21,6 +22,7 @@ use clap::builder::{PathBufValueParser, TypedValueParser};
 use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum, ValueHint};
 use site_gen::{Build, BuildDate, BuildOptions, DemoMode, Error, ModuleTime, Outcome, Renewal, displayed};
 
+use alias::adapt_hints;
 use progress_line::ProgressLine;
 
 /// The exit code when the content has errors, or has warnings with `--strict`.
@@ -148,7 +150,7 @@ enum Command {
     },
 }
 
-#[derive(Debug, Default, Args)]
+#[derive(Debug, Clone, Default, Args)]
 struct SourceArguments {
     /// Folder of the site; paths in other options stay relative to the current folder [default: .]
     #[arg(value_parser = PathBufValueParser::new().try_map(usage::site_folder), value_hint = ValueHint::DirPath)]
@@ -232,7 +234,7 @@ pub(crate) fn run() -> ExitCode {
     let arguments = Arguments::try_parse().unwrap_or_else(|error| usage::with_hint(error).exit());
 
     let outcome = match arguments.command.unwrap_or_else(default_command) {
-        Command::New(new) => new.run().and_then(|text| print_stdout(&text)).map(|()| ExitCode::SUCCESS),
+        Command::New(new) => new.run().and_then(|text| print_success(&text)),
         Command::Init { folder, layout, origin } => run_init(&folder, layout, origin),
         Command::Build { build, date, versions, format } => {
             built(&build.options(), date.date, versions, format)
@@ -261,14 +263,12 @@ pub(crate) fn run() -> ExitCode {
         Command::Completions { shell } => print_completions(shell),
         Command::Template { name, config, theme } => {
             let options = SourceArguments { config, theme, ..SourceArguments::default() }.options();
-            template::run(name.as_deref(), &options)
-                .and_then(|text| print_stdout(&text))
-                .map(|()| ExitCode::SUCCESS)
+            template::run(name.as_deref(), &options).and_then(|text| print_success(&text))
         }
     };
 
     outcome.unwrap_or_else(|error| {
-        eprintln!("error: {error}");
+        print_stderr(&format!("error: {error}"));
         ExitCode::from(ENVIRONMENT_FAULT)
     })
 }
@@ -278,22 +278,23 @@ fn run_init(
     layout: Option<init::Layout>,
     origin: workflow::Origin,
 ) -> Result<ExitCode, Error> {
+    alias::select_site(SourceArguments { folder: Some(folder.to_owned()), ..SourceArguments::default() });
+
     // A workflow for the wrong folder would keep `init` from writing one for the right folder.
     if folder.is_dir()
         && adoption::existing_page(folder).is_some()
         && let Some(errors) = adoption::blocking_errors(folder)?
     {
-        eprintln!(
-            "{errors}\n\nNothing was created, because this folder doesn't build. Fix it, or run `site-gen init` in \
-             the site's own folder."
-        );
+        print_stderr(&format!(
+            "{errors}\n\nNothing was created, because this folder doesn't build. Fix it, or run `site-gen init FOLDER` \
+             with the site's own folder."
+        ));
         // Scripts may rely on the released status.
         return Ok(ExitCode::SUCCESS);
     }
 
     let written = init::write(folder, layout.unwrap_or_else(|| init::Layout::of_site(folder)), origin)?;
-    print_stdout(&written)?;
-    Ok(ExitCode::SUCCESS)
+    print_success(&written)
 }
 
 fn built(
@@ -318,14 +319,10 @@ fn run_check(options: &BuildOptions, date: Option<BuildDate>, format: Format) ->
 fn list_files(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {
     let list = Build::new(options).with_date(date).files(&ProgressLine::default())?;
     if !list.diagnostics.is_empty() {
-        for text in site_gen::diagnostic::for_people(&list.diagnostics, false) {
-            eprintln!("{text}\n");
-        }
+        print_diagnostics(&site_gen::diagnostic::for_people(&list.diagnostics, false));
         return Ok(ExitCode::from(CONTENT_FAULT));
     }
-    for text in site_gen::diagnostic::for_people(&list.notes, false) {
-        eprintln!("{text}\n");
-    }
+    print_diagnostics(&site_gen::diagnostic::for_people(&list.notes, false));
     print_stdout(&match format {
         Format::Human => file_list::for_people(&list.files),
         Format::Json => file_list::for_programs(&list.files),
@@ -339,9 +336,7 @@ fn show_report(built: &Outcome, format: Format, strict: bool, outcome: &str) -> 
     match format {
         Format::Human => {
             let color = std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
-            for text in site_gen::diagnostic::for_people(&report.diagnostics, color) {
-                eprintln!("{text}\n");
-            }
+            print_diagnostics(&site_gen::diagnostic::for_people(&report.diagnostics, color));
 
             for module in times.iter().take(TIMES_SHOWN) {
                 eprintln!("{module}");
@@ -363,7 +358,7 @@ fn show_report(built: &Outcome, format: Format, strict: bool, outcome: &str) -> 
             };
             let is_only_strict = report.failed(strict) && !report.failed(false);
             let cause = if is_only_strict { "; `--strict` treats warnings as errors" } else { "" };
-            eprintln!("{}: {outcome}{cause}{withheld}", counts.join(", "));
+            print_stderr(&format!("{}: {outcome}{cause}{withheld}", counts.join(", ")));
         }
         Format::Json => {
             let mut lines: Vec<String> =
@@ -438,9 +433,7 @@ fn print_demo_list(id: Option<&str>, options: &BuildOptions, format: Format) -> 
         Format::Human => demo_list::for_people(&list.demos),
         Format::Json => demo_list::for_programs(&list.demos),
     })?;
-    for text in site_gen::diagnostic::for_people(&list.diagnostics, false) {
-        eprintln!("{text}\n");
-    }
+    print_diagnostics(&site_gen::diagnostic::for_people(&list.diagnostics, false));
     Ok(ExitCode::from(if list.diagnostics.is_empty() { 0 } else { CONTENT_FAULT }))
 }
 
@@ -449,6 +442,23 @@ fn print_completions(shell: clap_complete::Shell) -> Result<ExitCode, Error> {
     clap_complete::generate(shell, &mut Arguments::command(), "site-gen", &mut script);
     print_stdout(&String::from_utf8_lossy(&script))?;
     Ok(ExitCode::SUCCESS)
+}
+
+/// Prints the report of a command that has succeeded.
+fn print_success(report: &str) -> Result<ExitCode, Error> {
+    print_stdout(&adapt_hints(report))?;
+    Ok(ExitCode::SUCCESS)
+}
+
+fn print_diagnostics(texts: &[String]) {
+    for text in texts {
+        print_stderr(&format!("{text}\n"));
+    }
+}
+
+/// Prints a message that may suggest a command.
+fn print_stderr(message: &str) {
+    eprintln!("{}", adapt_hints(message));
 }
 
 /// Prints to standard output. A pipe closed by a reader such as `head` is not an error.
@@ -473,6 +483,8 @@ impl SourceArguments {
                            pages, pass the folder to `--content`";
             Arguments::command().error(clap::error::ErrorKind::ArgumentConflict, message).exit();
         }
+
+        alias::select_site(self.clone());
 
         let folder = self.folder.clone().unwrap_or_default();
         let config = self.config.clone().unwrap_or_else(|| folder.join(DEFAULT_CONFIG));

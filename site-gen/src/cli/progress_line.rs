@@ -37,6 +37,6 @@ impl Progress for ProgressLine {
     }
 
     fn note(&self, text: &str) {
-        eprintln!("{text}");
+        super::print_stderr(text);
     }
 }

@@ -4,6 +4,8 @@ use std::path::{Path, PathBuf};
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
+use super::alias::adapt_hints;
+
 /// Validates the folder that a command runs in.
 pub(super) fn site_folder(path: PathBuf) -> Result<PathBuf, String> {
     let metadata = path.metadata().map_err(|error| format!("cannot open this folder: {error}"))?;
@@ -27,7 +29,7 @@ pub(super) fn with_hint(mut error: clap::Error) -> clap::Error {
         _ => None,
     };
     if let Some(hint) = hint {
-        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![hint.into()]));
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![adapt_hints(hint).into()]));
     }
     error
 }

@@ -75,8 +75,9 @@ impl Location {
         let mut steps = Vec::new();
         let flags = origin.missing_flags(workflow).join(" ");
         if !flags.is_empty() {
+            let place = if super::alias::is_used() { "" } else { " in the site's folder" };
             steps.push(format!(
-                "Complete the workflow by running `site-gen init {flags}` in the site's folder.\n  \
+                "Complete the workflow by running `site-gen init {flags}`{place}.\n  \
                  This selects the source of site-gen itself, not your site's repository.\n  \
                  If that source isn't hosted, see \"Publishing from a branch\" in the manual instead."
             ));

@@ -9,7 +9,7 @@ use super::discover::{Found, discover_leniently};
 use crate::adapters::Selected;
 use crate::base::date::Clock;
 use crate::base::images::has_image_extension;
-use crate::base::path::{SourcePath, displayed, is_open, real_path};
+use crate::base::path::{SourcePath, displayed, is_open, real_path, shell_word};
 use crate::site::publication::other_config::OtherConfig;
 use crate::site::publication::{Selection, Verdict};
 use crate::site::source::SourceTree;
@@ -100,14 +100,6 @@ fn bypass(options: &BuildOptions, arguments: Option<Vec<String>>) -> String {
     match options.config.exists() {
         true => action,
         false => format!("create an empty `{config}`, and {action}"),
-    }
-}
-
-fn shell_word(text: &str) -> String {
-    match text.chars().all(|character| character.is_alphanumeric() || "/.:_-=".contains(character)) {
-        true => text.to_owned(),
-        false if cfg!(windows) => format!("\"{text}\""),
-        false => format!("'{}'", text.replace('\'', r"'\''")),
     }
 }
 

@@ -1,6 +1,7 @@
 //! Tests that commands publish what the author meant, wherever they are typed.
 
 mod arguments;
+mod cargo_alias;
 mod hints;
 mod include_root;
 mod inferred_settings;

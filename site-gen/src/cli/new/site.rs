@@ -4,11 +4,12 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use site_gen::{BuildOptions, Error, displayed};
+use site_gen::{BuildOptions, Error, displayed, shell_word};
 use toml::Table;
 
 use super::name::Name;
 use super::plan::Plan;
+use crate::cli::{SourceArguments, alias};
 
 /// The tables of `site.toml` in which a new name must not already appear.
 const TABLES: [&str; 3] = ["packs", "widgets", "exercises"];
@@ -23,10 +24,12 @@ pub(super) struct Site {
 impl Site {
     /// Reads the configuration file, which must exist.
     pub(super) fn open(config: &Path) -> Result<Self, Error> {
+        alias::select_site(SourceArguments { config: Some(config.to_owned()), ..SourceArguments::default() });
+
         let file = displayed(config);
         if !config.exists() {
             return Err(Error::Environment(format!(
-                "`{file}` does not exist; run this command in the folder of a site, or create one with `site-gen init`"
+                "`{file}` does not exist; pass a site's configuration to `--config`, or create one with `site-gen init`"
             )));
         }
         let text = fs::read_to_string(config).map_err(Error::io("read", config))?;
@@ -50,7 +53,7 @@ impl Site {
         if self.config == Path::new(crate::cli::DEFAULT_CONFIG) {
             return "site-gen serve --open".to_owned();
         }
-        format!("site-gen serve --open --config {}", displayed(&self.config))
+        format!("site-gen serve --open --config {}", shell_word(&displayed(&self.config)))
     }
 
     /// Adds two changes to the plan: the folder `FOLDER/NAME`, and its entry `[TABLE.NAME]` in `site.toml`. `templates`

@@ -13,7 +13,7 @@ pub(super) struct Fault {
 
 /// Always fails, so that every diagram is reported and shown as source.
 pub(super) fn figure(_source: &str) -> Result<String, Fault> {
-    let message = "this site-gen was compiled without its `mermaid` feature; to draw diagrams, use `cargo run` \
-                   instead of `cargo book`, or compile without `--no-default-features`";
+    let message = "this site-gen was compiled without its `mermaid` feature; to draw diagrams, install the full \
+                   program with `cargo install --locked --path site-gen`, and run `site-gen` instead";
     Err(Fault { at: 0..0, message: message.to_owned() })
 }
