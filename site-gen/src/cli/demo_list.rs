@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use demos::figure;
-use demos::pack::provider::{Manifest, NodeManifest, OptionManifest, OptionValues};
+use demos::pack::provider::{Manifest, NodeManifest, OptionManifest, OptionValues, Request, validate};
 use serde_json::{Value, json};
 use site_gen::Error;
 use site_gen::diagnostic::nearest;
@@ -18,45 +18,105 @@ pub(crate) fn unknown(id: &str, demos: &[Manifest]) -> Error {
     Error::Environment(format!("unknown demo `{id}`; {hint}"))
 }
 
-/// Lists every demo with its options and scenarios, as text. A single demo also has its nodes' actions.
-pub(crate) fn for_people(demos: &[Manifest]) -> String {
+/// Lists each demo on one line, so that all of them fit a terminal.
+pub(crate) fn overview(demos: &[Manifest]) -> String {
+    let id_width = demos.iter().map(|demo| demo.id.len()).max().unwrap_or_default();
+
     let mut text = String::new();
-    for info in demos {
+    for demo in demos {
         // Writing to a `String` cannot fail.
-        let _ = writeln!(text, "{}: {}\n  {}\n  based on {}", info.id, info.title, info.summary, info.source);
-        let _ = writeln!(text, "  options");
-        let _ = writeln!(text, "    seed: non-negative integer");
-        for option in &info.options {
-            let unit = if option.unit.is_empty() { String::new() } else { format!(" {}", option.unit) };
-            let _ = writeln!(text, "    {}: {}{unit}: {}", option.name, values(option), option.summary);
-        }
-        if info.has_manual_elections {
-            text.push_str("    elections: manual: with `steps`, only `Force timeout` starts an election, and `jitter` and `spread` default to 0\n");
-        }
-        let _ = writeln!(text, "  scenarios");
-        for scenario in &info.scenarios {
-            let _ = writeln!(text, "    {}: {}", scenario.id, scenario.title);
-        }
-        if demos.len() == 1 && info.is_editor && info.has_steps {
-            text.push_str("  steps\n    NAME (an event)\n    NAME -> NAME (a message)\n");
-        } else if demos.len() == 1 {
-            text.push_str(&actions(&info.nodes));
-            if info.has_cuts {
-                text.push_str("    cut NODE, NODE\n    cut NODE -> NODE\n");
-            }
-        }
-        text.push('\n');
+        let _ = writeln!(text, "{:id_width$}  {}", demo.id, demo.title);
+    }
+    text + "\nRun `site-gen demos ID` for a demo's options, its actions, and a block to paste.\n"
+}
+
+/// Returns the Markdown that shows a demo.
+pub(crate) fn block(id: &str) -> String {
+    format!("```demo\nid = \"{id}\"\n```")
+}
+
+/// Lists every demo with its options and scenarios, as text. A single demo also has its steps, and a block to paste.
+pub(crate) fn for_people(demos: &[Manifest]) -> String {
+    if let [demo] = demos {
+        let block = block(&demo.id);
+        return format!("{}{}\nPaste this block into a page:\n\n{block}\n", description(demo), steps(demo));
+    }
+    demos.iter().map(|demo| description(demo) + "\n").collect()
+}
+
+fn description(demo: &Manifest) -> String {
+    let mut text = format!("{}: {}\n  {}\n  based on {}\n", demo.id, demo.title, demo.summary, demo.source);
+
+    text.push_str("  options\n    seed: non-negative integer\n");
+    for option in &demo.options {
+        let unit = if option.unit.is_empty() { String::new() } else { format!(" {}", option.unit) };
+        let _ = writeln!(text, "    {}: {}{unit}: {}", option.name, values(option), option.summary);
+    }
+    if demo.has_manual_elections {
+        text.push_str("    elections: manual: with `steps`, only `Force timeout` starts an election, and `jitter` and `spread` default to 0\n");
+    }
+
+    text.push_str("  scenarios\n");
+    for scenario in &demo.scenarios {
+        let _ = writeln!(text, "    {}: {}", scenario.id, scenario.title);
     }
     text
 }
 
-/// Lists the actions that a script's first step can use. Those that every node has are listed once.
+/// Lists the steps that a script can start with.
+fn steps(demo: &Manifest) -> String {
+    if demo.is_editor && demo.has_steps {
+        return "  steps\n    NAME (an event)\n    NAME -> NAME (a message)\n".to_owned();
+    }
+    if demo.nodes.is_empty() {
+        return String::new();
+    }
+
+    let names: Vec<&str> = demo.nodes.iter().map(|node| node.name.as_str()).collect();
+    let default_actions = actions(&demo.nodes);
+    let mut text = format!("  nodes\n    {}\n  steps, at the start of free play\n", names.join(", "));
+    text.push_str(&default_actions);
+    text.push_str("    partition NODE, NODE\n    heal\n    wait 50 ms\n");
+    if demo.has_cuts {
+        text.push_str("    cut NODE, NODE\n    cut NODE -> NODE\n");
+    }
+
+    // Actions that no choice affects, such as faults, are not repeated.
+    let choices = actions_by_choice(demo);
+    let varies = |line: &&str| choices.iter().any(|(_, actions)| !actions.contains(line));
+    for (setting, actions) in &choices {
+        let own_actions: String = actions.split_inclusive('\n').filter(varies).collect();
+        if *actions != default_actions && !own_actions.is_empty() {
+            let _ = write!(text, "  steps with {setting}\n{own_actions}");
+        }
+    }
+    text
+}
+
+/// Returns a built-in demo's actions under each value of each choice, such as the type of a CRDT.
+fn actions_by_choice(demo: &Manifest) -> Vec<(String, String)> {
+    let Some(entry) = demos::demos::find(&demo.id) else { return Vec::new() };
+    let mut request = Request::new(&demo.id);
+    request.lists_nodes = true;
+
+    let mut lists = Vec::new();
+    for option in &demo.options {
+        let OptionValues::Choice(values) = &option.values else { continue };
+        for value in values {
+            request.settings.options = vec![(option.name.clone(), figure::Value::Text(value.clone()))];
+            let nodes = validate(entry, &request).nodes;
+            lists.push((format!("{} = \"{value}\"", option.name), actions(&nodes)));
+        }
+    }
+    lists
+}
+
+/// Lists the nodes' actions. Those that every node has are listed once.
 fn actions(nodes: &[NodeManifest]) -> String {
     let Some(first) = nodes.first() else { return String::new() };
     let is_common = |action: &&String| nodes.iter().all(|node| node.actions.contains(action));
-    let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
 
-    let mut text = format!("  nodes\n    {}\n  steps, at the start of free play\n", names.join(", "));
+    let mut text = String::new();
     for node in nodes {
         for action in node.actions.iter().filter(|action| !is_common(action)) {
             let _ = writeln!(text, "    {}: {action}", node.name);
@@ -65,7 +125,7 @@ fn actions(nodes: &[NodeManifest]) -> String {
     for action in first.actions.iter().filter(is_common) {
         let _ = writeln!(text, "    NODE: {action}");
     }
-    text + "    partition NODE, NODE\n    heal\n    wait 50 ms\n"
+    text
 }
 
 /// Lists every demo as JSON, with one object per line.
@@ -134,4 +194,22 @@ fn object(info: &Manifest) -> Value {
         "manual_elections": info.has_manual_elections,
         "cuts": info.has_cuts,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use demos::demos::REGISTRY;
+    use demos::pack::provider::manifest;
+
+    #[test]
+    fn the_overview_has_one_short_line_for_each_demo() {
+        let demos: Vec<_> = REGISTRY.iter().map(|entry| manifest(*entry)).collect();
+        let overview = super::overview(&demos);
+        let (list, _hint) = overview.split_once("\n\n").unwrap();
+
+        assert_eq!(list.lines().count(), demos.len());
+        for (line, demo) in list.lines().zip(&demos) {
+            assert!(line.starts_with(&demo.id) && line.chars().count() <= 80, "{line}");
+        }
+    }
 }

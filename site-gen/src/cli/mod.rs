@@ -430,6 +430,9 @@ fn print_demo_list(id: Option<&str>, options: &BuildOptions, format: Format) -> 
         list.demos.retain(|demo| demo.id == id);
     }
     print_stdout(&match format {
+        Format::Human if id.is_none() && std::io::stdout().is_terminal() => {
+            adapt_hints(&demo_list::overview(&list.demos))
+        }
         Format::Human => demo_list::for_people(&list.demos),
         Format::Json => demo_list::for_programs(&list.demos),
     })?;

@@ -2,6 +2,7 @@
 
 mod arguments;
 mod cargo_alias;
+mod demo_list;
 mod hints;
 mod include_root;
 mod inferred_settings;
