@@ -199,6 +199,7 @@ fn report<P: Process>(
 fn put_in_words(cluster: &dyn Cluster, beats: &mut [Beat]) {
     for beat in beats {
         beat.text = cluster.in_words(std::mem::take(&mut beat.text));
+        beat.correction = beat.correction.take().map(|words| cluster.in_words(words));
     }
 }
 

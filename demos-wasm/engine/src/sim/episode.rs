@@ -21,7 +21,14 @@ const EARLIER: &str = "Earlier: ";
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Beat {
+    /// Identifies the beat in its episode, so it can decide where a script's step ends.
     pub(crate) text: String,
+    /// The words that readers see instead of `text`.
+    pub(crate) correction: Option<String>,
+    /// Follows the words, except in an author's example.
+    pub(crate) advice: &'static str,
+    /// Whether this is a wait that readers see as an outcome.
+    pub(crate) is_provisional: bool,
     pub(crate) kind: BeatKind,
     pub(crate) deadline: Option<Deadline>,
     pub(super) topic: Option<u64>,
@@ -47,7 +54,17 @@ pub(crate) enum Deadline {
 
 impl Beat {
     pub(crate) fn of_kind(kind: BeatKind, text: String) -> Self {
-        Self { text, kind, deadline: None, topic: None, is_notable: false, significance: 0 }
+        Self {
+            text,
+            correction: None,
+            advice: "",
+            is_provisional: false,
+            kind,
+            deadline: None,
+            topic: None,
+            is_notable: false,
+            significance: 0,
+        }
     }
 
     /// Creates a beat for a request, or for progress toward its outcome.
@@ -101,6 +118,43 @@ impl Beat {
     #[must_use]
     pub fn significance(self, significance: u8) -> Self {
         Self { significance, ..self }
+    }
+
+    /// Shows other words, or omits the beat if they are empty. The beat takes its place by its original text, so the
+    /// steps of published scripts end where they did. A repeat of that text updates the words, unless it is omitted.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn shown_as(self, words: impl Into<String>) -> Self {
+        Self { correction: Some(words.into()), ..self }
+    }
+
+    /// Appends text that applies only while the reader is in control, and not in an author's example.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_advice(self, advice: &'static str) -> Self {
+        Self { advice, ..self }
+    }
+
+    /// Keeps the episode of a status open, as a wait does. An outcome still looks like one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn provisional(self) -> Self {
+        Self { is_provisional: self.looks_final(), kind: BeatKind::Waiting, ..self }
+    }
+
+    /// The words that readers see. They are empty if the beat is omitted.
+    pub(crate) fn words(&self) -> &str {
+        self.correction.as_deref().unwrap_or(&self.text)
+    }
+
+    /// Whether readers see the beat as an outcome.
+    pub(crate) fn looks_final(&self) -> bool {
+        self.kind == BeatKind::Outcome || self.is_provisional
+    }
+
+    /// Creates an outcome with this beat's text and words.
+    pub(super) fn to_outcome(&self) -> Self {
+        Self { correction: self.correction.clone(), ..Self::outcome(&*self.text) }
     }
 }
 
@@ -192,7 +246,10 @@ impl Episode {
 
         // The progress will be out of date, so only the request and its outcome are kept.
         let mut request = self.beats[0].clone();
-        request.text = format!("{EARLIER}{}", request.text.strip_prefix(EARLIER).unwrap_or(&request.text));
+        if !self.is_resumed() {
+            request.correction = Some(format!("{EARLIER}{}", request.words()));
+            request.text.insert_str(0, EARLIER);
+        }
         let mut episode = Self::new(self.start, self.action, now);
         episode.beats.push(request);
         episode.beats.extend(self.beats.last().filter(|_| !self.is_open()).cloned());
@@ -217,7 +274,10 @@ impl Episode {
             self.beats.pop_if(|last| last.text == beat.text);
             self.wait = None;
             self.latest_status = step;
-        } else if self.has_text(&beat.text) {
+        } else if let Some(earlier) = self.beats.iter_mut().find(|earlier| earlier.text == beat.text) {
+            if !beat.words().is_empty() {
+                earlier.correction = beat.correction;
+            }
             return;
         } else if self.beats.len() == LEADING_PLACES {
             self.overflow = Some(beat);
@@ -233,7 +293,7 @@ impl Episode {
         if status.kind == BeatKind::Outcome {
             return self.add(status, step);
         }
-        if self.wait.as_ref().is_none_or(|wait| wait.text != status.text) {
+        if self.wait.as_ref().is_none_or(|wait| wait.words() != status.words()) {
             self.latest_status = step;
         }
         self.wait = Some(status);

@@ -50,7 +50,7 @@ impl NamedAction {
     /// Names the action whose last intervention led to `position`, with the first beat of its episode.
     pub(super) fn ending_at(run: &DemoRun, position: usize) -> Self {
         let episode = run.episodes_before(position).find(|it| it.action().is_some() && !it.is_resumed());
-        let text = episode.and_then(|it| it.beats.first()).map(|beat| beat.text.clone());
+        let text = episode.and_then(|it| it.beats.first()).map(|beat| beat.words().to_owned());
         Self { position, text: capital(text.unwrap_or_default()) }
     }
 }

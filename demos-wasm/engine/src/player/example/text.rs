@@ -41,13 +41,16 @@ fn write_step(step: &Step, violations: &[Violation], time: Tick, run: &DemoRun, 
     let episodes = episodes_of(step, run);
     for episode in &episodes {
         for beat in all_beats(step, episode, run) {
-            if !phrases.contains(&beat.text) {
-                phrases.push(beat.text.clone());
+            if !phrases.iter().any(|phrase| phrase == beat.words()) {
+                phrases.push(beat.words().to_owned());
             }
         }
     }
     let last = episodes.iter().rfind(|episode| episode.start() >= step.start).or(episodes.last());
-    phrases.extend(last.and_then(|episode| episode.wait.as_ref()).map(|wait| format!("{}…", wait.text)));
+    if let Some(wait) = last.and_then(|episode| episode.wait.as_ref()) {
+        let ellipsis = if wait.looks_final() || wait.words().is_empty() { "" } else { "…" };
+        phrases.push(format!("{}{ellipsis}", wait.words()));
+    }
     phrases.retain(|phrase| !phrase.is_empty());
     if phrases.is_empty() {
         return;
@@ -76,7 +79,15 @@ fn all_beats<'a>(step: &Step, episode: &'a Episode, run: &'a DemoRun) -> Vec<&'a
     };
     let earlier = overflow_before(step.start);
     let outcome = beats.pop_if(|beat| beat.kind == BeatKind::Outcome);
-    beats.extend(overflow_before(step.end.position).into_iter().rev().filter(|beat| !earlier.contains(beat)));
+    for beat in overflow_before(step.end.position).into_iter().rev() {
+        if earlier.contains(&beat) || beat.words().is_empty() {
+            continue;
+        }
+        match beats.iter().position(|listed| listed.text == beat.text) {
+            Some(index) => beats[index] = beat,
+            None => beats.push(beat),
+        }
+    }
     beats.extend(outcome);
     beats
 }

@@ -98,10 +98,19 @@ pub(in crate::player) fn step_panel(player: &Player, step: &Step, html: &mut Htm
 }
 
 fn beats(player: &Player, episode: &Episode, beats: &[Beat], html: &mut Html) {
-    for (place, Beat { text, kind, .. }) in beats.iter().enumerate() {
-        let class = if *kind == BeatKind::Outcome { "beat is-outcome" } else { "beat" };
-        beat(player, class, &format!("{} {place}", episode.start()), text, html);
+    for (place, shown) in beats.iter().enumerate() {
+        statement(player, &format!("{} {place}", episode.start()), shown, html);
     }
+}
+
+/// Writes a request, progress, or an outcome, unless the demo omits it.
+fn statement(player: &Player, key: &str, shown: &Beat, html: &mut Html) {
+    if shown.words().is_empty() {
+        return;
+    }
+    let class = if shown.looks_final() { "beat is-outcome" } else { "beat" };
+    let advice = if player.mode.example().is_some() { "" } else { shown.advice };
+    beat(player, class, key, &format!("{}{advice}", shown.words()), html);
 }
 
 fn beat(player: &Player, class: &str, key: &str, text: &str, html: &mut Html) {
@@ -111,6 +120,10 @@ fn beat(player: &Player, class: &str, key: &str, text: &str, html: &mut Html) {
 }
 
 fn wait(player: &Player, wait: &Beat, html: &mut Html) {
+    if wait.looks_final() || wait.words().is_empty() {
+        return statement(player, "status", wait, html);
+    }
+
     let deadline = wait.deadline.and_then(|deadline| match deadline {
         Deadline::Timer(node, timer) => Some(player.run.scheduler().countdown(node, timer)?.1),
         Deadline::At(at) => Some(at),
@@ -118,7 +131,7 @@ fn wait(player: &Player, wait: &Beat, html: &mut Html) {
     // A count changes faster than it can be spoken, so screen readers hear only the waits that last.
     let lasts = deadline.is_some() || player.run.next_at().is_none();
     put!(html, "<p class=\"beat is-waiting\" data-key=\"wait\"{}>", Flag("data-silent", !lasts));
-    phrase(player, &wait.text, html);
+    phrase(player, wait.words(), html);
     put!(html, "…");
     if let Some(deadline) = deadline {
         let left = duration(deadline.0.saturating_sub(player.playback.cursor / 1_000));

@@ -227,7 +227,7 @@ where
         if let Some(reply) =
             episode.overflow.as_ref().or(episode.beats.last()).filter(|_| self.is_answered(episode))
         {
-            return Beat::outcome(&*reply.text);
+            return reply.to_outcome();
         }
         let consequence = episode.beats[usize::from(episode.action().is_some())..].last();
         let outcome = match &episode.overflow {
@@ -235,7 +235,7 @@ where
             _ => consequence.filter(|_| in_flight == 0),
         };
         match (outcome, in_flight, self.scheduler().next_at()) {
-            (Some(beat), ..) => Beat::outcome(&*beat.text),
+            (Some(beat), ..) => beat.to_outcome(),
             (_, 0, None) => Beat::outcome("Nothing else happens"),
             (_, 0, Some(next)) => Beat::waiting("Waiting for the next event").until(next),
             (_, 1, _) => Beat::waiting("Waiting for 1 message"),
