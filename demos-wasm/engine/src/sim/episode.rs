@@ -1,5 +1,6 @@
 //! Episodes, in which free play and missions tell what an action led to.
 
+use super::history::listed;
 use super::{Intervention, NodeId, Tick, TimerId};
 
 /// The number of places before the one that is kept for the wait and the outcome.
@@ -34,6 +35,8 @@ pub struct Beat {
     pub(super) topic: Option<u64>,
     pub(super) is_notable: bool,
     significance: u8,
+    participant: Option<NodeId>,
+    needs_place: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -64,6 +67,8 @@ impl Beat {
             topic: None,
             is_notable: false,
             significance: 0,
+            participant: None,
+            needs_place: true,
         }
     }
 
@@ -128,6 +133,20 @@ impl Beat {
         Self { correction: Some(words.into()), ..self }
     }
 
+    /// Replaces `{}` in the words with a list of `node` and the nodes that the episode has named in the same words.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn naming(self, node: NodeId) -> Self {
+        Self { participant: Some(node), ..self }
+    }
+
+    /// Lets the beat only add its [node](Self::naming) to another beat's list, so that it can't move the end of a step.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_place(self) -> Self {
+        Self { needs_place: false, ..self }
+    }
+
     /// Appends text that applies only while the reader is in control, and not in an author's example.
     #[doc(hidden)]
     #[must_use]
@@ -173,6 +192,8 @@ pub struct Episode {
     pub(crate) overflow: Option<Beat>,
     /// The episode of the latest request whose outcome the reader has yet to see, because another action followed it.
     pub(super) interrupted: Option<Box<Self>>,
+    /// The nodes that beats have [named](Beat::naming), in order, each with the words around its name.
+    participants: Vec<(NodeId, String)>,
     /// The highest significance so far, and the latest step that had it.
     peak: (u8, usize),
     /// The latest step that added a beat.
@@ -194,6 +215,7 @@ impl Episode {
             wait: None,
             overflow: None,
             interrupted: None,
+            participants: Vec::new(),
             peak: (0, start),
             latest_beat: start,
             latest_status: start,
@@ -268,7 +290,15 @@ impl Episode {
     }
 
     /// Gives a beat of `step` the next place, unless it repeats an earlier beat or there is no room.
-    pub(super) fn add(&mut self, beat: Beat, step: usize) {
+    pub(super) fn add(&mut self, mut beat: Beat, step: usize) {
+        if let Some(node) = beat.participant {
+            beat.correction = Some(self.name_participants(node, beat.words()));
+        }
+        let is_repeat = self.beats.iter().chain(&self.overflow).any(|earlier| earlier.text == beat.text);
+        if !(beat.needs_place || is_repeat || self.beats.is_empty()) {
+            return;
+        }
+
         self.peak = self.peak.max((beat.significance, step));
         if beat.kind == BeatKind::Outcome {
             self.beats.pop_if(|last| last.text == beat.text);
@@ -286,6 +316,17 @@ impl Episode {
         self.interrupted.take_if(|earlier| earlier.has_text(&beat.text));
         self.beats.push(beat);
         self.latest_beat = step;
+    }
+
+    /// Adds a node to those that `words` are about, and returns the words with all of their names.
+    fn name_participants(&mut self, node: NodeId, words: &str) -> String {
+        let participant = (node, words.to_owned());
+        if let Err(index) = self.participants.binary_search(&participant) {
+            self.participants.insert(index, participant);
+        }
+
+        let named = self.participants.iter().filter(|(_, other)| other == words);
+        words.replace("{}", &listed(named.map(|(id, _)| id.to_string()).collect(), "and"))
     }
 
     /// Ends the episode or replaces its wait, according to the status after `step`.
