@@ -8,6 +8,7 @@ mod notes;
 mod playback;
 mod results;
 mod saved_runs;
+mod step_times;
 
 use demos::figure::{Settings, SettingsError, Value, find, find_run};
 use demos::player::{Player, parse_settings, preview, steps};
