@@ -111,6 +111,14 @@ fn is_player_key(name: &str, manifest: &Manifest) -> bool {
     PLAYER_KEYS.contains(&name) && manifest.options.iter().all(|option| option.name != name)
 }
 
+/// Whether the block sets one of [`OWN_KEYS`]. None of them takes a Boolean, so that sets a demo's option of the same name.
+fn sets_own_key(table: &DeTable<'_>, name: &str, manifest: &Manifest) -> bool {
+    let Some(value) = table.get(name) else { return false };
+    let is_option =
+        value.get_ref().as_bool().is_some() && manifest.options.iter().any(|option| option.name == name);
+    OWN_KEYS.contains(&name) && !is_option
+}
+
 /// Parses and validates a `demo` code block. Returns the demo's settings, or `None` if there is an error, together with
 /// all problems found.
 pub(in crate::markdown) fn read(code: &str, catalog: &Catalog) -> (Option<DemoFence>, Vec<Fault>) {
@@ -244,6 +252,10 @@ impl Reader<'_> {
 
     /// Reads the `compare` key, which shows a second run next to the first, with one option changed.
     fn compare(&mut self, table: &DeTable<'_>, manifest: &Manifest) -> Option<String> {
+        if !sets_own_key(table, "compare", manifest) {
+            return None;
+        }
+
         let wanted = self.text(table, "compare")?;
         if manifest.is_editor {
             self.fault(
@@ -271,7 +283,7 @@ impl Reader<'_> {
             _ if !manifest.has_showcase => {
                 (format!("the pack of `{}` is too old for `showcase`", manifest.id), "compile the pack again")
             }
-            _ if is_mission || table.contains_key("compare") => {
+            _ if is_mission || sets_own_key(table, "compare", manifest) => {
                 ("a showcase can't have a mission or `compare`".to_owned(), "remove one of them")
             }
             _ => return true,
@@ -356,7 +368,7 @@ impl Reader<'_> {
         let mut options = Vec::new();
         for (key, value) in table {
             let name: &str = key.get_ref();
-            if OWN_KEYS.contains(&name) || is_player_key(name, manifest) {
+            if sets_own_key(table, name, manifest) || is_player_key(name, manifest) {
                 continue;
             }
             if !known().any(|option| option == name) {
@@ -457,6 +469,7 @@ fn option_value(value: &DeValue<'_>) -> Option<Value> {
 #[cfg(test)]
 mod tests {
     use demos::figure;
+    use demos::pack::provider::OptionValues;
 
     use super::*;
 
@@ -474,6 +487,38 @@ mod tests {
                     .unwrap();
             assert_eq!(static_preview.stage.matches("<svg class=\"demo-drawing wide").count(), 2);
         }
+    }
+
+    #[test]
+    fn every_listed_option_can_be_set() {
+        for demo in Catalog::built_in().demos() {
+            for option in &demo.manifest().options {
+                let values = match &option.values {
+                    OptionValues::Integer { default, .. } => vec![default.to_string()],
+                    OptionValues::Choice(values) => values.iter().map(|value| format!("'{value}'")).collect(),
+                    _ => vec!["false".to_owned(), "true".to_owned()],
+                };
+
+                // Some values are valid only together with another option.
+                let mut fences = values
+                    .iter()
+                    .filter_map(|value| read(&format!("id = '{}'\n{} = {value}", demo.id(), option.name)).0);
+                let is_set =
+                    fences.any(|fence| fence.settings.options.iter().any(|(name, _)| *name == option.name));
+                assert!(is_set, "{}: {}", demo.id(), option.name);
+            }
+        }
+    }
+
+    #[test]
+    fn a_boolean_compare_is_an_option_and_no_comparison() {
+        for other in ["", "showcase = true", "steps = 'etcd: Crash'"] {
+            let (demo, faults) = read(&format!("id = 'etcd'\ncompare = false\n{other}"));
+            assert_eq!(faults, []);
+            assert_eq!(demo.unwrap().settings.options[0], ("compare".to_owned(), Value::Flag(false)));
+        }
+        assert_eq!(read("id = 'etcd'\ncompare = 'compare'").0.unwrap().settings.options[0].0, COMPARISON_KEY);
+        assert_eq!(read("id = 'lock'\ncompare = false").1[0].message, "`compare` must be a string");
     }
 
     #[test]

@@ -7,7 +7,7 @@ use demos::pack::provider::Manifest;
 use demos::player::{SHOWCASE_KEY, steps};
 use toml::de::DeTable;
 
-use super::{Reader, is_player_key, value_place};
+use super::{Reader, is_player_key, sets_own_key, value_place};
 
 impl Reader<'_> {
     /// Reads the script, and returns it as an option.
@@ -30,7 +30,9 @@ impl Reader<'_> {
             let is_showcase = name == SHOWCASE_KEY
                 && is_player_key(name, manifest)
                 && value.get_ref().as_bool() == Some(true);
-            if is_showcase || matches!(name, "scenario" | "ask" | "compare") {
+            let chooses_run =
+                matches!(name, "scenario" | "ask" | "compare") && sets_own_key(table, name, manifest);
+            if is_showcase || chooses_run {
                 let message = format!("`{name}` cannot be used with `steps`");
                 self.fault(Some(key.span()), message, Some("remove one of them".to_owned()));
             }
