@@ -540,7 +540,7 @@ fn a_clock_is_put_forward_or_back_by_so_many_milliseconds() {
     for (by, expected) in [(300, "forward by 300"), (-300, "back by 300"), (-5_000, "back by 5000")] {
         assert!(run.intervene(run.now(), Intervention::Skew(NodeId(0), by)));
         let sentence = &run.records().last().unwrap().sentence;
-        assert_eq!(sentence, &format!("The clock of S1 jumps {expected} ms."));
+        assert_eq!(sentence, &format!("S1’s clock jumps {expected} ms."));
     }
 }
 

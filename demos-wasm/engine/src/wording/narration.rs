@@ -40,7 +40,7 @@ fn describe_step(
         }
         Action::Restart(id) => explained(id, format!("{id} restarts with the state that is on disk.")),
         Action::Flush(id) => format!("{id} syncs all writes to disk."),
-        Action::Wipe(id) => format!("The disk of {id} is wiped."),
+        Action::Wipe(id) => format!("{id}’s disk is wiped."),
         Action::Lose(_) => message.map_or_else(String::new, |(from, to, words)| {
             format!("A message from {from} to {to} is lost{}", sentence_end(&words))
         }),

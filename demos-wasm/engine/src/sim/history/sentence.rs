@@ -41,12 +41,12 @@ pub(super) fn network_sentence(
         Intervention::Release(None) => "Messages are delivered automatically again".to_owned(),
         Intervention::Release(Some(_)) => "A delayed message is released".to_owned(),
         Intervention::Swap(..) => "Two messages in flight are reordered".to_owned(),
-        Intervention::Rate(node, percent) => format!("The clock of {node} now runs at {percent}% speed"),
+        Intervention::Rate(node, percent) => format!("{node}’s clock now runs at {percent}% speed"),
         Intervention::Skew(node, by) => {
             let direction = if by < 0 { "back" } else { "forward" };
-            format!("The clock of {node} jumps {direction} by {} ms", by.unsigned_abs())
+            format!("{node}’s clock jumps {direction} by {} ms", by.unsigned_abs())
         }
-        Intervention::Wipe(node) => format!("The disk of {node} is wiped"),
+        Intervention::Wipe(node) => format!("{node}’s disk is wiped"),
         Intervention::Flush(node) => format!("{node} syncs all writes to disk"),
         Intervention::TakeOver => "You take control of the run".to_owned(),
         Intervention::Crash(_)
