@@ -1,9 +1,10 @@
 //! What particular scenes show after a reader has taken over.
 
+use demos::conformance::depth;
 use demos::conformance::free_play::Trial;
 use demos::figure::find_run;
 use demos::scene::Arrangement;
-use demos::sim::NodeId;
+use demos::sim::{NodeId, Rng};
 use demos::view::Html;
 
 /// The wide and the narrow picture after `actions`.
@@ -122,4 +123,81 @@ fn crowded_scenes_pass_the_picture_check() {
         actions.split(',').for_each(|action| trial.act(action));
         assert_eq!(trial.problems(), [], "{demo}");
     }
+}
+
+/// The outcome of the interrupted request that the narration has returned to, if any.
+fn earlier_outcome(trial: &Trial) -> Option<String> {
+    let story = trial.player.region("story").into_string();
+    let (_, episode) = story.split_once("Earlier: ")?;
+    let (_, outcome) = episode.split_once("is-outcome")?;
+    let (outcome, _) = outcome.split_once("</p>")?;
+    Some(outcome.split('<').filter_map(|tag| Some(tag.split_once('>')?.1)).collect())
+}
+
+/// Whether the description of a picture bears out an outcome. `None` if the outcome doesn't describe a state.
+fn is_pictured(outcome: &str, picture: &str) -> Option<bool> {
+    if let Some(cart) = outcome.strip_prefix("Both servers store ") {
+        let mut servers =
+            picture.split(". ").filter(|sentence| sentence.starts_with("Server") && sentence.contains('['));
+        return Some(servers.all(|server| server.contains(cart) && !server.contains("siblings")));
+    }
+    if let Some(price) = outcome.strip_prefix("The shop is up to date, at ") {
+        return Some(picture.contains(&format!("the price is {price}")));
+    }
+    if let Some(copies) = outcome.strip_prefix("Order ") {
+        let (order, count) = copies.split_once(" is on ")?;
+        let logs = picture.split('.').filter_map(|sentence| sentence.split_once(") has "));
+        let holders = logs.filter(|(_, log)| log.split([' ', ',']).any(|number| number == order));
+        return Some(count.starts_with(&holders.count().to_string()));
+    }
+
+    let (node, state) = outcome.strip_prefix("No progress while ")?.split_once(" is ")?;
+    match state {
+        "paused" => Some(picture.contains(&format!("{node}: paused"))),
+        "down" => Some(picture.contains(&format!("{node}: crashed"))),
+        _ => None,
+    }
+}
+
+#[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
+fn an_earlier_status_is_true_when_it_appears_in_random_free_play() {
+    let mut checked = 0;
+    let mut false_outcomes = Vec::new();
+    for (demo, opening) in [
+        ("version-vectors", "request:65:add-milk-S1 request:66:add-bread-S2"),
+        ("lock", "request:3:take-order pause:3 resume:3"),
+        ("etcd", "request:3:raise request:4:raise"),
+        ("replication", "request:65:order request:66:order"),
+    ] {
+        for seed in 0..depth(12, 100) {
+            let mut trial = Trial::new(find_run(demo).unwrap(), "", seed).unwrap();
+            let mut random = Rng::new(seed);
+            for action in opening.split(' ') {
+                trial.act(&format!("play:{}", random.within(&(200..=3_000))));
+                trial.act(action);
+            }
+            for _ in 0..seed % 3 {
+                trial.act(&format!("play:{}", random.within(&(200..=3_000))));
+                trial.intervene_at_random();
+            }
+
+            let actions = trial.actions.join(",");
+            for _ in 0..30 {
+                trial.act("play:1000");
+                let Some(outcome) = earlier_outcome(&trial) else { continue };
+                let picture = trial.player.run().describe();
+                match is_pictured(&outcome, &picture) {
+                    Some(true) => checked += 1,
+                    Some(false) => {
+                        false_outcomes.push(format!("{demo}, after {actions}: {outcome}. {picture}"))
+                    }
+                    None => {}
+                }
+                break;
+            }
+        }
+    }
+    assert!(false_outcomes.is_empty(), "{false_outcomes:#?}");
+    assert!(checked > 0, "no earlier status was shown");
 }

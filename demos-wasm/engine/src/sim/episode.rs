@@ -34,6 +34,9 @@ pub struct Beat {
     pub(crate) deadline: Option<Deadline>,
     pub(super) topic: Option<u64>,
     pub(super) is_notable: bool,
+    /// Whether the beat is a demo's status, which describes a state that a later action can change.
+    pub(super) is_status: bool,
+    pub(super) is_essential: bool,
     significance: u8,
     participant: Option<NodeId>,
     needs_place: bool,
@@ -66,6 +69,8 @@ impl Beat {
             deadline: None,
             topic: None,
             is_notable: false,
+            is_status: false,
+            is_essential: false,
             significance: 0,
             participant: None,
             needs_place: true,
@@ -145,6 +150,13 @@ impl Beat {
     #[must_use]
     pub fn without_place(self) -> Self {
         Self { needs_place: false, ..self }
+    }
+
+    /// Lists the beat in the text version of an example, even if no episode has room for it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn essential(self) -> Self {
+        Self { is_essential: true, ..self }
     }
 
     /// Appends text that applies only while the reader is in control, and not in an author's example.
@@ -252,6 +264,12 @@ impl Episode {
     /// Whether the episode was interrupted earlier.
     pub(crate) fn is_resumed(&self) -> bool {
         self.beats.first().is_some_and(|beat| beat.text.starts_with(EARLIER))
+    }
+
+    /// Whether a later action has left this interrupted episode with nothing to report. It is not shown, but it stays in
+    /// the history, because a script's step may end by it.
+    pub(crate) fn is_superseded(&self) -> bool {
+        self.is_resumed() && !self.is_open() && self.beats.last().is_some_and(|beat| beat.words().is_empty())
     }
 
     pub(crate) fn has_text(&self, text: &str) -> bool {

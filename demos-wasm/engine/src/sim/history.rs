@@ -121,6 +121,8 @@ pub struct History<C: ?Sized> {
     facts: Vec<Fact>,
     /// Each step that changed the latest episode, and that episode afterward.
     episodes: Vec<(usize, Episode)>,
+    /// The step and the words of each essential beat.
+    essential_beats: Vec<(usize, String)>,
     /// The interventions of the reader and of the scenario.
     all_interventions: Vec<TimedIntervention>,
     checkpoint_every: usize,
@@ -164,6 +166,7 @@ where
             contents: Vec::new(),
             facts: Vec::new(),
             episodes: Vec::new(),
+            essential_beats: Vec::new(),
             all_interventions: Vec::new(),
             interventions: Vec::new(),
             branches: Vec::new(),
@@ -280,6 +283,7 @@ where
         self.facts.retain(|fact| fact.step < position);
         self.all_interventions.retain(|event| event.step < position);
         self.episodes.retain(|(step, _)| *step < position);
+        self.essential_beats.retain(|(step, _)| *step < position);
         self.digests.truncate(position);
         self.seeds.truncate(position);
         self.interventions.retain(|event| event.step < position);

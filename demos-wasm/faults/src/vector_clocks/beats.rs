@@ -26,12 +26,16 @@ pub(super) fn beats(world: &World<Node>, ghost: &GhostState, change: &Change<Nod
 
     let tick = tick(ghost, ghost.events.len() - 1);
     match event.kind {
-        Kind::Local => vec![Beat::new(format!("{id} performs a local event")), Beat::outcome(tick)],
-        Kind::Send(to, _) => vec![Beat::new(format!("{id} sends a message to {to}")), Beat::new(tick)],
+        Kind::Local => {
+            vec![Beat::new(format!("{id} performs a local event")), Beat::outcome(tick).essential()]
+        }
+        Kind::Send(to, _) => {
+            vec![Beat::new(format!("{id} sends a message to {to}")), Beat::new(tick).essential()]
+        }
         Kind::Receive(_) if shares_episode(world, ghost) => {
             // The outcome takes the place of the identical beat, unless another message is on its way.
             let receipt = latest_event(world, ghost);
-            vec![Beat::new(&*receipt).notable(), Beat::outcome(receipt)]
+            vec![Beat::new(&*receipt).notable(), Beat::outcome(receipt).essential()]
         }
         Kind::Receive(send) => {
             let got = ghost.events[send].timestamp;
@@ -41,7 +45,7 @@ pub(super) fn beats(world: &World<Node>, ghost: &GhostState, change: &Change<Nod
             } else {
                 format!("{id} copies the others’ entries from {sender}’s {got}")
             };
-            vec![Beat::new(merge).notable(), Beat::outcome(tick)]
+            vec![Beat::new(merge).notable().essential(), Beat::outcome(tick).essential()]
         }
     }
 }

@@ -46,6 +46,18 @@ fn write_step(step: &Step, violations: &[Violation], time: Tick, run: &DemoRun, 
             }
         }
     }
+
+    // An essential beat that no episode has shown follows the previous one.
+    let mut place = 0;
+    for words in run.essential_beats(step.start..step.end.position) {
+        if let Some(index) = phrases.iter().position(|phrase| phrase == words) {
+            place = index;
+        } else {
+            place += 1;
+            phrases.insert(place, words.clone());
+        }
+    }
+
     let last = episodes.iter().rfind(|episode| episode.start() >= step.start).or(episodes.last());
     if let Some(wait) = last.and_then(|episode| episode.wait.as_ref()) {
         let ellipsis = if wait.looks_final() || wait.words().is_empty() { "" } else { "…" };
@@ -106,8 +118,8 @@ fn episodes_of<'a>(step: &Step, run: &'a DemoRun) -> Vec<&'a Episode> {
         let is_request = matches!(episode.action(), Some(Intervention::Request(..)))
             && step.actions.iter().any(|action| action.position == episode.start() + 1);
         let is_still_waiting = episode.is_resumed() && episode.is_open();
-        let is_superseded =
-            episodes.iter().any(|it| (it.start(), it.action()) == (episode.start(), episode.action()));
+        let is_superseded = episode.is_superseded()
+            || episodes.iter().any(|it| (it.start(), it.action()) == (episode.start(), episode.action()));
         if (index < after_actions || is_request) && !is_still_waiting && !is_superseded {
             episodes.push(episode);
         }

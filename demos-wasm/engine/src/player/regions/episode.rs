@@ -79,7 +79,7 @@ pub(in crate::player) fn step_panel(player: &Player, step: &Step, html: &mut Htm
         let mut shown = step.new_beats(episode, &player.run).to_vec();
 
         // The next step would replace an outcome that is still waiting for its turn, so it takes the place of the progress.
-        let latest = player.run.episodes_before(player.position()).next();
+        let latest = player.run.visible_episodes().next();
         let queued =
             latest.filter(|it| it.start() >= step.start && it.shown_from > player.cursor() && !it.is_open());
         if let Some(outcome) = queued.and_then(|it| it.beats.last()).filter(|it| !episode.has_text(&it.text))

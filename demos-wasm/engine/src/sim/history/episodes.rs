@@ -1,5 +1,7 @@
 //! Builds the episodes of a run as its steps are recorded, so that showing one only takes a lookup.
 
+use std::ops::Range;
+
 use super::{Content, EventKind, History, Past};
 use crate::sim::episode::BeatKind;
 use crate::sim::{Beat, Cluster, Episode, Intervention, Scheduler, Weight};
@@ -8,6 +10,8 @@ use crate::sim::{Beat, Cluster, Episode, Intervention, Scheduler, Weight};
 const WORD_TIME: u64 = 200_000;
 /// An outcome stays for the time of this many words, or longer if the beats are whole sentences.
 const WORDS_MIN: usize = 20;
+/// The common nouns that serve as names of nodes, and need an article inside a sentence.
+const ROLES: [&str; 6] = ["leader", "follower", "admin", "shop", "controller", "API server"];
 
 /// The run up to its latest step, from which a demo determines the status of an episode.
 pub struct StatusQuery<'a> {
@@ -23,7 +27,7 @@ where
 {
     /// The episode that is shown at the current position and at time `cursor`, in microseconds.
     pub(crate) fn episode(&self, cursor: u64) -> Option<&Episode> {
-        let shown = self.episodes_before(self.position).find(|episode| episode.shown_from <= cursor);
+        let shown = self.visible_episodes().find(|episode| episode.shown_from <= cursor);
         shown.filter(|episode| !episode.beats.is_empty())
     }
 
@@ -33,10 +37,20 @@ where
         self.episodes[..count].iter().rev().map(|(_, episode)| episode)
     }
 
+    /// Each state of the episodes so far that readers have seen or will see, latest first.
+    pub(crate) fn visible_episodes(&self) -> impl Iterator<Item = &Episode> {
+        self.episodes_before(self.position).filter(|episode| !episode.is_superseded())
+    }
+
+    /// The words of the [essential](Beat::essential) beats of some steps, in order.
+    pub(crate) fn essential_beats(&self, steps: Range<usize>) -> impl Iterator<Item = &String> {
+        self.essential_beats.iter().filter(move |(step, _)| steps.contains(step)).map(|(_, words)| words)
+    }
+
     /// The time from which the latest episode is shown, in microseconds. It is in the future while the reader is given
     /// time for the previous outcome.
     pub(crate) fn latest_episode_shown_from(&self) -> u64 {
-        self.episodes_before(self.position).next().map_or(0, |episode| episode.shown_from)
+        self.visible_episodes().next().map_or(0, |episode| episode.shown_from)
     }
 
     /// Whether a recorded step added a beat to an episode.
@@ -53,6 +67,10 @@ where
     pub(super) fn record_episode(&mut self, action: Option<Intervention>) {
         let (step, now) = (self.position, self.now().0 * 1_000);
         let mut beats = self.beats_of_step(action.is_some());
+        for beat in beats.iter().filter(|beat| beat.is_essential) {
+            self.essential_beats.push((step, beat.words().to_owned()));
+        }
+
         let latest = self.episodes.last().map(|(_, episode)| episode);
         let mut episode = match action {
             Some(action) => self.open_episode(action, &mut beats),
@@ -103,11 +121,23 @@ where
         if episode.is_open() {
             let Some(status) = self.status(&episode).filter(|it| !ended.has_text(&it.text)) else { return };
             episode.set_status(status, self.position);
+        } else if !episode.is_superseded() {
+            self.refresh_outcome(&mut episode, ended);
         }
         episode.shown_from = ended.read_by;
         episode.latest_beat = self.position;
         episode.latest_status = self.position;
         self.save_episode(&mut episode);
+    }
+
+    /// Replaces a status that no longer holds with the current outcome. Drops it if there is none, or if the episode
+    /// that has `ended` reports it.
+    fn refresh_outcome(&self, episode: &mut Episode, ended: &Episode) {
+        let current = self.status(episode).filter(Beat::looks_final);
+        let news = current.as_ref().filter(|status| !ended.has_text(&status.text));
+        if let Some(outcome) = episode.beats.last_mut().filter(|beat| beat.is_status) {
+            outcome.correction = Some(news.map_or("", Beat::words).to_owned());
+        }
     }
 
     fn save_episode(&mut self, episode: &mut Episode) {
@@ -185,8 +215,11 @@ where
                 episode.add(beats.remove(0), step)
             }
             _ => {
-                let text = action_text(action, &self.records[step].sentence);
-                episode.add(Beat::new(self.cluster().in_words(text)), step);
+                let mut text = self.cluster().in_words(action_text(action, &self.records[step].sentence));
+                if matches!(action, Intervention::Partition(_)) {
+                    text = with_articles(&text);
+                }
+                episode.add(Beat::new(text), step);
             }
         }
 
@@ -212,7 +245,10 @@ where
 
     fn status(&self, episode: &Episode) -> Option<Beat> {
         let (past, scheduler) = (self.recorded(), self.scheduler());
-        self.cluster().status(&StatusQuery { past, contents: &self.contents, scheduler, episode })
+        let query = StatusQuery { past, contents: &self.contents, scheduler, episode };
+        let mut status = self.cluster().status(&query)?;
+        status.is_status = true;
+        Some(status)
     }
 
     /// The status of an episode for which the demo has none. The latest beat is the outcome once the network is quiet,
@@ -269,6 +305,22 @@ where
         let timeout = request.due.filter(|_| is_waiting)?;
         Some(Beat::waiting(self.cluster().in_words(format!("{client} has no reply yet"))).until(timeout))
     }
+}
+
+/// Puts “the” before each of the [`ROLES`] in a phrase that ends with a list of names.
+fn with_articles(phrase: &str) -> String {
+    let mut result = String::new();
+    let mut rest = phrase;
+    while let Some((word, after)) = rest.split_once(' ') {
+        result.push_str(word);
+
+        let starts_name = matches!(word, "off" | "and") || word.ends_with(',');
+        let mut endings = ROLES.iter().filter_map(|role| after.strip_prefix(role));
+        let is_role = endings.any(|end| end.is_empty() || end.starts_with(',') || end.starts_with(" and "));
+        result.push_str(if starts_name && is_role { " the " } else { " " });
+        rest = after;
+    }
+    result + rest
 }
 
 /// Shortens the sentence of an action's step to a beat.
