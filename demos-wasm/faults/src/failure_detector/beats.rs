@@ -4,7 +4,7 @@ use super::node::{Detector, Message, Node};
 use super::{FailureDetector, PAYMENT, SHOP};
 use crate::outage::{blocked, can_talk, stopped};
 use demos_engine::prelude::{Beat, Demo, Moment};
-use demos_engine::sim::{Change, NodeId, TimerId, World};
+use demos_engine::sim::{Change, Episode, Intervention, NodeId, TimerId, World};
 
 type View<'a> = Moment<'a, FailureDetector>;
 
@@ -41,23 +41,34 @@ pub(super) fn status(demo: &FailureDetector, moment: &View<'_>) -> Beat {
     let watchers = world.servers().filter(|id| stopped(moment, *id).is_none());
     let pairs =
         watchers.flat_map(|id| world.servers().filter(move |peer| *peer != id).map(move |peer| (id, peer)));
-    let (suspected, trusted): (Vec<_>, Vec<_>) = pairs.partition(suspects);
+    let (mut suspected, trusted): (Vec<_>, Vec<_>) = pairs.partition(suspects);
 
     let deadline = |&(watcher, peer): &(NodeId, NodeId)| moment.log.countdown(watcher, TimerId(peer.0));
-    let undetected = trusted.iter().filter(|pair| is_silent(demo, moment, **pair));
+    let mut undetected = trusted.clone();
+    undetected.retain(|pair| is_silent(demo, moment, *pair));
     if let Some(&(watcher, peer)) =
-        undetected.clone().filter(|pair| deadline(pair).is_some()).min_by_key(|pair| deadline(pair))
+        undetected.iter().filter(|pair| deadline(pair).is_some()).min_by_key(|pair| deadline(pair))
     {
         return Beat::waiting(format!("{watcher}’s timeout for {peer} is running"))
             .with_timer(watcher, TimerId(peer.0));
     }
 
-    let mistaken = suspected.iter().find(|(watcher, peer)| blocked(moment, *peer, *watcher).is_none());
+    let is_mistaken = |&(watcher, peer): &(NodeId, NodeId)| blocked(moment, peer, watcher).is_none();
+    if let Some((watcher, peer)) = suspected.iter().copied().find(is_mistaken).filter(|_| demo.rules.forgive)
+    {
+        return Beat::waiting(format!("{watcher} suspects {peer} until a heartbeat arrives"));
+    }
+
+    // The verdict is about this episode's fault, even while an earlier one lasts.
+    let is_own = |pair: &(NodeId, NodeId)| is_affected(moment, *pair);
+    if suspected.iter().chain(&undetected).any(is_own) {
+        suspected.retain(is_own);
+        undetected.retain(is_own);
+    }
+
+    let mistaken = suspected.iter().copied().find(is_mistaken);
     let alive = suspected.iter().find(|(_, peer)| world.is_up(*peer));
-    Beat::outcome(match (mistaken, undetected.clone().next(), alive, suspected.first()) {
-        (Some((watcher, peer)), ..) if demo.rules.forgive => {
-            return Beat::waiting(format!("{watcher} suspects {peer} until a heartbeat arrives"));
-        }
+    Beat::outcome(match (mistaken, undetected.first(), alive, suspected.first()) {
         (Some((watcher, peer)), ..) => format!("{peer} is running, but {watcher} suspects it forever"),
         (_, Some((watcher, peer)), ..) => format!("{watcher} has no timer for {peer}, and never notices"),
         (.., Some((_, peer)), _) if stopped(moment, *peer).is_some() => {
@@ -71,6 +82,18 @@ pub(super) fn status(demo: &FailureDetector, moment: &View<'_>) -> Beat {
         }
         _ => "Every server trusts the other two".to_owned(),
     })
+}
+
+/// Whether the episode's action affects what the watcher hears from its peer.
+fn is_affected(moment: &View<'_>, (watcher, peer): (NodeId, NodeId)) -> bool {
+    match moment.log.episode().and_then(Episode::action) {
+        Some(Intervention::Partition(_)) => {
+            stopped(moment, peer).is_none() && !moment.log.is_connected(watcher, peer)
+        }
+        Some(Intervention::Cut(from, to)) => [(from, to), (to, from)].contains(&(watcher, peer)),
+        Some(action) => action.nodes().0 == Some(peer),
+        None => false,
+    }
 }
 
 /// Whether neither a heartbeat nor an indirect probe can show the watcher that its peer is alive.
