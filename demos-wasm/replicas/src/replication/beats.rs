@@ -13,9 +13,11 @@ use demos_engine::sim::{Change, Intervention, NodeId, World};
 
 type View<'a> = Moment<'a, Replication>;
 
-/// Names up to two orders, and counts more.
+const NAMED_MAX: usize = 2;
+
+/// Names up to [`NAMED_MAX`] orders, and counts more.
 fn list(orders: &[Order]) -> String {
-    if orders.len() > 2 { format!("{} orders", orders.len()) } else { told(orders) }
+    if orders.len() > NAMED_MAX { format!("{} orders", orders.len()) } else { told(orders) }
 }
 
 pub(super) fn of(world: &World<Node>, change: &Change<Node>) -> Option<Beat> {
@@ -83,7 +85,8 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
             && sender.disk.orders().iter().any(|order| is_subject(order) && !stored.contains(order))
     };
 
-    (failover(rules, moment, &network).or_else(loss))
+    let leaders = leaders(moment, &network);
+    let status = (failover(rules, moment, &network, &leaders).or_else(loss))
         .or_else(|| [ANN, BEN].into_iter().find_map(|id| pending(moment, &network, id, &is_subject)))
         .or_else(|| network.sync_wait(&has_updates))
         .or_else(|| {
@@ -95,8 +98,16 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
                 ))
             })
         })
-        .or_else(|| read_attempt(moment))
-        .or_else(|| Some(Beat::outcome(availability(rules.way, moment, &network))))
+        .or_else(|| read_attempt(moment));
+
+    // While a follower hears only from an outdated leader, no takeover is due, but the episode stays open.
+    if failover(rules, moment, &network, leader(moment, &network).as_slice()).is_some()
+        && let [first, second] = leaders[..]
+    {
+        let split_brain = || Beat::outcome(format!("{first} and {second} both act as leader"));
+        return Some(status.unwrap_or_else(split_brain).provisional());
+    }
+    status.or_else(|| Some(Beat::outcome(availability(rules.way, moment, &network))))
 }
 
 /// Whether this episode may have caused the loss of an order. Otherwise, the loss is an old one.
@@ -128,30 +139,44 @@ fn read_attempt(moment: &View<'_>) -> Option<Beat> {
 fn read_result(moment: &View<'_>, client: NodeId) -> Option<Beat> {
     let latest = |kind| moment.log.events::<Event>().rfind(|it| it.node == client && it.event.kind == kind);
     let sent = latest(Kind::ReadSent)?;
-    let orders = &latest(Kind::ReadReturned).filter(|it| it.step > sent.step)?.event.orders;
-    Some(Beat::outcome(match sent.event.orders.iter().find(|it| !orders.contains(it)) {
-        Some(missed) => format!("{client}’s read is stale: it lacks order {}", missed.number),
-        None => format!("{client} sees {}", list(orders)),
-    }))
+    let returned = latest(Kind::ReadReturned).filter(|reply| reply.step > sent.step)?;
+    let orders = &returned.event.orders;
+    if let Some(missed) = sent.event.orders.iter().find(|order| !orders.contains(order)) {
+        return Some(Beat::outcome(format!("{client}’s read is stale: it lacks order {}", missed.number)));
+    }
+
+    // Reads use up numbers too, which leaves gaps that look like lost orders.
+    let shows_gap =
+        orders.len() <= NAMED_MAX && orders.iter().any(|order| order.number as usize > orders.len());
+    let is_complete = || {
+        let mut earlier = moment.messages().filter(|flight| flight.sent_step < returned.step);
+        !earlier.any(|flight| matches!(flight.message, Message::Order(order) if !orders.contains(order)))
+    };
+    let text = format!("{client} sees {}", list(orders));
+    let remark = if shows_gap && is_complete() { "; none is missing" } else { "" };
+    Some(Beat::outcome(&*text).shown_as(text + remark))
+}
+
+/// The running replicas that act as leaders.
+fn leaders(moment: &View<'_>, network: &Network<'_>) -> Vec<NodeId> {
+    let running = moment.world.servers().filter(|id| network.outage(*id).is_none());
+    running.filter(|id| moment.world.node(*id).process.copies.is_some()).collect()
 }
 
 /// The running leader of the latest epoch.
 fn leader(moment: &View<'_>, network: &Network<'_>) -> Option<NodeId> {
-    let node = |id: &NodeId| &moment.world.node(*id).process;
-    moment
-        .world
-        .servers()
-        .filter(|id| network.outage(*id).is_none() && node(id).copies.is_some())
-        .max_by_key(|id| node(id).epoch())
+    leaders(moment, network).into_iter().max_by_key(|id| moment.world.node(*id).process.epoch())
 }
 
-/// The wait for a new leader, if there is none or a follower is going to replace it.
-fn failover(rules: Rules, moment: &View<'_>, network: &Network<'_>) -> Option<Beat> {
+/// The wait for a new leader, if there are no `leaders` or a follower hears from none of them.
+fn failover(rules: Rules, moment: &View<'_>, network: &Network<'_>, leaders: &[NodeId]) -> Option<Beat> {
     rules.way.has_leader().then_some(())?;
-    let (world, leader, node) = (moment.world, leader(moment, network), |id| &moment.world.node(id).process);
+    let world = moment.world;
+    let node = |id| &world.node(id).process;
     let can_take_over = |&id: &NodeId| {
-        let is_led = leader
-            .is_some_and(|it| network.obstacle(it, id).is_none() && node(it).epoch() >= node(id).epoch());
+        let is_led = leaders.iter().any(|&leader| {
+            network.obstacle(leader, id).is_none() && node(leader).epoch() >= node(id).epoch()
+        });
         let has_majority = world.servers().any(|it| it != id && network.obstacle_between(id, it).is_none());
         network.outage(id).is_none()
             && node(id).copies.is_none()
@@ -167,7 +192,11 @@ fn failover(rules: Rules, moment: &View<'_>, network: &Network<'_>) -> Option<Be
     }
     match world.servers().filter(can_take_over).min_by_key(|id| moment.log.countdown(*id, TIMER)) {
         Some(id) => Some(wait_for(&format!("{id} to time out and take over")).with_timer(id, TIMER)),
-        None => leader.is_none().then(|| Beat::waiting("No leader until 2 of 3 replicas are connected")),
+        None if !leaders.is_empty() => None,
+        None if rules.latest => {
+            Some(Beat::waiting("No leader until an old one returns, or 2 of 3 replicas connect"))
+        }
+        None => Some(Beat::waiting("No leader until a replica returns")),
     }
 }
 
