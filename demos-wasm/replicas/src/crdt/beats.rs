@@ -17,67 +17,76 @@ pub(super) fn of(world: &World<Replica>, ghost: &GhostState, change: &Change<Rep
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let after = &world.node(id).process;
 
-    let texts = match change.command {
-        Some(update @ Update::Write(address)) => {
-            [Some(format!("{id} writes {}", words::street(address))), effect(id, update, before, after)]
+    let Some(update) = change.command else {
+        let mut beats = Vec::from_iter(merge(world, ghost, change));
+        if after.broadcast().early.len() > before.broadcast().early.len() {
+            beats.push(Beat::new(format!("{id} buffers an operation that arrived early")));
         }
-        Some(update) => [Some(format!("{id} {}", words::does(update))), effect(id, update, before, after)],
-        None => {
-            let is_early = after.broadcast().early.len() > before.broadcast().early.len();
-            [
-                merge(world, ghost, change),
-                is_early.then(|| format!("{id} buffers an operation that arrived early")),
-            ]
-        }
+        return beats;
     };
-    texts.into_iter().flatten().map(Beat::new).collect()
+
+    let request = match update {
+        Update::Write(address) => format!("{id} writes {}", words::street(address)),
+        _ => format!("{id} {}", words::does(update)),
+    };
+    [Some(request), effect(id, update, before, after)].into_iter().flatten().map(Beat::new).collect()
 }
 
-/// How a replica records its own update.
+/// How a replica records its own update. It names the device, because several can act in one step of a script.
 fn effect(id: NodeId, update: Update, before: &Replica, after: &Replica) -> Option<String> {
     let Config { rules, replication, .. } = *after.config();
     let is_unchanged = before.payload() == after.payload();
 
-    let text = match (rules.kind, update) {
+    let after_name = match (rules.kind, update) {
         (Kind::TwoPhaseSet, Update::Add(item)) if !after.payload().has(item, rules.kind) => {
-            "It has no effect: a removal is final"
+            "’s addition has no effect: a removal is final"
         }
-        (Kind::LwwRegister, _) if is_unchanged => "The write is lost: its timestamp is too low",
-        _ if is_unchanged => "Its state doesn’t change",
+        (Kind::LwwRegister, _) if is_unchanged => "’s write is lost: its timestamp is too low",
+        _ if is_unchanged => "’s state doesn’t change",
         _ if rules != Rules::of(rules.kind) => return None,
         (Kind::GCounter | Kind::PnCounter, _) if replication == Replication::Operation => {
-            "It sends the operation to the others"
+            " sends the operation to the others"
         }
-        (Kind::GCounter | Kind::PnCounter, _) => "It counts that in its own entry",
-        (Kind::LwwSet | Kind::LwwRegister, _) => "The update gets a timestamp",
-        (Kind::TwoPhaseSet, Update::Remove(_)) => "A tombstone records the removal",
+        (Kind::GCounter | Kind::PnCounter, _) => " counts its update in its own entry",
+        (Kind::LwwSet | Kind::LwwRegister, _) => "’s update gets a timestamp",
+        (Kind::TwoPhaseSet, Update::Remove(_)) => " records the removal with a tombstone",
         (Kind::GSet | Kind::TwoPhaseSet, _) => return None,
-        (Kind::OrSet, Update::Remove(_)) => "It removes only the tags that it has seen",
+        (Kind::OrSet, Update::Remove(_)) => " removes only the tags that it has seen",
         (Kind::OrSet | Kind::MvRegister, _) => {
             return Some(format!(
-                "The update gets the unique tag {}",
+                "{id}’s update gets the unique tag {}",
                 words::tag_name(Dot { replica: id, number: after.updates() })
             ));
         }
     };
-    Some(text.to_owned())
+    Some(format!("{id}{after_name}"))
 }
 
 /// Describes the merge in this step. While a conflict is unresolved, plain merges leave the episode's places to it.
-fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -> Option<String> {
+fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -> Option<Beat> {
     let envelope = change.envelope.as_ref()?;
     let merge = ghost.trace.merge.as_ref().filter(|it| it.cause == Some(envelope.id))?;
     let id = merge.replica;
     let records = ghost.records();
-    let kind = world.node(id).process.config().rules.kind;
+    let Config { rules, replication, .. } = *world.node(id).process.config();
+    let kind = rules.kind;
 
     let all = all_updates(ghost);
     let result = meaning(kind, records, &all);
     if let Some(conflict) = &merge.conflict {
-        return Some(if conflict.is_final(&result) {
+        let beat = Beat::new(if conflict.is_final(&result) {
             conflict.describe(kind, &result)
         } else {
             format!("{id} has {} until another update arrives", value(kind, &merge.after))
+        });
+
+        // Without the rule that settles the conflict, `result` doesn't predict what the devices will have.
+        return Some(match conflict.missing_rule(rules, replication) {
+            Some(rule) if conflict.is_final(&result) => {
+                beat.shown_as(format!("The updates conflict, with no {rule} to decide"))
+            }
+            Some(rule) => beat.shown_as(format!("With no {rule}, {id} has {}", value(kind, &merge.after))),
+            None => beat,
         });
     }
 
@@ -91,7 +100,7 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
     let has_latest = records.last().is_none_or(|record| merge.seen.contains(record.dot));
     if !merge.is_duplicate && (!has_latest || meaning(kind, records, &merge.seen) != result) {
         let changes = if has_latest { "changes" } else { "earlier changes" };
-        return Some(format!("{id} merges {changes} from {}", envelope.from));
+        return Some(Beat::new(format!("{id} merges {changes} from {}", envelope.from)));
     }
 
     let is_unchanged = merge.before.value(kind) == merge.after.value(kind);
@@ -104,7 +113,7 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
         format!("merges from {}", envelope.from)
     };
     let adverb = if is_unchanged { "still" } else { "now" };
-    Some(format!("{id} {verb} and {adverb} has {}", value(kind, &merge.after)))
+    Some(Beat::new(format!("{id} {verb} and {adverb} has {}", value(kind, &merge.after))))
 }
 
 fn all_updates(ghost: &GhostState) -> Context {

@@ -76,11 +76,15 @@ fn decision(before: &Siblings, after: &Siblings) -> Option<String> {
 }
 
 pub(super) fn status(demo: &VersionVectors, moment: &Moment<'_, VersionVectors>) -> Beat {
-    let request = waiting::request(&moment.log)
-        .and_then(|(_, id)| commands(demo.servers).find(|(request, ..)| *request == id));
+    let request = waiting::request(&moment.log).and_then(|(device, id)| {
+        let (.., action) = commands(demo.servers).find(|(request, ..)| *request == id)?;
+        Some((device, action))
+    });
     let is_read = match request {
-        Some((.., Deed::Forget)) => return Beat::outcome("It forgets its cart and what it has read"),
-        _ => request.map(|(_, _, action)| action == Deed::Read),
+        Some((device, Deed::Forget)) => {
+            return Beat::outcome(format!("{device} forgets its cart and what it has read"));
+        }
+        _ => request.map(|(_, action)| action == Deed::Read),
     };
 
     let attempt = waiting::single_attempt(moment, |message| match message {

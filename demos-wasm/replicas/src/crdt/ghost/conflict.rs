@@ -2,7 +2,7 @@
 
 use super::meaning::Record;
 use crate::crdt::node::context::Context;
-use crate::crdt::node::kind::{Kind, Update};
+use crate::crdt::node::kind::{Breach, Kind, Replication, Rules, Update};
 use crate::crdt::node::payload::Value;
 use crate::crdt::node::words;
 
@@ -53,11 +53,26 @@ impl Conflict {
         has_won(&self.winner, result)
     }
 
+    /// Names the mechanism that would settle the conflict, if it is disabled.
+    pub(crate) fn missing_rule(&self, rules: Rules, replication: Replication) -> Option<&'static str> {
+        let is_disabled = |rule: &Breach| rules.lacks(*rule) && rule.concerns(rules.kind, replication);
+        Breach::ALL.into_iter().filter(is_disabled).find_map(|rule| match rule {
+            Breach::TiesByArrival if self.is_tie() => Some("tie-break"),
+            Breach::NoTombstones => Some("tombstone"),
+            Breach::NoTags => Some("unique tags"),
+            Breach::NoContext => Some("causal context"),
+            _ => None,
+        })
+    }
+
+    fn is_tie(&self) -> bool {
+        self.winner.request.clock == self.rival.request.clock
+    }
+
     /// Says which update won, and by which rule. `result` is the value that all updates lead to.
     pub(crate) fn describe(&self, kind: Kind, result: &Value) -> String {
         let Self { winner, rival } = self;
-        let reason =
-            if winner.request.clock == rival.request.clock { "on a tie-break" } else { "by timestamp" };
+        let reason = if self.is_tie() { "on a tie-break" } else { "by timestamp" };
 
         match (kind, winner.request.update, rival.request.update) {
             (Kind::MvRegister, ..) if matches!(result, Value::Elements(all) if all.len() > 2) => {

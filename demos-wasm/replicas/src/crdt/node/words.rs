@@ -90,6 +90,7 @@ fn braces(pieces: impl IntoIterator<Item = String>) -> String {
 pub fn value(kind: Kind, value: &Value) -> String {
     match value {
         Value::Number(1) => "1 like".to_owned(),
+        Value::Number(-1) => "−1 like".to_owned(),
         Value::Number(number) if *number < 0 => format!("−{} likes", number.unsigned_abs()),
         Value::Number(number) => format!("{number} likes"),
         Value::Elements(elements) if !kind.is_register() => braces(elements.iter().copied().map(item)),
