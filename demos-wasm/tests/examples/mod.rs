@@ -9,6 +9,7 @@ mod playback;
 mod results;
 mod saved_runs;
 mod step_times;
+mod wording;
 
 use demos::figure::{Settings, SettingsError, Value, find, find_run};
 use demos::player::{Player, parse_settings, preview, steps};
