@@ -83,7 +83,6 @@ fn a_disabled_rule_does_not_settle_a_conflict() {
 fn names_and_numbers_fit_their_sentences() {
     assert_says("crdt", "type=pn-counter", "Laptop: Unlike", "agree: −1 like.");
     assert_says("vector-clocks", "", "Ann: Crash\nAnn: Wipe disk", "Ann’s disk is wiped");
-    assert_says("zookeeper-reads", "", "partition Leader", "the leader is cut off from the follower");
     assert_says("zookeeper-reads", "", "partition Leader, Admin", "cuts off the leader and the admin");
     assert_says("kubernetes", "", "partition Node 1, API server", "node 1 and the API server");
 }

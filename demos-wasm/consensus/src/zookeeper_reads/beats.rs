@@ -56,22 +56,17 @@ pub(super) fn status(moment: &Moment<'_, ZooKeeperReads>) -> Option<Beat> {
         }
         _ if shown != Some(follower.price()) => wait(moment, "The notification", FOLLOWER, SHOP),
         _ => Beat::outcome(match replication.or(reading).filter(|_| !is_read) {
-            Some(reason) => format!("Updates stop: {}", with_articles(&reason)),
+            Some(reason) => format!("Updates stop: {reason}"),
             None if shown == Some(latest) => format!("The shop shows the latest price, €{latest}"),
             None => format!("The shop shows €{}, but the leader has €{latest}", shown?),
         }),
     })
 }
 
-/// Adds articles to the words of an [`obstacle`], because this demo's nodes are named after their roles.
-fn with_articles(reason: &str) -> String {
-    format!("the {}", reason.replace(" from ", " from the "))
-}
-
 /// The state of an exchange between two nodes, which `from` retries.
 fn wait(moment: &Moment<'_, ZooKeeperReads>, what: &str, from: NodeId, to: NodeId) -> Beat {
     match obstacle(moment, from, to) {
-        Some(reason) => Beat::waiting(format!("{what} waits: {}", with_articles(&reason))),
+        Some(reason) => Beat::waiting(format!("{what} waits: {reason}")),
         None if moment.world.flights().is_empty() => {
             Beat::waiting(format!("{what} will be retried")).with_timer(from, TimerId(0))
         }
