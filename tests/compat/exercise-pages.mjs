@@ -81,6 +81,13 @@ for (const link of [olderLink, ...links.book]) {
   });
 }
 
+for (const link of read("66a2af1e/exercise-links.json").book) {
+  test(`a link from 0.8 to ${link.url.split("#")[0]} opens its code, and plays its run outside Build Raft`, async (context) => {
+    // Build Raft's model has changed, because it includes the explanations of stalls.
+    assert.equal(await checkLink(context, book, link), !link.url.startsWith("build-raft/"));
+  });
+}
+
 for (const link of links.site) {
   test(`a link to an author's ${link.url.split("#")[0]} plays its run`, async (context) => {
     assert.ok(await checkLink(context, site, link), "the model's text has changed, although its files have not");

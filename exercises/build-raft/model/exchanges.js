@@ -51,9 +51,18 @@ function commonestMessage(deliveries) {
 function describeExchange({ steps, cite }, deliveries) {
   const [text, repeats] = commonestMessage(deliveries.filter(({ sentIn }) => sentIn !== undefined));
   if (repeats.length === 0) return;
-  const { from, node, sentIn } = repeats[0];
+  const { from, node } = repeats[0];
+  const sent = ({ sentIn }) => `${from} ${cite(steps[sentIn], `sends ${text} to ${node}`)}, ${times(repeats.length)}`;
+
+  // If silence is the usual reaction, the occasional answer doesn't explain the stall.
+  const ignored = repeats.filter((step) => !step.sent.some(({ to }) => to === from));
+  if (2 * ignored.length >= repeats.length) {
+    const share = ignored.length < repeats.length ? ` (${ignored.length} of the ${repeats.length} times)` : "";
+    return `${sent(ignored[0])}, and ${node} ${cite(ignored[0], "doesn't answer")}${share}`;
+  }
+
   const [answer, answers] = commonestMessage(steps.filter((step) => step.node === from && repeats.includes(steps[step.sentIn])));
-  const sent = `${from} ${cite(steps[sentIn], `sends ${text} to ${node}`)}, ${times(repeats.length)}`;
-  if (answers.length > 0) return `${sent}, and ${node} ${cite(steps[answers[0].sentIn], `answers ${answer}`)}, which ${from} ${cite(answers[0], "receives")}`;
-  return repeats.some((step) => step.sent.length > 0) ? sent : `${sent}, and ${node} ${cite(repeats[0], "doesn't answer")}`;
+  if (answers.length === 0) return sent(repeats[0]);
+  const answered = steps[answers[0].sentIn];
+  return `${sent(answered)}, and ${node} ${cite(answered, `answers ${answer}`)}, which ${from} ${cite(answers[0], "receives")}`;
 }

@@ -237,6 +237,10 @@ export const bugs = [
     edits: [['  state.role = "candidate";\n  state.disk.term += 1;', '  if (state.role !== "candidate") state.disk.term += 1;\n  state.role = "candidate";']],
   },
   {
+    stage: 1, name: "A message with a higher term is dropped", expect: /sends requestVote .* doesn't answer/, isSample: true,
+    edits: [["    becomeFollower(state, out);\n  }\n  if (message.type", "    return becomeFollower(state, out);\n  }\n  if (message.type"]],
+  },
+  {
     stage: 1, name: "A former leader keeps sending heartbeats", expect: NO_LEADER,
     edits: [['    out.cancelTimer("heartbeat");\n', ""]],
   },
