@@ -1,4 +1,4 @@
-// Tests how stalls and linearizability violations are explained.
+// Tests how stalls and linearizability violations are explained, and what a report shows of printed text.
 // Usage: SITE=dist node --test tests/exercises/explanations.test.mjs
 
 import assert from "node:assert/strict";
@@ -144,4 +144,15 @@ test("a step lists the values that it assigns and then overwrites", async () => 
     safety: { Never: () => "it fails" },
   });`);
   assert.deepEqual(report.steps[0].changes, [{ path: "data.x", before: null, via: ["1", '"two"'], after: "3" }]);
+});
+
+test("a step has what its handler printed, and then what the properties printed", async () => {
+  const nodes = "nodes: { N: { onStart: () => console.log('handler') } }";
+  const logsOf = async (/** @type {string} */ properties) => (await check(`exercise({ ${nodes}, ${properties} })`)).report.steps.at(-1).logs;
+  assert.deepEqual(await logsOf("safety: { P() { console.log('check'); return 'it fails'; } }"), ["handler", "check"]);
+  assert.deepEqual(await logsOf("safety: { P() { console.log('check'); throw new Error(); } }"), ["handler", "check"]);
+  assert.deepEqual(await logsOf("liveness: { P() { console.log('check'); return 'it fails'; } }"), ["check"]);
+
+  const long = await logsOf("safety: { P() { for (let line = 1; line < 100; line++) console.log(line); return 'it fails'; } }");
+  assert.deepEqual([long[0], long[20], long.at(-1)], ["handler", "(60 lines are omitted)", "99"]);
 });

@@ -285,6 +285,20 @@ function exerciseHarness(environment, solution, define, kit) {
   }
 
   /**
+   * Repeats a check, and returns what it printed.
+   * @param {Data} test
+   * @param {string[]} request
+   */
+  function logsOfCheck(test, request) {
+    try {
+      check(test, request);
+    } catch {
+      // The check has already reported this error, which the lines before it may explain.
+    }
+    return JSON.stringify(environment.takeLogs());
+  }
+
+  /**
    * Asks the model to explain a stall or a linearizability violation. `explanation.rs` describes the steps.
    * @param {Data} test
    * @param {string[]} request
@@ -310,6 +324,8 @@ function exerciseHarness(environment, solution, define, kit) {
         return step(test, rest);
       case "check":
         return check(test, rest);
+      case "check-logs":
+        return logsOfCheck(test, rest);
       case "explain":
         return explainStall(test, rest);
       case "abstract":

@@ -3,6 +3,7 @@
 mod conflict;
 mod explanation;
 mod fold;
+mod logs;
 mod outcome;
 mod stall;
 pub(crate) mod timeline;
@@ -29,7 +30,7 @@ use crate::simulation::{Entry, Simulation};
 
 /// The maximum number of characters in the label of a step or message.
 const LABEL_MAX: usize = 24;
-/// The maximum number of messages and log lines that are listed for one step.
+/// The maximum number of messages that are listed for one step, and of lines at each end of what it printed.
 const LIST_MAX: usize = 20;
 
 #[derive(Serialize)]
@@ -117,7 +118,11 @@ impl Report {
             interval.step = entry.and_then(|entry| shown.binary_search(&entry).ok());
         }
 
-        let steps = Vec::from_iter(shown.iter().map(|index| step(&run, *index, &moments[*index])));
+        let mut steps = Vec::new();
+        for (&index, property_logs) in shown.iter().zip(logs::of_properties(&run, &moments, &shown)) {
+            steps.push(step(&run, index, &moments[index], property_logs));
+        }
+
         let focus = stall::start(&run).and_then(|_| focus(&run, &moments, &verdict, &shown, &steps));
         let messages = messages(&run, &moments, &shown, is_whole);
         let hidden_steps = run.log.iter().filter_map(fold::kind).count() - shown.len();
@@ -198,7 +203,7 @@ fn linked(run: &Simulation, parts: Vec<Part>, shown: &[usize]) -> Vec<VerdictPar
     linked
 }
 
-fn step(run: &Simulation, index: usize, moment: &Moment) -> Step {
+fn step(run: &Simulation, index: usize, moment: &Moment, property_logs: Vec<String>) -> Step {
     let entry = &run.log[index];
     let node = entry.node.or(match entry.intervention() {
         Some(Intervention::Pause(id) | Intervention::Resume(id)) => Some(id),
@@ -214,8 +219,6 @@ fn step(run: &Simulation, index: usize, moment: &Moment) -> Step {
     let notes = effects
         .iter()
         .filter_map(|effect| if let Effect::Note(text) = effect { Some(&**text) } else { None });
-    let logs =
-        effects.iter().filter_map(|effect| if let Effect::Log(text) = effect { Some(text) } else { None });
     let sent = run.messages[entry.sent.clone()].iter().take(LIST_MAX).map(|message| {
         format!("to {}: {}", model().name(message.to), shortened(&plain(&message.body.value()), TEXT_MAX))
     });
@@ -249,7 +252,7 @@ fn step(run: &Simulation, index: usize, moment: &Moment) -> Step {
         changes,
         sent: sent.collect(),
         // The trace has the logs only if the call failed, in which case it has no effects.
-        logs: logs.chain(&trace.logs).take(LIST_MAX).map(|text| shortened(text, TEXT_MAX)).collect(),
+        logs: logs::of_step(moment, &[trace.logs, property_logs].concat()),
         calls: trace.calls,
         lines: trace.lines,
         error_line: match run.failure() {

@@ -77,6 +77,7 @@ fn respond(request: &str) -> String {
             ["check", _, kind, _, history, ann, _] => {
                 evaluate(*flaws, kind, &parse(&format!("[{history}]")), &parse(ann)).to_string()
             }
+            ["check-logs", ..] => "[]".to_owned(),
             ["trace", ..] => r#"{"lines":[1]}"#.to_owned(),
             _ => panic!("unexpected request {request:?}"),
         }
