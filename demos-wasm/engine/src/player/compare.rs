@@ -20,7 +20,7 @@ const RECENT_STEPS: usize = 64;
 /// A side-by-side comparison: the second run, and the point at which it diverges from the first.
 pub(super) struct Comparison {
     pub(super) option: &'static OptionSpec,
-    /// Whether screens that fit only one run show the second.
+    /// Whether screens that fit only one run show the second, which takes no input.
     pub(super) is_second_shown: bool,
     other: Follower,
     /// A copy of the reader's run, played ahead to find a difference.
@@ -368,7 +368,6 @@ impl Player {
         let mut next = Comparison::open(self.figure, &self.settings, option, value)?;
         next.look_ahead(&self.run);
         let is_free = self.is_free() && !self.panels.lab;
-        next.is_second_shown = is_free;
         // If the reader tries several values, Undo returns to the position before the first comparison.
         let previous = if self.can_undo_comparison() { self.comparison.take() } else { None };
         next.previous_place = previous.and_then(|comparison| comparison.previous_place).or_else(|| {
