@@ -21,10 +21,10 @@ function fitEditor(root, first, behavior) {
   /** @param {Element} part */
   const box = (part) => part.getBoundingClientRect();
 
-  // On a desktop, only an answer scrolls the page, so that the diagram stays still while it is edited.
+  // On a desktop, only an answer or closing the Lab scrolls the page, so that the diagram stays still while it is edited.
   const used = root.querySelector(":focus-visible") ?? root.demoTouched;
   const isLandscape = getComputedStyle(picture).position === "sticky";
-  if (!isLandscape && getComputedStyle(root).display !== "flex" && !used?.closest(".answers")) return;
+  if (!isLandscape && getComputedStyle(root).display !== "flex" && !used?.closest(".answers, [data-do=lab]")) return;
 
   // An answered question may leave the window, but a mission's task stays. Parts with a positive order follow the bar.
   const isAnswered = root.querySelector("[data-about]") && root.querySelector(".try, .controls");

@@ -21,5 +21,8 @@ declare function demoHeaderHeight(root: Element): number;
 declare function demoHideHeader(isHidden: boolean): void;
 declare function demoScroll(root: Element, top: number, behavior: ScrollBehavior): void;
 
+// For the exercises' cluster.js.
+declare function demoFitLab(root: Element, behavior: ScrollBehavior): void;
+
 // Written by `site-gen`, for take-over.js: the text of the style sheets that only a live demo needs.
 declare const LIVE_STYLE: string;

@@ -305,7 +305,9 @@ function demoWish(event) {
     // The click at the end of a drag is none. A press of a key has no `detail`.
     if (isField || (event.detail && (demoDropped || (demoIsSheet && demoPulled?.far)))) return "";
     // The second click of two isn't meant for what the first has put under the pointer.
-    if (event.detail > 1 && command !== demoClicked) return "";
+    // The player itself times repeated presses of Continue and Skip.
+    const isHurrying = [command, demoClicked].every((name) => /^(play|next-note)$/.test(name));
+    if (event.detail > 1 && command !== demoClicked && !isHurrying) return "";
     demoClicked = command;
     return control?.matches("[data-at]") ? `${command} ${demoPlace(event, control)}` : command;
   }
@@ -460,13 +462,16 @@ function demoHideHeader(isHidden) {
   document.documentElement.classList.toggle("demo-tall", isHidden);
 }
 
+// A demo in full screen, or a workbench that fills the window. Either scrolls in place of the page.
+const DEMO_OVERLAY = ".full, .is-full > *";
+
 // The height of the window that the site's header covers while it is shown.
 function demoHeaderHeight(root) {
-  return root.closest(".full") ? 0 : (document.querySelector(".site-header")?.offsetHeight ?? 0);
+  return root.closest(DEMO_OVERLAY) ? 0 : (document.querySelector(".site-header")?.offsetHeight ?? 0);
 }
 
 function demoScroll(root, top, behavior) {
-  if (Math.abs(top) >= 1) (root.closest(".full") ?? window).scrollBy({ top, behavior });
+  if (Math.abs(top) >= 1) (root.closest(DEMO_OVERLAY) ?? window).scrollBy({ top, behavior });
 }
 
 /**
@@ -530,6 +535,11 @@ function demoFit(root, first, behavior) {
 
 // Scrolls the scene, the timeline and the state of a Lab that was just opened into the window, and hides the site's header if it is in the way.
 function demoFitLab(root, behavior) {
+  if (root.matches(".sheet")) {
+    // An editor's diagram grows in the Lab, and following it would push the Lab out of the window.
+    demoWatched = null;
+    return root.querySelector(".lab button")?.scrollIntoView({ block: "nearest", behavior });
+  }
   const parts = [...root.querySelectorAll(root.querySelector(".lab-timeline") ? ".lab > .timeline" : ".lab > :is(.timeline, .state)")];
   const bottom = Math.max(0, ...parts.map((part) => part.getBoundingClientRect().bottom));
   if (!bottom || getComputedStyle(root).display !== "grid") return;
@@ -561,9 +571,10 @@ function demoWatch(root) {
     first = /^(mission:|again|reset)/.test(command) ? ask : picture;
     demoWatched = picture.contains(target) || strip.contains(target) ? root : null;
     // The page stays still under a reader who is using the Lab, or acting in the scene until that opens another mode.
-    const { phase } = root.dataset;
-    const isActing = /free|mission/.test(phase) && target.closest(".picture, .menu");
-    if (!root.matches(".player[data-lab=open]")) requestAnimationFrame(() => (isActing && root.dataset.phase === phase) || follow());
+    const mode = () => root.dataset.phase + root.dataset.compare;
+    const before = mode();
+    const isActing = /free|mission/.test(before) && target.closest(".picture, .menu");
+    if (!root.matches(".player[data-lab=open]")) requestAnimationFrame(() => (isActing && mode() === before) || follow());
     // In a short window, closing the Lab moves its button to the More menu.
     if (command === "lab") requestAnimationFrame(() => target.offsetWidth || root.querySelector("[data-do=more]")?.focus({ preventScroll: true }));
     if (command === "lab") requestAnimationFrame(() => (root.dataset.lab ? demoFitLab(root, behavior()) : follow()));
