@@ -103,14 +103,15 @@ class Runner {
   /**
    * @param {{ id: string, title: string, model: string }} exercise
    * @param {(shared: SharedCode | Promise<SharedCode>) => void} onShare called when the reader presses the stage's Share button
-   * @param {{ onStep?: (step: ShownStep | null, code: string) => void, onLine?: (line: number) => void }} callbacks
+   * @param {{ onStep?: (step: ShownStep | null, code: string) => void, onLine?: (line: number) => void, onBackToCode?: () => void }} callbacks
    */
-  constructor(exercise, onShare, { onStep, onLine } = {}) {
+  constructor(exercise, onShare, { onStep, onLine, onBackToCode } = {}) {
     this.#exercise = exercise;
     this.#onShare = onShare;
     this.#viewer = new RunViewer({
       onStep: (step) => onStep?.(step, this.#stagedCode),
       onLine: (line) => onLine?.(line),
+      onBackToCode: () => onBackToCode?.(),
       onRenumber: (report) => this.#verdict.dataset.status === "failed" && this.#message.lastElementChild?.replaceChildren(...this.#linkedVerdict(report)),
       onError: (error) => this.#show("error", HEADLINES.error, this.#explain(error)),
       loadStageStyle: () => OWN_SCRIPT.dataset.stageStyle && loadFile(OWN_SCRIPT.dataset.stageStyle),
@@ -191,6 +192,10 @@ class Runner {
     const next = this.#verdict.querySelector(".exercise-next");
     if ((await this.#replayStaged(this.runOf(this.#stagedCode))) && next) this.#verdict.append(next);
     this.element.focus({ preventScroll: true });
+  }
+
+  hideCluster() {
+    this.#viewer.hideCluster();
   }
 
   stop() {

@@ -249,8 +249,9 @@ class StepPanel {
   );
   #expandsArguments = false;
   #facts = create("dl", "exercise-facts");
+  #logs = Object.assign(create("dl", "exercise-logs"), { tabIndex: 0 });
   sentence = create("p", "exercise-sentence");
-  element = create("div", "exercise-step", this.sentence, this.#tables[0], this.#facts, this.#tables[1]);
+  element = create("div", "exercise-step", this.sentence, this.#logs, this.#tables[0], this.#facts, this.#tables[1]);
 
   /** @param {(line: number) => void} onLine called when the reader asks for a line of the code */
   constructor(onLine) {
@@ -272,6 +273,17 @@ class StepPanel {
     this.#tables[0].replaceChildren(...tables.slice(0, 1));
     this.#tables[1].replaceChildren(...tables.slice(1));
     this.#showFacts(step);
+    this.#showLogs(step);
+  }
+
+  /**
+   * Shows what a step printed. Like a console, a long list opens at its end.
+   * @param {ShownStep} step
+   */
+  #showLogs({ logs }) {
+    this.#logs.hidden = logs.length === 0;
+    this.#logs.replaceChildren(create("dt", "", translate("Logged")), ...logs.map((text) => create("dd", "exercise-value", text)));
+    this.#logs.scrollTop = this.#logs.scrollHeight;
   }
 
   /**
@@ -321,7 +333,7 @@ class StepPanel {
   }
 
   /** @param {ShownStep} step */
-  #showFacts({ calls, changes, sent, logs, lines }) {
+  #showFacts({ calls, changes, sent, lines }) {
     const code = (/** @type {(Node | string)[]} */ ...content) => create("dd", "exercise-value", ...content);
     const links = lineRanges(lines).flatMap(([first, last]) => {
       const link = Object.assign(create("button", "exercise-link", first === last ? `${first}` : `${first}–${last}`), { type: "button" });
@@ -337,7 +349,6 @@ class StepPanel {
       }),
       Changed: changed.length ? [create("dd", "exercise-value exercise-changes", ...changed)] : [],
       Sent: sent.map((text) => code(...withMessageType(text))),
-      Logged: logs.map((text) => code(text)),
       "Lines that ran": links.length ? [create("dd", "exercise-ranges", ...links)] : [],
     };
     this.#facts.replaceChildren(...Object.entries(facts).flatMap(([term, values]) => (values.length ? [create("dt", "", translate(term)), ...values] : [])));

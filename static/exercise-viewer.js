@@ -48,6 +48,7 @@ class RunViewer {
   #hiddenSteps = Object.assign(create("small", ""), { lang: "en" });
   #routine = create("label", "exercise-routine", this.#switch, create("span", "", translate("Show routine steps"), " ", this.#hiddenSteps));
   #clusterButton = createButton("cluster", "Show the cluster", () => this.#attempt(() => this.#showCluster(this.stage.hidden !== false)));
+  #codeButton = createButton("code", "Back to my code", () => this.#callbacks.onBackToCode());
   /** The container of the cluster view. */
   stage = Object.assign(create("div", "exercise-stage"), { hidden: true });
   element = Object.assign(create("div", "exercise-run"), { hidden: true });
@@ -61,13 +62,14 @@ class RunViewer {
    * @param {() => unknown} callbacks.loadStageStyle
    * @param {() => Promise<typeof drawExerciseConflict>} callbacks.loadConflictDrawing
    * @param {() => unknown} callbacks.onLeaveFreePlay called in place of showing a run that the reader has since changed
+   * @param {() => void} callbacks.onBackToCode
    */
   constructor(callbacks) {
     this.#callbacks = callbacks;
     this.#panel = new StepPanel(callbacks.onLine);
     this.stage.dataset.loading = translate("Running…");
     const stepper = create("div", "exercise-stepper", this.#back, this.#next, this.#play);
-    const controls = create("div", "exercise-controls", stepper, create("div", "exercise-views", this.#routine, this.#clusterButton));
+    const controls = create("div", "exercise-controls", stepper, create("div", "exercise-views", this.#routine, this.#codeButton, this.#clusterButton));
     this.element.append(this.#picture, this.#panel.element, this.stage, controls);
     this.#switch.addEventListener("change", () => this.#attempt(() => this.#reload()));
     this.#picture.addEventListener("scroll", () => this.#pinNames());
@@ -75,7 +77,6 @@ class RunViewer {
       const step = target instanceof Element && target.closest(".timeline-step");
       if (step) this.select(Number(step.getAttribute("data-step")));
     });
-    new MutationObserver(() => this.#revealLab()).observe(this.stage, { subtree: true, attributeFilter: ["data-lab"] });
     new ResizeObserver(() => requestAnimationFrame(() => this.#attempt(() => this.#onResize()))).observe(this.#picture);
   }
 
@@ -115,6 +116,11 @@ class RunViewer {
     this.#showStep(index);
   }
 
+  /** Returns to the timeline, because the cluster takes the code's place. */
+  hideCluster() {
+    if (!this.stage.hidden) this.select(this.#index);
+  }
+
   /** Shows the cluster view in free play. */
   playFreely() {
     return this.#attempt(async () => {
@@ -150,12 +156,6 @@ class RunViewer {
     }
   }
 
-  /** Scrolls the stage to the Lab, which opens below its edge. */
-  #revealLab() {
-    const lab = this.stage.querySelector('[data-lab="open"] > .lab');
-    if (lab) this.stage.scrollTop += lab.getBoundingClientRect().top - this.stage.getBoundingClientRect().top - this.stage.clientHeight / 2;
-  }
-
   #fittingLayout() {
     return this.element.offsetWidth < WIDE_TIMELINE_MIN ? "narrow" : "wide";
   }
@@ -169,6 +169,7 @@ class RunViewer {
 
   #draw() {
     if (!this.#session || !this.#report) return;
+    this.element.classList.toggle("has-logs", this.#report.steps.some(({ logs }) => logs.length > 0));
     this.#picture.dataset.layout = this.#layout = this.#fittingLayout();
     this.#hiddenSteps.textContent = this.#routine.title = this.#report.hidden;
     // The page's own simulator has drawn the SVG and escaped all text in it.
@@ -267,7 +268,12 @@ class RunViewer {
 
   /** @param {boolean} isShown */
   async #showCluster(isShown) {
-    if (!isShown) return this.stage.querySelector('[data-phase="free"]') ? this.#callbacks.onLeaveFreePlay() : this.select(this.#index);
+    if (!isShown) {
+      if (this.stage.querySelector('[data-phase="free"]')) await this.#callbacks.onLeaveFreePlay();
+      else this.select(this.#index);
+      return this.element.parentElement?.scrollIntoView({ behavior: "instant" });
+    }
+
     const report = this.#report;
     await this.#callbacks.loadStageStyle();
     if (report !== this.#report || !this.stage.hidden) return;
@@ -280,7 +286,8 @@ class RunViewer {
   /** @param {boolean} isShown */
   #setCluster(isShown) {
     if (!isShown && !this.stage.hidden) this.#session?.hideCluster();
-    this.stage.hidden = !isShown;
+    this.stage.hidden = this.#codeButton.hidden = !isShown;
+    this.element.closest(".exercise")?.classList.toggle("has-cluster", isShown);
     this.element.classList.toggle("shows-cluster", isShown);
     this.#clusterButton.textContent = translate(isShown ? "Show the timeline" : "Show the cluster");
   }

@@ -110,7 +110,7 @@ onPage('errors are text and lead to their line, and a check can be stopped', '',
   const markup = '<img src=x class=injected>';
   const code = `function count(state) {\n  console.log("${markup}");\n  throw new Error("${markup}");\n}`;
   assert.ok((await press(tab, 'run', 'failed', code)).includes(markup));
-  assert.ok((await tab.textContent('.exercise-facts')).includes(markup));
+  assert.ok((await tab.textContent('.exercise-logs')).includes(markup));
   assert.deepEqual(await markedLines(tab, 'is-wrong'), [3]);
   assert.equal(await tab.locator('.injected').count(), 0);
 
@@ -135,7 +135,8 @@ onPage('a failure links to its steps, and each step explains itself', 'series/re
   await cited.first().click();
   assert.deepEqual(await texts(tab, '.exercise-sentence span strong'), ['count']);
   assert.equal(await tab.getAttribute('.timeline-step.is-selected', 'data-step'), String(first - 1));
-  assert.match(await tab.textContent('.exercise-facts'), /Calledcount\(.*\) → 1Changed.*last: .* → 1.*Sent.*Loggednow 1Lines that ran/);
+  assert.match(await tab.textContent('.exercise-facts'), /Calledcount\(.*\) → 1Changed.*last: .* → 1.*Sent.*Lines that ran/);
+  assert.deepEqual(await texts(tab, '.exercise-logs dd'), ['now 1']);
   assert.deepEqual(await texts(tab, '.exercise-nodes mark'), ['0 → 1', 'issued: 0 → 1']);
   assert.match(await tab.textContent('.exercise-entry.is-changed'), /^#1 1 /);
   assert.deepEqual((await markedLines(tab, 'has-run')).filter((line) => line > 1), [2, 5, 6, 7]);
@@ -194,15 +195,49 @@ onPage('a verdict survives a reload until the code changes', 'series/restart', a
   assert.equal(await tab.locator('.exercise-verdict[data-status]').count(), 0);
 });
 
-onPage('on a laptop, the editor shows 80 columns, and a note stays in view beside a longer line', 'series/restart', async (tab) => {
+onPage('on a laptop, the editor shows 80 columns, and a note covers no code', 'series/restart', async (tab) => {
   const scroller = tab.locator('.exercise-scroller');
   await click(tab, 'wrap');
   await editor(tab).fill('x'.repeat(80));
   assert.equal(await scroller.evaluate((it) => it.scrollWidth - it.clientWidth), 0);
-  await press(tab, 'check', 'failed', FORGETFUL.replace('+ 1;', `+ 1; // ${'long '.repeat(30)}`));
-  const position = await tab.locator('.exercise-lines > [data-note]').evaluate((line) => getComputedStyle(line, '::after').position);
-  assert.equal(position, 'sticky');
+  await press(tab, 'check', 'failed', FORGETFUL.replace('+ 1;', `+ 1; // ${'x'.repeat(39)}`));
+  const line = tab.locator('.exercise-lines > [data-note]');
+  assert.equal(await line.evaluate((row) => getComputedStyle(row, '::after').position), 'static');
+
+  await click(tab, 'wrap');
+  const gap = await line.evaluate((row) => {
+    const code = new Range();
+    code.selectNodeContents(row);
+    return row.getBoundingClientRect().left + parseFloat(getComputedStyle(row, '::after').left) - [...code.getClientRects()].at(-1).right;
+  });
+  assert.ok(Math.abs(gap) < 1, `the note begins ${gap} px after the code`);
+  assert.equal(await scroller.evaluate((code) => code.scrollWidth - code.clientWidth), 0);
 });
+
+/** Runs in the page. Whether the start of an element is in the window, and uncovered. */
+function isInView(element) {
+  const { x, y } = element.getBoundingClientRect();
+  return element.contains(document.elementFromPoint(x + 12, y + 12));
+}
+
+for (const [name, device] of Object.entries({ laptop: { viewport: { width: 1366, height: 650 } }, phone: PHONE })) {
+  onPage(`on a ${name}, what a step printed is in view`, 'series/restart', async (tab) => {
+    await press(tab, 'check', 'failed', FORGETFUL);
+    assert.ok(await tab.getByText('now 1').evaluate(isInView));
+  }, device);
+
+  onPage(`on a ${name}, the cluster has the bench's width, and one button leads back to the code`, 'series/count', async (tab) => {
+    await press(tab, 'check', 'passed', FORGETFUL);
+    await click(tab, 'explore');
+    await tab.waitForSelector(`${STAGE} [data-phase="free"]`);
+    assert.equal((await tab.locator(STAGE).boundingBox()).width, (await tab.locator('.exercise-bench').boundingBox()).width);
+    assert.ok(await tab.locator('[data-action="code"]').evaluate(isInView));
+
+    await click(tab, 'code');
+    assert.ok(await tab.locator('.exercise-editor').evaluate(isInView));
+    assert.ok(await tab.isVisible('.exercise-next'));
+  }, device);
+}
 
 onPage('a long argument is shortened until it is expanded', 'series/count', async (tab) => {
   await press(tab, 'run', 'ran', `function count(state) {\n  state.padding = '${'a,b:'.repeat(30)}';\n  return state.disk.issued.length;\n}`);
@@ -226,8 +261,8 @@ onPage('after a pass, the reader can crash their cluster and share that run', 's
   assert.equal(await tab.isVisible('.exercise-verdict'), false);
   await tab.click(`${STAGE} [data-do="lab"]`);
   await tab.waitForSelector(`${STAGE} [data-lab="open"]`);
-  const [stage, lab] = [await tab.locator('.exercise-stage').boundingBox(), await tab.locator(`${STAGE} .lab`).boundingBox()];
-  assert.ok(lab.y + 100 < stage.y + stage.height, 'the Lab is out of view');
+  const lab = await tab.locator(`${STAGE} .lab`).boundingBox();
+  assert.ok(lab.y + 100 < DESKTOP.viewport.height, 'the Lab is out of view');
   await tab.click(`${STAGE} [data-do="share"]`);
   const link = await (await tab.waitForFunction(() => window.copied)).jsonValue();
 

@@ -4,7 +4,7 @@
 // first, which returns only the results of the calls that it made. The page's simulator then repeats the operation with those results,
 // which it validates and escapes like any others.
 
-/* global PackFigure, enhanceFigure, conform, instantiateSimulator, packCall */
+/* global PackFigure, enhanceFigure, conform, demoFitLab, demoLook, instantiateSimulator, packCall */
 /* exported ClusterView */
 
 /** A failure with more steps than this plays at double speed, which is `DOUBLE_SPEED` in the player's list of speeds. */
@@ -83,7 +83,12 @@ class ExerciseFigure extends PackFigure {
     if (SCROLLING_INPUT.test(input)) event?.preventDefault();
     // A slider reports positions faster than slow code reaches them. Frames don't pile up, because each requests the next.
     const seek = event?.type === "input" ? ++lockstep.seeks : undefined;
-    const repeat = () => super.perform(operation, values);
+    const layout = () => ["[data-phase=free]", "[data-lab=open]"].filter((mode) => this.root.matches(mode)).join();
+    const repeat = () => {
+      const before = layout();
+      super.perform(operation, values);
+      if (layout() !== before) this.reveal();
+    };
     lockstep.perform([operation, this.handle, ...values], repeat, () => seek !== undefined && seek !== lockstep.seeks).catch((error) => {
       if (lockstep.isClosed) return;
       lockstep.isClosed = true;
@@ -107,13 +112,31 @@ class ExerciseFigure extends PackFigure {
     }
     const isShow = effect === "show";
     super.apply(effect, first, isShow && first === "ask" ? "" : second);
-    if (!isShow || first === "picture") return;
+    if (!isShow) return;
+    if (first === "picture") {
+      // The style sheet derives the scene's smallest readable size from this.
+      this.figure.style.setProperty("--drawing-height", `${this.root.querySelector("svg")?.viewBox.baseVal.height}px`);
+      return;
+    }
+
+    // The narration quotes the reader's messages, so it can be longer than its panel. The latest words are at its end.
+    const narration = first === "story" && this.root.querySelector(".told:has(> .episode)");
+    if (narration) narration.scrollTop = narration.scrollHeight;
+
     // The Lab's search ignores the exercise's fault model, and an embedded or imported run would lack the code.
     for (const element of this.root.querySelectorAll('[data-do="find:"], .share label')) {
       /** @type {HTMLElement} */ (element).style.display = "none";
     }
-    const mode = this.root.querySelector('.bar [data-do="guided-run"]');
-    if (mode && mode.textContent !== "Result") mode.textContent = "Result";
+    for (const mode of this.root.querySelectorAll('[data-do="guided-run"]')) {
+      if (mode.textContent !== "Result") mode.textContent = "Result";
+    }
+  }
+
+  /** Scrolls the player into the window. patch.js does so right after a click, which is before this player responds. */
+  reveal() {
+    if (this.root.matches("[data-lab=open]")) return demoFitLab(this.root, "instant");
+    this.figure.scrollIntoView({ block: "nearest", behavior: "instant" });
+    demoLook(this.root);
   }
 }
 
@@ -152,7 +175,9 @@ class ClusterView {
     });
     if (!player) return;
     await lockstep.queue;
+    if (lockstep.isClosed) return;
     enhanceFigure(figure);
+    player.reveal();
     const position = Number(figure.dataset.position);
     if (status === "failed" && position > SHORT_FAILURE_STEPS) player.perform("page.input", [`speed ${DOUBLE_SPEED}`]);
     // A link that was made in the middle of a run opens at that point.

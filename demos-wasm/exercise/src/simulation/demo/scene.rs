@@ -81,15 +81,15 @@ fn panel_width(drawing: &Drawing, group: &[NodeId]) -> i64 {
 
 /// The additional height that the buttons of a group need. It depends only on the initial states, so it is constant during a run.
 fn room_for_buttons(drawing: &Drawing, group: &[NodeId]) -> i64 {
-    let rows = |id: &NodeId| {
-        i64::try_from(fields(*id, &model().node(*id).state).len().min(ROWS_MAX + 1)).unwrap_or(0)
-    };
-    let panel = |id: &NodeId| rows(id) * (row_height(drawing) + 2) + 12;
+    let height = |rows: usize| i64::try_from(rows).unwrap_or(0) * (row_height(drawing) + 2) + 12;
+    let panel = |id: &NodeId| height(fields(*id, &model().node(*id).state).len().min(ROWS_MAX + 1));
     let whole = |id: &NodeId| panel(id) + Buttons::new(drawing, *id, panel_width(drawing, group)).height();
     let tallest = |height: &dyn Fn(&NodeId) -> i64| group.iter().map(height).max().unwrap_or(0);
-    drawing
-        .pick(group.iter().map(whole).sum::<i64>() - COLUMN_HEIGHT, tallest(&whole) - tallest(&panel))
-        .max(0)
+
+    // A narrow drawing has room for full panels. Buttons can use what is left of it, unless the reader's code can add fields.
+    let has_show = |id: &NodeId| model().node(*id).functions.iter().any(|name| name == "show");
+    let available = if group.iter().all(has_show) { height(ROWS_MAX + 1) } else { tallest(&panel) };
+    drawing.pick(group.iter().map(whole).sum::<i64>() - COLUMN_HEIGHT, tallest(&whole) - available).max(0)
 }
 
 fn row_height(drawing: &Drawing) -> i64 {
@@ -100,7 +100,7 @@ fn row_height(drawing: &Drawing) -> i64 {
 /// the requests.
 fn table(moment: &Moment<'_, Exercise>, ids: &[NodeId]) -> Drawing {
     let rows: Vec<&[NodeId]> = ids.chunks(TABLE_COLUMNS).collect();
-    let mut drawing = moment.drawing().with_height(count(&rows) * 154, 270 + count(&rows) * 116);
+    let mut drawing = moment.drawing().with_height(count(&rows) * 154, 220 + count(&rows) * 116);
     let (width, height) = drawing.pick((164, 148), (110, 112));
     let cell = |id: &NodeId| {
         let title = fitted(&drawing, &model().node(*id).name, width - 16, |name| Token::text(name).bold());
