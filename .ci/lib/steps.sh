@@ -297,7 +297,13 @@ step_layout-shift() {
 
 # Check that the player fits the window, recovers from failed downloads and reloads, and works without a pointer.
 step_player() {
-  check check_pages tests/html/fit.mjs --sample
+  if $is_full; then
+    site_gen init "$scratch/pack"
+    (cd "$scratch/pack" && unset CARGO_TARGET_DIR && site_gen new demo sample && site_gen build --strict)
+    check node tests/html/fit.mjs "$scratch/book" --pack "$scratch/pack/dist"
+  else
+    check node tests/html/fit.mjs "$scratch/book" --sample
+  fi
   check node tests/html/player.mjs "$scratch/book"
   check node tests/html/demo-loading.mjs "$scratch/book"
 }

@@ -1,18 +1,26 @@
 // Plays the simulations of the book's modules, and checks that in every mode the scene, the words and the controls are inside
 // the window together. Also checks the editors' verdicts, and that the home page and its links open with a button in the window.
+// Then plays freely in every other place that shows a player: exercises, comparisons, embeds, and a new pack.
 //
-//   node tests/html/fit.mjs DIST [--sample]    (the book; a sample has each comparison, and a quarter of the other figures in each window)
+//   node tests/html/fit.mjs DIST [--sample] [--pack SITE]
+//
+// DIST is the book, and SITE is the build of a site after `new demo sample`. In each window, a sample has the guided comparisons,
+// a quarter of the other figures, and one or two of the other places.
 
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { after, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
+import { parseArgs } from 'node:util';
 import { chromium } from 'playwright-core';
 import { CHROMIUM } from '../chromium.mjs';
+import { fitted, liveFrame } from './embedding.mjs';
 
-const book = resolve(process.argv[2]);
-const isSample = process.argv.includes('--sample');
+const { values: options, positionals } = parseArgs({ allowPositionals: true, options: { sample: { type: 'boolean' }, pack: { type: 'string' } } });
+const book = resolve(positionals[0]);
+const isSample = options.sample;
 /** Each window, with the size of the smallest label that its scenes may have, in pixels. A sample skips the extra ones. */
 const WINDOWS = [
   { width: 390, height: 664, labelMin: 12 },
@@ -92,6 +100,8 @@ async function visitModes(figure, { labelMin }) {
 
   skipToEnd();
   if (!find('.told .answer')) await press('.bar > .main');
+  // The bar changes once a second press would no longer be a double tap.
+  while (find('.bar > .main').textContent === 'Continue') await frame();
   const mission = find('.offers button')?.dataset.do;
   if (find('[data-do=try-it]')) {
     await press('[data-do=try-it]');
@@ -153,9 +163,9 @@ function partsOutOfView(figure) {
   return [...figure.querySelectorAll('.layers svg, .controls, .told > p, .strip > .bar')].filter(isOutside).map((part) => part.getAttribute('class'));
 }
 
-/** Opens a page at an editor, and returns its figure. */
-async function openEditor(page, path, id) {
-  await page.goto(pathToFileURL(join(book, path, 'index.html')).href);
+/** Opens a page at a demo, and returns its figure. `path` is absolute, or relative to the book. */
+async function openFigure(page, path, id) {
+  await page.goto(pathToFileURL(resolve(book, path, 'index.html')).href);
   await page.evaluate(() => document.fonts.ready);
   await page.locator(id).evaluate((figure) => figure.scrollIntoView({ behavior: 'instant' }));
   await page.waitForSelector(`${id}[data-live]`);
@@ -169,7 +179,7 @@ test('the editors keep their verdict and their bar in the window of a small lapt
     assert.deepEqual(await figure.evaluate(partsOutOfView), [], `${page.url()}: ${words}`);
   };
 
-  const latency = await openEditor(page, 'module-5.1-what-makes-systems-distributed', '#latency');
+  const latency = await openFigure(page, 'module-5.1-what-makes-systems-distributed', '#latency');
   await latency.locator('.guess input').fill('20');
   await latency.getByRole('button', { name: 'Check answer' }).click();
   await expectInWindow(latency, 'Not quite.');
@@ -177,7 +187,7 @@ test('the editors keep their verdict and their bar in the window of a small lapt
   await expectInWindow(latency, 'Now:');
 
   for (const [path, id] of [['deeper/physical-and-logical-clocks', '#clocks'], ['deeper/consistency-models', '#consistency']]) {
-    const figure = await openEditor(page, path, id);
+    const figure = await openFigure(page, path, id);
     await figure.getByRole('button', { name: 'Yes' }).click();
     await expectInWindow(figure, 'Not quite.');
   }
@@ -208,3 +218,162 @@ for (const viewport of [{ width: 390, height: 664 }, { width: 1280, height: 585 
     await page.close();
   });
 }
+
+/** Opens a window until the end of a test. */
+async function openWindow(context, { width, height }) {
+  const isMobile = width < 1000;
+  const page = await browser.newPage({ viewport: { width, height }, isMobile, hasTouch: isMobile, reducedMotion: 'reduce' });
+  context.after(() => page.close());
+  return page;
+}
+
+/** Runs in the page. Waits until a player has chosen its arrangement and has scrolled. */
+async function settle() {
+  for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
+}
+
+/** Runs in the page. Lists the parts of a player that are out of view, covered, overlapping or too small. */
+function layoutProblems(figure) {
+  const problems = [];
+  const box = (part) => part.getBoundingClientRect();
+  const shown = (selector) => [...figure.querySelectorAll(selector)].filter((part) => part.checkVisibility({ visibilityProperty: true }) && box(part).height);
+  const overlap = (one, other) =>
+    Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1 && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 1;
+
+  const parts = shown('.which, .picture > svg, .other > svg, .told, .other-story, .options, .targets, .strip > .bar');
+  for (const [index, part] of parts.entries()) {
+    if (box(part).top < -2 || box(part).bottom > innerHeight + 2) problems.push(`${part.classList} is not in the window`);
+    for (const other of parts.slice(0, index)) {
+      if (overlap(box(part), box(other))) problems.push(`${part.classList} overlaps ${other.classList}`);
+    }
+  }
+
+  const words = figure.querySelector('.told');
+  const wordsEnd = Math.min(box(words).bottom, Math.max(...shown('.told p').map((line) => box(line).bottom)));
+  if (shown('.tools > .hint:not(:empty)').some((hint) => box(hint).top < wordsEnd - 4)) problems.push('the words overlap the hint');
+
+  for (const button of shown('.picture button.request, .bar > .main')) {
+    const { x, y, width, height } = box(button);
+    if (!button.contains(document.elementFromPoint(x + width / 2, y + height / 2))) problems.push(`${button.textContent} is covered`);
+  }
+
+  const scale = figure.querySelector('.picture > svg').getScreenCTM().a;
+  const smallest = Math.min(...shown('.picture text').map((text) => parseFloat(getComputedStyle(text).fontSize) * scale));
+  if (smallest < 9.95) problems.push(`a label has ${smallest.toFixed(1)} px`);
+  return problems;
+}
+
+async function expectFit(figure, when) {
+  await figure.evaluate(settle);
+  assert.equal((await figure.evaluate(layoutProblems)).map((problem) => `${when}: ${problem}`).join('\n'), '');
+}
+
+async function playFreely(figure) {
+  if (await figure.locator('[data-phase=free]').count() === 0) await figure.locator('.bar [data-do=free-play]').click();
+  await figure.locator('[data-phase=free]').waitFor();
+  return figure;
+}
+
+async function compareRuns(figure) {
+  await playFreely(figure);
+  await figure.locator('[data-do=more]').click();
+  await figure.getByRole('button', { name: /^Compare runs/ }).click();
+  await figure.locator('.other').waitFor({ state: 'attached' });
+  return figure;
+}
+
+/** Runs an exercise's solution, and opens its cluster. */
+async function openCluster(page, path, { fillsWindow = false } = {}) {
+  await page.goto(pathToFileURL(join(book, path, 'index.html')).href);
+  await page.locator('[data-action=solution]').dispatchEvent('click');
+  if (fillsWindow) await page.click('[data-action=expand]');
+  await page.click('[data-action=run]');
+  await page.click('[data-action=cluster]');
+
+  const figure = page.locator('.exercise-stage figure[data-live]');
+  await expectFit(figure, 'the result');
+  return playFreely(figure);
+}
+
+/** Opens another site's page that embeds one of the book's demos. */
+async function openEmbed(page) {
+  const folder = mkdtempSync(join(tmpdir(), 'fit-'));
+  page.on('close', () => rmSync(folder, { recursive: true }));
+  const embeds = pathToFileURL(join(book, 'embed')).href;
+  writeFileSync(join(folder, 'index.html'), `<!doctype html><meta name="viewport" content="width=device-width">
+    <script src="${embeds}/embed.js" defer></script>
+    <site-gen-demo><iframe src="${embeds}/raft-log/index.html"></iframe></site-gen-demo>`);
+  await page.goto(pathToFileURL(join(folder, 'index.html')).href);
+
+  const frame = await liveFrame(page);
+  const figure = await playFreely(frame.locator('figure'));
+  await fitted(frame);
+  return figure;
+}
+
+const MODULE = 'module-5.2-consensus-and-coordination';
+/** For each place, a function that opens its free play and returns the figure. */
+const places = {
+  'a comparison in a lesson': async (page) => compareRuns(await openFigure(page, MODULE, '#raft-log')),
+  'an embed': openEmbed,
+  'a workbench that fills the window': (page) => openCluster(page, 'exercises/payments', { fillsWindow: true }),
+  'build-raft/read': (page) => openCluster(page, 'build-raft/read'),
+  'a comparison in the playground': async (page) => compareRuns(await openFigure(page, 'playground/raft-log', '#raft-log')),
+  'a comparison in full screen': async (page) => {
+    const figure = await openFigure(page, 'embed/raft-log', 'figure');
+    await figure.locator('.fullscreen').click();
+    return compareRuns(figure);
+  },
+};
+for (const name of isSample ? ['cart'] : readdirSync(join(book, 'exercises')).filter((name) => !name.includes('.'))) {
+  places[`exercises/${name}`] = (page) => openCluster(page, `exercises/${name}`);
+}
+if (options.pack) places['a new pack'] = async (page) => playFreely(await openFigure(page, resolve(options.pack, 'sample'), 'figure.demo'));
+
+// A phone in landscape is too low for the scene of an arbitrary exercise.
+const tallWindows = windows.filter(({ height }) => height >= 585);
+for (const [index, [name, open]] of Object.entries(places).entries()) {
+  for (const size of isSample ? [tallWindows[index % tallWindows.length]] : tallWindows) {
+    test(`free play fits and takes a click in ${name} at ${size.width} by ${size.height}`, async (context) => {
+      const page = await openWindow(context, size);
+      const figure = await open(page);
+      await expectFit(figure, 'free play');
+
+      // Unlike a locator's click, the mouse doesn't scroll, or wait until the button is uncovered.
+      const { x, y, width, height } = await figure.locator('button.request:visible:not([aria-disabled=true])').last().boundingBox();
+      await page.mouse.click(x + width / 2, y + height / 2);
+      await figure.locator('.told .beat').first().waitFor();
+      await figure.locator('.tools > .hint', { hasNotText: 'send a request' }).waitFor({ state: 'attached' });
+      await figure.locator('[data-do=undo]:enabled').first().waitFor();
+
+      for (let step = 0; step < 6; step++) await page.keyboard.press('ArrowRight');
+      await expectFit(figure, 'after a request');
+    });
+  }
+}
+
+for (const size of [{ width: 390, height: 664 }, { width: 1366, height: 650 }]) {
+  test(`an editor's Lab opens and closes in view at ${size.width} by ${size.height}`, async (context) => {
+    const page = await openWindow(context, size);
+    const figure = await openFigure(page, 'module-5.1-what-makes-systems-distributed', '#latency');
+    await figure.getByRole('button', { name: 'Skip question' }).click();
+    for (const part of ['.lab button', '.layers']) {
+      await figure.locator('[data-do=lab]').click();
+      await page.evaluate(settle);
+      for (const selector of [part, '[data-do=lab]']) assert.ok(await page.evaluate(isAnyInView, `#latency ${selector}`), selector);
+    }
+  });
+}
+
+test('on a phone, the label of a Paxos majority stays in its column, out of the way of messages', async (context) => {
+  const page = await openWindow(context, WINDOWS[0]);
+  await page.goto(`${pathToFileURL(join(book, 'playground/paxos/index.html'))}#demo:paxos:seed=0;scenario=two-values`);
+  await page.click('[data-phase=mission] [data-do=more]');
+  await page.getByRole('button', { name: 'Show solution' }).click();
+
+  const texts = page.locator('.picture text');
+  for (let step = 0; step < 40 && await texts.getByText('in both').count() === 0; step++) await page.locator('.bar > .main').press('ArrowRight');
+  const label = await texts.getByText('in both').boundingBox();
+  const column = await texts.getByText('promise', { exact: true }).nth(1).boundingBox();
+  assert.ok(Math.abs(label.x + label.width / 2 - column.x - column.width / 2) < 3);
+});
