@@ -10,8 +10,8 @@ const features = [
   // These affect only appearance or speed.
   "properties.align-content.flex_context.safe_unsafe", "properties.anchor-name", "properties.content-visibility",
   "properties.hanging-punctuation", "properties.scrollbar-width", "properties.text-wrap", "selectors.selection",
-  // Safari has no forced colors, and iOS has no resize handles.
-  "properties.forced-color-adjust", "properties.resize",
+  // Safari has no forced colors or scroll anchoring, and iOS has no resize handles.
+  "properties.forced-color-adjust", "properties.overflow-anchor", "properties.resize",
 ];
 
 export default {
