@@ -132,9 +132,13 @@
     if (!figure) return;
     if (figure.id !== name) history.replaceState(history.state, "", `#demo:${figure.id}${run}`);
     // The module may take seconds to arrive. A reload keeps the reader's place, and a frame must not scroll its host.
-    if (!figure.dataset.live && !history.state?.isDemoSeen && parent === window) {
+    if (!history.state?.isDemoSeen && parent === window) {
       window.bookReveal?.(figure);
       figure.scrollIntoView({ behavior: "instant" });
+      // As after a link to an anchor, Tab continues from the target, which has no focus ring.
+      figure.tabIndex = -1;
+      figure.style.outline = "none";
+      figure.focus({ preventScroll: true });
     }
     start(figure);
   };
