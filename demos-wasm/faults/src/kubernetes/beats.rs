@@ -25,9 +25,9 @@ pub(super) fn beat(world: &World<Node>, change: &Change<Node>) -> Option<Beat> {
         (_, Some(_)) => format!("You ask for {}", pods(after.wanted)),
         (API, _) => match before.unreachable.symmetric_difference(&after.unreachable).next() {
             Some(machine) if after.unreachable.contains(machine) => {
-                format!("Without heartbeats, {machine} is marked unreachable")
+                format!("Without heartbeats, {machine} is marked NotReady")
             }
-            Some(machine) => format!("A heartbeat makes {machine} ready again"),
+            Some(machine) => format!("A heartbeat makes {machine} Ready again"),
             None => match change.sent.first()?.message {
                 Message::Conflict(name) => format!("The {API} rejects a stale update to {name}"),
                 _ => return None,

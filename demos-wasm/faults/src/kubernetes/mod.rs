@@ -225,7 +225,7 @@ impl Demo for Kubernetes {
             view.durable("desired", objects.wanted)
                 .durable("pods", pods)
                 .durable("endpoints", listed(objects.endpoints().iter()))
-                .durable("unreachable nodes", listed(objects.unreachable.iter()))
+                .durable("NotReady nodes", listed(objects.unreachable.iter()))
         } else {
             view.volatile("cached pods", pods)
         }
@@ -264,8 +264,8 @@ impl Demo for Kubernetes {
             }
             Message::Conflict(name) => MessageView::reject("409 Conflict")
                 .with_description(format!("409 Conflict, because {name} has changed since it was read")),
-            Message::Taint { machine, .. } => MessageView::reject(format!("{machine} unreachable"))
-                .with_description(format!("mark {machine} as unreachable")),
+            Message::Taint { machine, .. } => MessageView::reject(format!("{machine} NotReady"))
+                .with_description(format!("mark {machine} as NotReady")),
         }
     }
 
@@ -281,7 +281,7 @@ fn listed(items: impl Iterator<Item = impl ToString>) -> String {
 fn lost_machines(controller: &Node) -> String {
     listed(MACHINES.into_iter().filter_map(|id| match controller.machine(id).health {
         Health::Ready => None,
-        Health::Unknown => Some(format!("{id} unreachable")),
-        Health::GivenUp => Some(format!("{id} unreachable, pods evicted")),
+        Health::Unknown => Some(format!("{id} NotReady")),
+        Health::GivenUp => Some(format!("{id} NotReady, pods evicted")),
     }))
 }

@@ -148,7 +148,7 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
                     ),
                 };
                 format!(
-                    "After {} without a heartbeat, node 1 is marked unreachable and its pod leaves the Service’s endpoints. {next}",
+                    "After {} without a heartbeat, node 1 is marked NotReady and its pod leaves the Service’s endpoints. {next}",
                     silence(now)
                 )
             },

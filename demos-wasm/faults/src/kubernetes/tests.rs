@@ -326,10 +326,10 @@ fn the_final_scene_shows_cause_and_outcome() {
     assert_final_scene::<Kubernetes>(
         "cut-off",
         &[
-            "pod 1 evicted on node 1",
+            "pod 1 Terminating on node 1",
             "pod 1 (still running)",
             "pod 3 (gets traffic)",
-            "partition, unreachable, evicted, pod starts",
+            "partition, NotReady, evicted, pod starts",
             "2 running",
         ],
     );

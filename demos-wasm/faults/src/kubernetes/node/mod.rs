@@ -282,7 +282,7 @@ impl Node {
                 if read == self.objects.revision && self.objects.unreachable.insert(machine) {
                     explain!(
                         out,
-                        "marks {machine} as unreachable, which removes its pods from the Service’s endpoints"
+                        "marks {machine} as NotReady, which removes its pods from the Service’s endpoints"
                     );
                     self.objects.revision += 1;
                     self.publish(out);
@@ -298,7 +298,7 @@ impl Node {
         let request = out.as_slice().iter().rfind(|effect| matches!(effect, Effect::Send { .. }));
         let purpose = match request {
             Some(Effect::Send { message: Message::Taint { .. }, .. }) => {
-                "asks the API server again to mark a silent node as unreachable"
+                "asks the API server again to mark a silent node as NotReady"
             }
             _ if self.id == CONTROLLER => "asks whether its cache is up to date",
             Some(_) => "reports its pods’ status again, and sends a heartbeat",
@@ -336,7 +336,7 @@ impl Node {
     fn adopt_taints(&mut self, out: &mut Effects<Self>) {
         let toleration = self.rules.toleration;
         for &id in &self.objects.unreachable {
-            explain!(out, "learns that {id} is unreachable, and will schedule no pods there");
+            explain!(out, "learns that {id} is NotReady, and will schedule no pods there");
             let heard_at = out.clock().saturating_sub(GRACE);
             self.machines.insert(id, Machine { heard_at, health: Health::Unknown });
             out.set_timer(Timer::Silence(id), toleration..=toleration);
@@ -464,7 +464,7 @@ impl Node {
             out.set_timer(Timer::Silence(id), toleration..=toleration);
         } else {
             machine.health = Health::GivenUp;
-            explain!(out, "finds that {id} has been unreachable for longer than its pods tolerate");
+            explain!(out, "finds that {id} has been NotReady for longer than its pods tolerate");
         }
         self.taint_silent_nodes(out);
         self.react(true, out);

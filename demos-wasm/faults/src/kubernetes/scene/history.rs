@@ -71,7 +71,7 @@ fn controller_update(before: &Objects, after: &Objects) -> Option<(NodeId, Strin
     let text = match deleted {
         Some((_, pod)) if after.unreachable.contains(&pod.machine) => "evicted",
         Some(_) => "deleted",
-        None if after.unreachable.len() > before.unreachable.len() => "unreachable",
+        None if after.unreachable.len() > before.unreachable.len() => "NotReady",
         None if after.live().len() > before.live().len().max(after.wanted) => "extra pod",
         None => return None,
     };

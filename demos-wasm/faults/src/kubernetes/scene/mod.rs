@@ -90,22 +90,10 @@ fn shape(label: &str, scale: Option<i64>) -> Token {
     )
 }
 
-/// A pod, in the color of its node. A ReplicaSet's pod numbers are arbitrary, so its only pod and that pod's replacement
-/// are labeled by age.
-fn pod(drawing: &Drawing, moment: &View<'_>, name: PodName, node: NodeId, scale: Option<i64>) -> Token {
-    let objects = stored(moment);
-    let mut names: Vec<PodName> = running(moment.world).into_iter().map(|(_, name)| name).collect();
-    names.extend(objects.pods.keys());
-    let is_single = objects.wanted == 1 && !moment.world.node(API).process.rules.is_named;
-    let (number, hexagon) = (name.to_string(), |label: &str| shape(label, scale));
-    let label = match (names.iter().any(|other| *other < name), names.iter().any(|other| *other > name)) {
-        (false, true) if is_single => "old",
-        (true, false) if is_single => "new",
-        (false, false) if is_single => "pod",
-        _ => &number,
-    };
-    let (width, height) = drawing.size_of(&hexagon(&number));
-    hexagon(label).min_size(width, height).color(drawing.color_of(node)).key(number)
+/// A pod, in the color of its node.
+fn pod(drawing: &Drawing, name: PodName, node: NodeId, scale: Option<i64>) -> Token {
+    let label = name.to_string();
+    shape(&label, scale).color(drawing.color_of(node)).key(label)
 }
 
 /// A row of hexagons, or a list of chips in at most `rows` rows if they have no scale.
@@ -202,13 +190,11 @@ fn controller(drawing: &mut Drawing, moment: &View<'_>) -> Part {
 
 /// Returns a pod's status according to the API server.
 fn status(moment: &View<'_>, pod: &Pod) -> &'static str {
-    let health = moment.world.node(CONTROLLER).process.machine(pod.machine).health;
     match (pod.is_ending, stored(moment).unreachable.contains(&pod.machine)) {
-        (true, true) if health == Health::GivenUp => "evicted",
-        (true, _) => "terminating",
+        (true, _) => "Terminating",
         (false, true) => "not ready",
-        (false, false) if pod.is_running => "ready",
-        (false, false) => "pending",
+        (false, false) if pod.is_running => "Running",
+        (false, false) => "Pending",
     }
 }
 
@@ -223,17 +209,17 @@ fn records(drawing: &Drawing, moment: &View<'_>, scale: Option<i64>) -> Vec<Toke
 
     let mut records = Vec::new();
     for (name, record) in &objects.pods {
-        let token = pod(drawing, moment, *name, record.machine, scale);
+        let token = pod(drawing, *name, record.machine, scale);
         let token = match status(moment, record) {
-            "ready" => token,
+            "Running" => token,
             "not ready" if scale.is_none() => token.style(Style::Outline),
             "not ready" => token.style(Style::Outline).with_badge(Icon::QUESTION, Color::Ink),
             _ => token.style(Style::Dashed),
         };
 
-        let word = Some(status(moment, record)).filter(|word| *word != "ready" || scale.is_none());
+        let word = Some(status(moment, record)).filter(|word| *word != "Running" || scale.is_none());
         // The API server still lists a crashed node's pods as ready until the controller notices the silence.
-        let is_stale = status(moment, record) == "ready" && !moment.world.is_up(record.machine);
+        let is_stale = status(moment, record) == "Running" && !moment.world.is_up(record.machine);
         let word = if is_stale { Some("stale") } else { word };
         let label = Token::note(word.map_or(record.machine.to_string(), str::to_owned))
             .color(drawing.color_of(record.machine));
@@ -276,16 +262,17 @@ fn api_server(drawing: &mut Drawing, moment: &View<'_>) -> Part {
 /// A note below the API server's title: why it doesn't act, or else why the pods' numbers have gaps.
 fn remark(drawing: &Drawing, moment: &View<'_>) -> Option<Token> {
     let (objects, is_named) = (stored(moment), moment.world.node(API).process.rules.is_named);
-    let is_blocked = is_named && objects.pods.values().any(|pod| status(moment, pod) == "evicted");
+    let is_blocked = is_named
+        && objects.pods.values().any(|pod| pod.is_ending && objects.unreachable.contains(&pod.machine));
     let has_gap = objects.pods.keys().zip(1..).any(|(name, number)| name.0 != number);
     match objects.unreachable.iter().collect::<Vec<_>>()[..] {
         [id] if is_blocked => {
             let text = drawing
-                .pick(format!("no replacement until\n{id} confirms the stop"), format!("waits for {id}"));
+                .pick(format!("no replacement while\n{id} is NotReady"), format!("waits: {id} NotReady"));
             Some(Token::note(text).color(drawing.color_of(*id)))
         }
-        [id] => Some(Token::note(format!("{id} unreachable")).color(drawing.color_of(*id))),
-        [_, _] => Some(Token::note("nodes unreachable")),
+        [id] => Some(Token::note(format!("{id} NotReady")).color(drawing.color_of(*id))),
+        [_, _] => Some(Token::note("nodes NotReady")),
         _ => (has_gap && !is_named && objects.wanted > 1).then(|| Token::note("numbered by revision")),
     }
 }
@@ -313,7 +300,7 @@ fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Part {
     drawing.describe(format!("On {id}: {}", if names.is_empty() { "no pods" } else { &pods }));
 
     let token = |name: &PodName, scale| {
-        let token = pod(drawing, moment, *name, id, scale);
+        let token = pod(drawing, *name, id, scale);
         match (state(name), scale) {
             (UNWANTED, Some(_)) => token.with_badge(EXCLAMATION, Color::Red),
             (UNWANTED, None) => Token::row([token, Token::text("unwanted").color(Color::Red)]),
@@ -381,7 +368,7 @@ fn style(moment: &View<'_>, transit: &Transit<'_, Message>, scale: i64) -> Messa
         Message::Write { .. } if transit.from == CONTROLLER => command("delete"),
         Message::Write { pod, .. } => minor(Icon::CHECK, if pod.is_some() { "running" } else { "stopped" }),
         Message::Taint { .. } => {
-            MessageStyle::payload(Token::badge(Icon::QUESTION).message_label("unreachable"))
+            MessageStyle::payload(Token::badge(Icon::QUESTION).message_label("NotReady"))
         }
         Message::Conflict(_) => MessageStyle::payload(Token::chip("conflict").color(Color::Red)),
         Message::Alive(_) | Message::Heard(_) => MessageStyle::routine(),
