@@ -144,6 +144,24 @@ fn the_subject_of_the_question_begins_soon_after_the_prediction() {
     assert_eq!(late, Vec::<String>::new());
 }
 
+#[test]
+fn the_retry_storm_plays_long_enough_to_be_seen_growing() {
+    let settings = parse_settings("scenario=storm");
+    let mut player = Player::new(find_run("uncertain-call").unwrap(), "f", settings, None).unwrap();
+    player.handle("play", "");
+    player.advance(FIRST_MAX);
+
+    let mut duration = 0;
+    while player.run().is_guided() {
+        if !player.is_playing() {
+            player.handle("play", "");
+        }
+        player.advance(FRAME * 1_000);
+        duration += FRAME;
+    }
+    assert!((8_000..14_000).contains(&duration), "{duration} ms");
+}
+
 /// Plays a guided run to its end, from where an action continues it as free play.
 fn finished(figure: &'static dyn Figure, settings: &str) -> Trial {
     let mut trial = Trial::new(figure, "", 0).unwrap();

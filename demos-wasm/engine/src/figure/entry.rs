@@ -67,6 +67,11 @@ pub trait Figure: Sync {
     fn free_play(&self) -> Option<&'static str> {
         None
     }
+    /// The options that the Free play button keeps; see [`Demo::free_play_options`].
+    #[doc(hidden)]
+    fn free_play_options(&self, _values: &Values) -> &'static [&'static str] {
+        &[]
+    }
     /// The ID of the scenario with manual elections; see [`Demo::manual_scenario`].
     #[doc(hidden)]
     fn manual_scenario(&self) -> Option<&'static str> {
@@ -204,6 +209,10 @@ impl<D: Demo> Figure for Entry<D> {
 
     fn free_play(&self) -> Option<&'static str> {
         D::free_play().map(|scenario| scenario.id)
+    }
+
+    fn free_play_options(&self, values: &Values) -> &'static [&'static str] {
+        D::free_play_options(values)
     }
 
     fn manual_scenario(&self) -> Option<&'static str> {

@@ -211,6 +211,11 @@ pub trait Demo: Sized + Clone + 'static {
     fn free_play() -> Option<&'static Scenario<Self::Process, Self::GhostState>> {
         None
     }
+    /// The options that the Free play button keeps from a guided run with these values, besides the main option.
+    #[doc(hidden)]
+    fn free_play_options(_values: &Values) -> &'static [&'static str] {
+        &[]
+    }
     /// The unlisted scenario that `elections = "manual"` selects. Its ID must not depend on the settings.
     #[doc(hidden)]
     fn manual_scenario(_settings: &Settings) -> Option<&'static Scenario<Self::Process, Self::GhostState>> {

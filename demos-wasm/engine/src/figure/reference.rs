@@ -39,6 +39,7 @@ impl Figure for &dyn Figure {
         fn hints() -> &'static [Hint];
         fn scenarios() -> Vec<ScenarioInfo>;
         fn free_play() -> Option<&'static str>;
+        fn free_play_options(values: &Values) -> &'static [&'static str];
         fn manual_scenario() -> Option<&'static str>;
         fn missions() -> Vec<MissionInfo>;
         fn validate(settings: &Settings) -> Result<(), SettingsError>;

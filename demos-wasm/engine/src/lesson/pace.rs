@@ -19,6 +19,8 @@ pub struct Pace {
     pub(crate) hold: u64,
     /// The longest stretch of routine steps that is played in full, in real microseconds.
     pub(crate) routine_max: u64,
+    /// The greatest factor by which fast-forwarding shortens a routine period.
+    pub(crate) speedup_max: u64,
     /// The time that a typical message takes in free play, in real microseconds.
     pub(crate) flight: u64,
     /// The longest wait that free play shows at its constant speed, in real microseconds.
@@ -29,8 +31,14 @@ impl Pace {
     /// The default pace. In a guided run, a message is in flight for at least 1.2 s, playback waits 2 s after an important
     /// step, and routine periods longer than 2.4 s are fast-forwarded. Free play runs at the constant speed at which a
     /// typical message takes 1 s, and speeds up during waits longer than 4 s.
-    pub const NORMAL: Self =
-        Self { speed: 100, hold: 2_000_000, routine_max: 2_400_000, flight: 1_000_000, wait_max: 4_000_000 };
+    pub const NORMAL: Self = Self {
+        speed: 100,
+        hold: 2_000_000,
+        routine_max: 2_400_000,
+        speedup_max: u64::MAX,
+        flight: 1_000_000,
+        wait_max: 4_000_000,
+    };
 
     /// The time that a typical message takes in free play, in simulated and in real microseconds.
     pub(crate) fn typical_flight(self, links: &Links) -> (u64, u64) {
@@ -81,6 +89,13 @@ impl Pace {
     #[must_use]
     pub const fn with_fast_forward_after(self, milliseconds: u16) -> Self {
         Self { routine_max: milliseconds as u64 * 1_000, ..self }
+    }
+
+    /// Fast-forwards slowly enough for readers to see a trend in the routine steps, such as a growing queue.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_time_lapse(self) -> Self {
+        Self { speedup_max: 12, ..self }
     }
 
     /// Disables fast-forwarding, so that every routine step is played.

@@ -23,6 +23,8 @@ pub const CALM: u64 = 2_000_000;
 /// The number of real microseconds that one virtual microsecond takes while no message is in flight. The playback time
 /// of such a period is capped at [`GAP`].
 const SLOW_DOWN: u64 = 100;
+/// The longest playback time of a routine period in a [time lapse](Pace::with_time_lapse), in real microseconds.
+const TIME_LAPSE_MAX: u64 = 8_000_000;
 /// A guided run that hasn't reached its conclusion after this many steps is assumed never to reach it.
 const GUIDED_STEPS_MAX: usize = 5_000;
 
@@ -165,7 +167,7 @@ impl Score<'_> {
         if self.is_opening {
             stretch(&mut beats);
         }
-        self.skip_routine(beats, is_prologue, pace.routine_max)
+        self.skip_routine(beats, is_prologue, pace)
     }
 
     fn is_end(&self, beat: &Beat) -> bool {
@@ -198,7 +200,7 @@ impl Score<'_> {
     }
 
     /// Replaces each long routine period that precedes an important event with one short fast-forward interval.
-    fn skip_routine(&self, beats: Vec<Beat>, is_prologue: bool, routine_max: u64) -> Vec<Beat> {
+    fn skip_routine(&self, beats: Vec<Beat>, is_prologue: bool, pace: Pace) -> Vec<Beat> {
         let mut retained: Vec<Beat> = Vec::with_capacity(beats.len());
         // The index in `kept` at which the current routine period starts, and the period's playback time so far.
         let (mut first, mut routine) = (0, 0);
@@ -214,8 +216,9 @@ impl Score<'_> {
                 retained.push(beat);
                 continue;
             }
-            if routine > routine_max {
-                join(&mut retained, first);
+            if routine > pace.routine_max {
+                let longest = if is_prologue { GAP } else { TIME_LAPSE_MAX };
+                join(&mut retained, first, (routine / pace.speedup_max).clamp(GAP, longest));
             }
             retained.push(beat);
             (first, routine) = (retained.len(), 0);
@@ -266,10 +269,10 @@ fn stretch(beats: &mut [Beat]) {
     }
 }
 
-/// Merges the playback intervals from index `first` onward into one fast-forward interval.
-fn join(beats: &mut Vec<Beat>, first: usize) {
+/// Merges the playback intervals from index `first` onward into one fast-forward interval of this duration.
+fn join(beats: &mut Vec<Beat>, first: usize, lasts: u64) {
     if let (Some(&begin), Some(&end)) = (beats.get(first), beats.last()) {
         beats.truncate(first);
-        beats.push(Beat { show: Show::Skip, to: end.to, lasts: GAP, ..begin });
+        beats.push(Beat { show: Show::Skip, to: end.to, lasts, ..begin });
     }
 }

@@ -61,7 +61,7 @@ impl Player {
             }
             Open::FreePlay => {
                 self.page.suggestion = self.offered_suggestion().filter(|it| !it.names_setting());
-                self.enter_free_play();
+                self.enter_free_play_with(self.figure.free_play_options(self.run.values()));
             }
             Open::StartOver if self.run.mission().is_some() => self.restart(self.settings.clone()),
             Open::RestartFreePlay | Open::StartOver => _ = self.restart_free_play(self.automatic_settings()),
@@ -114,20 +114,25 @@ impl Player {
     /// Starts free play in the demo's scenario for it, or else at the opening of the current scenario. The options that
     /// the page or the reader chose carry over, and so does the main option. Those of a mission don't.
     pub(super) fn enter_free_play(&mut self) {
+        self.enter_free_play_with(&[]);
+    }
+
+    /// Also carries over the `kept` options. Links and scripts keep none, because that would change published runs.
+    fn enter_free_play_with(&mut self, kept: &[&str]) {
         let is_mission = self.run.mission().is_some();
         let guided = if is_mission { Settings::default() } else { self.settings.clone() };
         let manual = self.figure.manual_scenario().filter(|_| self.run.has_manual_elections());
         let own = manual.or(self.figure.free_play()).map(|scenario| {
-            let main = self
-                .figure
-                .options()
-                .iter()
-                .find(|it| !is_mission && Some(it.name) == self.figure.main_option());
-            let settings = guided.with_scenario(scenario);
-            // A guided run may disable a rule to show its purpose, but free play opens with a correct protocol.
-            main.filter(|spec| !spec.is_rule()).map_or(settings.clone(), |spec| {
-                settings.with_option(spec.name, spec.kind.value(self.run.values().get(spec.name)))
-            })
+            let mut settings = guided.with_scenario(scenario);
+            for spec in self.figure.options() {
+                let is_kept = Some(spec.name) == self.figure.main_option() || kept.contains(&spec.name);
+                // A guided run may disable a rule to show its purpose, but free play opens with a correct protocol.
+                if is_kept && !is_mission && !spec.is_rule() {
+                    settings =
+                        settings.with_option(spec.name, spec.kind.value(self.run.values().get(spec.name)));
+                }
+            }
+            settings
         });
         if self.reopen(own.filter(|own| self.figure.validate(own).is_ok()).unwrap_or_else(|| guided.clone()))
         {

@@ -21,7 +21,7 @@ use demos_engine::explore::{Bounds, Model};
 use demos_engine::figure::{
     Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values,
 };
-use demos_engine::lesson::Mission;
+use demos_engine::lesson::{Mission, Pace};
 use demos_engine::prelude::Beat;
 use demos_engine::scene::drawing::Color;
 use demos_engine::scene::{Fact, Scene};
@@ -89,6 +89,8 @@ impl Demo for UncertainCall {
         &[(SHOP, "Shop"), (PAYMENT, "Payment"), (BUYER, "Customer")];
     const COLORS: &'static [(NodeId, Color)] = &[(BUYER, Color::Gold)];
     const MAIN_OPTION: Option<&'static str> = Some(Options::ids.name);
+    // A retry storm consists of routine steps.
+    const PACE: Pace = Pace::NORMAL.with_time_lapse();
     const SUPERSEDED_RUNS: &'static [&'static str] = &[scenarios::FIRST_ORDER.id];
     // Keys must be kept forever, because an expired idempotency key no longer prevents duplicate charges.
     const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[Options::memory.written("forever")];
@@ -136,6 +138,12 @@ impl Demo for UncertainCall {
 
     fn free_play() -> Option<&'static Scenario<Node, Truth>> {
         Some(&scenarios::FREE_PLAY)
+    }
+
+    fn free_play_options(values: &Values) -> &'static [&'static str] {
+        const LOAD: &[&str] = &[Options::buyers.name, Options::retry.name];
+        let has_chart = usize::from(Options::read(values).buyers) > NAMED_CUSTOMERS_MAX;
+        if has_chart { LOAD } else { &[] }
     }
 
     fn missions() -> &'static [Mission<Node, Truth>] {
