@@ -260,3 +260,31 @@ fn a_device_goes_online_without_a_notice_while_another_is_paused() {
     let story = text(&player, "story");
     assert!(story.contains(" is reconnected") && !story.contains("class=\"notice\""), "{story}");
 }
+
+#[test]
+fn the_retry_storm_keeps_its_chart_in_free_play_but_a_released_link_keeps_its_run() {
+    let has_chart = |player: &Player| text(player, "picture").contains("capacity");
+    let mut player = open(find_run("uncertain-call").unwrap(), "storm");
+    player.handle("free-play", "");
+    assert!(has_chart(&player));
+
+    let link = player.fragment();
+    assert!(player.restore("demo:f:scenario=storm;free") && !has_chart(&player));
+    assert!(player.restore(&link) && has_chart(&player));
+}
+
+#[test]
+fn a_cap_client_abandons_only_an_unanswered_write() {
+    for request in ["request:65:price", "request:65:set-12", "request:65:set-15"] {
+        for (seconds, is_abandoned) in [(2, true), (20, false)] {
+            let mut player = free_play("cap");
+            player.handle("request:65:set-12", "");
+            player.advance(seconds * 1_000_000);
+            player.handle(request, "");
+            player.advance(20_000_000);
+
+            let story = text(&player, "story");
+            assert_eq!(story.contains("abandons the €12 write"), is_abandoned, "{story}");
+        }
+    }
+}

@@ -148,3 +148,16 @@ fn a_challenge_shows_no_outcome_until_it_has_run() {
     finish(&mut player);
     assert!(paragraph(&player, "is-current").starts_with("As before: All replicas read 6 likes"));
 }
+
+#[test]
+fn the_cap_challenge_trades_one_guarantee_for_the_other() {
+    let mut player = open(find_run("cap").unwrap(), "no-answer");
+    try_it(&mut player);
+    assert_eq!(controls(&player, "tools"), ["option:alone"]);
+
+    player.handle("option:alone", "answers");
+    finish(&mut player);
+    assert!(paragraph(&player, "is-earlier").contains("consistent but not available"));
+    assert!(paragraph(&player, "is-current").contains("available but not consistent"));
+    assert_eq!(player.run().cluster().violations().len(), 1);
+}

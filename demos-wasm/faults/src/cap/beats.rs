@@ -1,6 +1,6 @@
 //! The beats of free play. An episode's topic is the ID of a client.
 
-use super::node::{Answer, Ask, Message, Node, beside};
+use super::node::{Answer, Ask, Command, Message, Node, beside};
 use super::scene::requests::{Request, is_lost};
 use super::{ANN, BEN, Cap};
 use crate::outage::{can_talk, stopped};
@@ -34,7 +34,26 @@ pub(super) fn beat(demo: &Cap, change: &Change<Node>) -> Option<Beat> {
         (Message::Answer(..), _) => (sent.to, format!("{id} responds alone, from its own copy")),
         _ => return None,
     };
-    Some(Beat::new(text).topic(client.0.into()).notable())
+
+    let beat = Beat::new(text).topic(client.0.into()).notable();
+    Some(match abandoned_write(change) {
+        Some(words) => beat.shown_as(words),
+        None => beat,
+    })
+}
+
+/// Describes a request that replaces the client's unanswered write.
+fn abandoned_write(change: &Change<Node>) -> Option<String> {
+    let client = change.node?;
+    let before = change.before.as_ref().filter(|node| node.told.is_none())?;
+    let Ask::Set(old) = before.asked? else { return None };
+    let Command::Ask(request) = change.command? else { return None };
+
+    Some(match request {
+        Ask::Price => format!("{client} abandons the €{old} write, and reads instead"),
+        Ask::Set(new) if new == old => format!("{client} abandons the €{old} write, and starts it again"),
+        Ask::Set(new) => format!("{client} abandons the €{old} write, and writes €{new}"),
+    })
 }
 
 pub(super) fn status(demo: &Cap, moment: &Moment<'_, Cap>) -> Option<Beat> {

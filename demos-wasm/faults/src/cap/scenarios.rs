@@ -117,7 +117,7 @@ const fn bens_response(text: &'static str) -> QuestionOf<Cap> {
             match latest_response(now, BEN) {
                 Some(Answer::Price(FIRST_PRICE)) => Judgement::answer(
                     1,
-                    format!("{server} responded from its local copy, which Ann’s write couldn’t reach."),
+                    format!("{server} returned its stale local copy, so it is available but not consistent."),
                 ),
                 Some(Answer::Price(_)) => {
                     Judgement::answer(0, "The partition healed before the read completed.")
@@ -125,7 +125,9 @@ const fn bens_response(text: &'static str) -> QuestionOf<Cap> {
                 _ if server == NodeId(0) => Judgement::answer(2, "There is no server on Ben’s side."),
                 _ => Judgement::answer(
                     2,
-                    format!("{server} stores a price but can’t return it without hearing from a majority."),
+                    format!(
+                        "{server} returns no price without a majority, so it is consistent but not available."
+                    ),
                 ),
             }
         },
@@ -161,7 +163,7 @@ const NO_ANSWER: ScenarioOf<Cap> = Scenario {
         ),
     ],
     answer: "A write can’t cross a partition, so a server on the minority side must choose. If it waits for a majority, it gives up availability. If it responds anyway, it gives up consistency. That is the CAP theorem. The majority side keeps working.",
-    now_try: "Ben’s wait already counts as unavailable. Select S2, and respond from the local copy. What else fails?",
+    now_try: "Set “Without a majority” to “Respond anyway”. Which guarantee fails now?",
     cues: ACROSS,
     ..scenario("no-answer", "Waiting for a majority")
 };
