@@ -184,3 +184,16 @@ fn a_link_to_free_play_leads_back_to_the_figures_own_lesson() {
         }
     }
 }
+
+#[test]
+fn verdicts_give_causes_and_define_their_terms() {
+    for (demo, scenario, words) in [
+        ("leader-election", "cut-off", "because the others replaced a silent leader"),
+        ("version-vectors", "ancestor-or-conflict", "which are called siblings"),
+    ] {
+        let mut player = open(find_run(demo).unwrap(), scenario);
+        player.handle("choose:0", "");
+        finish(&mut player);
+        assert!(text(&player, "story").contains(words), "{demo}");
+    }
+}

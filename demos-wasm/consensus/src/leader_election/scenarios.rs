@@ -42,10 +42,21 @@ const TWO_BELIEVERS: QuestionOf<LeaderElection> = Question {
     id: "two-believers",
     text: "Can two servers act as leader at the same time?",
     choices: Choices::Answers(&["No, at most one", "Yes"]),
-    judge: |now, _, _| match &now.ghost.most[..] {
-        both @ [_, _, ..] => {
-            Judgement::answer(1, format!("At one point in this run, {}.", describe_leaders(both)))
-        }
+    judge: |now, _, _| match (&now.ghost.most[..], now.world.node(S1).process.algorithm) {
+        ([one, other, ..], _) => Judgement::answer(
+            1,
+            format!(
+                "{one} and {other} led at the same time, because the others replaced a silent leader that had not crashed."
+            ),
+        ),
+        (_, Algorithm::Lease) => Judgement::answer(
+            0,
+            "There were never two leaders, because the others had to wait for the lease to expire.",
+        ),
+        (_, Algorithm::Ring) => Judgement::answer(
+            0,
+            "There were never two leaders, because no election could pass the gap in the ring.",
+        ),
         _ => Judgement::answer(0, "This run never had two leaders at the same time."),
     },
 };

@@ -1,8 +1,8 @@
 //! The names of the models, and the explanations of why a history satisfies or violates them.
 
 use super::{HistoryDocument, MARKED};
-use crate::consistency::history::client_text;
-use crate::consistency::model::{Model, contradiction, explain, has};
+use crate::consistency::history::{History, client_text};
+use crate::consistency::model::{Calls, Model, contradiction, explain, has, places};
 use demos_engine::lesson::Judgement;
 
 /// The display name of a model.
@@ -65,11 +65,37 @@ pub(super) fn meaning(model: Model) -> (&'static str, &'static str) {
     }
 }
 
+/// Describes a read among `calls` whose value had been overwritten before the read began.
+fn stale_read(history: &History, calls: Calls) -> Option<String> {
+    let operations = &history.operations;
+    for index in places(calls).filter(|index| !operations[*index].is_write) {
+        let read = &operations[index];
+        for write in operations.iter().filter(|other| other.is_write && other.item == read.item) {
+            let is_newer = history.seen(read).is_none_or(|seen| operations[seen].to < write.from);
+            if is_newer && write.to < read.from {
+                let writer = client_text(&history.clients[write.client]);
+                return Some(format!(
+                    "{} after {writer} has finished writing {}",
+                    history.told(index),
+                    write.value?
+                ));
+            }
+        }
+    }
+    None
+}
+
 impl HistoryDocument {
     /// Explains why the history satisfies or violates a model.
     pub(super) fn reason(&self, model: Model) -> String {
         let history = self.history();
         if let Some(calls) = contradiction(history, model) {
+            if model == Model::Linearizable
+                && let Some(read) = stale_read(history, calls)
+            {
+                return format!("Linearizability is violated by a stale read: {read}.");
+            }
+
             let indices = (0..history.operations.len()).filter(|index| has(calls, *index));
             let descriptions: Vec<String> = indices.map(|index| history.told(index)).collect();
             let rule = meaning(model).1;

@@ -237,7 +237,7 @@ fn the_map_follows_a_call_while_it_is_dragged() {
     sheet.handle("choose:1", "");
     let told = part(&*sheet, "story");
     assert!(
-        told.contains("<strong>Correct.</strong> Linearizability is violated: payment writes paid = 1, cart reads paid = nil."),
+        told.contains("<strong>Correct.</strong> Linearizability is violated by a stale read: cart reads paid = nil after payment has finished writing 1."),
         "{told}"
     );
     assert!(

@@ -79,9 +79,18 @@ fn replication(now: &NowOf<'_, Crdt>) -> Replication {
 
 pub(super) fn reads(now: &NowOf<'_, Crdt>, id: NodeId) -> String {
     let replica = &now.world.node(id).process;
-    match replica.value() {
-        Value::Elements(items) if items.is_empty() && !kind(now).is_register() => "an empty cart".to_owned(),
-        _ => replica.reads(),
+    cart(kind(now), &replica.value()).unwrap_or_else(|| replica.reads())
+}
+
+/// Describes a set without its notation, as in “a cart with milk and bread”. `None` for a counter or a register.
+fn cart(kind: Kind, value: &Value) -> Option<String> {
+    let Value::Elements(elements) = value else { return None };
+    let items: Vec<_> = elements.iter().copied().map(words::item).collect();
+    match &items[..] {
+        _ if kind.is_register() => None,
+        [] => Some("an empty cart".to_owned()),
+        [only] => Some(format!("a cart with {only}")),
+        [rest @ .., last] => Some(format!("a cart with {} and {last}", rest.join(", "))),
     }
 }
 
@@ -180,7 +189,9 @@ fn has_instructive_merge(now: &NowOf<'_, Crdt>) -> bool {
 fn latest_merge(now: &NowOf<'_, Crdt>) -> String {
     let Some(merge) = &now.ghost.trace.merge else { return String::new() };
     let device = words::device(merge.replica);
-    let [before, after] = [&merge.before, &merge.after].map(|state| words::reading(kind(now), state));
+    let [before, after] = [&merge.before, &merge.after].map(|state| {
+        cart(kind(now), &state.value(kind(now))).unwrap_or_else(|| words::reading(kind(now), state))
+    });
     let rules = now.world.node(S1).process.config().rules;
     let keeps_taller =
         is_counter(now) && replication(now) != Replication::Operation && !rules.lacks(Breach::SumForMax);

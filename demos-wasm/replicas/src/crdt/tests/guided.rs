@@ -59,7 +59,7 @@ fn every_guided_run_shows_all_notes_and_violates_only_its_own_law_with_three_hun
     let expected = [
         ("likes", "All replicas read 6 likes. ", None),
         ("duplicates", "All replicas read 3 likes. ", None),
-        ("add-and-remove", "All replicas read {milk}. ", None),
+        ("add-and-remove", "All replicas read a cart with milk. ", None),
         ("skewed-clock", "All replicas read 12 Old Street ", Some("Every update counts once")),
         ("bytes", "Every replica has seven items. ", None),
     ];
@@ -236,7 +236,7 @@ fn suggested_experiments_have_the_stated_outcome() {
             notes(&guided("add-and-remove", options.clone(), seed))
                 .last()
                 .unwrap()
-                .starts_with("All replicas read {milk}. ")
+                .starts_with("All replicas read a cart with milk. ")
         );
         let mut run = FIGURE.open(&settings("add-and-remove", options, seed)).unwrap();
         assert!(run.intervene(run.now(), Intervention::Skew(NodeId(0), 300)));

@@ -125,9 +125,7 @@ fn legend(now: &NowOf<'_, VersionVectors>) -> &'static str {
         Mechanism::PerClient { .. } => {
             "Each version has a vector that counts the writes it includes from each device."
         }
-        Mechanism::PerObject => {
-            "Each server keeps a single vector for all the sibling versions that it stores."
-        }
+        Mechanism::PerObject => "Each server keeps a single vector for all the versions that it stores.",
     }
 }
 
@@ -161,7 +159,7 @@ const ANCESTOR_QUESTION: QuestionOf<VersionVectors> = Question {
     judge: |now, _, _| match count(now) {
         2.. => Judgement::answer(
             1,
-            "Neither device had seen the other’s write, so S1 keeps both versions as siblings.",
+            "Neither device had seen the other’s write, so S1 keeps both versions, which are called siblings.",
         ),
         _ if milk(now).0 => Judgement::answer(2, "S1 has a single version that contains both items."),
         _ => Judgement::answer(0, "S1 treated one write as newer than the other."),
@@ -270,7 +268,7 @@ const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
             act: nothing,
             say: |now| {
                 format!(
-                    "S1 compares the vectors entry by entry. Each is ahead in one entry, so the versions are concurrent. Both stay, as siblings: {}.",
+                    "S1 compares the vectors entry by entry. Each is ahead in one entry, so the versions are concurrent. Both stay, and are called siblings: {}.",
                     has(now, S1)
                 )
             },
@@ -292,7 +290,7 @@ const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
 const RECONCILIATION: ScenarioOf<VersionVectors> = Scenario {
     questions: &[Question {
         id: "after-the-merge",
-        text: "Each server stores two siblings. The phone reads them from S1 and writes back one cart with both items. How many versions does S2 store after the next sync?",
+        text: "Each server stores two concurrent versions, called siblings. The phone reads them from S1 and writes back one cart with both items. How many versions does S2 store after the next sync?",
         choices: Choices::Answers(&["One", "Two", "Three"]),
         judge: |now, _, _| {
             let stored = siblings(now, S2);
@@ -473,15 +471,15 @@ const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
             act: |_| vec![ask(1, Read, 1)],
             say: |now| {
                 format!(
-                    "The two versions are concurrent, so {}. The next morning, you open the cart on your phone.",
-                    sibling_count(now)
+                    "The two versions are concurrent, so S1 keeps {}. The next morning, you open the cart on your phone.",
+                    if count(now) > 1 { "both" } else { "one" }
                 )
             },
         },
         then(nothing, |now| {
             let cart = siblings(now, C1).union();
             format!(
-                "Your phone merges the siblings by taking their union and shows “{cart}”. A union does not preserve removals."
+                "Your phone merges the versions by taking their union and shows “{cart}”. A union does not preserve removals."
             )
         }),
     ],
