@@ -42,6 +42,24 @@ fn the_vote_is_slow_enough_to_follow_and_the_wait_for_it_is_short() {
 }
 
 #[test]
+fn every_crash_is_answered_promptly_even_if_the_vote_splits() {
+    let mut has_split = false;
+    for hesitation in 0..13 {
+        let mut player = home();
+        for crash in 1..=2 {
+            player.advance(hesitation * 400_000);
+            player.handle("suggested", "");
+            for _ in 0..16 {
+                player.advance(500_000);
+                has_split |= text(&player).contains("Several servers");
+            }
+            assert!(text(&player).contains("new leader"), "{hesitation}, crash {crash}: {}", text(&player));
+        }
+    }
+    assert!(has_split);
+}
+
+#[test]
 fn the_cluster_survives_two_crashes_stops_at_the_third_and_recovers() {
     let mut player = home();
     assert!(player.is_playing() && text(&player).contains("What happens if it crashes?"));

@@ -5,6 +5,7 @@ mod free_play;
 mod guided;
 mod narration;
 mod refusals;
+mod skip;
 mod tools;
 mod try_it;
 

@@ -77,7 +77,7 @@ commands! {
         "step" => Step,
         /// Advances to the next beat of an episode.
         "next-beat" => NextBeat,
-        /// Plays an example to its next note, or skips there if it is playing.
+        /// Skips to the next explanation during playback. In a paused example, plays to it.
         "next-note" => NextNote,
         /// Opens the page's example at the note with this index, or else at its end.
         "note" => Note(index: Option<usize>),

@@ -105,6 +105,9 @@ impl Player {
             if let Command::Action(_) | Command::Intervene(_) | Command::Edit(_) = command {
                 self.resume();
             }
+            if self.run.is_showcase {
+                self.plan_rush();
+            }
         }
 
         self.synchronize();

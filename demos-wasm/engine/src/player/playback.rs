@@ -3,9 +3,9 @@
 
 use super::command::Transport;
 use super::mode::Phase;
-use super::pace::{Beat, Score, Show, is_stop};
+use super::pace::{Beat, GAP, Score, Show, is_stop};
 use super::step::Point;
-use super::tempo::Tempo;
+use super::tempo::{Rush, Tempo};
 use super::tools::Tool;
 use super::{Player, Selection};
 use crate::figure::{Figure, Settings};
@@ -48,6 +48,7 @@ pub(super) struct Playback {
     pub(super) hold: u64,
     pub(super) director: Director,
     pub(super) tempo: Tempo,
+    pub(super) rush: Rush,
     pub(super) scout: Scout,
 }
 
@@ -67,6 +68,7 @@ impl Playback {
             hold: 0,
             director: Director::default(),
             tempo: Tempo::new(figure.pace(), run.links()),
+            rush: Rush::default(),
             scout: Scout(None),
         }
     }
@@ -134,7 +136,8 @@ impl Player {
             Transport::Faster => self.playback.speed = (speed + 1).min(fastest),
             Transport::Slower => self.playback.speed = speed.saturating_sub(1),
             Transport::Back => self.back(),
-            Transport::NextNote => self.next_note(),
+            Transport::NextNote if self.mode.example().is_some() => self.next_note(),
+            Transport::NextNote => self.skip_to_stop(),
             Transport::Note(index) => self.open_note(index),
             Transport::Pass => self.pass(),
             Transport::Next => self.step(),
@@ -185,6 +188,28 @@ impl Player {
         let seeks_message = self.playback.is_playing && self.input.tool.is_some();
         self.playback.is_paused = was_running || self.playback.is_paused && seeks_message;
         self.deselect_prediction();
+    }
+
+    /// Plays the rest of the plan at once, so that skipping stops exactly where watching would.
+    fn skip_to_stop(&mut self) {
+        if !self.playback.is_playing || self.is_in_control() {
+            return;
+        }
+
+        self.plan();
+        for beat in self.playback.director.beats.clone() {
+            // If the last cue has no note, the plan continues past the verdict.
+            if self.phase() == Phase::Answered {
+                break;
+            }
+            self.play_planned(beat.lasts, false);
+        }
+    }
+
+    /// Whether the reader has paused a guided or recorded run on the way to an explanation.
+    pub(super) fn is_paused_between_stops(&self) -> bool {
+        let has_started = self.phase() != Phase::Asking || self.playback.cursor > self.opening_cursor();
+        self.playback.is_paused && has_started && !self.has_stopped()
     }
 
     /// Deselects a server that was selected as a prediction, so that its tools don't appear when the run starts.
@@ -327,6 +352,7 @@ impl Player {
         if let Some(example) = self.mode.example().filter(|_| self.is_playing()) {
             self.play_example(&example, elapsed, is_discrete);
         } else if self.is_playing() && self.is_in_control() {
+            let elapsed = self.playback.rush.scale(elapsed);
             self.play_steadily(elapsed, is_discrete);
         } else if self.is_playing() {
             self.play_planned(elapsed, is_discrete);
@@ -363,6 +389,7 @@ impl Player {
                 // With reduced motion, show a point just past the middle of the interval, so that messages are visibly
                 // in flight.
                 Show::Flow if is_discrete => beat.at(beat.lasts * 6 / 10),
+                Show::Skip if is_discrete && beat.lasts > GAP => beat.at(spent - spent % GAP),
                 _ => beat.at(spent),
             };
 

@@ -36,6 +36,28 @@ const AHEAD_MAX: usize = 2_000;
 const AHEAD_PER_SLICE: usize = 50;
 /// The pace of a showcase. Its readers are new to the protocol, so messages are slow, and long waits speed up.
 const SHOWCASE_PACE: Pace = Pace::NORMAL.with_flight_time(1_500);
+/// The longest real time for which an action disables a showcase's main button, in microseconds.
+const RESPONSE_MAX: u64 = 7_000_000;
+/// The real time that is played ahead to measure a showcase's response, in all and between two checks, in microseconds.
+const REHEARSAL_MAX: u64 = 90_000_000;
+const REHEARSAL_STEP: u64 = 500_000;
+
+/// A constant speedup that fits a showcase's slow response, such as an election with split votes, into [`RESPONSE_MAX`].
+#[derive(Default)]
+pub(super) struct Rush {
+    /// The duration of the response at the normal pace, and the part that is yet to be played, in real microseconds.
+    duration: u64,
+    left: u64,
+}
+
+impl Rush {
+    /// Converts elapsed real time to playing time at the normal pace.
+    pub(super) fn scale(&mut self, elapsed: u64) -> u64 {
+        let scaled = (elapsed.saturating_mul(self.duration) / RESPONSE_MAX).min(self.left).max(elapsed);
+        self.left = self.left.saturating_sub(scaled);
+        scaled
+    }
+}
 
 /// The state of the clock.
 #[derive(Default)]
@@ -165,6 +187,30 @@ impl Player {
         let pace = if is_showcase { SHOWCASE_PACE } else { self.figure.pace() };
         self.run.is_showcase = is_showcase;
         self.playback.tempo = Tempo::new(pace, self.run.links());
+        self.playback.rush = Rush::default();
+    }
+
+    /// Plans the [`Rush`] after an action in a showcase, by playing until the main button is enabled and rewinding.
+    pub(super) fn plan_rush(&mut self) {
+        let is_disabled = |run: &DemoRun| {
+            let action = run.showcase().and_then(|showcase| showcase.action);
+            action.is_some_and(|(_, interventions)| interventions.is_empty())
+        };
+        let start = self.point();
+        let was_playing = std::mem::replace(&mut self.playback.is_playing, true);
+
+        let mut duration = 0;
+        while self.playback.is_playing && duration < REHEARSAL_MAX && is_disabled(&self.run) {
+            self.play_steadily(REHEARSAL_STEP, false);
+            duration += REHEARSAL_STEP;
+        }
+        self.playback.rush =
+            if is_disabled(&self.run) { Rush::default() } else { Rush { duration, left: duration } };
+
+        self.go_to(start);
+        self.run.truncate_future();
+        self.playback.tempo.reset();
+        self.playback.is_playing = was_playing;
     }
 
     /// Advances the clock by this much real time at 1×, in microseconds.

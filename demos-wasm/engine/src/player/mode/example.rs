@@ -7,7 +7,7 @@ use crate::figure::Settings;
 use crate::player::Player;
 use crate::player::command::{Command, Open, Transport};
 use crate::player::example::Example;
-use crate::player::regions::bar::{Bar, PLAY};
+use crate::player::regions::bar::Bar;
 use crate::player::regions::controls::Button;
 use crate::player::regions::lesson::heading;
 use crate::player::regions::{episode, story};
@@ -81,10 +81,8 @@ impl Mode for ExampleMode {
         let last = self.0.stops.len() - 1;
         let mut bar = Bar::new(player);
         bar.second.is_enabled = stop != Some(0);
-        bar.can_skip = self.0.note_count() > 0;
-        if bar.can_skip && stop.is_none() && !player.panels.lab {
-            // A second press on Pause resumes playback.
-            bar.share = Button { icon: PLAY, ..Button::new(Transport::PlayOrPause, "Resume") };
+        if self.0.note_count() > 0 {
+            bar.offer_skip(player, stop.is_none());
         }
 
         if last == 0 {

@@ -240,6 +240,10 @@ impl Mode for Guided {
 
     fn bar(&self, player: &Player, html: &mut Html) {
         let mut bar = Bar::new(player);
+        if player.phase() != Phase::Answered {
+            bar.offer_skip(player, player.is_paused_between_stops());
+        }
+
         match player.phase() {
             Phase::Asking if player.experiment().is_some() => bar.main.label = "Play",
             Phase::Answered if player.experiment().is_some() => {

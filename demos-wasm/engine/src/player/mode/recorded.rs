@@ -68,6 +68,15 @@ impl Mode for Recorded {
     }
 
     fn bar(&self, player: &Player, html: &mut Html) {
-        Bar::new(player).write(player, html);
+        let is_before_outcome = match self.end {
+            Some(end) => player.position() < end,
+            None => player.run.cluster().violations().is_empty(),
+        };
+
+        let mut bar = Bar::new(player);
+        if is_before_outcome {
+            bar.offer_skip(player, player.is_paused_between_stops());
+        }
+        bar.write(player, html);
     }
 }

@@ -10,7 +10,7 @@ use crate::view::{Flag, Html};
 
 const SHARE: &str = "M12 15V3M8 7l4-4 4 4M5 12v8h14v-8";
 const PAUSE: &str = "M8 5v14M16 5v14";
-pub(in crate::player) const PLAY: &str = "M7 5v14l12-7z";
+const PLAY: &str = "M7 5v14l12-7z";
 const HEAL: &str = "M12 5v14M5 12h14";
 const UNDO: &str = "M9 4L4 9l5 5M4 9h10a5 5 0 0 1 0 11h-3";
 const REPLAY: &str = "M4 4v5h5M4.6 9a8 8 0 1 1 0 6";
@@ -48,6 +48,14 @@ impl Bar {
         }
     }
 
+    /// Offers Skip and Pause during playback. Between two stops, a second press on Pause resumes playback.
+    pub(in crate::player) fn offer_skip(&mut self, player: &Player, is_between_stops: bool) {
+        self.can_skip = !player.panels.lab;
+        if self.can_skip && is_between_stops {
+            self.share = Button { icon: PLAY, ..Button::new(Transport::PlayOrPause, "Resume") };
+        }
+    }
+
     /// Writes the buttons that a bar of one row has no room for, as items of a menu.
     pub(in crate::player) fn write_overflow(self, html: &mut Html) {
         for Button { command, label, .. } in [self.switch, self.share, Button::new(Toggle::Lab, "Lab")] {
@@ -57,7 +65,7 @@ impl Bar {
 
     pub(in crate::player) fn write(mut self, player: &Player, html: &mut Html) {
         let (is_running, is_lab) = (player.is_running(), player.panels.lab);
-        if is_running && self.can_skip && !is_lab {
+        if is_running && self.can_skip {
             self.main = Button::new(Transport::NextNote, "Skip");
             self.share = Button { icon: PAUSE, ..Button::new(Transport::PlayOrPause, "Pause") };
         } else if is_running || is_lab {
