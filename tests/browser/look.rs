@@ -300,10 +300,15 @@ fn controls_stay_where_they_are_while_a_run_goes_on() {
 
 const PLAY: &str = "document.querySelector('.bar .main')";
 
+/// A script that waits until a press of the main button would no longer be ignored as a double tap.
+const OUTLAST_DOUBLE_TAP: &str = "const start = await new Promise(requestAnimationFrame);
+  while (await new Promise(requestAnimationFrame) < start + 450);";
+
 /// Presses Space and waits for the pause at the next explanation.
 async fn play_on(browser: &Browser) {
     browser.press(" ").await;
-    browser.until(&format!("{PLAY}.textContent !== 'Pause'")).await;
+    browser.script_async(OUTLAST_DOUBLE_TAP).await;
+    browser.until(&format!("!/^(Pause|Skip)$/.test({PLAY}.textContent)")).await;
 }
 
 #[test]

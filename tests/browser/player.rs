@@ -82,6 +82,8 @@ fn on_a_phone_the_next_controls_are_uncovered_after_every_action() {
           await skipToEnd();
           expectSeen('verdict', '.verdict, .bar button');
           await press('.bar .main');
+          // The bar changes once a second press would no longer be a double tap.
+          while (find('.bar .main').textContent === 'Continue') await frames(1);
           expectSeen('conclusion', '.told .answer, .bar button');
           // The missions are below the playback bar, so scroll them into view.
           find('.offers')?.scrollIntoView({ block: 'nearest', behavior: 'instant' });

@@ -32,6 +32,72 @@ const frames = (page, count) => page.evaluate(async (count) => {
   while (count--) await new Promise(requestAnimationFrame);
 }, count);
 
+/** Runs in the page. */
+function seekToEnd(slider) {
+  slider.value = slider.max;
+  slider.dispatchEvent(new Event('input', { bubbles: true }));
+}
+
+/** Opens a lesson, in a page whose frames come only from `pass`. */
+async function lesson(context, id, viewport) {
+  const page = await browser.newPage({ viewport });
+  context.after(() => page.close());
+  await page.addInitScript(() => {
+    const due = [];
+    let now = 0;
+    window.requestAnimationFrame = (callback) => due.push(callback);
+    window.pass = (milliseconds) => {
+      for (const end = now + milliseconds; now < end; now += 50) {
+        for (const callback of due.splice(0)) callback(now);
+      }
+    };
+  });
+  await page.goto(pathToFileURL(resolve(process.argv[2], LESSON, 'index.html')).href);
+  await page.locator(`#${id}`).evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
+
+  const figure = page.locator(`#${id}[data-live]`);
+  const main = figure.locator('.bar > .main');
+  /** Presses the main button, lets time pass, and returns the button's label. */
+  const press = (milliseconds) => main.evaluate((button, milliseconds) => {
+    button.click();
+    window.pass(milliseconds);
+    return button.textContent;
+  }, milliseconds);
+  return { figure, press };
+}
+
+test('a double tap acts once, and ignored presses do not prolong the wait', async (context) => {
+  const { figure, press } = await lesson(context, 'lock-2', { width: 390, height: 664 });
+  const labels = [];
+  for (let count = 0; count < 7; count++) labels.push(await press(150));
+  assert.deepEqual(labels, ['Skip', 'Skip', 'Skip', 'Continue', 'Continue', 'Continue', 'Skip']);
+
+  for (let count = 0; count < 60 && await figure.locator('.ending').count() === 0; count++) await press(150);
+  assert.equal(await press(500), 'Continue');
+  assert.equal(await figure.locator('.answer').count(), 0);
+
+  await press(150);
+  assert.equal(await press(500), 'Try it');
+  assert.equal(await figure.locator('.ending > .answer').count(), 1);
+});
+
+test('the verdict of a comparison shows all of the second outcome in a tall window', async (context) => {
+  const { figure } = await lesson(context, 'lock-3', { width: 1440, height: 780 });
+  await figure.locator('.bar > .main').dispatchEvent('keydown', { key: 'ArrowRight' });
+  await figure.locator('[data-do=seek]').evaluate(seekToEnd);
+  assert.ok(await figure.locator('.other-story').evaluate((story) => story.scrollHeight - story.clientHeight) <= 2);
+});
+
+test('after a link to a demo, Tab continues in that demo', async (context) => {
+  const page = await browser.newPage();
+  context.after(() => page.close());
+  await page.goto(pathToFileURL(resolve(process.argv[2], LESSON, 'index.html')).href + '#demo:paxos:free');
+  await page.locator('figure#paxos[data-live]').waitFor();
+
+  await page.keyboard.press('Tab');
+  assert.equal(await page.locator('figure#paxos :focus').count(), 1);
+});
+
 test('a reload keeps the run and the place, but the same URL as a link opens at its demo', async (context) => {
   const { page, figure, button } = await freePlay(context, LESSON);
   await button(/^Write/).click();
@@ -120,10 +186,7 @@ test('a run without a prediction keeps its bar in the window, and its last note 
   const { y, height } = await button('Continue').boundingBox();
   assert.ok(y + height <= 664);
 
-  await page.locator('[data-do=seek]').evaluate((slider) => {
-    slider.value = slider.max;
-    slider.dispatchEvent(new Event('input', { bubbles: true }));
-  });
+  await page.locator('[data-do=seek]').evaluate(seekToEnd);
   assert.ok((await page.locator('[data-phase=answered] .note').boundingBox()).width > 350);
 });
 

@@ -10,6 +10,8 @@ const FRAMES_PER_VISIBILITY_CHECK: u32 = 20;
 /// The maximum time that one frame can advance, in microseconds. The limit keeps a run from jumping after its tab was
 /// in the background.
 const FRAME_TIME_MAX: u64 = 100_000;
+/// The frame time for which a second press of the main button is ignored, in microseconds.
+const DOUBLE_TAP_TIME: u64 = 400_000;
 
 /// A demo that is running in a page.
 pub struct LiveDemo<H> {
@@ -22,6 +24,8 @@ pub struct LiveDemo<H> {
     is_frame_due: bool,
     /// Whether the demo started by itself, and has had neither a frame nor input from the reader.
     is_autoplaying: bool,
+    /// The remainder of [`DOUBLE_TAP_TIME`] since the last press that was accepted.
+    double_tap_left: u64,
 }
 
 impl<H: Host> LiveDemo<H> {
@@ -41,7 +45,16 @@ impl<H: Host> LiveDemo<H> {
         }
         let element_id = facts.element_id.into();
         let is_autoplaying = widget.is_playing();
-        Self { host, widget, element_id, last_frame: None, frames: 0, is_frame_due: false, is_autoplaying }
+        Self {
+            host,
+            widget,
+            element_id,
+            last_frame: None,
+            frames: 0,
+            is_frame_due: false,
+            is_autoplaying,
+            double_tap_left: 0,
+        }
     }
 
     /// Returns a mutable reference to the host, through which the demo accesses the page.
@@ -82,6 +95,7 @@ impl<H: Host> LiveDemo<H> {
             }
             "key" => {
                 let Some(request) = self.widget.key(value) else { return false };
+                self.double_tap_left = 0;
                 self.fulfill(request);
                 return true;
             }
@@ -90,20 +104,64 @@ impl<H: Host> LiveDemo<H> {
                 self.widget.handle(command, value);
                 self.keep_playing();
             }
-            _ => {
-                let request = self.widget.handle(command, value);
-                self.fulfill(request);
-            }
+            _ => self.press(command, value),
         }
         false
+    }
+
+    /// Executes a control's command, unless it is the second half of a double tap on the main button.
+    fn press(&mut self, command: &str, value: &str) {
+        if !self.moves_on(command) {
+            self.double_tap_left = 0;
+        } else if self.double_tap_left > 0 {
+            return;
+        } else {
+            self.double_tap_left = DOUBLE_TAP_TIME;
+            self.request_frame();
+        }
+
+        let request = self.widget.handle(command, value);
+        self.fulfill(request);
+    }
+
+    /// Whether a command leaves the current step, explanation or verdict of a lesson or an example. Pausing doesn't.
+    fn moves_on(&self, command: &str) -> bool {
+        if self.widget.is_lab() || matches!(self.widget.phase(), None | Some("free" | "mission" | "showcase"))
+        {
+            return false;
+        }
+        match command {
+            "play" => !self.widget.is_playing(),
+            "next-note" | "try-it" | "again" | "reset" | "guided-run" => true,
+            _ => false,
+        }
     }
 
     /// Draws an animation frame. `time` is in microseconds since any fixed instant.
     pub fn frame(&mut self, time: u64) {
         self.is_frame_due = false;
         let elapsed = self.last_frame.replace(time).map_or(0, |last| time.saturating_sub(last));
-        self.frames = self.frames.wrapping_add(1);
+        let is_only_counting = self.double_tap_left > 0 && !self.widget.is_busy();
 
+        if self.double_tap_left > elapsed {
+            self.double_tap_left -= elapsed;
+        } else if std::mem::take(&mut self.double_tap_left) > 0 {
+            self.show(true);
+        }
+
+        if !is_only_counting {
+            self.animate(elapsed);
+        }
+        if self.double_tap_left > 0 {
+            self.request_frame();
+        } else if !self.is_frame_due {
+            self.last_frame = None;
+        }
+    }
+
+    /// Advances the widget by this much real time, in microseconds, and redraws it.
+    fn animate(&mut self, elapsed: u64) {
+        self.frames = self.frames.wrapping_add(1);
         if self.frames.is_multiple_of(FRAMES_PER_VISIBILITY_CHECK) && !self.host.is_visible() {
             return self.pause_offscreen();
         }
@@ -127,8 +185,6 @@ impl<H: Host> LiveDemo<H> {
 
         if is_busy {
             self.request_frame();
-        } else {
-            self.last_frame = None;
         }
         if !is_busy || self.widget.checkpoint() > checkpoint {
             self.host.set_fragment(&self.widget.fragment());
@@ -151,7 +207,7 @@ impl<H: Host> LiveDemo<H> {
     }
 
     fn pause_offscreen(&mut self) {
-        self.last_frame = None;
+        self.double_tap_left = 0;
         if self.widget.is_playing() {
             match self.widget.phase() {
                 // These only stop asking for frames. The page sends `arrangement` when they are in view again.
@@ -175,6 +231,7 @@ impl<H: Host> LiveDemo<H> {
         let target = fragment.strip_prefix("demo:").and_then(|rest| rest.split_once(':'));
         if target.is_some_and(|(element_id, _)| self.element_id == element_id) {
             self.widget.restore(fragment);
+            self.double_tap_left = 0;
             self.refresh();
             self.host.reveal_figure();
         }
@@ -210,9 +267,13 @@ impl<H: Host> LiveDemo<H> {
 
     /// Redraws all regions, or only the animated ones.
     fn show(&mut self, everything: bool) {
+        // At a verdict, the bar offers the next activity only once a press would be accepted.
+        let keeps_bar = self.double_tap_left > 0 && self.widget.phase() == Some("answered");
+
         let mut index = 0;
         while let Some(part) = self.widget.part(index) {
-            if everything || part.moves {
+            let is_kept = keeps_bar && part.name == "bar";
+            if !is_kept && (everything || part.moves) {
                 let mut html = Html::new();
                 self.widget.write(part.name, &mut html);
                 if everything && let Some((name, value)) = layout_attribute(part.name, html.as_str()) {
