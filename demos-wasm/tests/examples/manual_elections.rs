@@ -1,5 +1,6 @@
 //! Raft scripts with `elections = "manual"`.
 
+use demos::conformance::picture;
 use demos::scene::Arrangement;
 use demos::view::Html;
 
@@ -24,6 +25,21 @@ fn servers(player: &Player) -> String {
         Some(format!("{}{}:{}", &role[..1], digits(rest), digits(length)))
     };
     Vec::from_iter((1..=player.run().nodes()).map(|number| state(number).unwrap_or("-".to_owned()))).join(" ")
+}
+
+/// The outlines of the wide and the narrow picture, which must have no overlaps.
+#[track_caller]
+fn outlines(player: &Player) -> [String; 2] {
+    assert_eq!(picture::problems(player.run(), player.cursor()), []);
+    [Arrangement::Wide, Arrangement::Narrow]
+        .map(|arrangement| picture::outline(player.run(), player.cursor(), arrangement).join("\n"))
+}
+
+#[track_caller]
+fn assert_drawn(player: &Player, labels: &str) {
+    for outline in outlines(player) {
+        assert!(outline.contains(labels), "{labels}:\n{outline}");
+    }
 }
 
 /// Compares the servers at each note, on several seeds.
@@ -191,4 +207,30 @@ fn the_text_version_tells_what_an_election_did() {
         let story = Script { demo: "raft-election", options: &options, text: &text }.text_version();
         assert!(phrases.iter().all(|phrase| story.contains(phrase)), "{phrases:?}: {story}");
     }
+}
+
+#[test]
+fn each_entry_shows_its_term_and_its_value() {
+    let text = "S1: Force timeout\nS1: Transfer leadership to S2\nS2: Client write\nS2: Client write\n\
+                S2: Transfer leadership to S3\nS3: Client write";
+    let all_crashed = format!("{text}\nS1: Crash & S2: Crash & S3: Crash & S4: Crash & S5: Crash");
+    let with_clients = text.replace("Client write", "Write x");
+
+    for (demo, text) in
+        [("raft-election", text), ("raft-election", &all_crashed), ("raft-log", &with_clients)]
+    {
+        let player = manual(demo, text).at_end();
+        assert_drawn(&player, "2 | x=1 | 2 | x=2 | 3 | x=3");
+        assert_drawn(&player, "boxed numbers are terms");
+    }
+    assert_drawn(&manual("raft-membership", text).at_end(), "t2 | x=1 | t2 | x=2 | t3 | · | t3 | x=3");
+}
+
+#[test]
+fn a_long_log_omits_its_values_and_folds_only_entries_of_one_term() {
+    let text = format!(
+        "S1: Force timeout\nS1: Client write\nS2: Force timeout\n{}",
+        "S2: Client write\n".repeat(13)
+    );
+    assert_drawn(&manual("raft-election", &text).at_end(), &format!("1{}", " | 2".repeat(11)));
 }

@@ -182,6 +182,10 @@ impl Nodes for DemoRun {
     fn offers(&self, node: NodeId) -> Vec<(CommandId, String)> {
         self.requests(node)
     }
+
+    fn has_manual_elections(&self) -> bool {
+        self.cluster().manual_elections().is_some()
+    }
 }
 
 impl DemoRun {

@@ -92,6 +92,12 @@ impl<'a> EventLog<'a> {
         self.episode
     }
 
+    /// Whether a run with `elections = "manual"` is being drawn. Not a stable interface.
+    #[doc(hidden)]
+    pub fn shows_manual_elections(&self) -> bool {
+        self.nodes.has_manual_elections()
+    }
+
     /// The time shown, in milliseconds. It advances smoothly between steps.
     pub fn now(&self) -> u64 {
         self.cursor / 1_000

@@ -17,6 +17,9 @@ pub(crate) trait Nodes {
     fn offers(&self, _node: NodeId) -> Vec<(CommandId, String)> {
         Vec::new()
     }
+    fn has_manual_elections(&self) -> bool {
+        false
+    }
 }
 
 impl std::fmt::Debug for dyn Nodes + '_ {

@@ -182,7 +182,7 @@ fn labeled_terms(cluster: &Cluster<'_>) -> Vec<Term> {
     let runs = cluster.servers().flat_map(|it| it.log().entries().chunk_by(|a, b| a.term == b.term));
     let mut terms = in_order(runs.map(|run| run[0].term), |term| term.0);
     terms.dedup();
-    terms.retain(|_| cluster.servers().any(|it| it.term().0 > 1));
+    terms.retain(|_| !cluster.log.shows_manual_elections() && cluster.servers().any(|it| it.term().0 > 1));
     terms.split_off(terms.len().saturating_sub(if cluster.is_free { 4 } else { 3 }))
 }
 

@@ -5,8 +5,8 @@ use std::ops::RangeInclusive;
 use super::election::Election;
 use super::headline::Headline;
 use super::logs::{self, cell};
-use super::{Cluster, Event, Focus, majorities, ring, terms, tokens};
-use crate::raft::node::log::{Entry, LogIndex, Payload, count};
+use super::{Cluster, Event, Focus, majorities, ring, terms, tokens, units};
+use crate::raft::node::log::{Entry, LogIndex, Payload, Term, count};
 use crate::raft::node::server::Server;
 use crate::raft::requests::X;
 use demos_engine::check::linearizability::Kind;
@@ -22,6 +22,26 @@ const SLOTS: i64 = 12;
 /// The number of slots while the logs are short enough for labels such as `x=3`.
 const WIDE_SLOTS: i64 = 7;
 
+/// The smallest number of slots, if entries show both their terms and their commands.
+const TERM_SLOTS_MIN: i64 = 5;
+
+/// The space between a term and the command beside it.
+const CAPTION_GAP: i64 = 2;
+
+/// The height of a line of text in a wide drawing.
+const LINE_HEIGHT: i64 = 18;
+
+/// What the box of an entry shows.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Content {
+    /// A command such as `x=3`.
+    Command,
+    /// The entry's [`symbol`].
+    Symbol,
+    /// The term, with the command next to the box if it fits.
+    Term,
+}
+
 /// The indexes in one column of a table. A column with several is folded.
 type Span = RangeInclusive<u32>;
 
@@ -30,7 +50,7 @@ struct Table<'a> {
     cluster: &'a Cluster<'a>,
     /// The width and height of a slot, including its margin.
     slot: (i64, i64),
-    has_wide_slots: bool,
+    content: Content,
     spans: Vec<Span>,
 }
 
@@ -73,6 +93,11 @@ fn is_conflict(cluster: &Cluster<'_>, index: u32) -> bool {
     terms.next().is_some_and(|first| terms.any(|term| term != first))
 }
 
+/// Whether some log has the last of a term's entries at an index.
+fn ends_term(cluster: &Cluster<'_>, index: LogIndex) -> bool {
+    cluster.servers().any(|server| server.log().term_at(index) != server.log().term_at(index.next()))
+}
+
 /// For each pair of logs, the first index at which they conflict or only one has an entry, lowest first.
 fn forks(cluster: &Cluster<'_>) -> Vec<u32> {
     let mut forks = Vec::new();
@@ -110,6 +135,10 @@ fn columns(cluster: &Cluster<'_>, limit: usize) -> Vec<Span> {
     wanted.push(last);
     wanted.extend(forks);
     wanted.extend((1..last).filter(|index| is_conflict(cluster, *index)).take(4));
+    if cluster.log.shows_manual_elections() {
+        // A folded span can show its term only if it has just one.
+        wanted.extend((1..last).rev().filter(|index| ends_term(cluster, LogIndex(*index))));
+    }
     wanted.extend((1..last).rev().take(limit));
 
     // The labels of the terms take the last slot.
@@ -146,10 +175,32 @@ fn symbol(cluster: &Cluster<'_>, server: &Server, index: LogIndex, entry: &Entry
     (text.to_owned(), meaning)
 }
 
-/// The greatest index or written value, which determines the width of a slot.
+/// Expands the symbol of a write, such as `3`, to `x=3`.
+fn command(symbol: String) -> String {
+    if symbol.starts_with(|first: char| first.is_ascii_digit()) { format!("x={symbol}") } else { symbol }
+}
+
+/// Chooses what the entries show, and the number of slots in a log.
+fn layout(cluster: &Cluster<'_>) -> (Content, i64) {
+    let greatest = greatest_number(cluster);
+    let slots_max = SLOTS * 2 / i64::from(greatest.max(10).ilog10() + 1);
+
+    if cluster.focus == Focus::Terms {
+        (Content::Symbol, slots_max)
+    } else if terms::are_in_cells(cluster) {
+        let needed = i64::from(cluster.last_index().0) + i64::from(terms::are_marked(cluster));
+        (Content::Term, needed.max(TERM_SLOTS_MIN).min(slots_max))
+    } else if i64::from(greatest) < WIDE_SLOTS {
+        (Content::Command, WIDE_SLOTS)
+    } else {
+        (Content::Symbol, slots_max)
+    }
+}
+
+/// The greatest index or number in a box, which determines the width of a slot.
 fn greatest_number(cluster: &Cluster<'_>) -> u32 {
     let number = |entry: &Entry| match entry.payload {
-        _ if cluster.focus == Focus::Terms => entry.term.0,
+        _ if terms::are_in_cells(cluster) => entry.term.0,
         Payload::Request(request) => match request.operation.kind {
             Kind::Write(value) | Kind::CompareAndSwap { to: value, .. } => value.0,
             Kind::Read => 0,
@@ -168,16 +219,13 @@ impl<'a> Table<'a> {
         let state_width = if cluster.focus == Focus::Clients { drawing.pick(52, 42) } else { 0 };
         let room = width - name_width - state_width - if election.is_some() { 2 * aside_width } else { 0 };
 
-        let greatest = greatest_number(cluster);
-        let has_wide_slots = cluster.focus != Focus::Terms && i64::from(greatest) < WIDE_SLOTS;
-        let slots =
-            if has_wide_slots { WIDE_SLOTS } else { SLOTS * 2 / i64::from(greatest.max(10).ilog10() + 1) };
+        let (content, slots) = layout(cluster);
         let slot_count = usize::try_from(slots).unwrap_or(1);
         let table = Self {
             drawing,
             cluster,
             slot: (room / slots, row),
-            has_wide_slots,
+            content,
             spans: columns(cluster, slot_count),
         };
 
@@ -230,14 +278,21 @@ impl<'a> Table<'a> {
         })
     }
 
-    fn chip_size(&self) -> (i64, i64) {
-        (self.slot.0 - self.drawing.pick(3, 2), (self.slot.1 - self.drawing.pick(4, 2)).min(30))
+    /// Whether commands go below their terms, as in Figure 6 of the Raft paper, instead of beside them.
+    fn has_two_lines(&self) -> bool {
+        self.content == Content::Term && self.slot.1 >= 2 * LINE_HEIGHT + 8
+    }
+
+    /// The size of a slot without its margin.
+    fn entry_size(&self) -> (i64, i64) {
+        let height = self.slot.1 - self.drawing.pick(4, 2);
+        (self.slot.0 - self.drawing.pick(3, 2), if self.has_two_lines() { height } else { height.min(30) })
     }
 
     /// The room for each log.
     fn tracks(&self, width: i64) -> Part {
         let track = Part::space()
-            .min_size((width, self.chip_size().1))
+            .min_size((width, self.entry_size().1))
             .framed(Color::Gray, Style::Soft)
             .padding(0, 0);
         self.column(Token::note(""), width, &|_| Part::stack([track.clone()]))
@@ -255,23 +310,66 @@ impl<'a> Table<'a> {
 
     /// The column for a span of indexes. Its heading is red if the logs conflict in it, even if it is folded.
     fn entries(&self, span: &Span) -> Part {
-        let size = self.chip_size();
         let index = (span.start() == span.end()).then_some(*span.start());
         let is_red = span.clone().any(|it| is_conflict(self.cluster, it));
-        let heading =
-            Token::note(index.map_or(if is_red { "…" } else { "" }.to_owned(), |it| it.to_string()));
+        let ellipsis = if is_red || self.content == Content::Term { "…" } else { "" };
+        let heading = Token::note(index.map_or(ellipsis.to_owned(), |index| index.to_string()));
         let heading = if is_red { heading.bold().color(Color::Red) } else { heading };
 
         let column = self.column(heading, self.slot.0, &|server| {
             let slot = match self.entry(server, span) {
                 Some(chip) => {
-                    Part::from(chip.compact().scaled(94).min_size(size.0, size.1)).held_by(server.id)
+                    let caption = index.and_then(|index| self.caption(server, LogIndex(index)));
+                    self.fill_slot(chip, caption).held_by(server.id)
                 }
                 None => Part::space(),
             };
             Part::stack([slot]).named(cell(server.id, index.unwrap_or(0)))
         });
         column.named(format!("index {}", index.unwrap_or(0)))
+    }
+
+    /// Divides a slot between an entry's box and its caption.
+    fn fill_slot(&self, chip: Token, caption: Option<Token>) -> Part {
+        let (width, height) = self.entry_size();
+        let chip = chip.compact().scaled(94);
+
+        if self.has_two_lines() {
+            let caption = Part::from(caption).min_size((0, LINE_HEIGHT));
+            Part::column([chip.min_size(width, height - LINE_HEIGHT).into(), caption]).gap(0)
+        } else if let Some(caption) = caption {
+            let row = Part::row([chip.min_size(self.term_width(), height).into(), Part::from(caption)]);
+            row.gap(CAPTION_GAP).min_size((width, 0))
+        } else {
+            chip.min_size(width, height).into()
+        }
+    }
+
+    /// The text in the box of an entry from `term`. A membership scene has no legend to explain a bare number.
+    fn term_label(&self, term: Term) -> String {
+        if self.cluster.focus == Focus::Membership { format!("t{term}") } else { term.to_string() }
+    }
+
+    /// The width of a label, estimated from its length so that `x=1` and `x=2` fit in the same slots.
+    fn label_width(&self, label: &str) -> i64 {
+        units(label.chars().count()) * self.drawing.pick(26, 22) / 3
+    }
+
+    /// The width of a box that has a caption beside it.
+    fn term_width(&self) -> i64 {
+        let latest = self.cluster.servers().map(|server| server.log().last_term()).max();
+        (self.label_width(&self.term_label(latest.unwrap_or(Term(0)))) + 4).max(self.drawing.pick(20, 16))
+    }
+
+    /// The command of an entry whose box shows its term, if the slot has room for both.
+    fn caption(&self, server: &Server, index: LogIndex) -> Option<Token> {
+        let entry = server.log().get(index).filter(|_| self.content == Content::Term)?;
+        let text = command(symbol(self.cluster, server, index, entry).0);
+        let taken = if self.has_two_lines() { 0 } else { self.term_width() + CAPTION_GAP };
+        if taken + self.label_width(&text) > self.entry_size().0 {
+            return None;
+        }
+        Some(Token::note(text).color(Color::Ink).durable().key(format!("command {index} {}", entry.term)))
     }
 
     /// A server's entry, or one chip for the entries in a folded span, which is gray if they are from several terms.
@@ -284,17 +382,18 @@ impl<'a> Table<'a> {
             return Some(Token::chip("s").color(Color::Gray).key(format!("snapshot {first}")));
         };
 
-        let text = if span.start() == span.end() {
-            let (symbol, _) = symbol(cluster, server, index, entry);
-            let is_value = symbol.starts_with(|first: char| first.is_ascii_digit());
-            if self.has_wide_slots && is_value { format!("x={symbol}") } else { symbol }
-        } else {
-            "…".to_owned()
+        let has_one_term = log.term_at(first) == Some(entry.term);
+        let is_folded = span.start() != span.end();
+        let text = match self.content {
+            Content::Term if has_one_term => self.term_label(entry.term),
+            Content::Command if !is_folded => command(symbol(cluster, server, index, entry).0),
+            Content::Symbol if !is_folded => symbol(cluster, server, index, entry).0,
+            _ => "…".to_owned(),
         };
 
         let chip = tokens::styled(cluster, Token::chip(text), index, entry)
             .key(format!("stored {first} {}", entry.term));
-        let chip = if log.term_at(first) == Some(entry.term) { chip } else { chip.color(Color::Gray) };
+        let chip = if has_one_term { chip } else { chip.color(Color::Gray) };
         Some(if logs::is_unaware(cluster, server, index) { chip.style(Style::Outline) } else { chip })
     }
 
@@ -302,20 +401,24 @@ impl<'a> Table<'a> {
     fn legend(&self, width: i64) -> Part {
         let cluster = self.cluster;
         let numbers = if cluster.focus == Focus::Terms { "logs show terms" } else { "logs show values of x" };
-        let mut meanings = Vec::from_iter((!self.has_wide_slots).then_some(numbers));
+        let mut meanings = Vec::from_iter((self.content == Content::Symbol).then_some(numbers));
         for index in
             self.spans.iter().rev().filter(|it| it.start() == it.end()).map(|it| LogIndex(*it.start()))
         {
-            for meaning in
-                cluster.servers().filter_map(|it| Some(symbol(cluster, it, index, it.log().get(index)?).1))
-            {
-                if !meaning.is_empty() && !meanings.contains(&meaning) {
+            for server in cluster.servers() {
+                let Some(entry) = server.log().get(index) else { continue };
+                let (_, meaning) = symbol(cluster, server, index, entry);
+                let is_shown = self.content != Content::Term || self.caption(server, index).is_some();
+                if is_shown && !meaning.is_empty() && !meanings.contains(&meaning) {
                     meanings.push(meaning);
                 }
             }
         }
 
         let mut styles = logs::legend_items(self.drawing, cluster, None);
+        if self.content == Content::Term && cluster.last_index().0 > 0 {
+            styles.insert(0, Token::note("boxed numbers are terms"));
+        }
         let overflow = logs::take_overflow(self.drawing, &mut styles, width);
         let symbols = deletion(cluster)
             .into_iter()

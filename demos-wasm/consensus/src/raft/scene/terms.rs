@@ -1,7 +1,8 @@
 //! Marks that show the terms of a log's entries, so that color is not the only cue.
 //!
 //! A line divides a log wherever its term changes, and a label after the log names the term of its last entry. Logs
-//! that conflict always end in different terms, by the Log Matching property.
+//! that conflict always end in different terms, by the Log Matching property. With manual elections, every entry shows
+//! its own term instead, as in the figures of the Raft paper.
 
 use super::logs::cell;
 use super::{Cluster, Focus, tokens};
@@ -12,9 +13,15 @@ use demos_engine::scene::drawing::{Color, Drawing, Line, Token};
 /// The heading of the column of labels.
 pub(super) const HEADING: &str = "last";
 
-/// Whether the logs need marks: some entry is from a term after the first, and entries don't show their own terms.
+/// Whether each entry shows its own term.
+pub(super) fn are_in_cells(cluster: &Cluster<'_>) -> bool {
+    cluster.focus == Focus::Terms || cluster.log.shows_manual_elections()
+}
+
+/// Whether the logs need marks: some entry is from a term after the first, and not every entry shows its own term.
 pub(super) fn are_marked(cluster: &Cluster<'_>) -> bool {
-    cluster.focus != Focus::Terms && cluster.servers().any(|it| it.log().last_term() > Term(1))
+    let has_snapshot = cluster.servers().any(|server| server.log().snapshot().is_some());
+    (has_snapshot || !are_in_cells(cluster)) && cluster.servers().any(|it| it.log().last_term() > Term(1))
 }
 
 /// The term of a server's last entry, such as `t2`.
