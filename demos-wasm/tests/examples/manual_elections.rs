@@ -169,7 +169,7 @@ fn a_crashed_servers_entries_keep_the_colors_of_their_terms() {
     let mut picture = Html::new();
     player.run().static_picture(Arrangement::Wide, player.cursor(), &mut picture);
 
-    let (_, held) = picture.as_str().split_once("token faded").unwrap();
+    let (_, held) = picture.as_str().split_once("token faded durable").unwrap();
     let (entry, _) = held.split_once("</text>").unwrap();
     assert!(entry.contains("gold"), "{entry}");
 }

@@ -165,7 +165,8 @@ impl Drawing {
                 let is_down = stage.outage(node) == "crashed";
                 let color = self.find(node).and_then(|actor| actor.color).unwrap_or(self.color_of(node));
                 let inherited = Inherited::new(color).gray(is_down);
-                put!(painter.html, "<g class=\"token{}\"", if is_down { " faded" } else { "" });
+                let fading = if token.is_durable { " faded durable" } else { " faded" };
+                put!(painter.html, "<g class=\"token{}\"", if is_down { fading } else { "" });
                 let key = format!("{} {}", node.code(), token.identity());
                 painter.movable(&key, *at, None, &|painter| {
                     painter.token(token, ORIGIN, inherited);
