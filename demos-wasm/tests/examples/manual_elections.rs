@@ -234,3 +234,20 @@ fn a_long_log_omits_its_values_and_folds_only_entries_of_one_term() {
     );
     assert_drawn(&manual("raft-election", &text).at_end(), &format!("1{}", " | 2".repeat(11)));
 }
+
+#[test]
+fn a_lost_vote_differs_from_a_vote_that_was_never_requested() {
+    for demo in ["raft-election", "raft-membership"] {
+        let text = "cut S2, S3 & cut S1 -> S2\nS2: Force timeout";
+        let player = Script { demo, options: "elections=manual;nodes=3", text }.at_end();
+        for outline in outlines(&player) {
+            assert_eq!(outline.matches("voted").count(), 1, "{outline}");
+        }
+    }
+}
+
+#[test]
+fn a_refusal_is_drawn_even_if_it_arrives_after_the_victory() {
+    let text = "S5: Force timeout\nS5: Isolate & S5: Client write\nheal & S1: Force timeout";
+    assert_drawn(&manual("raft-election", text).at_end(), "voted | no");
+}

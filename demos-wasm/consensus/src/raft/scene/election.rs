@@ -252,9 +252,8 @@ impl<'a> Election<'a> {
                 .bold()
                 .color(tokens::term_color(cluster, server.term()))
                 .key(format!("choice {}", server.id));
-            // A winner has stopped counting, but an empty slot would say that the server never voted.
-            let has_won = cluster.is_free && candidate.is_leader();
-            return if is_rival { Some(words) } else { has_won.then(|| Token::note("voted")) };
+            // The vote is late or lost, but an empty slot would say that the server never voted.
+            return if is_rival { Some(words) } else { cluster.is_free.then(|| Token::note("voted")) };
         }
 
         let own = cluster.events().filter(|it| it.node == candidate.id);

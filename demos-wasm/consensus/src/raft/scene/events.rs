@@ -84,7 +84,9 @@ fn election(before: &Server, after: &Server, change: &Change<Member>) -> [Option
     let is_polling = matches!(after.role, Role::PreCandidate { .. });
 
     let denial = change.envelope.as_ref().filter(|it| match (&it.message, &after.role) {
-        (Message::Vote { granted: false, term }, Role::Candidate { .. }) => *term == after.term(),
+        (Message::Vote { granted: false, term }, Role::Candidate { .. } | Role::Leader(_)) => {
+            *term == after.term()
+        }
         (Message::PreVote { granted: false, .. }, Role::PreCandidate { .. }) => true,
         _ => false,
     });

@@ -103,12 +103,21 @@ impl Band<'_> {
                 && voter.persistent.voted_for.is_some_and(|it| it != candidate.id)
         });
 
+        let has_voted = self.tally.is_some_and(|tally| {
+            tally.kind == Kind::Votes
+                && voter.term() == tally.server.term()
+                && voter.persistent.voted_for == Some(tally.server.id)
+        });
+
         let token = match (counted.has(id), candidate) {
             (true, Some(candidate)) => tokens::vote(id, candidate.term()),
             (true, None) if self.group.disjoint.is_some() => Token::icon(Icon::DOT),
             (true, None) => Token::badge(Icon::CHECK),
             (false, Some(_)) if has_refused => {
                 return Some(Token::badge(Icon::CROSS).color(Color::Ink).scaled(scale * 4 / 5));
+            }
+            (false, Some(_)) if has_voted && cluster.is_free => {
+                return Some(Token::note(if cluster.size() <= 5 { "voted" } else { "yes" }));
             }
             (false, Some(_)) => Token::icon(tokens::BLANK_BALLOT).style(Style::Dashed),
             (false, None) => Token::icon(Icon::DOT).style(Style::Dashed),
