@@ -251,3 +251,9 @@ fn a_refusal_is_drawn_even_if_it_arrives_after_the_victory() {
     let text = "S5: Force timeout\nS5: Isolate & S5: Client write\nheal & S1: Force timeout";
     assert_drawn(&manual("raft-election", text).at_end(), "voted | no");
 }
+
+#[test]
+fn stage_c_of_figure_8_is_headed_by_its_lesson() {
+    let (to_stage_c, _) = FIGURE_8.split_once("> (c)").unwrap();
+    assert_drawn(&manual("raft-election", to_stage_c).at_end(), "not committed: old term");
+}

@@ -30,7 +30,7 @@ impl Headline {
         Self::violation(cluster)
             .or_else(|| Self::split_vote(cluster))
             .or_else(|| Self::change(cluster).filter(|_| cluster.focus == Focus::Membership))
-            .or_else(|| Self::count(cluster, &Tally::focal(cluster)?))
+            .or_else(|| Self::count(cluster, &Tally::headline(cluster)?))
             .or_else(|| Self::leadership(cluster))
     }
 

@@ -97,7 +97,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, panel: Rect) {
 
 /// Outlines the copies that the headline counts, and the entries that violate an invariant.
 pub(super) fn outline(drawing: &mut Drawing, cluster: &Cluster<'_>, columns: &[String]) {
-    if let Some(tally) = Tally::focal(cluster)
+    if let Some(tally) = Tally::headline(cluster)
         .filter(|_| cluster.focus != Focus::Membership && cluster.ghost.breaches().is_empty())
     {
         outline_copies(drawing, cluster, &tally, columns);

@@ -143,6 +143,21 @@ impl<'a> Tally<'a> {
         ranked.max_by_key(|(rank, _)| *rank)?.1
     }
 
+    /// The tally that the headline counts. With manual elections, an old entry that a majority stores without committing
+    /// it, as in Figure 8 of the Raft paper, matters more than the votes that elected the leader.
+    pub(super) fn headline(cluster: &Cluster<'a>) -> Option<Self> {
+        let focal = Self::focal(cluster)?;
+        if focal.kind == Kind::Votes
+            && cluster.log.shows_manual_elections()
+            && let Some(copies) = Self::replication(cluster, focal.server, false)
+            && !copies.has_succeeded
+            && focal.server.configuration.decides(copies.members)
+        {
+            return Some(copies);
+        }
+        Some(focal)
+    }
+
     /// Whether an election is in progress or was won [recently](Cluster::recent).
     pub(super) fn is_recent(&self, cluster: &Cluster<'_>) -> bool {
         !self.has_succeeded || cluster.recent().any(|it| matches!(it.event, Event::Elected(..)))
