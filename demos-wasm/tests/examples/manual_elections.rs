@@ -257,3 +257,17 @@ fn stage_c_of_figure_8_is_headed_by_its_lesson() {
     let (to_stage_c, _) = FIGURE_8.split_once("> (c)").unwrap();
     assert_drawn(&manual("raft-election", to_stage_c).at_end(), "not committed: old term");
 }
+
+#[test]
+fn only_a_reader_who_has_taken_over_is_told_to_force_a_timeout() {
+    let script = manual("raft-election", "> a\nS1: Force timeout\nS1: Crash\n> b");
+    assert!(!script.text_version().contains("Force timeout"));
+
+    for mut player in [script.open(), script.at_end()] {
+        let shown = outlines(&player).concat() + &narration(&player);
+        assert!(shown.contains("no leader") && !shown.contains("Force timeout"), "{shown}");
+
+        player.handle("free-play", "");
+        assert_drawn(&player, "use Force timeout");
+    }
+}

@@ -98,6 +98,12 @@ impl<'a> EventLog<'a> {
         self.nodes.has_manual_elections()
     }
 
+    /// Whether an author's example is being drawn, and the reader hasn't taken over. Not a stable interface.
+    #[doc(hidden)]
+    pub fn shows_example(&self) -> bool {
+        self.view.last_pause > 0
+    }
+
     /// The time shown, in milliseconds. It advances smoothly between steps.
     pub fn now(&self) -> u64 {
         self.cursor / 1_000

@@ -229,7 +229,7 @@ impl<'a> Cluster<'a> {
             Some(leader) => format!("{} is paused", leader.id),
             None => "No leader".to_owned(),
         };
-        Some(Beat::outcome(format!("{state}; an election needs Force timeout")))
+        Some(Beat::outcome(state).with_advice("; an election needs Force timeout"))
     }
 
     /// The votes of the leading candidate among the servers that reach a majority.

@@ -162,8 +162,9 @@ impl Headline {
     /// Names the leader. Beside the logs, only a missing or helpless leader is worth a headline.
     fn leadership(cluster: &Cluster<'_>) -> Option<Self> {
         let Some(leader) = cluster.leader() else {
-            let detail = if cluster.has_manual_elections() { "use Force timeout" } else { "" };
-            return (cluster.focus != Focus::Terms || !detail.is_empty())
+            let is_manual = cluster.has_manual_elections();
+            let detail = if is_manual && !cluster.log.shows_example() { "use Force timeout" } else { "" };
+            return (cluster.focus != Focus::Terms || is_manual)
                 .then(|| Self::new("no leader", detail, Color::Ink));
         };
         let words = format!("{} leads", leader.id);
