@@ -271,3 +271,33 @@ fn only_a_reader_who_has_taken_over_is_told_to_force_a_timeout() {
         assert_drawn(&player, "use Force timeout");
     }
 }
+
+#[test]
+fn a_disabled_commit_rule_is_not_given_as_a_reason() {
+    let text = "S1: Force timeout\npartition S1, Ann\nAnn: Write x & wait 50 ms\n\
+                S1: Crash & S1: Restart & heal & S1: Force timeout & wait 80 ms";
+    for is_enabled in [true, false] {
+        let options = format!("elections=manual;retry=2000;commit-rule={is_enabled}");
+        let story = Script { demo: "raft-log", options: &options, text }.text_version();
+        assert_eq!(story.contains("can’t commit until"), is_enabled, "{story}");
+    }
+}
+
+#[test]
+fn a_leader_is_named_while_the_voters_ignore_a_candidate() {
+    let script = Script { demo: "raft-election", options: "check-quorum=true", text: "cut S1, S3\nwait 2 s" };
+    for story in [script.text_version(), narration(&script.at_end())] {
+        assert!(story.contains("S1 still leads") && !story.contains("No winner"), "{story}");
+    }
+}
+
+#[test]
+fn a_lone_voter_needs_no_votes_and_sends_no_copies() {
+    let text = "S1: Force timeout\nS1: Client write\nS1: Add S2 as learner\nS1: Crash & S1: Restart & S1: Force timeout";
+    let story =
+        Script { demo: "raft-membership", options: "elections=manual;members=1", text }.text_version();
+
+    let (alone, with_learner) = story.split_once("learner S2").unwrap();
+    assert!(!alone.contains("sends") && with_learner.contains("sends copies"), "{story}");
+    assert!(with_learner.contains("elects itself") && with_learner.contains("is the only voter"), "{story}");
+}

@@ -1,4 +1,6 @@
 //! The beats of free play: the stages of a request, an election, and the repair of a log.
+//!
+//! A beat's text can decide where the step of a published script ends, so corrections use `Beat::shown_as`.
 
 mod status;
 
@@ -201,10 +203,9 @@ fn request(
     let earlier = before.leader()?;
     let leader = after.leader()?;
     if let Some(entry) = after.log().get(last).filter(|_| last > before.log().last_index()) {
-        return Some(
-            Topic::of(last, entry)
-                .beat(format!("{id} appends {} and sends copies", name(after, last, entry))),
-        );
+        let appends = format!("{id} appends {}", name(after, last, entry));
+        let beat = Topic::of(last, entry).beat(format!("{appends} and sends copies"));
+        return Some(if step.sent.is_some() { beat } else { beat.shown_as(appends) });
     }
 
     if let Some(read) =
@@ -324,7 +325,11 @@ fn election(world: &World<Member>, step: &Step<'_, Member>, before: &Server, aft
         }
         // A server that is cut off does this forever, so it isn't notable.
         _ if is_campaign => {
-            return Some(Topic::Cluster.beat(format!("{id} has too few votes, and tries again")));
+            let beat = Topic::Cluster.beat(format!("{id} has too few votes, and tries again"));
+            if after.is_leader() {
+                return Some(beat.shown_as(format!("{id} times out and elects itself")));
+            }
+            return Some(beat);
         }
         _ => return denied_vote(world, step, after),
     };

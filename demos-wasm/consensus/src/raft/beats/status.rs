@@ -52,7 +52,7 @@ impl<'a> Cluster<'a> {
     fn commit_wait(&self, leader: &Server, index: LogIndex) -> Beat {
         let id = leader.id;
         let copies = self.copies(leader, index);
-        if leader.log().last_term() < leader.term() {
+        if leader.config.rules.commit_current_term_only && leader.log().last_term() < leader.term() {
             return Beat::waiting(format!("{copies}, but can’t commit until {id} writes in its own term"));
         }
 
@@ -174,7 +174,11 @@ impl<'a> Cluster<'a> {
     fn cluster_status(&self) -> Option<Beat> {
         let leader = self.leader().filter(|it| self.is_healthy_leader(it));
         if let Some(wait) = self.vote_wait() {
-            return Some(wait);
+            // The steps of published scripts wait even for a candidate whom the voters ignore.
+            let status = leader
+                .filter(|leader| self.is_protected(leader))
+                .and_then(|leader| self.leader_status(leader));
+            return Some(status.map_or(wait, Beat::provisional));
         }
         let Some(leader) = leader else {
             if !self.active().any(|it| self.reaches_majority(it)) {
@@ -183,6 +187,21 @@ impl<'a> Cluster<'a> {
             let wait = self.timeout_wait(&|it| self.reaches_majority(it)).or_else(|| self.manual_status());
             return wait.or_else(|| Some(Beat::waiting("No leader hears from a majority")));
         };
+        self.leader_status(leader)
+    }
+
+    /// Whether a majority ignores vote requests because it hears from this leader (dissertation §4.2.3).
+    fn is_protected(&self, leader: &Server) -> bool {
+        let loyal =
+            self.followers(leader).filter(|server| server.leader_is_fresh && server.term() == leader.term());
+        let is_transferring = leader.known_leader().is_some();
+        leader.config.is_sticky()
+            && !is_transferring
+            && leader.configuration.decides(set(loyal.map(|server| server.id)).with(leader.id))
+    }
+
+    /// The status of a cluster whose leader has a majority.
+    fn leader_status(&self, leader: &Server) -> Option<Beat> {
         self.leader_wait(leader)
             .or_else(|| self.world.nodes().iter().find_map(|it| self.client_wait(it.process.client()?)))
             .or_else(|| self.leadership(leader))
@@ -334,11 +353,10 @@ impl<'a> Cluster<'a> {
         if self.servers().any(|it| self.has_stale_entries(leader, it)) {
             return "; its next write will replace stale entries".to_owned();
         }
-        format!(
-            " and can reach {} of {} servers",
-            self.reach(leader).count(),
-            leader.configuration.electors().count()
-        )
+        match leader.configuration.electors().count() {
+            1 => ", and is the only voter".to_owned(),
+            voters => format!(" and can reach {} of {voters} servers", self.reach(leader).count()),
+        }
     }
 }
 

@@ -89,11 +89,15 @@ impl Server {
         self.persistent.voted_for = Some(self.id);
         self.save_vote(out);
         let term = self.term();
-        explain!(
-            routine,
-            out,
-            "becomes a candidate in term {term}, votes for itself, and sends RequestVote to the others"
-        );
+        if self.configuration.electors() == Servers::only(self.id) {
+            explain!(routine, out, "votes for itself in term {term}");
+        } else {
+            explain!(
+                routine,
+                out,
+                "becomes a candidate in term {term}, votes for itself, and sends RequestVote to the others"
+            );
+        }
 
         self.role = Role::Candidate { votes: Servers::only(self.id) };
         self.leader_is_fresh = false;

@@ -344,7 +344,9 @@ impl Server {
         // Skip the narration for a configuration entry, which `log_changed` describes in more detail.
         if !matches!(payload, Payload::Configuration(_)) {
             let what = if payload == Payload::NoOp { "a no-op entry" } else { "the request" };
-            explain!(routine, out, "appends {what} at index {index} and sends it to the followers");
+            let is_alone = self.configuration.members().without(self.id).is_empty();
+            let sends = if is_alone { "" } else { " and sends it to the followers" };
+            explain!(routine, out, "appends {what} at index {index}{sends}");
         }
         self.log_changed(out);
         self.begin_round(out);

@@ -93,7 +93,7 @@ impl Headline {
             (Kind::Votes, true) if cluster.view != View::Votes => {
                 return Some(Self::new(
                     format!("{id} elected"),
-                    format!("{} votes", tally.count()),
+                    format!("{} {unit}", tally.count()),
                     Color::Teal,
                 ));
             }

@@ -175,6 +175,8 @@ impl<'a> Tally<'a> {
     /// The words that follow the count, and say what it counts.
     pub(super) fn unit(&self) -> &'static str {
         match self.kind {
+            Kind::Votes if self.server.configuration.electors().count() == 1 => "vote",
+            Kind::Copies if self.members.count() == 1 => "stores the entry",
             Kind::PreVotes => "pre-votes",
             Kind::Votes => "votes",
             Kind::Acknowledgments => "acknowledged",
