@@ -301,3 +301,42 @@ fn a_lone_voter_needs_no_votes_and_sends_no_copies() {
     assert!(!alone.contains("sends") && with_learner.contains("sends copies"), "{story}");
     assert!(with_learner.contains("elects itself") && with_learner.contains("is the only voter"), "{story}");
 }
+
+#[test]
+fn one_sentence_names_the_voters_that_refuse_for_a_reason() {
+    const BEHIND: &str = "partition S4, S5\nS1: Client write\nheal & S4: Force timeout";
+    const RIVALS: &str = "S1: Crash & S4: Crash & S5: Crash\nS2: Force timeout & S3: Force timeout";
+    let lost_reply = BEHIND.replace("heal", "heal & cut S2 -> S4");
+
+    for (options, steps, sentence) in [
+        ("", BEHIND, "S4 is denied a vote by S1, S2, and S3: S4’s log is behind"),
+        ("", &lost_reply, "S4 is denied a vote by S1, S2, and S3: S4’s log is behind"),
+        (
+            "",
+            "S1: Isolate & S1: Client write\nheal & S2: Force timeout",
+            "but refuses to vote: S2’s log is behind",
+        ),
+        ("nodes=3;pre-vote=true", "S2: Force timeout", "a pre-vote by S1 and S3: a leader was just active"),
+        ("nodes=3;check-quorum=true", "S2: Force timeout", "a vote by S1 and S3: a leader was just active"),
+        ("one-vote=false", RIVALS, "S2 is denied a vote by S3: they are rivals"),
+    ] {
+        let options = format!("elections=manual;{options}");
+        let text = format!("S1: Force timeout\n{steps}");
+        let script = Script { demo: "raft-election", options: &options, text: &text };
+        for story in [script.text_version(), narration(&script.at_end())] {
+            assert_eq!(story.matches(sentence).count(), 1, "{sentence}: {story}");
+        }
+    }
+}
+
+#[test]
+fn a_granted_pre_vote_is_not_narrated_as_denied() {
+    let script = Script {
+        demo: "raft-election",
+        options: "elections=manual;pre-vote=true",
+        text: "S1: Force timeout",
+    };
+    for story in [script.text_version(), narration(&script.at_end())] {
+        assert!(story.contains("S1 wins") && !story.contains("denied"), "{story}");
+    }
+}

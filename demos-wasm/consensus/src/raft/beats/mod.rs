@@ -2,6 +2,7 @@
 //!
 //! A beat's text can decide where the step of a published script ends, so corrections use `Beat::shown_as`.
 
+mod refusals;
 mod status;
 
 use super::ghost::{GhostState, Property};
@@ -79,6 +80,7 @@ pub(super) fn beats(
             let mut beats = Vec::from_iter(request(&step, before, after, change));
             commits(step.from, before, after, ghost, change, &mut beats);
             beats.extend(election(world, &step, before, after));
+            beats.extend(refusals::beat(world, &step, before, after));
             beats.extend(repair(&step, before, after, ghost));
             beats
         }
@@ -293,7 +295,15 @@ fn election(world: &World<Member>, step: &Step<'_, Member>, before: &Server, aft
 
     let text = match (&before.role, &after.role) {
         (Role::Leader(_), Role::Leader(_)) => return None,
-        (Role::Leader(_), _) if term > before.term() => format!("{id} sees term {term} and steps down"),
+        (Role::Leader(_), _) if term > before.term() => {
+            let text = format!("{id} sees term {term} and steps down");
+            // In a new term, only the candidate's log can be the reason.
+            if matches!(step.sent, Some(Message::Vote { granted: false, .. })) {
+                let words = format!("{text}, but refuses to vote: {}’s log is behind", step.from);
+                return Some(Beat::new(text).notable().shown_as(words));
+            }
+            text
+        }
         (Role::Leader(_), _) if step.is_timeout => format!("{id} hears from no majority, and steps down"),
         (Role::Leader(_), _) => format!("{id} steps down"),
         (Role::Candidate { votes }, Role::Leader(_)) => {
@@ -331,36 +341,9 @@ fn election(world: &World<Member>, step: &Step<'_, Member>, before: &Server, aft
             }
             return Some(beat);
         }
-        _ => return denied_vote(world, step, after),
+        _ => return None,
     };
     Some(Beat::new(text).notable())
-}
-
-/// The beat of a vote or a pre-vote that `voter` denies, with the reason.
-fn denied_vote(world: &World<Member>, step: &Step<'_, Member>, voter: &Server) -> Option<Beat> {
-    let (Message::RequestVote { term, last_log_term, last_log_index, .. }
-    | Message::RequestPreVote { term, last_log_term, last_log_index }) = *step.received?
-    else {
-        return None;
-    };
-    if step.sent.is_some_and(Message::grants)
-        || has_missed_its_removal(world, world.node(step.from).process.server()?)
-    {
-        return None;
-    }
-
-    let is_pre_vote = matches!(step.received?, Message::RequestPreVote { .. });
-    let is_behind = (is_pre_vote || voter.config.rules.up_to_date_check)
-        && !voter.log().is_at_most_as_up_to_date_as(last_log_term, last_log_index);
-    let reason = match voter.persistent.voted_for {
-        _ if is_behind => "its log is behind".to_owned(),
-        _ if term < voter.term() => "its term is stale".to_owned(),
-        Some(rival) if !is_pre_vote && step.sent.is_some() => format!("it already went to {rival}"),
-        _ => "a leader was just active".to_owned(),
-    };
-
-    let vote = if is_pre_vote { "pre-vote" } else { "vote" };
-    Some(Topic::Cluster.beat(format!("{} is denied a {vote}: {reason}", step.from)))
 }
 
 /// Whether a follower's election timer has fired while the leader's lease may still be valid.

@@ -1,0 +1,56 @@
+//! The beat that says who denied a candidate a vote or a pre-vote, and why.
+
+use super::Topic;
+use crate::beats::Step;
+use crate::raft::node::Member;
+use crate::raft::node::message::Message;
+use crate::raft::node::server::Server;
+use crate::raft::scene::members::has_missed_its_removal;
+use demos_engine::prelude::Beat;
+use demos_engine::sim::World;
+
+/// The beat of a request that `voter` denies or ignores. Voters with the same reason share one sentence.
+pub(super) fn beat(
+    world: &World<Member>,
+    step: &Step<'_, Member>,
+    before: &Server,
+    voter: &Server,
+) -> Option<Beat> {
+    let (Message::RequestVote { term, last_log_term, last_log_index, .. }
+    | Message::RequestPreVote { term, last_log_term, last_log_index }) = *step.received?
+    else {
+        return None;
+    };
+    if step.sent.is_some_and(Message::grants)
+        || has_missed_its_removal(world, world.node(step.from).process.server()?)
+    {
+        return None;
+    }
+
+    let rules = voter.config.rules;
+    let is_pre_vote = matches!(step.received?, Message::RequestPreVote { .. });
+    let is_behind = (is_pre_vote || rules.up_to_date_check)
+        && !voter.log().is_at_most_as_up_to_date_as(last_log_term, last_log_index);
+
+    // The first wording identifies the beat, and the second follows the voters' names.
+    let candidate = step.from;
+    let (reason, shown_reason) = match voter.persistent.voted_for {
+        _ if is_behind => ("its log is behind".to_owned(), format!("{candidate}’s log is behind")),
+        _ if term < voter.term() => ("its term is stale".to_owned(), format!("{candidate}’s term is stale")),
+        Some(rival) if !is_pre_vote && step.sent.is_some() => {
+            let spent = format!("it already went to {rival}");
+            let shown = if rules.one_vote_per_term { spent.clone() } else { "they are rivals".to_owned() };
+            (spent, shown)
+        }
+        _ => ("a leader was just active".to_owned(), "a leader was just active".to_owned()),
+    };
+    let denial = format!("{candidate} is denied a {}", if is_pre_vote { "pre-vote" } else { "vote" });
+    let beat = Topic::Cluster.beat(format!("{denial}: {reason}"));
+
+    // The steps of published scripts count a beat for a granted pre-vote, and none for a leader's refusal.
+    if matches!(step.sent, Some(Message::PreVote { granted: true, .. })) {
+        return Some(beat.shown_as(""));
+    }
+    let beat = beat.shown_as(format!("{denial} by {{}}: {shown_reason}")).naming(voter.id);
+    Some(if before.is_leader() { beat.without_place() } else { beat })
+}
