@@ -220,10 +220,11 @@ fn each_entry_shows_its_term_and_its_value() {
         [("raft-election", text), ("raft-election", &all_crashed), ("raft-log", &with_clients)]
     {
         let player = manual(demo, text).at_end();
-        assert_drawn(&player, "2 | x=1 | 2 | x=2 | 3 | x=3");
+        assert_drawn(&player, "S1: 2 | 2 | 3");
+        assert_drawn(&player, &["x=2"; 5].join(" | "));
         assert_drawn(&player, "boxed numbers are terms");
     }
-    assert_drawn(&manual("raft-membership", text).at_end(), "t2 | x=1 | t2 | x=2 | t3 | · | t3 | x=3");
+    assert_drawn(&manual("raft-membership", text).at_end(), "S1: t1 | t2 | t2 | t2 | t3 | t3");
 }
 
 #[test]
@@ -313,7 +314,7 @@ fn one_sentence_names_the_voters_that_refuse_for_a_reason() {
         ("", &lost_reply, "S4 is denied a vote by S1, S2, and S3: S4’s log is behind"),
         (
             "",
-            "S1: Isolate & S1: Client write\nheal & S2: Force timeout",
+            "S2: Isolate & S1: Client write\nheal & S2: Force timeout",
             "but refuses to vote: S2’s log is behind",
         ),
         ("nodes=3;pre-vote=true", "S2: Force timeout", "a pre-vote by S1 and S3: a leader was just active"),

@@ -23,7 +23,7 @@ const SLOTS: i64 = 12;
 const WIDE_SLOTS: i64 = 7;
 
 /// The smallest number of slots, if entries show both their terms and their commands.
-const TERM_SLOTS_MIN: i64 = 5;
+const TERM_SLOTS_MIN: i64 = 4;
 
 /// The space between a term and the command beside it.
 const CAPTION_GAP: i64 = 2;
@@ -333,16 +333,16 @@ impl<'a> Table<'a> {
     fn fill_slot(&self, chip: Token, caption: Option<Token>) -> Part {
         let (width, height) = self.entry_size();
         let chip = chip.compact().scaled(94);
+        let Some(caption) = caption else { return chip.min_size(width, height).into() };
 
         if self.has_two_lines() {
-            let caption = Part::from(caption).min_size((0, LINE_HEIGHT));
-            Part::column([chip.min_size(width, height - LINE_HEIGHT).into(), caption]).gap(0)
-        } else if let Some(caption) = caption {
-            let row = Part::row([chip.min_size(self.term_width(), height).into(), Part::from(caption)]);
-            row.gap(CAPTION_GAP).min_size((width, 0))
-        } else {
-            chip.min_size(width, height).into()
+            return Part::column([chip.scaled(120).min_size(width, height - LINE_HEIGHT), caption]).gap(0);
         }
+
+        // The box takes the spare room, so that its dashes don't crowd the term.
+        let spare = width - CAPTION_GAP - self.label_width("x=10");
+        let chip = chip.min_size(spare.max(self.term_width()), height);
+        Part::row([chip, caption]).gap(CAPTION_GAP).align(Align::Start, Align::Center).min_size((width, 0))
     }
 
     /// The text in the box of an entry from `term`. A membership scene has no legend to explain a bare number.
@@ -355,7 +355,7 @@ impl<'a> Table<'a> {
         units(label.chars().count()) * self.drawing.pick(26, 22) / 3
     }
 
-    /// The width of a box that has a caption beside it.
+    /// The smallest width of a box that has a caption beside it.
     fn term_width(&self) -> i64 {
         let latest = self.cluster.servers().map(|server| server.log().last_term()).max();
         (self.label_width(&self.term_label(latest.unwrap_or(Term(0)))) + 4).max(self.drawing.pick(20, 16))
