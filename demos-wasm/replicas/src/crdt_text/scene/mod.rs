@@ -24,7 +24,7 @@ use tree::{Palette, TreeStyle};
 /// The height of the wide drawing, without the room for controls.
 const WIDE_HEIGHT: i64 = 400;
 
-/// The maximum number of characters that an editor's line shows around the cursor.
+/// The maximum number of characters in a line of an editor.
 const LINE_MAX: usize = 32;
 
 type View<'a> = Moment<'a, CrdtText>;
@@ -190,38 +190,71 @@ fn describe(id: NodeId, document: &Document, algorithm: Algorithm) -> String {
     format!("{id}’s tree reads “{}” and has {tombstones} {noun}", quote(&document.text(algorithm), 60))
 }
 
-/// Draws as much of an editor's text around its cursor as fits in `area`, in the colors of its authors. In a live demo,
-/// the text box covers it.
+/// Draws an editor's text in `area`, in the colors of its authors. A short text has large type and a cursor. In a live
+/// demo, the text box covers it.
 fn text(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, palette: Palette, area: Rect) {
     let replica = &moment.world.node(id).process;
     let visible: Vec<&Element> = replica.document().visible(replica.config().algorithm).collect();
-    let caret = replica.caret().min(visible.len());
-    let font = (area.height * 4 / 5).clamp(13, drawing.pick(34, 21));
-
-    let line = |length: usize| {
-        let start = caret.saturating_sub(length * 2 / 3).min(visible.len().saturating_sub(length));
-        let end = visible.len().min(start + length).max(caret);
-        let ellipsis = |is_cut: bool| Vec::from_iter(is_cut.then(|| Token::note("…")));
-        let cursor = vec![
-            Token::row([Token::block(drawing.pick(3, 2), font * 5 / 4)]).min_size(drawing.pick(6, 4), 0),
-        ];
-        let before = runs(&visible[start..caret], palette, font);
-        let after = runs(&visible[caret..end], palette, font);
-        let parts = [ellipsis(start > 0), before, cursor, after, ellipsis(end < visible.len())];
-        // Rounding can move a run by a unit, so runs need a gap.
-        Token::row(parts.concat()).gap(1).scaled(font * 100 / drawing.pick(16, 13))
-    };
-
     let margin = drawing.pick(12, 5);
-    let mut lines = (0..=visible.len().min(LINE_MAX)).rev().map(line);
-    if let Some(line) = lines.find(|line| drawing.size_of(line).0 <= area.width - 2 * margin) {
-        let rest = area.width - margin - drawing.size_of(&line).0;
-        let [left, right] = [margin, rest].map(|width| Token::text("").min_size(width, area.height));
-        let is_running = moment.world.is_up(id) && !moment.log.scheduler().is_paused(id);
-        let element = text_box::editor(replica, palette, is_running);
-        let token = Token::row([left, line, right]).gap(0).key(format!("text {id}")).with_element(element);
-        drawing.hold(id, token, area.center());
+    let width = area.width - 2 * margin;
+
+    let font = (area.height * 4 / 5).clamp(13, drawing.pick(34, 21));
+    let (before, after) = visible.split_at(replica.caret().min(visible.len()));
+    let cursor = Token::row([Token::block(drawing.pick(3, 2), font * 5 / 4)]).min_size(drawing.pick(6, 4), 0);
+    let tokens = [runs(before, palette, font), vec![cursor], runs(after, palette, font)];
+    let mut lines = vec![line(drawing, tokens.concat(), font)];
+    if drawing.size_of(&lines[0]).0 > width {
+        lines = wrapped_lines(drawing, &visible, palette, (width, area.height));
     }
+
+    let align_left = |line: Token| {
+        let rest = area.width - margin - drawing.size_of(&line).0;
+        let [left, right] = [margin, rest].map(|width| Token::text("").min_size(width, 0));
+        Token::row([left, line, right]).gap(0)
+    };
+    let token = Token::column(lines.into_iter().map(align_left)).gap(0).min_size(area.width, area.height);
+    let is_running = moment.world.is_up(id) && !moment.log.scheduler().is_paused(id);
+    let element = text_box::editor(replica, palette, is_running);
+    drawing.hold(id, token.key(format!("text {id}")).with_element(element), area.center());
+}
+
+/// Wraps as much of a text as fits, in the text box's smaller type. It ignores the cursor, so editors that agree look alike.
+fn wrapped_lines(
+    drawing: &Drawing,
+    text: &[&Element],
+    palette: Palette,
+    (width, height): (i64, i64),
+) -> Vec<Token> {
+    let font = drawing.pick(22, 17);
+    let line_height = drawing.size_of(&line(drawing, vec![Token::text("…")], font)).1;
+    let line_count = (height / line_height).max(1);
+
+    let mut lines = Vec::new();
+    let mut rest = text;
+    for number in 1..=line_count {
+        let first = |length: usize| {
+            let mut tokens = runs(&rest[..length], palette, font);
+            if number == line_count && length < rest.len() {
+                tokens.push(Token::note("…"));
+            }
+            line(drawing, tokens, font)
+        };
+        let fits = |length: &usize| drawing.size_of(&first(*length)).0 <= width;
+        let Some(longest) = (1..=rest.len().min(LINE_MAX)).rfind(fits) else { break };
+
+        let ends_word =
+            |length: &usize| *length == rest.len() || rest[length - 1].inserted.letter.is_whitespace();
+        let length = (1..=longest).rfind(ends_word).unwrap_or(longest);
+        lines.push(first(length));
+        rest = &rest[length..];
+    }
+    lines
+}
+
+/// Joins tokens into a line of text with this font size.
+fn line(drawing: &Drawing, tokens: Vec<Token>, font: i64) -> Token {
+    // Rounding can move a run by a unit, so runs need a gap.
+    Token::row(tokens).gap(1).scaled(font * 100 / drawing.pick(16, 13))
 }
 
 /// The tokens for a piece of text, with one run for each change of color.
