@@ -58,21 +58,76 @@ fn the_static_preview_omits_the_label_of_absent_buttons() {
     assert!(!static_preview(bully).contains(">election at<"));
 }
 
+/// The picture and the text of each printed stage.
+fn printed_stages(script: Script<'_>) -> (Vec<String>, Vec<String>) {
+    let preview = static_preview(script);
+    let stages = preview.split("<div class=\"demo-result\"").skip(1);
+    let parts = stages.map(|stage| stage.rsplit_once("</svg>").unwrap());
+    parts.map(|(picture, text)| (picture.to_owned(), plain(text))).unzip()
+}
+
 #[test]
-fn the_static_preview_has_the_last_picture_for_printing() {
-    for (text, caption) in [
-        ("> Start\nCara: Send to Ann\n> S1 <knows>\nAnn: Local event", ">S1 &lt;knows&gt;<"),
-        ("Cara: Send to Ann", ">After the last step.<"),
-    ] {
-        let stage = static_preview(script("vector-clocks", text));
-        let (opening, result) = stage.split_once("demo-result").unwrap();
-        assert!(!opening.contains("[1,0,1]"));
-        assert!(
-            result.contains("[1,0,1]") && !result.contains("[2,0,1]") && result.contains(caption),
-            "{result}"
-        );
+fn each_note_is_printed_with_its_own_wide_picture() {
+    let text = "> Start\nCara: Send to Ann\n> S1 <knows>\n> Why?\nAnn: Local event\n> End\nAnn: Local event";
+    let (pictures, captions) = printed_stages(script("vector-clocks", text));
+    assert_eq!(captions, ["Start 1 of 4", "S1 &lt;knows&gt; 2 of 4\nWhy? 3 of 4", "End 4 of 4"]);
+
+    let clocks = ["[1,0,1]", "[2,0,1]", "[3,0,1]"];
+    for (index, picture) in pictures.iter().enumerate() {
+        assert_eq!(clocks.iter().rposition(|clock| picture.contains(clock)), index.checked_sub(1));
+        assert!(picture.contains("demo-drawing wide") && !picture.contains(">Select an event"), "{picture}");
     }
-    assert!(!static_preview(FIGURE_6).contains("demo-result"));
+}
+
+#[test]
+fn without_later_notes_the_opening_and_the_end_are_printed() {
+    for (text, captions) in [
+        ("Cara: Send to Ann", &["At the start.", "After the last step."][..]),
+        ("> Watch\nCara: Send to Ann", &["Watch", "After the last step."]),
+        ("Cara: Send to Ann\n> Look", &["Look"]),
+    ] {
+        assert_eq!(printed_stages(script("vector-clocks", text)).1, captions);
+    }
+}
+
+#[test]
+fn six_of_many_notes_are_printed_including_the_first_and_the_last() {
+    let (_, captions) = printed_stages(script("vector-clocks", &"Ann: Local event\n> Note\n".repeat(11)));
+    assert_eq!(captions, [1, 3, 5, 7, 9, 11].map(|number| format!("Note {number} of 11")));
+}
+
+#[test]
+fn the_question_and_the_violations_are_printed() {
+    let demo = find(TWO_WRITES.demo).unwrap();
+    let preview = preview(demo, &TWO_WRITES.settings(), None, Some("What is kept?"), None).unwrap();
+    let stages = preview.stage.split("demo-result").skip(1);
+    let contents =
+        stages.map(|stage| (stage.contains("What is kept?"), stage.contains("class=\"violation\"")));
+    assert_eq!(Vec::from_iter(contents), [(true, false), (false, true)]);
+}
+
+#[test]
+fn a_saved_comparison_is_printed_with_both_runs() {
+    let run = "seed=0;scenario=free-play;v=1;at=9;t=135000;do=3.60.o,4.76.w1-send-S2;free;beside=max:false";
+    let preview =
+        preview(find("vector-clocks").unwrap(), &parse_settings(run), None, None, Some(run)).unwrap();
+    let stages = preview.stage.split("demo-result").skip(1);
+    assert_eq!(Vec::from_iter(stages.map(|stage| stage.matches("demo-drawing wide").count())), [2, 2]);
+}
+
+#[test]
+fn editors_that_agree_show_the_same_text_in_the_static_picture() {
+    for (ending, is_cut) in
+        [("", false), ("and a very long list of other things to buy on the way home", true)]
+    {
+        let text = format!(
+            "Ann: type \"tea \" & Ben: type \"rye \" & Cara: type \"plum jam {ending}\"\nwait 2 s\n> Same"
+        );
+        let preview = static_preview(Script { demo: "crdt-text", options: "replicas=3", text: &text });
+        let picture = plain(preview.split_once("</svg>").unwrap().0);
+        assert_eq!(picture.matches("tea rye plum jam").count(), 3, "{picture}");
+        assert_eq!(picture.contains('…'), is_cut, "{picture}");
+    }
 }
 
 #[test]

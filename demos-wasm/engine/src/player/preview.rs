@@ -10,8 +10,10 @@ use crate::put;
 use crate::scene::Arrangement;
 use crate::view::Html;
 use inert::inert;
+use stages::printed_stages;
 
 mod inert;
+mod stages;
 
 /// A static preview of a demo.
 #[derive(Debug, Clone)]
@@ -56,31 +58,8 @@ pub fn preview(
     player.page.is_live = false;
 
     let summary = player.run.describe();
-    let stage = stage(&player) + &printed_result(&mut player).unwrap_or_default();
+    let stage = stage(&player) + &printed_stages(&mut player);
     Ok(Preview { stage, story: story(player, predict).named(figure.names()).into_string(), summary })
-}
-
-/// Renders the picture that follows an example's opening on paper: that of its last note or, if all notes are at the
-/// opening, that of its end.
-fn printed_result(player: &mut Player) -> Option<String> {
-    let example = player.mode.example().filter(|example| example.end() > example.opening())?;
-    let last_note =
-        example.stops.iter().rposition(|stop| stop.at > example.opening() && !stop.note.is_empty());
-    let index = last_note.unwrap_or(example.stops.len() - 1);
-
-    player.page.arrangement = Some(Arrangement::Wide);
-    player.go_to_stop(&example, index);
-    player.synchronize();
-
-    let mut html = Html::new();
-    put!(html, "<div class=\"demo-result\">");
-    html.add(&player.region("picture"));
-    let caption = last_note.map_or("After the last step.", |index| &example.stops[index].note);
-    put!(html, "<p dir=\"auto\">{}</p></div>", caption);
-
-    player.go_to_stop(&example, 0);
-    player.synchronize();
-    Some(inert(html.as_str()))
 }
 
 /// Renders a preview of the turning point: the first violation of the guided run, or else its last note. For an editor,

@@ -238,7 +238,7 @@ impl Diagram<'_> {
                 Some(_) => "Select a second event to compare the two.",
                 None => "Select an event to compare it with the others.",
             };
-            self.drawing.arrange_in(self.area("notes"), Token::note(hint));
+            self.drawing.arrange_in(self.area("notes"), Token::note(hint).for_buttons());
         }
 
         for (count, text, page, align) in [
