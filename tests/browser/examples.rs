@@ -10,6 +10,10 @@ use whole_site_tests::{Project, served};
 const STARTER: &str = include_str!("../../site-gen/first-site/book/content/module-1-electing-a-leader.md");
 const MANUAL: &str = include_str!("../../docs/writing-examples.md");
 
+/// A script that waits until a press of the main button would no longer be ignored as a double tap.
+const OUTLAST_DOUBLE_TAP: &str = "const start = await new Promise(requestAnimationFrame);
+    while (await new Promise(requestAnimationFrame) < start + 450);";
+
 /// Plays an example to its end at the highest speed, and checks that it fits the window at every stop.
 async fn play(browser: &Browser, id: &str) {
     let figure = format!("document.getElementById('{id}')");
@@ -22,6 +26,7 @@ async fn play(browser: &Browser, id: &str) {
     while browser.script(&format!("return {label}")).await != "Replay" {
         let time = browser.script(&format!("return {figure}.dataset.time")).await;
         browser.press(" ").await;
+        browser.script_async(OUTLAST_DOUBLE_TAP).await;
         browser.until(&format!("{figure}.dataset.time !== {time} && !/Pause|Skip/.test({label})")).await;
 
         let excess = format!("return {figure}.querySelector('.player').clientHeight - innerHeight");
@@ -92,6 +97,7 @@ fn each_example_keeps_its_note_when_the_page_is_rebuilt() {
             expect_note(&browser, id, "A").await;
             for note in notes {
                 browser.script(&format!("document.querySelector('#{id} .bar .main').click()")).await;
+                browser.script_async(OUTLAST_DOUBLE_TAP).await;
                 expect_note(&browser, id, note).await;
             }
         }
@@ -117,8 +123,67 @@ fn a_long_step_fits_a_laptop_and_a_tall_diagram_stays_readable() {
         browser.open(&format!("{}index.html", server.url())).await;
         play(&browser, "raft-election").await;
 
-        let scale =
-            browser.script("return document.querySelector('#clocks .drawing .fit').getScreenCTM().a").await;
-        assert!(scale.as_f64().unwrap() >= 1.0, "{scale}");
+        let smallest = "const labels = document.querySelectorAll('#clocks .drawing text');
+            return Math.min(...[...labels].filter((label) => label.getClientRects().length > 0)
+                .map((label) => parseFloat(getComputedStyle(label).fontSize) * label.getScreenCTM().a))";
+        let smallest = browser.script(smallest).await;
+        assert!(smallest.as_f64().unwrap() >= 11.0, "{smallest} px");
+    });
+}
+
+#[test]
+fn an_example_prints_its_stages_whatever_the_reader_has_done() {
+    in_browser(|browser| async move {
+        let steps = "> A\nAnn: Local event\n> B\nBen: Local event\n> C";
+        let server = served(&page_of(&[("vector-clocks", steps)]), Mount::untouched("site"));
+        browser.resize_viewport(390, 664).await;
+        browser.open(&format!("{}index.html", server.url())).await;
+        expect_note(&browser, "vector-clocks", "A").await;
+        browser.click(".bar .main").await;
+        expect_note(&browser, "vector-clocks", "B").await;
+
+        let shown = "return [...document.querySelectorAll('.demo-drawing')]
+            .filter((picture) => picture.checkVisibility()).map((picture) => picture.classList[1]).join()";
+        assert_eq!(browser.script(shown).await, "narrow");
+        browser.become_paper().await;
+        assert_eq!(browser.script(shown).await, "wide,wide,wide");
+    });
+}
+
+#[test]
+fn a_crowded_diagram_fits_a_laptop_a_phone_and_a_printed_page() {
+    in_browser(|browser| async move {
+        let steps = "A -> B\nA -> C\nA -> D\nB -> C\nB -> D\nC -> D\nC -> A\nD -> B";
+        let server = served(&page_of(&[("clocks", steps), ("clocks", steps)]), Mount::untouched("site"));
+        browser.resize_viewport(1366, 650).await;
+        browser.open(&format!("{}index.html", server.url())).await;
+        browser.until("document.querySelector('#clocks[data-live]') !== null").await;
+
+        // The second figure is still a static preview.
+        let fits = |scale_min: f64, height_max: u32| {
+            format!(
+                "[...document.querySelectorAll('figure.demo')].every((figure) => {{
+                     const shown = [...figure.querySelectorAll('.drawing svg')].filter((svg) => svg.checkVisibility());
+                     const share = shown[0].querySelector('.lane').getBoundingClientRect().width / figure.clientWidth;
+                     return shown.length === 1 && share > 0.7 && share < 1
+                         && shown[0].getScreenCTM().a >= {scale_min} && shown[0].clientHeight <= {height_max};
+                 }})"
+            )
+        };
+        browser.until(&fits(0.9, 400)).await;
+        browser.drag("#clocks [data-key='0']", "#clocks [data-key='15']", false).await;
+        browser
+            .until("/from event a to event p/.test(document.querySelector('.demo-now').textContent)")
+            .await;
+        browser.open_lab_of("#clocks").await;
+        browser.click("#clocks [data-do=reset]").await;
+        browser.until(&fits(0.9, 400)).await;
+
+        browser.resize_viewport(390, 664).await;
+        browser.until(&fits(1.0, 664)).await;
+
+        browser.resize_viewport(640, 900).await;
+        browser.become_paper().await;
+        browser.until(&fits(0.7, 400)).await;
     });
 }

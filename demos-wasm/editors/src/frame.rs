@@ -7,6 +7,8 @@ use demos_engine::view::geometry::Point;
 /// The width of a diagram that is scaled to fit its container, in SVG units. At this width, one unit is at least one
 /// pixel on a phone.
 pub(super) const FIT_WIDTH: i64 = 360;
+/// The width of a crowded diagram on a laptop and on paper. At this width, its labels are 6.5 points on A4.
+pub(super) const WIDE_WIDTH: i64 = 860;
 
 /// The size of one layer of a diagram.
 #[derive(Clone, Copy)]
@@ -15,6 +17,8 @@ pub(super) enum Frame {
     Fit { left: i64, height: i64 },
     /// Like `Fit`, but it states its height in pixels, below which a short window must not shrink it.
     Tall { left: i64, height: i64 },
+    /// Like `Tall`, but [`WIDE_WIDTH`] units wide.
+    Wide { left: i64, height: i64 },
     /// A layer that is too large to fit its container, so it is drawn in pixels and scrolls.
     Scroll { width: i64, height: i64 },
 }
@@ -35,6 +39,10 @@ impl Frame {
             Self::Tall { left, height } => {
                 Self::Fit { left, height }.open(html);
                 put!(html, " height=\"{}\"", height);
+            }
+            Self::Wide { left, height } => {
+                put!(html, "<svg class=\"demo-timeline wide\" height=\"{}\"", height);
+                put!(html, " viewBox=\"{} 0 {} {}\"", left, WIDE_WIDTH, height);
             }
             Self::Scroll { width, height } => {
                 put!(html, "<svg class=\"demo-timeline\" width=\"{}\" height=\"{}\"", width, height);

@@ -6,6 +6,7 @@
 
 use crate::figure::{Figure, Info, OptionSpec, ScenarioInfo, Settings, SettingsError, Values, names};
 use crate::lesson::{Judgement, MissionInfo, MissionStatus};
+use crate::scene::Arrangement;
 use crate::view::Html;
 
 /// An entry in the demo registry.
@@ -199,6 +200,9 @@ pub trait Document {
     /// The status of the mission, or `None` if there is no mission or the drawing was replaced. The drawing highlights
     /// the evidence itself, so `evidence` is empty.
     fn standing(&self) -> Option<MissionStatus>;
+    /// Sets the layout that a live drawing has room for. Not a stable interface.
+    #[doc(hidden)]
+    fn set_arrangement(&mut self, _arrangement: Arrangement) {}
     /// Renders a region. `live` is false for a static preview.
     fn write(&self, part: &str, live: bool, html: &mut Html);
     /// Serializes the drawing for a link, as `name=value` fields separated by `;` and made of letters, digits, `.` and

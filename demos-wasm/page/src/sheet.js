@@ -49,6 +49,31 @@ function demoSeen(layers) {
   return left < from || left + width > to ? `seen ${Math.round(left)} ${Math.round(left + width)}` : "";
 }
 
+/** @type {WeakSet<Element>} */
+const demoArrangedLayers = new WeakSet();
+
+/**
+ * Keeps an editor informed of the `--arrangement` that the style sheet gives its drawing, if it gives one.
+ * @param {Element} layers
+ */
+function demoArrangeLayers(layers) {
+  if (demoArrangedLayers.has(layers)) return;
+  demoArrangedLayers.add(layers);
+
+  let current = "";
+  const check = () => {
+    const wanted = getComputedStyle(layers.children[0]).getPropertyValue("--arrangement").trim();
+    if (wanted === current) return;
+    current = wanted;
+    layers.parentElement?.dispatchEvent(new CustomEvent("command", { detail: `arrangement ${wanted}` }));
+  };
+  // The demo is still drawing, so it can't take input yet.
+  queueMicrotask(check);
+  // Redrawing inside the observer's callback would resize what it observes.
+  new ResizeObserver(() => requestAnimationFrame(check)).observe(layers);
+  matchMedia("print").addEventListener("change", check);
+}
+
 // Among things of which Tab reaches one, the focus goes along to the one that it reaches now.
 function demoFollow(host, at) {
   // The list of shortcuts comes into view when it opens.
@@ -56,6 +81,7 @@ function demoFollow(host, at) {
   if (help && help !== host.demoHelp) help.scrollIntoView({ block: "nearest" });
   host.demoHelp = help;
   const layers = host.closest(".layers");
+  if (layers) demoArrangeLayers(layers);
   // The same listener twice is one.
   layers?.addEventListener("touchmove", demoHold, { passive: false });
   if (layers && demoSeen(layers)) setTimeout(() => layers.dispatchEvent(new Event("scroll")));

@@ -66,6 +66,8 @@ pub(super) const PHOTO_CAPTIONS: [&str; 8] =
 
 /// The ID of the example in which two people talk by phone, outside the system.
 pub(super) const TELEPHONE: &str = "telephone";
+/// The ID of the empty diagram, from which readers and scripts draw their own.
+pub(super) const BLANK: &str = "blank";
 /// The phone call in the telephone example, from event c to event d.
 pub(super) const PHONE_CALL: Message = Message { send: EventId(2), receive: EventId(3) };
 
@@ -159,7 +161,7 @@ pub(super) const EXAMPLES: &[Example] = &[
         },
     },
     Example {
-        id: "blank",
+        id: BLANK,
         title: "An empty diagram",
         options: &[Options::lamport.on()],
         diagram: "LLL",

@@ -14,7 +14,7 @@ use super::causality::{Relation, bridges, cones, relation};
 use super::cut::Cut;
 use super::diagram::{Diagram, EventId, Message, Millis, ProcessId};
 use super::edit::Document;
-use super::examples::{EXAMPLES, Example, PHONE_CALL, PHOTO, PHOTO_CAPTIONS, TELEPHONE, Task};
+use super::examples::{BLANK, EXAMPLES, Example, PHONE_CALL, PHOTO, PHOTO_CAPTIONS, TELEPHONE, Task};
 use super::import::EXPRESSION;
 use super::quiz::{Answer, Question};
 use super::stamps::Stamps;
@@ -23,6 +23,7 @@ pub use demo::Clocks;
 use demos_engine::editor::{Document as _, Reply};
 use demos_engine::figure::{OptionKind, OptionSpec, Values};
 use demos_engine::lesson::MissionStatus;
+use demos_engine::scene::Arrangement;
 pub(super) use logs::Log;
 pub(super) use pointer::Drag;
 
@@ -89,6 +90,8 @@ pub(super) struct ClockDocument {
     pub(super) from: Millis,
     /// The horizontal range that is visible in the viewport, in the drawing's units.
     pub(super) seen: (i64, i64),
+    /// The layout that the page has room for.
+    pub(super) arrangement: Arrangement,
 }
 
 fn process(word: &str) -> ProcessId {
@@ -131,6 +134,7 @@ impl ClockDocument {
             reading: None,
             from: 0,
             seen: (0, 1_000),
+            arrangement: Arrangement::Narrow,
         };
         drawing.from = drawing.left_edge();
         drawing
@@ -152,6 +156,15 @@ impl ClockDocument {
         if first.is_none_or(|place| place.at < self.from) {
             self.from = self.left_edge();
         }
+    }
+
+    /// Whether the diagram needs the figure's whole width. Times and timestamps don't count, so that moving an event or
+    /// starting a quiz doesn't rearrange the figure.
+    pub(super) fn is_crowded(&self) -> bool {
+        // A lesson keeps its text beside the diagram during the edits that it suggests.
+        let is_lesson = self.is_opening() && self.example.id != BLANK;
+        let events_max = if is_lesson { 12 } else { 8 };
+        self.diagram().len() > events_max || self.diagram().lines().len() > 3
     }
 
     pub(super) fn is_shown(&self, process: ProcessId) -> bool {

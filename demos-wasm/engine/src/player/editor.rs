@@ -14,6 +14,7 @@ use crate::editor::{DemoEntry, Document, Editor, Opening, Reply, prepare};
 use crate::figure::{Settings, SettingsError};
 use crate::lesson::{Choice, Choices, MissionStatus, Solution};
 use crate::put;
+use crate::scene::Arrangement;
 use crate::view::Html;
 use authored::{LINK_FLAG, remove_drawing, take_script};
 
@@ -137,6 +138,9 @@ impl EditorPlayer {
             return false;
         }
 
+        if let Some(arrangement) = self.page.arrangement {
+            paper.set_arrangement(arrangement);
+        }
         (self.paper, self.opening, self.settings) = (paper, opening, settings);
         (self.choice, self.is_skipped, self.page.notice) = (None, false, self.paper.describe());
         self.is_authored = self.authored.is_some() && edits.is_some_and(|state| state.ends_with(LINK_FLAG));
@@ -549,6 +553,11 @@ impl Widget for EditorPlayer {
 
     fn is_lab(&self) -> bool {
         self.panels.lab
+    }
+
+    fn set_arrangement(&mut self, arrangement: Arrangement) {
+        self.page.arrangement = Some(arrangement);
+        self.paper.set_arrangement(arrangement);
     }
 
     fn position(&self) -> usize {

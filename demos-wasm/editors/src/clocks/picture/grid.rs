@@ -2,7 +2,8 @@
 
 use crate::clocks::diagram::{EventId, LocalClock, Millis, Place, ProcessId};
 use crate::clocks::sheet::ClockDocument;
-use crate::frame::{FIT_WIDTH, Frame};
+use crate::frame::{FIT_WIDTH, Frame, WIDE_WIDTH};
+use demos_engine::scene::Arrangement;
 use demos_engine::view::geometry::{Point, letters};
 
 /// The horizontal margin before the first time mark and after the last event, in SVG user units.
@@ -42,6 +43,8 @@ pub(in crate::clocks) struct Grid {
     pub(super) gutter: i64,
     /// Whether the whole diagram is scaled to fit its container. If not, the diagram scrolls.
     pub(super) fits: bool,
+    /// Whether the diagram fits, and is laid out for the width of a laptop.
+    pub(super) is_wide: bool,
     pub(super) width: i64,
     pub(super) height: i64,
     /// The left and right bounds of the part of the diagram that is rendered.
@@ -50,6 +53,13 @@ pub(in crate::clocks) struct Grid {
 
 impl Grid {
     pub(in crate::clocks) fn of(drawing: &ClockDocument) -> Self {
+        Self::arranged(drawing, drawing.arrangement)
+    }
+
+    pub(super) fn arranged(drawing: &ClockDocument, arrangement: Arrangement) -> Self {
+        let is_wide = arrangement == Arrangement::Wide && drawing.is_crowded();
+        let frame_width = if is_wide { WIDE_WIDTH } else { FIT_WIDTH };
+
         let diagram = drawing.diagram();
         let name_widths =
             (0..diagram.lines().len()).map(|index| letters(&drawing.name(ProcessId::at(index))) * 8 + 16);
@@ -61,7 +71,7 @@ impl Grid {
         let last = drawing.stamps.order().last().and_then(|&event| diagram.place(event));
         let span = last.map_or(0, |place| i64::from(place.at) - i64::from(drawing.from));
         let right_margin = MARGIN.max(widest / 2 + 4);
-        let fitted = (FIT_WIDTH - gutter - MARGIN - right_margin) * 100 / span.max(SPAN_MIN / scale);
+        let fitted = (frame_width - gutter - MARGIN - right_margin) * 100 / span.max(SPAN_MIN / scale);
         let fits = fitted >= SPACING_MIN * scale && diagram.len() <= WHOLE_MAX;
         let room = (widest + 10).max(min_room);
 
@@ -74,7 +84,8 @@ impl Grid {
             tier_height: ROW * i64::try_from(drawing.labels().len().max(1)).unwrap_or(1),
             gutter,
             fits,
-            width: FIT_WIDTH - gutter,
+            is_wide: is_wide && fits,
+            width: frame_width - gutter,
             height: if drawing.is_timed() { TOP } else { TOP - 18 },
             drawn: drawing.drawn(),
         };
@@ -131,6 +142,8 @@ impl Grid {
         let left = -self.gutter;
         if !self.fits {
             Frame::Scroll { width, height }
+        } else if self.is_wide {
+            Frame::Wide { left, height }
         } else if height > WINDOW_SHARE_MIN {
             Frame::Tall { left, height }
         } else {

@@ -3,7 +3,7 @@
 //!
 //! There are three layers: the process names, which don't scroll; the events and messages; and the current drag or cut,
 //! so that dragging redraws little. A diagram is scaled to fit its container. If it has too many events for that, it is
-//! drawn at a fixed scale and scrolls.
+//! drawn at a fixed scale and scrolls. A crowded diagram also has a wide arrangement, for laptops and paper.
 
 mod events;
 mod grid;
@@ -17,7 +17,7 @@ use super::diagram::{EventId, LocalClock, ProcessId};
 use super::sheet::ClockDocument;
 use super::words;
 use demos_engine::put;
-use demos_engine::scene::Color;
+use demos_engine::scene::{Arrangement, Color};
 use demos_engine::view::Html;
 pub(super) use grid::Grid;
 use grid::{MARGIN, TOP};
@@ -33,10 +33,30 @@ impl ClockDocument {
         self.diagram().place(event).map_or("", |place| color(place.process))
     }
 
-    /// Draws the names of the processes, which stay in place when the diagram scrolls.
-    pub(super) fn names(&self, html: &mut Html) {
-        let grid = Grid::of(self);
-        grid.frame(grid.gutter).open_hidden(html);
+    /// Draws a layer. A static preview has both arrangements of a crowded diagram, and `clocks.css` shows one.
+    pub(super) fn layer(&self, live: bool, html: &mut Html, draw: &dyn Fn(&Grid, &mut Html)) {
+        let wide = (!live).then(|| Grid::arranged(self, Arrangement::Wide));
+        let Some(wide) = wide.filter(|grid| grid.is_wide) else { return draw(&Grid::of(self), html) };
+
+        put!(html, "<div class=\"if-narrow\">");
+        draw(&Grid::arranged(self, Arrangement::Narrow), html);
+        // A theme's copy of an earlier `clocks.css` has no rule that would hide it.
+        put!(html, "</div><div class=\"if-wide\" hidden>");
+        draw(&wide, html);
+        put!(html, "</div>");
+    }
+
+    /// Draws the layer of names, which stays in place when the diagram scrolls. A wide diagram never scrolls, so it
+    /// contains its names.
+    pub(super) fn name_column(&self, grid: &Grid, html: &mut Html) {
+        if !grid.is_wide {
+            grid.frame(grid.gutter).open_hidden(html);
+            self.names(grid, html);
+            put!(html, "</svg>");
+        }
+    }
+
+    fn names(&self, grid: &Grid, html: &mut Html) {
         let x = if grid.fits { 8 - grid.gutter } else { 8 };
         for process in (0..grid.rows.len()).map(ProcessId::at) {
             if let Some(y) = grid.y(process) {
@@ -50,12 +70,10 @@ impl ClockDocument {
                 );
             }
         }
-        put!(html, "</svg>");
     }
 
     /// Draws the processes, events and messages.
-    pub(super) fn picture(&self, live: bool, html: &mut Html) {
-        let grid = Grid::of(self);
+    pub(super) fn picture(&self, grid: &Grid, live: bool, html: &mut Html) {
         let relations = self.relations();
 
         grid.frame(grid.width).open(html);
@@ -74,13 +92,16 @@ impl ClockDocument {
         }
 
         put!(html, "><g class=\"axis\">");
-        self.axis(html, &grid);
+        self.axis(html, grid);
 
         put!(html, "</g><g class=\"lanes\">");
+        if grid.is_wide {
+            self.names(grid, html);
+        }
         for (index, line) in self.diagram().lines().iter().enumerate() {
             let process = ProcessId::at(index);
             let Some(y) = grid.y(process) else { continue };
-            self.cone(html, &grid, &relations, process, y);
+            self.cone(html, grid, &relations, process, y);
             put!(
                 html,
                 "<line class=\"lane process {}\" x1=\"0\" x2=\"{}\" y1=\"{}\" y2=\"{}\"/>",
@@ -118,13 +139,13 @@ impl ClockDocument {
         }
 
         put!(html, "</g><g class=\"arrows\">");
-        self.trail(html, &grid);
-        self.arrows(html, &grid, &relations);
+        self.trail(html, grid);
+        self.arrows(html, grid, &relations);
 
         put!(html, "</g><g class=\"events\">");
         for line in self.diagram().lines() {
             for &event in line.events() {
-                self.event(html, &grid, &relations, live, event);
+                self.event(html, grid, &relations, live, event);
             }
         }
         put!(html, "</g></svg>");

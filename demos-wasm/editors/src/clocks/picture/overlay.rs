@@ -14,17 +14,16 @@ use demos_engine::view::geometry::Point;
 
 impl ClockDocument {
     /// Draws the overlay: the cut, the evidence for a mission, and any drag in progress.
-    pub(in crate::clocks) fn over(&self, live: bool, html: &mut Html) {
-        let grid = Grid::of(self);
+    pub(in crate::clocks) fn over(&self, grid: &Grid, live: bool, html: &mut Html) {
         grid.frame(grid.width).open_hidden(html);
         let asked = self.quiz.as_ref().and_then(|asked| match &asked.question {
             Question::Cut(cut) => Some((cut, asked.given.is_some())),
             _ => None,
         });
         if let Some((cut, is_told)) = asked {
-            self.cut_line(html, &grid, cut, is_told, false);
+            self.cut_line(html, grid, cut, is_told, false);
         } else if let Some(cut) = &self.cut {
-            self.cut_line(html, &grid, cut, self.may_explain_cut(), live);
+            self.cut_line(html, grid, cut, self.may_explain_cut(), live);
         }
         if let Some((_, evidence)) = self.mission_status() {
             for place in evidence.into_iter().filter_map(|event| self.diagram().place(event)) {
@@ -33,7 +32,7 @@ impl ClockDocument {
             }
         }
         if let Some(pulled) = self.pulled {
-            self.drag_line(html, &grid, pulled);
+            self.drag_line(html, grid, pulled);
         }
         put!(html, "</svg>");
     }

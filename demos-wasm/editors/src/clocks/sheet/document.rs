@@ -9,6 +9,7 @@ use crate::clocks::picture::Grid;
 use crate::clocks::words;
 use demos_engine::editor::{self, Reply};
 use demos_engine::lesson::{Judgement, MissionStatus};
+use demos_engine::scene::Arrangement;
 use demos_engine::view::Html;
 
 impl editor::Document for ClockDocument {
@@ -140,11 +141,15 @@ impl editor::Document for ClockDocument {
         self.mission_status().map(|(standing, _)| standing)
     }
 
+    fn set_arrangement(&mut self, arrangement: Arrangement) {
+        self.arrangement = arrangement;
+    }
+
     fn write(&self, part: &str, live: bool, html: &mut Html) {
         match part {
-            "names" => self.names(html),
-            "drawing" => self.picture(live, html),
-            "over" => self.over(live, html),
+            "names" => self.layer(live, html, &|grid, html| self.name_column(grid, html)),
+            "drawing" => self.layer(live, html, &|grid, html| self.picture(grid, live, html)),
+            "over" => self.layer(live, html, &|grid, html| self.over(grid, live, html)),
             "legend" => self.legend(html),
             "shown" => self.shown_panel(live, html),
             "why" => self.why(html),
