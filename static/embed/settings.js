@@ -22,6 +22,17 @@ const DEMO_KEYS = ["seed", "scenario", "ask", "predict", "caption", "run", "comp
 const DEMO_FLAGS = ["showcase", "free-play"];
 
 /**
+ * Whether an attribute is one of `DEMO_KEYS`. A Boolean `compare` sets the demo's own option of that name, if it has one.
+ * @param {Manifest} manifest
+ * @param {string} name
+ * @param {string} value
+ */
+function isDemoKey({ options }, name, value) {
+  const isOption = name === "compare" && Object.hasOwn(options, name) && ["", "true", "false"].includes(value);
+  return DEMO_KEYS.includes(name) && !isOption;
+}
+
+/**
  * Drops the attributes that belong to the page or the element, such as `class` and `theme`.
  * @param {Manifest} manifest
  * @param {Record<string, unknown>} attributes
@@ -142,7 +153,8 @@ function hasCut(line) {
  */
 function encodedScript(manifest, attributes) {
   if (!manifest.hasSteps) throw new Error(`“${manifest.id}” does not support “steps”, because it is an editor or its pack is too old.`);
-  const other = ["scenario", "ask", "compare"].find((name) => name in attributes) ?? DEMO_FLAGS.find((name) => hasFlag(manifest, attributes, name));
+  const key = ["scenario", "ask", "compare"].find((name) => name in attributes && isDemoKey(manifest, name, attributes[name] ?? ""));
+  const other = key ?? DEMO_FLAGS.find((name) => hasFlag(manifest, attributes, name));
   if (other) throw new Error(`“${other}” can’t be used with “steps”.`);
 
   // As in TOML, a line break after the opening quote doesn't count as a line.
@@ -167,7 +179,7 @@ function demoSettings(manifest, attributes) {
   const fields = new Map([["seed", seed]]);
   const scriptKeys = manifest.hasManualElections ? ["steps", "elections"] : ["steps"];
   for (const [name, value = ""] of Object.entries(attributes)) {
-    if (DEMO_KEYS.includes(name)) continue;
+    if (isDemoKey(manifest, name, value)) continue;
     if (Object.hasOwn(manifest.options, name)) fields.set(name, optionValue(manifest, name, value));
     else if (name === "steps") fields.set(name, encodedScript(manifest, attributes));
     else if (name === "elections" && manifest.hasManualElections) fields.set(name, encodeURIComponent(value));
@@ -175,7 +187,7 @@ function demoSettings(manifest, attributes) {
   }
   const scenario = scenarioOf(manifest, attributes);
   const played = manifest.scenarios.find(({ id }) => scenario === undefined || id === scenario);
-  if (compare !== undefined) fields.set("beside", comparison(manifest, compare, fields, played?.flagsOn ?? []));
+  if (compare !== undefined && !fields.has("compare")) fields.set("beside", comparison(manifest, compare, fields, played?.flagsOn ?? []));
   const isShowcase = hasFlag(manifest, attributes, "showcase");
   if (isShowcase) {
     if (!manifest.hasShowcase) throw new Error(`“${manifest.id}” can’t be a showcase, because it is an editor or its pack is too old.`);

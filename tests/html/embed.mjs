@@ -381,3 +381,20 @@ test('the Lab of a published site offers the element, and its bare frame works t
     await themed(page.mainFrame(), 'dark');
   });
 });
+
+test('the first printout of an embedded demo has text', async () => {
+  await visit(script + raft, async (page) => {
+    const frame = await liveFrame(page);
+    await frame.evaluate(() => document.fonts.ready);
+    // The host page has no text, and a PDF contains only the fonts that it uses.
+    assert.ok((await page.pdf()).includes('/FontName'));
+  });
+});
+
+test('a Boolean `compare` sets the option of that name', async () => {
+  await visit(script + raft, async (page) => {
+    const options = { compare: { values: ['true', 'false'] } };
+    const settings = await settingsIn(await liveFrame(page), { compare: 'false', steps: 'heal' }, options);
+    assert.equal(settings, 'seed=0;compare=false;steps=heal');
+  });
+});
