@@ -33,6 +33,13 @@ fn command(book: &Path) -> Command {
     command
 }
 
+/// Sends a signal with the shell's built-in command, because a minimal system has no `kill` program.
+#[cfg(unix)]
+fn signal(program: &Child, name: &str) {
+    let script = format!("kill -s {name} {}", program.id());
+    assert!(Command::new("sh").args(["-c", &script]).status().unwrap().success());
+}
+
 /// A running `site-gen serve`, which is killed when dropped.
 struct Served {
     program: Child,
@@ -124,8 +131,7 @@ impl Served {
 
     #[cfg(unix)]
     fn interrupt(mut self) -> std::process::ExitStatus {
-        let pid = self.program.id().to_string();
-        assert!(Command::new("kill").args(["-INT", &pid]).status().unwrap().success());
+        signal(&self.program, "INT");
         let deadline = Instant::now() + TIMEOUT;
         loop {
             if let Some(status) = self.program.try_wait().unwrap() {
@@ -523,10 +529,9 @@ fn a_second_ctrl_c_ends_it_at_once_while_it_builds() {
     let (opened, waiting) = mpsc::channel();
     std::thread::spawn(move || opened.send(fs::File::options().write(true).open(&endless).unwrap()));
     let _open = waiting.recv_timeout(TIMEOUT).unwrap();
-    let pid = program.id().to_string();
     let deadline = Instant::now() + TIMEOUT;
     let status = loop {
-        assert!(Command::new("kill").args(["-INT", &pid]).status().unwrap().success());
+        signal(&program, "INT");
         std::thread::sleep(Duration::from_millis(100));
         if let Some(status) = program.try_wait().unwrap() {
             break status;
@@ -671,18 +676,16 @@ fn changes_are_served_after_the_event_queue_overflows() {
     let mut hidden = [".a", ".b"].map(|name| fs::File::create(content.join(name)).unwrap());
     backdate(book.path());
     let mut served = Served::start(book.path());
-    let pid = served.program.id().to_string();
-    let signal = |name: &str| assert!(Command::new("kill").args([name, &pid]).status().unwrap().success());
     let capacity = fs::read_to_string("/proc/sys/fs/inotify/max_queued_events").unwrap();
 
-    signal("-STOP");
+    signal(&served.program, "STOP");
     // Alternate between two files, because the kernel merges consecutive events for the same file.
     for count in 0..2 * capacity.trim().parse::<usize>().unwrap() {
         hidden[count % 2].write_all(b".").unwrap();
     }
     book.write("content/other.md", "# The other\n\nLost edit.\n");
     book.write("content/new/page.md", "# New\n");
-    signal("-CONT");
+    signal(&served.program, "CONT");
 
     served.wait_for("more files than the watcher could report");
     served.wait_for_page("/other/", Some("Lost edit."));
