@@ -222,3 +222,49 @@ fn only_a_checkout_that_cargo_made_is_a_git_installation() {
     assert!(!embedded::is_managed_by_cargo(&folder.join("checkouts/clone")));
     assert!(embedded::is_managed_by_cargo(&folder.join("checkouts/1a2b3c4")));
 }
+
+#[test]
+fn a_target_that_rustup_cannot_add_is_reported_with_a_remedy() {
+    let checkout = checkout();
+    checkout.write_script("bin/rustc", "#!/bin/sh\necho /other/rust\n");
+    let mut without_rustup = command(&checkout, Path::new(PROGRAM), None);
+    let output = without_rustup.arg("build").env("PATH", checkout.join("bin")).output().unwrap();
+    assert!(String::from_utf8_lossy(&output.stderr).contains("with the package manager"), "{output:?}");
+
+    checkout.write_script("bin/rustup", "#!/bin/sh\n");
+    let messages = build(&checkout, None, 2);
+    assert!(messages.contains("`/other/rust`") && messages.contains("first on the PATH"), "{messages}");
+    assert!(!messages.contains("added the Rust target"), "{messages}");
+}
+
+#[test]
+fn an_old_rust_and_an_unwritable_folder_are_reported_with_a_remedy() {
+    for (version, error, remedy) in [
+        ("1.75.0", "invalid manifest", Some("this is Rust 1.75.0; run `rustup update`")),
+        ("1.200.0", "Permission denied (os error 13)", Some("`CARGO_TARGET_DIR`")),
+        ("1.200.0", "invalid manifest", None),
+    ] {
+        let checkout = checkout();
+        let compiler = format!("#!/bin/sh\n[ $1 = --version ] && echo rustc {version} || echo /\n");
+        checkout.write_script("bin/rustc", &compiler);
+        checkout.write_script("bin/cargo", &format!("#!/bin/sh\necho '{error}' >&2\nexit 1\n"));
+
+        let messages = build(&checkout, None, 2);
+        assert_eq!(messages.contains(remedy.unwrap_or("help:")), remedy.is_some(), "{messages}");
+    }
+}
+
+#[test]
+fn a_wasm_pack_without_profiles_is_not_used() {
+    let checkout = checkout();
+    checkout.write_script("bin/wasm-pack", "#!/bin/sh\necho wasm-pack 0.12.1 --profiling\n");
+    let bindgen = format!("#!/bin/sh\necho wasm-bindgen {}\n", site_gen::demos::WASM_BINDGEN);
+    checkout.write_script("bin/wasm-bindgen", &bindgen);
+
+    for (mode, code) in [("auto", 0), ("wasm-pack", 2)] {
+        let mut build = command(&checkout, Path::new(PROGRAM), None);
+        let output = build.args(["build", "--demos", mode]).output().unwrap();
+        assert_eq!(output.status.code(), Some(code), "{output:?}");
+        assert!(String::from_utf8_lossy(&output.stderr).contains("has no `--profile`"), "{output:?}");
+    }
+}

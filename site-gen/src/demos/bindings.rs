@@ -96,7 +96,17 @@ pub(super) fn wasm_pack_version(mode: DemoMode, progress: &dyn Progress) -> Resu
     let bindgen = tool_version("wasm-bindgen");
 
     match (mode, version, bindgen.as_deref()) {
-        (_, Some(version), Some(WASM_BINDGEN)) => Ok(Some(version)),
+        (_, Some(version), Some(WASM_BINDGEN)) if wasm_pack_has_profiles() => Ok(Some(version)),
+        (DemoMode::WasmPack, Some(version), Some(WASM_BINDGEN)) => Err(Error::Environment(format!(
+            "wasm-pack {version} has no `--profile` option; update it with `cargo install wasm-pack --locked`, or \
+             use `--demos built-in`"
+        ))),
+        (_, Some(version), Some(WASM_BINDGEN)) => {
+            progress.note(&format!(
+                "wasm-pack {version} has no `--profile` option; compiling the demos without wasm-pack"
+            ));
+            Ok(None)
+        }
         (DemoMode::WasmPack, None, _) => Err(Error::Environment(
             "`--demos wasm-pack` requires wasm-pack, which was not found on the PATH; install it with \
              `cargo install wasm-pack --locked`, or use `--demos built-in`, which produces the same files \
@@ -119,6 +129,11 @@ pub(super) fn wasm_pack_version(mode: DemoMode, progress: &dyn Progress) -> Resu
         }
         (_, None, _) => Ok(None),
     }
+}
+
+fn wasm_pack_has_profiles() -> bool {
+    let help = Command::new("wasm-pack").args(["build", "--help"]).output();
+    help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains("--profile"))
 }
 
 /// Compiles a family of demos with `wasm-pack`, using a temporary output folder and with downloads disabled.

@@ -1,8 +1,9 @@
 //! Runs the Rust toolchain and related tools.
 
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
+use std::sync::{Mutex, PoisonError};
 
 pub(super) use super::recipe::{TARGET, reproducible, toolchain_remappings};
 use crate::{Error, Progress};
@@ -18,23 +19,81 @@ pub(super) fn temporary_folder() -> Result<tempfile::TempDir, Error> {
     tempfile::tempdir().map_err(Error::io("create a folder in", &std::env::temp_dir()))
 }
 
+/// Returns a command for the compiler that Cargo uses in `folder`.
+fn rustc(folder: &Path) -> Command {
+    let mut command = Command::new(std::env::var_os("RUSTC").unwrap_or_else(|| "rustc".into()));
+    command.current_dir(folder);
+    command
+}
+
+/// Returns the folder in which the compiler looks for the standard library of the WebAssembly target.
+fn target_libraries(workspace: &Path) -> Result<PathBuf, Error> {
+    let mut probe = rustc(workspace);
+    probe.args(["--print", "target-libdir", "--target", TARGET]);
+    let output = run(&mut probe, "could not query rustc for its installed targets")?;
+    Ok(PathBuf::from(String::from_utf8_lossy(&output.stdout).trim()))
+}
+
 /// Installs the WebAssembly target if the toolchain lacks it.
 pub(super) fn ensure_target(workspace: &Path, progress: &dyn Progress) -> Result<(), Error> {
-    let mut probe = Command::new("rustc");
-    probe.args(["--print", "target-libdir", "--target", TARGET]).current_dir(workspace);
-    let output = run(&mut probe, "could not query rustc for its installed targets")?;
-    if Path::new(String::from_utf8_lossy(&output.stdout).trim()).is_dir() {
+    // Modules compile in parallel, and rustup doesn't lock its own files.
+    static INSTALLING: Mutex<()> = Mutex::new(());
+    let _lock = INSTALLING.lock().unwrap_or_else(PoisonError::into_inner);
+    if target_libraries(workspace)?.is_dir() {
         return Ok(());
     }
-    progress.stage("adding the target wasm32-unknown-unknown to the Rust toolchain");
+
+    let missing = format!("the Rust target {TARGET} is not installed");
+    if Command::new("rustup").arg("--version").output().is_err() {
+        return Err(Error::Environment(format!(
+            "{missing}, and `rustup` was not found on the PATH; add the target with the package manager that \
+             installed Rust, install Rust from https://rustup.rs, or use `--demos none` to show static previews \
+             instead"
+        )));
+    }
+
+    progress.stage(&format!("adding the target {TARGET} to the Rust toolchain"));
     let mut add = Command::new("rustup");
     add.args(["target", "add", TARGET]).current_dir(workspace);
-    run(
-        &mut add,
-        &format!("the Rust target {TARGET} is not installed, and `rustup target add {TARGET}` failed"),
-    )?;
+    run(&mut add, &format!("{missing}, and `rustup target add {TARGET}` failed"))?;
+
+    let libraries = target_libraries(workspace)?;
+    if !libraries.is_dir() {
+        return Err(Error::Environment(format!(
+            "{missing} in `{}`, because rustup manages another copy of Rust; put rustup's folder (usually \
+             `~/.cargo/bin`) first on the PATH, or add the target with the package manager that installed this copy",
+            libraries.display()
+        )));
+    }
     progress.note(&format!("added the Rust target {TARGET} with rustup"));
     Ok(())
+}
+
+/// Suggests a fix if the machine's setup explains why a tool failed in `folder`.
+pub(super) fn remedy(folder: &Path, stderr: &str) -> Option<String> {
+    const REQUIRED: &str = env!("CARGO_PKG_RUST_VERSION");
+
+    if ["Permission denied (os", "Read-only file system", "Access is denied"]
+        .iter()
+        .any(|text| stderr.contains(text))
+    {
+        return Some(
+            "make that folder writable, or choose another: `CARGO_TARGET_DIR` holds compiled files, and \
+             `SITE_GEN_CACHE` is the cache folder"
+                .to_owned(),
+        );
+    }
+
+    let output = String::from_utf8(rustc(folder).arg("--version").output().ok()?.stdout).ok()?;
+    let version = output.split_whitespace().nth(1)?;
+    let minor = |version: &str| version.split('.').nth(1)?.parse::<u32>().ok();
+    if minor(version)? >= minor(REQUIRED)? {
+        return None;
+    }
+    Some(format!(
+        "demos need Rust {REQUIRED} or later, but this is Rust {version}; run `rustup update`, or install Rust \
+         from https://rustup.rs"
+    ))
 }
 
 /// Runs a tool and captures its output, which is shown only if the tool fails.
@@ -51,5 +110,11 @@ pub(super) fn run(command: &mut Command, failed: &str) -> Result<Output, Error> 
         return Ok(output);
     }
     let stderr = String::from_utf8_lossy(&output.stderr);
-    Err(Error::Environment(format!("{failed}:\n{}", stderr.trim_end())))
+    let mut message = format!("{failed}:\n{}", stderr.trim_end());
+    if matches!(&*tool, "cargo" | "wasm-pack")
+        && let Some(remedy) = command.get_current_dir().and_then(|folder| remedy(folder, &stderr))
+    {
+        message += &format!("\nhelp: {remedy}");
+    }
+    Err(Error::Environment(message))
 }

@@ -29,10 +29,20 @@ pub fn workspace(root: &Path) -> Result<PathBuf, Error> {
             )
         })?;
         let folder = cache.join("demo-sources").join(sources::version());
-        sources::write_workspace(&folder)?;
+        sources::write_workspace(&folder).map_err(with_cache_remedy)?;
         folder
     };
     folder.canonicalize().map_err(Error::io("find", &folder))
+}
+
+fn with_cache_remedy(error: Error) -> Error {
+    match error {
+        Error::Io { .. } => Error::Environment(format!(
+            "{error}; set `SITE_GEN_CACHE` to a writable folder, or use `--demos none` to show static previews \
+             instead"
+        )),
+        other => other,
+    }
 }
 
 /// Hashes the demo sources that Cargo reads. Together with the toolchain, they determine the module.
@@ -52,4 +62,17 @@ pub(super) fn fingerprint(workspace: &Path) -> Result<blake3::Hash, Error> {
         hasher.update(blake3::hash(&bytes).as_bytes());
     }
     Ok(hasher.finalize())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_unwritable_cache_is_reported_with_its_variable() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        let error =
+            sources::write_workspace(&file.path().join("cache")).map_err(with_cache_remedy).unwrap_err();
+        assert!(error.to_string().contains("set `SITE_GEN_CACHE` to a writable folder"), "{error}");
+    }
 }

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::base::diagnostic::Place;
 use crate::demos::sources::write_engine;
-use crate::demos::toolchain::{TARGET, ensure_target, reproducible};
+use crate::demos::toolchain::{TARGET, ensure_target, remedy, reproducible};
 use crate::site::config::pack_config::PackConfig;
 use crate::{BuildOptions, Diagnostic, Error, Progress};
 
@@ -117,7 +117,9 @@ pub(super) fn compile(
         let stderr = String::from_utf8_lossy(&output.stderr);
         let reason = if stderr.trim().is_empty() { output.status.to_string().into() } else { stderr };
         let message = format!("Cargo could not compile the pack `{}`:\n{}", pack.name, reason.trim());
-        errors.push(pack.error(&message, Some(&format!("run `cargo build` in `{}` for details", pack.path))));
+        let hint = remedy(folder, &reason)
+            .unwrap_or_else(|| format!("run `cargo build` in `{}` for details", pack.path));
+        errors.push(pack.error(&message, Some(&hint)));
     }
     Ok(Err(errors))
 }
