@@ -11,8 +11,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use self::recipe::{
-    BINDGEN_PROFILE, EXERCISE_PROFILE, INTERPRETER, OPTIMIZED_PROFILE, SIMULATOR, TARGET,
-    build_exercise_module, build_family, reproducible,
+    BINDGEN_PROFILE, INTERPRETER, OPTIMIZED_PROFILE, SIMULATOR, TARGET, build_exercise_module, build_family,
+    reproducible,
 };
 
 /// Returns a Rust expression for a slice of family names, each with its compressed JavaScript bindings and WebAssembly
@@ -24,8 +24,10 @@ pub(crate) fn list(workspace: &Path, out: &Path, has_exercises: bool) -> Result<
     }
     add_target(workspace)?;
     let mut list = String::from("&[\n");
-    for family in families(&fs::read_to_string(manifest)?) {
-        let [glue, module] = compiled(workspace, out, family)?;
+    let manifest = fs::read_to_string(manifest)?;
+    let families = Vec::from_iter(families(&manifest));
+    for family in &families {
+        let [glue, module] = compiled(workspace, out, family, &families)?;
         list.push_str(&format!("({family:?}, [include_bytes!({glue:?}), include_bytes!({module:?})]),\n"));
     }
     if has_exercises {
@@ -61,10 +63,15 @@ fn add_target(workspace: &Path) -> Result<(), Box<dyn Error>> {
 
 /// Builds a demo family's JavaScript bindings and WebAssembly module, and compresses both. The module is always
 /// optimized.
-fn compiled(workspace: &Path, out: &Path, family: &str) -> Result<[PathBuf; 2], Box<dyn Error>> {
+fn compiled(
+    workspace: &Path,
+    out: &Path,
+    family: &str,
+    families: &[&str],
+) -> Result<[PathBuf; 2], Box<dyn Error>> {
     let (target, folder) = (target_folder(workspace, out), out.join(family));
     let mut compile = cargo(workspace, &target)?;
-    reproducible(build_family(&mut compile, family, OPTIMIZED_PROFILE), workspace);
+    reproducible(build_family(&mut compile, family, families, OPTIMIZED_PROFILE), workspace);
     let mut bindgen = cargo(workspace, &target)?;
     bindgen.args(["run", "--package", "demos-bindgen", "--profile", BINDGEN_PROFILE, "--locked", "--"]);
     bindgen.arg(target.join(TARGET).join(OPTIMIZED_PROFILE).join("demos_page.wasm")).arg(&folder);
@@ -87,7 +94,7 @@ fn exercise_modules(workspace: &Path, out: &Path) -> Result<[PathBuf; 2], Box<dy
         {
             return Err(format!("could not compile `{name}`").into());
         }
-        let module = fs::read(target.join(TARGET).join(EXERCISE_PROFILE).join(format!("{name}.wasm")))?;
+        let module = fs::read(target.join(TARGET).join(module.name).join(format!("{name}.wasm")))?;
         fs::write(out.join(name), miniz_oxide::deflate::compress_to_vec(&module, 3))?;
     }
     Ok([SIMULATOR, INTERPRETER].map(|module| out.join(module.library)))

@@ -32,7 +32,7 @@ pub fn compile_anew(workspace: &Path, family: &Family, mode: DemoMode) -> Result
     match wasm_pack_version(mode, &crate::Silent)? {
         Some(_) => with_wasm_pack(workspace, family, Profile::Optimized),
         None => {
-            let module = link(workspace, family, Profile::Optimized)?;
+            let module = link(workspace, family, &[], Profile::Optimized)?;
             bind(&compile_bindgen(workspace)?, &module)
         }
     }
@@ -53,10 +53,15 @@ pub(super) fn compile_all(
         *family
     });
     if uses_wasm_pack {
+        // wasm-pack builds one package at a time, but reuses what Cargo has compiled.
+        if let [first, _, ..] = families {
+            progress.stage("compiling the libraries of the demos");
+            link(workspace, first, families, profile)?;
+        }
         return announced.map(|family| with_wasm_pack(workspace, family, profile)).collect();
     }
 
-    // Compiling a family rarely keeps more than one core busy, so the bindings generator is built and run in parallel.
+    // Linking a family rarely keeps more than one core busy, so the bindings generator is built and run in parallel.
     let bindgen = OnceLock::new();
     let bindgen = || {
         let compiled = bindgen.get_or_init(|| compile_bindgen(workspace).map_err(|error| error.to_string()));
@@ -69,7 +74,7 @@ pub(super) fn compile_all(
 
         let mut binders = Vec::new();
         for family in announced {
-            let module = link(workspace, family, profile)?;
+            let module = link(workspace, family, families, profile)?;
             binders.push(scope.spawn(move || bind(&bindgen()?, &module)));
         }
 
@@ -148,9 +153,12 @@ fn with_wasm_pack(workspace: &Path, family: &Family, profile: Profile) -> Result
 }
 
 /// Compiles a family with Cargo, and returns the module before its bindings are generated.
-fn link(workspace: &Path, family: &Family, profile: Profile) -> Result<Vec<u8>, Error> {
+fn link(workspace: &Path, family: &Family, wanted: &[&Family], profile: Profile) -> Result<Vec<u8>, Error> {
+    let wanted = Vec::from_iter(wanted.iter().map(|family| family.name));
     let mut command = Command::new("cargo");
-    build_family(&mut command, family.name, profile.name()).arg(JSON_MESSAGES).current_dir(workspace);
+    build_family(&mut command, family.name, &wanted, profile.name())
+        .arg(JSON_MESSAGES)
+        .current_dir(workspace);
     let output = run(profile.set_flags(&mut command, workspace), "could not compile the demos with cargo")?;
     let module = compiled_module(&output.stdout, "demos_page").ok_or_else(|| {
         Error::Environment(

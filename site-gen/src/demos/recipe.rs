@@ -17,28 +17,47 @@ pub(super) const OPTIMIZED_PROFILE: &str = "wasm";
 pub(super) const BINDGEN_PROFILE: &str = "quick";
 
 /// Adds the arguments with which Cargo compiles one family of demos.
-pub(super) fn build_family<'a>(cargo: &'a mut Command, family: &str, profile: &str) -> &'a mut Command {
+///
+/// Each family is a feature of one package, so their modules are linked one at a time. The libraries of the `wanted`
+/// families are compiled in parallel with the first module, and the later ones reuse them.
+pub(super) fn build_family<'a>(
+    cargo: &'a mut Command,
+    family: &str,
+    wanted: &[&str],
+    profile: &str,
+) -> &'a mut Command {
     cargo.args(["build", "--package", "demos-page", "--lib", "--locked", "--profile", profile]);
+    for &other in wanted.iter().filter(|other| **other != family) {
+        let library = if other == "drawings" { "editors" } else { other };
+        cargo.arg("--package").arg(format!("demos-{library}"));
+    }
     cargo.args(["--target", TARGET, "--features", family])
 }
-
-/// The Cargo profile for the exercise simulator and interpreter.
-pub(super) const EXERCISE_PROFILE: &str = "interpreter";
 
 /// One of the WebAssembly modules that run exercises.
 #[derive(Clone, Copy)]
 pub(super) struct ExerciseModule {
+    /// The name of the module, and of its Cargo profile.
+    pub(super) name: &'static str,
     package: &'static str,
     pub(super) library: &'static str,
     memory_max: u32,
 }
 
-pub(super) const SIMULATOR: ExerciseModule =
-    ExerciseModule { package: "demos-exercise", library: "demos_exercise", memory_max: 1 << 30 };
+pub(super) const SIMULATOR: ExerciseModule = ExerciseModule {
+    name: "simulator",
+    package: "demos-exercise",
+    library: "demos_exercise",
+    memory_max: 1 << 30,
+};
 
 /// Its memory limit is the limit on the reader's code.
-pub(super) const INTERPRETER: ExerciseModule =
-    ExerciseModule { package: "demos-interpreter", library: "demos_interpreter", memory_max: 64 << 20 };
+pub(super) const INTERPRETER: ExerciseModule = ExerciseModule {
+    name: "interpreter",
+    package: "demos-interpreter",
+    library: "demos_interpreter",
+    memory_max: 64 << 20,
+};
 
 /// Adds the Cargo arguments and flags for compiling one of the exercise modules. Each is compiled on its own, so that the
 /// simulator is the same with and without the interpreter.
@@ -52,7 +71,9 @@ pub(super) fn build_exercise_module<'a>(
     // which `environment.js` replaces.
     const FLAGS: [&str; 2] = ["-Clink-arg=-zstack-size=1048576", "--cfg=getrandom_backend=\"unsupported\""];
     cargo.args(["rustc", "--package", module.package, "--lib", "--locked"]).args(options);
-    cargo.args(["--profile", EXERCISE_PROFILE, "--target", TARGET, "--"]);
+    // Cargo locks a profile's folder, so the two modules need separate profiles to compile at the same time.
+    cargo.args(["--config", "profile.simulator.inherits='interpreter'"]);
+    cargo.args(["--profile", module.name, "--target", TARGET, "--"]);
     with_flags(cargo.arg(format!("-Clink-arg=--max-memory={}", module.memory_max)), &FLAGS, workspace)
 }
 
