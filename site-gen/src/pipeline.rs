@@ -82,8 +82,9 @@ impl<'a> Build<'a> {
 
         let mut cache = Cache::default();
         let (mut record, ()) = rayon::join(|| Record::of(options, &inputs), || cache.open(options));
-        // `serve` may have written the same files since, with a marker that lacks the settings.
-        let is_marked = options.drafts || BuildSettings::read(&out).is_some();
+        // `serve` may have written the same files since, and marked them as a preview.
+        let is_marked =
+            options.drafts || BuildSettings::read(&out).is_some_and(|settings| !settings.is_preview);
         if is_marked
             && let Some(unchanged) = record.as_ref().and_then(|record| record.unchanged_outcome(&out))
         {

@@ -43,7 +43,11 @@ fn play_and_edit_scaffold(site: &Project) {
         assert!(page.as_str().unwrap().contains("This demo is being compiled."));
 
         site.edit(SOURCE, "not_ready", "\"total\"");
-        server.wait_for("rebuilt");
+        server.wait_for("built the pack");
+        // The built-in demos are a separate job, which may end later.
+        while !site.read("dist/safe-retry/index.html").contains(".wasm") {
+            server.wait_for("rebuilt");
+        }
         browser.open(url).await;
         browser.click("main a[href*='safe-retry']").await;
         let shows = |text: &str| {
@@ -57,6 +61,7 @@ fn play_and_edit_scaffold(site: &Project) {
 
         site.edit(SOURCE, "\"€30 per bill\"", "\"first edit\"");
         server.wait_for(&format!("{SOURCE}` ("));
+        server.wait_for("built the pack");
         browser.until(&shows("first edit")).await;
         let preview = browser.script_async("return await (await fetch(location.href)).text()").await;
         assert!(preview.as_str().unwrap().contains(">first edit<"), "the static preview is stale");
@@ -67,7 +72,7 @@ fn play_and_edit_scaffold(site: &Project) {
         browser.until(&shows("first edit")).await;
 
         site.edit(SOURCE, "no_such_label", "\"last edit\"");
-        server.wait_for("rebuilt");
+        server.wait_for("built the pack");
         browser.until(&format!("!{PROBLEMS} && {}", shows("last edit"))).await;
 
         // `hunt` prints links that use the demo's id. On this page a heading has taken that id, so the link must be
@@ -84,7 +89,7 @@ fn play_and_edit_scaffold(site: &Project) {
             "fn view(",
             &format!("fn scene(&self, _: &Moment<'_, Self>) -> Scene {{ {scene} }} fn view("),
         );
-        server.wait_for("rebuilt");
+        server.wait_for("built the pack");
         let pay = "document.querySelector('figure[data-live=true] svg.stacked [data-do=\"request:65:pay\"]')";
         browser.until(pay).await;
         browser.script(&format!("{pay}.focus()")).await;

@@ -44,11 +44,9 @@ fn the_widget_scaffold_compiles_plays_in_the_browser_and_follows_edits() {
         let site = Project::starter_with_widget("sun-flower");
         site.cargo("widgets/sun-flower", &["fmt", "--check"], 0);
         site.site_gen(&["build", "--strict"]);
-        // This must run before `serve`, whose first build replaces `dist/` with pages that have only the fallback.
         play(&browser, &format!("file://{}/", site.join("dist").display())).await;
         let server = site.serve();
         let url = server.wait_for("serving on ");
-        server.wait_for("built ");
         play(&browser, url.split(' ').next().unwrap()).await;
 
         site.edit(SOURCE, "\"Angle\"", "no_such_label");
@@ -57,7 +55,7 @@ fn the_widget_scaffold_compiles_plays_in_the_browser_and_follows_edits() {
         until_shown(&browser, "Angle").await;
 
         site.edit(SOURCE, "no_such_label", "\"Divergence\"");
-        server.wait_for("rebuilt");
+        server.wait_for("built the widget");
         until_shown(&browser, "Divergence").await;
         browser.until(&format!("!{PROBLEMS}")).await;
     });

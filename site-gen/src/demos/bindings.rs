@@ -11,10 +11,10 @@ use std::thread;
 
 use demos::demos::Family;
 
-use super::WASM_BINDGEN;
 use super::profile::Profile;
 use super::recipe::{BINDGEN_PROFILE, build_family};
 use super::toolchain::{run, temporary_folder, tool_version};
+use super::{WASM_BINDGEN, process_group};
 use crate::{DemoMode, Error, Progress};
 
 /// The option that makes Cargo list the files it produces as JSON on standard output.
@@ -70,12 +70,12 @@ pub(super) fn compile_all(
     thread::scope(|scope| {
         // Start compiling the bindings generator now. If that fails, the threads that need the generator report the
         // error.
-        scope.spawn(bindgen);
+        process_group::spawn(scope, bindgen);
 
         let mut binders = Vec::new();
         for family in announced {
             let module = link(workspace, family, families, profile)?;
-            binders.push(scope.spawn(move || bind(&bindgen()?, &module)));
+            binders.push(process_group::spawn(scope, move || bind(&bindgen()?, &module)));
         }
 
         progress.stage("generating the JavaScript bindings of the demos");

@@ -1,9 +1,8 @@
 //! Compiles the families of demos that are needed and not yet cached.
 
-use std::collections::BTreeMap;
 use std::fs;
-use std::path::{Path, PathBuf};
-use std::sync::Mutex;
+use std::path::Path;
+use std::sync::{Mutex, PoisonError};
 
 use demos::demos::{FAMILIES, Family};
 use wasm_encoder::{Module, RawSection, SectionId};
@@ -11,51 +10,50 @@ use wasmparser::Parser;
 
 use super::Wanted;
 use super::bindings::{compile_all, tool_versions, wasm_pack_version};
+use super::jobs::{Job, Jobs};
 use super::module_cache::{ModuleCache, Modules};
 use super::profile::Profile;
 use super::toolchain::ensure_target;
-use super::workspace::fingerprint;
+use super::workspace::{Sources, sources_key};
 use crate::base::asset_manifest::family_script;
+use crate::base::hash::Parts;
 use crate::base::minify;
-use crate::{DemoMode, Error, Progress};
+use crate::{BuildOptions, DemoMode, Error, Progress};
 
 /// The path of the demos' handwritten JavaScript. It is appended to the generated bindings to save an HTTP request.
 const PAGE_SCRIPT: &str = "demos-wasm/page/src/patch.js";
 /// The source of the additional JavaScript for editor demos.
 const EDITOR_SCRIPT: &str = "demos-wasm/page/src/sheet.js";
 
-/// Whether any wanted family has not been compiled yet, as indicated by an empty module.
-pub(super) fn is_missing_modules(modules: &Modules, is_wanted: Wanted<'_>) -> bool {
-    FAMILIES.iter().zip(modules).any(|(family, (_, wasm))| is_wanted(family) && wasm.is_empty())
+/// Returns the modules of the wanted families, or `None` until a background job has compiled all of them.
+pub(super) fn modules(
+    is_wanted: Wanted<'_>,
+    options: &BuildOptions,
+    jobs: &Jobs,
+    progress: &dyn Progress,
+) -> Result<Option<Compiled>, Error> {
+    let root = options.root().to_path_buf();
+    let mode = options.demos;
+    let wanted = Vec::from_iter((0..FAMILIES.len()).filter(|index| is_wanted(&FAMILIES[*index])));
+    let inputs = Parts::default().add(sources_key(&root)?).add_value(&wanted).key();
+
+    let cached = || {
+        let entry = Entry::open(Sources::existing(options.root())?, mode, &crate::Silent).ok()?;
+        if !missing(&entry.modules, &wanted).is_empty() {
+            return None;
+        }
+        entry.finish("loaded from the cache, compiled", progress).ok()
+    };
+    let families = wanted.clone();
+    let compile = move |progress: &dyn Progress| compile(&root, mode, &families, progress);
+
+    let compiled = jobs.module(Job::Demos, inputs, progress, cached, compile)?;
+    Ok(compiled.filter(|compiled| missing(&compiled.modules, &wanted).is_empty()))
 }
 
-/// The latest result for each workspace, mode, and profile, with a hash of the sources that it was compiled from.
-type Memory = BTreeMap<(PathBuf, DemoMode, Profile), (blake3::Hash, Compiled)>;
-
-/// Compiles the demos, unless this process has already compiled the same sources.
-pub(super) fn compile_cached(
-    workspace: &Path,
-    mode: DemoMode,
-    profile: Profile,
-    is_wanted: Wanted<'_>,
-    progress: &dyn Progress,
-) -> Result<Compiled, Error> {
-    static MEMORY: Mutex<Memory> = Mutex::new(BTreeMap::new());
-
-    let sources = fingerprint(workspace)?;
-    let key = (workspace.to_path_buf(), mode, profile);
-    // Hold the lock while compiling so that concurrent builds don't duplicate the work. A panic in one build leaves the
-    // cache intact.
-    let mut memory = MEMORY.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
-    if let Some((known, compiled)) = memory.get(&key)
-        && *known == sources
-        && !is_missing_modules(&compiled.modules, is_wanted)
-    {
-        return Ok(compiled.clone());
-    }
-    let compiled = compile(workspace, mode, profile, &sources, is_wanted, progress)?;
-    memory.insert(key, (sources, compiled.clone()));
-    Ok(compiled)
+/// Returns the `wanted` indexes into [`FAMILIES`] whose modules have not been compiled.
+fn missing(modules: &Modules, wanted: &[usize]) -> Vec<usize> {
+    wanted.iter().copied().filter(|index| modules[*index].1.is_empty()).collect()
 }
 
 /// The compiled demos, and the name of the tool that generated their bindings.
@@ -68,49 +66,73 @@ pub(super) struct Compiled {
 }
 
 fn compile(
-    workspace: &Path,
+    root: &Path,
     mode: DemoMode,
-    profile: Profile,
-    sources: &blake3::Hash,
-    is_wanted: Wanted<'_>,
+    wanted: &[usize],
     progress: &dyn Progress,
 ) -> Result<Compiled, Error> {
-    let wasm_pack = wasm_pack_version(mode, progress)?;
-    let made_by = tool_versions(wasm_pack.as_deref());
+    // Concurrent builds would duplicate the work, and overwrite each other's linked module.
+    static COMPILING: Mutex<()> = Mutex::new(());
+    let _lock = COMPILING.lock().unwrap_or_else(PoisonError::into_inner);
 
-    let read_script = |name: &str| {
-        let path = workspace.join(name);
-        fs::read_to_string(&path).map_err(Error::io("read", &path))
-    };
-    let page_script = read_script(PAGE_SCRIPT)?;
-    let editor_script = read_script(EDITOR_SCRIPT)?;
-
-    let cache = ModuleCache::place(workspace, sources, &made_by, profile);
-    let cached = cache.as_ref().and_then(ModuleCache::read).filter(|modules| modules.len() == FAMILIES.len());
-    let mut family_modules = cached.unwrap_or_else(|| vec![Default::default(); FAMILIES.len()]);
-
-    let is_incomplete = is_missing_modules(&family_modules, is_wanted);
-    let note = if is_incomplete { "compiled" } else { "loaded from the cache, compiled" };
-    if is_incomplete {
+    let mut entry = Entry::open(Sources::prepare(root)?, mode, progress)?;
+    let missing = missing(&entry.modules, wanted);
+    if !missing.is_empty() {
+        let workspace = &entry.sources.workspace;
         ensure_target(workspace, progress)?;
-        let (families, slots): (Vec<_>, Vec<_>) = FAMILIES
-            .iter()
-            .zip(&mut family_modules)
-            .filter(|(family, module)| is_wanted(family) && module.1.is_empty())
-            .unzip();
-        let compiled = compile_all(workspace, &families, profile, wasm_pack.is_some(), progress)?;
-        slots.into_iter().zip(compiled).for_each(|(slot, module)| *slot = module);
-        if let Some(cache) = cache {
-            cache.write(&family_modules);
+        let families = Vec::from_iter(missing.iter().map(|index| &FAMILIES[*index]));
+        let compiled = compile_all(workspace, &families, entry.profile, entry.wasm_pack.is_some(), progress)?;
+        for (index, module) in missing.into_iter().zip(compiled) {
+            entry.modules[index] = module;
+        }
+
+        if let Some(cache) = &entry.cache
+            && entry.sources.are_unchanged()
+        {
+            cache.write(&entry.modules);
         }
     }
+    entry.finish("compiled", progress)
+}
 
-    let modules = finished(family_modules, &page_script, &editor_script);
-    progress.note(&format!("demos {note} by {made_by}"));
-    if let Some(caveat) = profile.caveat() {
-        progress.note(&caveat);
+/// The families that have been compiled from one version of the sources, with the current tools.
+struct Entry {
+    sources: Sources,
+    profile: Profile,
+    /// The version of wasm-pack, if it is used.
+    wasm_pack: Option<String>,
+    cache: Option<ModuleCache>,
+    modules: Modules,
+}
+
+impl Entry {
+    fn open(sources: Sources, mode: DemoMode, progress: &dyn Progress) -> Result<Self, Error> {
+        let profile = Profile::requested()?;
+        let wasm_pack = wasm_pack_version(mode, progress)?;
+        let tools = tool_versions(wasm_pack.as_deref());
+
+        let cache = ModuleCache::place(&sources.workspace, &sources.fingerprint, &tools, profile);
+        let cached =
+            cache.as_ref().and_then(ModuleCache::read).filter(|modules| modules.len() == FAMILIES.len());
+        let modules = cached.unwrap_or_else(|| vec![Default::default(); FAMILIES.len()]);
+        Ok(Self { sources, profile, wasm_pack, cache, modules })
     }
-    Ok(Compiled { modules, made_by })
+
+    /// Prepares the modules for publishing, and reports their `origin`.
+    fn finish(self, origin: &str, progress: &dyn Progress) -> Result<Compiled, Error> {
+        let read_script = |name: &str| {
+            let path = self.sources.workspace.join(name);
+            fs::read_to_string(&path).map_err(Error::io("read", &path))
+        };
+        let modules = finished(self.modules, &read_script(PAGE_SCRIPT)?, &read_script(EDITOR_SCRIPT)?);
+
+        let made_by = tool_versions(self.wasm_pack.as_deref());
+        progress.note(&format!("demos {origin} by {made_by}"));
+        if let Some(caveat) = self.profile.caveat() {
+            progress.note(&caveat);
+        }
+        Ok(Compiled { modules, made_by })
+    }
 }
 
 /// Appends the demos' handwritten JavaScript to each family's generated bindings, and minifies the result.

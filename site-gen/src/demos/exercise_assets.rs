@@ -1,27 +1,18 @@
 //! Publishes the files that exercises need: the editor, its style sheet, and the runtime.
 
-use super::exercise_runtime;
+use super::exercise_runtime::ExerciseRuntime;
 use crate::base::asset_manifest::{EXERCISE_SCRIPT, EXERCISE_SHEET};
 use crate::base::hash::hashed_name;
 use crate::base::{css_fallback, minify};
 use crate::site::Site;
 use crate::site::source::{Theme, is_built_in};
-use crate::{BuildOptions, DemoMode, Error, Progress};
 
 /// The script and the style sheet that draw conflicting operations. A page loads them when a run has such a conflict.
 const CONFLICT_FILES: [&str; 2] = ["exercise-conflict.js", "exercise-conflict.css"];
 
 /// Adds the exercise script, style sheet and runtime to a site that has exercises. A theme can override the script and
 /// the style sheet. A site without exercises does not publish the built-in files.
-///
-/// # Errors
-/// Returns an error if the runtime cannot be compiled.
-pub(crate) fn add(
-    site: &mut Site,
-    theme: &mut Theme,
-    options: &BuildOptions,
-    progress: &dyn Progress,
-) -> Result<(), Error> {
+pub(crate) fn add(site: &mut Site, theme: &mut Theme, runtime: Option<ExerciseRuntime>) {
     let mut take = |name: &'static str| (name, theme.statics.remove(name).unwrap_or_default());
     let parts: Vec<_> = EXERCISE_SCRIPT.sources.iter().copied().map(&mut take).collect();
     let conflict = CONFLICT_FILES.map(take);
@@ -40,7 +31,7 @@ pub(crate) fn add(
     if !is_used {
         let custom = parts.into_iter().chain(conflict).filter(|(name, bytes)| !is_built_in(name, bytes));
         theme.statics.extend(custom.map(|(name, bytes)| (name.to_owned(), bytes)));
-        return Ok(());
+        return;
     }
 
     let minified = |(name, bytes): (&str, Vec<u8>)| {
@@ -57,13 +48,11 @@ pub(crate) fn add(
         publish(site, EXERCISE_SCRIPT.name, format!("(() => {{\n\"use strict\";\n{script}}})();\n"));
     site.exercises.style = publish(site, EXERCISE_SHEET.name, sheets.into_iter().map(minified).collect());
 
-    if options.demos != DemoMode::None {
-        let runtime = exercise_runtime::assets(options, progress)?;
+    if let Some(runtime) = runtime {
         site.files
             .extend(runtime.files.into_iter().map(|(name, bytes)| (format!("assets/{name}"), bytes.into())));
         site.exercises.runtime = Some(runtime.script);
     }
-    Ok(())
 }
 
 /// Adds a file under a hashed name, and returns its URL.

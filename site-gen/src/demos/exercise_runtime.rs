@@ -3,10 +3,8 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::PathBuf;
 use std::process::Command;
-use std::sync::{Mutex, MutexGuard, PoisonError};
-use std::thread;
+use std::sync::{Mutex, PoisonError};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -14,22 +12,23 @@ use serde_json::json;
 
 use super::bindings::{JSON_MESSAGES, compiled_module};
 use super::installed;
+use super::jobs::{Job, Jobs};
 use super::module_cache::ModuleCache;
 use super::profile::Profile;
 use super::recipe::{ExerciseModule, INTERPRETER, SIMULATOR, build_exercise_module};
 use super::toolchain::{ensure_target, run};
-use super::workspace::{fingerprint, workspace};
+use super::workspace::{Sources, sources_key};
 use super::{fuel, has_no_demo_sources};
 use crate::base::asset_manifest::{
     EXERCISE_FRAME, EXERCISE_PARSER, EXERCISE_PARSER_LICENSE, EXERCISE_RUNTIME, pack_script,
 };
 use crate::base::hash::hashed_name;
-use crate::base::minify;
-use crate::{BuildOptions, Error, Progress, Silent};
+use crate::base::{minify, parallel};
+use crate::{BuildOptions, Error, Progress};
 
 /// The script that the development server publishes until the simulator is compiled.
-const PLACEHOLDER: &str = "var exerciseRuntime={syntaxError(){},open:async()=>{throw new Error(\"the simulator is still \
-                           being compiled, and this page will reload when it is ready\")}};\n";
+const PLACEHOLDER: &str = "var exerciseRuntime={syntaxError(){},open:async()=>{throw new Error(\"the simulator has not \
+                           been compiled yet, and this page will reload when it is ready\")}};\n";
 
 /// The environment variable with which tests avoid compiling the interpreter, which takes minutes.
 const NO_INTERPRETER: &str = "SITE_GEN_TEST_NO_INTERPRETER";
@@ -46,47 +45,43 @@ pub(crate) struct ExerciseRuntime {
     pub(crate) script: String,
     /// The contents of each file, keyed by its name in `assets/`.
     pub(crate) files: BTreeMap<String, Vec<u8>>,
+    pub(crate) has_interpreter: bool,
 }
 
-/// A workspace, and the fingerprint of its sources.
-type Sources = (PathBuf, blake3::Hash);
-
-struct State {
-    /// The most recent result and the sources that it was compiled from. The sources are `None` if the modules were
-    /// embedded in the program.
-    last: Option<(Option<Sources>, Result<ExerciseRuntime, String>)>,
-    is_serving: bool,
-    /// The sources whose compilation the last build postponed.
-    postponed: Option<Sources>,
-    is_compiling: bool,
-}
-
-fn state() -> MutexGuard<'static, State> {
-    static STATE: Mutex<State> =
-        Mutex::new(State { last: None, is_serving: false, postponed: None, is_compiling: false });
-    STATE.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
-/// Returns the exercise runtime from memory, from the modules embedded in this program, or from the disk cache.
-/// Otherwise, compiles the runtime, or returns a placeholder if compilation is postponed. The development server never
+/// Returns the exercise runtime, or a placeholder until a background job has compiled it. The development server never
 /// compiles the interpreter, because its pages can always use the frame.
 ///
 /// # Errors
 /// Returns an error if a tool is missing or the modules do not compile.
-pub(crate) fn assets(options: &BuildOptions, progress: &dyn Progress) -> Result<ExerciseRuntime, Error> {
-    let sources = if has_no_demo_sources(options) && installed::has_exercise_modules() {
-        None
-    } else {
-        let workspace = workspace(options.root())?;
-        let fingerprint = fingerprint(&workspace)?;
-        Some((workspace, fingerprint))
-    };
-
-    let mut state = state();
-    if let Some((_, result)) = state.last.take_if(|(known, result)| *known == sources && result.is_err()) {
-        return result.map_err(Error::Environment);
+pub(crate) fn assets(
+    options: &BuildOptions,
+    jobs: &Jobs,
+    progress: &dyn Progress,
+) -> Result<ExerciseRuntime, Error> {
+    if has_no_demo_sources(options) && installed::has_exercise_modules() {
+        return complete(None, progress);
     }
-    if let Some((_, Ok(runtime))) = state.last.as_ref().filter(|(known, _)| *known == sources) {
+    if !jobs.are_in_background() {
+        return complete(Some(Sources::prepare(options.root())?), progress);
+    }
+
+    let root = options.root().to_path_buf();
+    let runtime = jobs.module(
+        Job::Simulator,
+        sources_key(&root)?,
+        progress,
+        || Some(name_files(cached(&Sources::existing(options.root())?, SIMULATOR)?, None)),
+        move |progress| Ok(name_files(obtain(&Sources::prepare(&root)?, SIMULATOR, progress)?, None)),
+    )?;
+    Ok(runtime.unwrap_or_else(|| ExerciseRuntime::default().with_script(PLACEHOLDER)))
+}
+
+/// Returns the runtime for publishing. Without `sources`, it has the modules that are embedded in this program.
+fn complete(sources: Option<Sources>, progress: &dyn Progress) -> Result<ExerciseRuntime, Error> {
+    // Adding the fuel limit is too slow to repeat in every build.
+    static LAST: Mutex<Option<(Option<Sources>, ExerciseRuntime)>> = Mutex::new(None);
+    let mut last = LAST.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some((_, runtime)) = last.as_ref().filter(|(known, _)| *known == sources) {
         return Ok(runtime.clone());
     }
 
@@ -95,66 +90,44 @@ pub(crate) fn assets(options: &BuildOptions, progress: &dyn Progress) -> Result<
             let [simulator, interpreter] = installed::exercise_modules().unwrap_or_default();
             name_files(simulator, Some(with_fuel(&interpreter)?))
         }
-        Some(sources) if state.is_serving => {
-            let Some(simulator) = cached(sources, SIMULATOR) else {
-                state.postponed = Some(sources.clone());
-                return Ok(ExerciseRuntime::default().with_script(PLACEHOLDER));
-            };
-            name_files(simulator, None)
+        Some(sources) if omits_interpreter() => {
+            progress.note(&format!(
+                "exercises have no fallback interpreter; to publish, run `site-gen build` without `{NO_INTERPRETER}`"
+            ));
+            name_files(obtain(sources, SIMULATOR, progress)?, None)
         }
         Some(sources) => {
-            let obtain =
-                |module| cached(sources, module).map_or_else(|| compile(sources, module, progress), Ok);
-            let simulator = obtain(SIMULATOR)?;
-            if omits_interpreter() {
-                progress.note(&format!(
-                    "exercises have no fallback interpreter; to publish, run `site-gen build` without `{NO_INTERPRETER}`"
-                ));
-                name_files(simulator, None)
-            } else {
-                name_files(simulator, Some(with_fuel(&obtain(INTERPRETER)?)?))
-            }
+            let (simulator, interpreter) = parallel::both(
+                || obtain(sources, SIMULATOR, progress),
+                || with_fuel(&obtain(sources, INTERPRETER, progress)?),
+            );
+            name_files(simulator?, Some(interpreter?))
         }
     };
 
-    state.last = Some((sources, Ok(runtime.clone())));
+    *last = Some((sources, runtime.clone()));
     Ok(runtime)
 }
 
-/// Makes later calls to [`assets`] return a placeholder instead of compiling. See [`compile_postponed`].
-pub(crate) fn postpone_compiling() {
-    state().is_serving = true;
-}
-
-/// If a build received the placeholder script, compiles the simulator on another thread and then calls `rebuild`
-/// with `simulator.wasm` as the changed path.
-pub(crate) fn compile_postponed(progress: &dyn Progress, rebuild: impl FnOnce(PathBuf) + Send + 'static) {
-    let mut shared = state();
-    let Some(sources) = shared.postponed.take().filter(|_| !shared.is_compiling) else { return };
-    shared.is_compiling = true;
-    progress.note("compiling the simulator for exercises in the background");
-    thread::spawn(move || {
-        let result = compile(&sources, SIMULATOR, &Silent);
-        let result = result.map(|simulator| name_files(simulator, None)).map_err(|error| error.to_string());
-        let mut shared = state();
-        (shared.last, shared.postponed, shared.is_compiling) = (Some((Some(sources), result)), None, false);
-        rebuild(PathBuf::from("simulator.wasm"));
-    });
-}
-
-fn cache((workspace, fingerprint): &Sources, module: ExerciseModule) -> Option<ModuleCache> {
-    ModuleCache::place(workspace, fingerprint, module.library, Profile::Optimized)
+fn cache(sources: &Sources, module: ExerciseModule) -> Option<ModuleCache> {
+    ModuleCache::place(&sources.workspace, &sources.fingerprint, module.library, Profile::Optimized)
 }
 
 fn cached(sources: &Sources, module: ExerciseModule) -> Option<Vec<u8>> {
     cache(sources, module)?.read()?.pop().map(|(_, wasm)| wasm)
 }
 
-fn compile(sources: &Sources, module: ExerciseModule, progress: &dyn Progress) -> Result<Vec<u8>, Error> {
-    let (workspace, library) = (&sources.0, module.library);
-    let name = if library == SIMULATOR.library { "simulator" } else { "interpreter" };
+/// Returns a module from the disk cache, or else compiles it.
+fn obtain(sources: &Sources, module: ExerciseModule, progress: &dyn Progress) -> Result<Vec<u8>, Error> {
+    if let Some(wasm) = cached(sources, module) {
+        return Ok(wasm);
+    }
+
+    let ExerciseModule { name, library, .. } = module;
+    let workspace = &sources.workspace;
     ensure_target(workspace, progress)?;
-    progress.stage(&format!("compiling the {name} for exercises, which takes minutes the first time"));
+    // This is not a stage, because the demos' stages run at the same time.
+    progress.note(&format!("compiling the {name} for exercises, which takes minutes the first time …"));
     let mut cargo = Command::new("cargo");
     build_exercise_module(&mut cargo, module, &[JSON_MESSAGES], workspace).current_dir(workspace);
     let output = run(&mut cargo, &format!("could not compile the {name} for exercises"))?;
@@ -162,7 +135,11 @@ fn compile(sources: &Sources, module: ExerciseModule, progress: &dyn Progress) -
         Error::Environment(format!("cargo did not produce `{library}.wasm`; run `cargo clean` and try again"))
     })?;
     let wasm = fs::read(&path).map_err(Error::io("read", &path))?;
-    if let Some(cache) = cache(sources, module) {
+    progress.note(&format!("compiled the {name} for exercises"));
+
+    if let Some(cache) = cache(sources, module)
+        && sources.are_unchanged()
+    {
         cache.write(&vec![(Vec::new(), wasm.clone())]);
     }
     Ok(wasm)
@@ -174,7 +151,8 @@ fn with_fuel(interpreter: &[u8]) -> Result<Vec<u8>, Error> {
 }
 
 fn name_files(simulator: Vec<u8>, interpreter: Option<Vec<u8>>) -> ExerciseRuntime {
-    let mut runtime = ExerciseRuntime::default();
+    let mut runtime =
+        ExerciseRuntime { has_interpreter: interpreter.is_some(), ..ExerciseRuntime::default() };
     // The extension tells the frame from the pages, for the development server and for tools that visit every page.
     let mut files = json!({ "frame": runtime.add("exercise-frame.htm", EXERCISE_FRAME.into()) });
     for (name, wasm) in [("simulator", Some(simulator)), ("interpreter", interpreter)] {

@@ -10,9 +10,11 @@ pub(crate) mod exercise_assets;
 pub(crate) mod exercise_runtime;
 mod fuel;
 mod installed;
+pub(crate) mod jobs;
 mod module_cache;
 mod pack_assets;
 pub(crate) mod packs;
+mod process_group;
 mod profile;
 mod published;
 mod recipe;
@@ -30,14 +32,15 @@ use demos::demos::{FAMILIES, Family};
 
 pub use self::assets::{Bundle, Module};
 pub use self::bindings::compile_anew;
-use self::bindings::{tool_versions, wasm_pack_version};
-use self::compile::{Compiled, compile_cached, finished, is_missing_modules};
-use self::module_cache::{ModuleCache, Modules};
+use self::compile::{Compiled, finished};
+use self::jobs::Jobs;
+use self::module_cache::Modules;
 use self::profile::Profile;
 pub(crate) use self::published::LiveDemos;
 #[doc(hidden)]
 pub use self::sources::write_engine;
-use self::workspace::fingerprint;
+use self::workspace::Sources;
+pub(crate) use self::workspace::checkout;
 pub use self::workspace::workspace;
 use crate::base::asset_manifest::{DEMO_LOADER, EDITOR_SCRIPT, PAGE_SCRIPT};
 use crate::base::minify;
@@ -50,7 +53,7 @@ pub const WASM_BINDGEN: &str = "0.2.128";
 /// Builds the bundle of scripts and WebAssembly modules that run the built-in demos. The bundle is empty with
 /// [`DemoMode::None`].
 ///
-/// Later calls in the same process reuse the result while the demos' sources are unchanged.
+/// Later calls reuse the modules while the demos' sources are unchanged.
 ///
 /// The modules are optimized, unless the environment variable `SITE_GEN_FAST_DEMOS` is `1`.
 ///
@@ -58,22 +61,23 @@ pub const WASM_BINDGEN: &str = "0.2.128";
 /// Returns an error if there is no `demos-wasm` to compile, a required tool is missing, or compilation fails.
 pub fn bundle(options: &BuildOptions, progress: &dyn Progress) -> Result<Bundle, Error> {
     let statics = options.config.exists().then(|| options.beside("static"));
-    bundle_of(&|_| true, options, statics.as_deref(), progress)
+    Ok(bundle_of(&|_| true, options, statics.as_deref(), &Jobs::default(), progress)?.unwrap_or_default())
 }
 
 /// A predicate that selects the families of demos whose modules are needed.
 type Wanted<'a> = &'a dyn Fn(&Family) -> bool;
 
 /// Like [`bundle`], but only for the wanted families. `statics` is the site's folder of static files, which may contain
-/// a custom loader.
+/// a custom loader. Returns `None` until a background job has compiled them.
 fn bundle_of(
     is_wanted: Wanted<'_>,
     options: &BuildOptions,
     statics: Option<&Path>,
+    jobs: &Jobs,
     progress: &dyn Progress,
-) -> Result<Bundle, Error> {
+) -> Result<Option<Bundle>, Error> {
     if options.demos == DemoMode::None {
-        return Ok(Bundle::default());
+        return Ok(Some(Bundle::default()));
     }
     let loader = loader(statics)?;
     let compiled = if !FAMILIES.iter().any(is_wanted) {
@@ -82,28 +86,10 @@ fn bundle_of(
         let made_by = format!("the installed program, with wasm-bindgen {WASM_BINDGEN}");
         Compiled { modules: finished(modules, PAGE_SCRIPT, EDITOR_SCRIPT), made_by }
     } else {
-        compile_cached(
-            &workspace(options.root())?,
-            options.demos,
-            Profile::requested()?,
-            is_wanted,
-            progress,
-        )?
+        let Some(compiled) = compile::modules(is_wanted, options, jobs, progress)? else { return Ok(None) };
+        compiled
     };
-    Ok(assets::name(&compiled, is_wanted, loader))
-}
-
-/// Whether the site is in a checkout whose current demo sources have not been compiled.
-pub(crate) fn need_compiling(options: &BuildOptions) -> bool {
-    let cached = || {
-        let workspace = workspace(options.root()).ok()?;
-        let tool = tool_versions(wasm_pack_version(options.demos, &crate::Silent).ok()?.as_deref());
-        ModuleCache::place(&workspace, &fingerprint(&workspace).ok()?, &tool, Profile::requested().ok()?)?
-            .read()
-    };
-    options.demos != DemoMode::None
-        && !has_no_demo_sources(options)
-        && cached().is_none_or(|modules| is_missing_modules(&modules, &|_| true))
+    Ok(Some(assets::name(&compiled, is_wanted, loader)))
 }
 
 /// Whether the site's folder has no `demos-wasm` sources. In that case, any demos embedded in this program are the
@@ -132,13 +118,12 @@ pub(crate) fn state(options: &BuildOptions, statics: Option<&Path>) -> Option<St
     if are_embedded(options) {
         return Some(loader.to_string());
     }
-    let workspace = workspace(options.root()).ok()?;
+    let Sources { workspace, fingerprint, .. } = Sources::prepare(options.root()).ok()?;
     let compiler = Command::new("rustc").arg("-vV").current_dir(&workspace).output().ok()?;
-    let sources = fingerprint(&workspace).ok()?;
     let profile = Profile::requested().ok()?.name();
     let omits_interpreter = exercise_runtime::omits_interpreter();
     Some(format!(
-        "{sources} {profile} {omits_interpreter} {loader} {}",
+        "{fingerprint} {profile} {omits_interpreter} {loader} {}",
         String::from_utf8_lossy(&compiler.stdout)
     ))
 }

@@ -4,6 +4,7 @@ use std::fs;
 use std::io::Write as _;
 use std::path::Path;
 use std::process::Command;
+use std::sync::{Mutex, PoisonError};
 
 use toml::{Table, Value};
 
@@ -55,10 +56,18 @@ pub fn write_engine(folder: &Path) -> Result<(), Error> {
     Ok(())
 }
 
+/// Whether [`write_workspace`] has finished writing to `folder`.
+pub(super) fn is_written(folder: &Path) -> bool {
+    folder.join(COMPLETE).is_file()
+}
+
 /// Writes a Cargo workspace that contains only the demos' crates. Does nothing if the folder already contains a
 /// complete workspace.
 pub(super) fn write_workspace(folder: &Path) -> Result<(), Error> {
-    if folder.join(COMPLETE).is_file() {
+    // A second thread would restore the lock file that the first has pruned.
+    static WRITING: Mutex<()> = Mutex::new(());
+    let _lock = WRITING.lock().unwrap_or_else(PoisonError::into_inner);
+    if is_written(folder) {
         return Ok(());
     }
     for (path, contents) in FILES {

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 use std::sync::{Mutex, PoisonError};
 
+use super::process_group;
 pub(super) use super::recipe::{TARGET, reproducible, toolchain_remappings};
 use crate::{Error, Progress};
 
@@ -99,7 +100,7 @@ pub(super) fn remedy(folder: &Path, stderr: &str) -> Option<String> {
 /// Runs a tool and captures its output, which is shown only if the tool fails.
 pub(super) fn run(command: &mut Command, failed: &str) -> Result<Output, Error> {
     let tool = command.get_program().to_string_lossy().into_owned();
-    let output = command.output().map_err(|error| match error.kind() {
+    let output = process_group::output(command).map_err(|error| match error.kind() {
         io::ErrorKind::NotFound => Error::Environment(format!(
             "compiling the demos requires `{tool}`, which was not found on the PATH; install Rust with \
              rustup, or use `--demos none` to show static previews instead"

@@ -2,10 +2,12 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::SystemTime;
 
 use super::sources;
 use crate::Error;
 use crate::base::disk_cache;
+use crate::base::hash::Key;
 
 /// Returns the folder whose `demos-wasm` is compiled for a site in `root`.
 ///
@@ -15,24 +17,35 @@ use crate::base::disk_cache;
 /// # Errors
 /// Returns an error if the sources cannot be written.
 pub fn workspace(root: &Path) -> Result<PathBuf, Error> {
-    let checkout = Path::new(env!("INCLUDE_ROOT"));
-    let folder = if root.join("demos-wasm/Cargo.toml").is_file() {
-        root.to_path_buf()
-    } else if sources::match_files_in(checkout) {
-        checkout.to_path_buf()
-    } else {
-        let cache = disk_cache::folder().ok_or_else(|| {
-            Error::Environment(
-                "compiling the demos requires a cache folder; set `SITE_GEN_CACHE` to a folder, or use \
-                 `--demos none` to show static previews instead"
-                    .to_owned(),
-            )
-        })?;
-        let folder = cache.join("demo-sources").join(sources::version());
-        sources::write_workspace(&folder).map_err(with_cache_remedy)?;
-        folder
-    };
+    if let Some(checkout) = checkout(root) {
+        return Ok(checkout);
+    }
+
+    let folder = folder_in_cache().ok_or_else(|| {
+        Error::Environment(
+            "compiling the demos requires a cache folder; set `SITE_GEN_CACHE` to a folder, or use \
+             `--demos none` to show static previews instead"
+                .to_owned(),
+        )
+    })?;
+    sources::write_workspace(&folder).map_err(with_cache_remedy)?;
     folder.canonicalize().map_err(Error::io("find", &folder))
+}
+
+/// Returns the [`workspace`] if it is a checkout, whose sources may be edited.
+pub(crate) fn checkout(root: &Path) -> Option<PathBuf> {
+    let original = Path::new(env!("INCLUDE_ROOT"));
+    if root.join("demos-wasm/Cargo.toml").is_file() {
+        root.canonicalize().ok()
+    } else if sources::match_files_in(original) {
+        original.canonicalize().ok()
+    } else {
+        None
+    }
+}
+
+fn folder_in_cache() -> Option<PathBuf> {
+    Some(disk_cache::folder()?.join("demo-sources").join(sources::version()))
 }
 
 fn with_cache_remedy(error: Error) -> Error {
@@ -45,23 +58,63 @@ fn with_cache_remedy(error: Error) -> Error {
     }
 }
 
-/// Hashes the demo sources that Cargo reads. Together with the toolchain, they determine the module.
-pub(super) fn fingerprint(workspace: &Path) -> Result<blake3::Hash, Error> {
-    let mut hasher = blake3::Hasher::new();
-    let crate_files = walkdir::WalkDir::new(workspace.join("demos-wasm")).sort_by_file_name().into_iter();
-    let is_read = |entry: &walkdir::DirEntry| {
-        let name = entry.file_name().to_string_lossy();
-        !(name.ends_with(".md") || matches!(&*name, "tests" | "tests.rs" | "benches"))
-    };
-    let crate_files =
-        crate_files.filter_entry(is_read).filter_map(Result::ok).map(walkdir::DirEntry::into_path);
-    let manifests = ["Cargo.toml", "Cargo.lock", "rust-toolchain.toml"].map(|name| workspace.join(name));
-    for path in manifests.into_iter().chain(crate_files).filter(|path| path.is_file()) {
-        let bytes = fs::read(&path).map_err(Error::io("read", &path))?;
-        hasher.update(path.as_os_str().as_encoded_bytes());
-        hasher.update(blake3::hash(&bytes).as_bytes());
+/// Returns a key that changes with the demo sources of a site in `root`. The embedded sources never change.
+pub(super) fn sources_key(root: &Path) -> Result<Key, Error> {
+    match checkout(root) {
+        Some(checkout) => Ok(Sources::read(checkout)?.fingerprint.into()),
+        None => Ok(Key::default()),
     }
-    Ok(hasher.finalize())
+}
+
+/// The state of the demo sources that Cargo reads.
+#[derive(PartialEq, Eq)]
+pub(super) struct Sources {
+    pub(super) workspace: PathBuf,
+    /// A hash of the files. Together with the toolchain, they determine the modules.
+    pub(super) fingerprint: blake3::Hash,
+    /// The time of the last edit, which reveals a change that has been undone.
+    modified: Option<SystemTime>,
+}
+
+impl Sources {
+    /// Reads the sources of a site in `root`. This may have to write the [`workspace`], and download Cargo's index.
+    pub(super) fn prepare(root: &Path) -> Result<Self, Error> {
+        Self::read(workspace(root)?)
+    }
+
+    /// Like [`Sources::prepare`], but returns `None` instead of writing the workspace.
+    pub(super) fn existing(root: &Path) -> Option<Self> {
+        let written = || folder_in_cache().filter(|folder| sources::is_written(folder))?.canonicalize().ok();
+        Self::read(checkout(root).or_else(written)?).ok()
+    }
+
+    /// Whether no file has been edited since. Otherwise, the compiler may have read either version.
+    pub(super) fn are_unchanged(&self) -> bool {
+        Self::read(self.workspace.clone()).is_ok_and(|current| current == *self)
+    }
+
+    fn read(workspace: PathBuf) -> Result<Self, Error> {
+        let crate_files = walkdir::WalkDir::new(workspace.join("demos-wasm")).sort_by_file_name().into_iter();
+        let is_read = |entry: &walkdir::DirEntry| {
+            let name = entry.file_name().to_string_lossy();
+            // An editor's swap file changes without a save, and would discard a compilation in progress.
+            let is_temporary = name.starts_with(['.', '#']) || name.ends_with('~');
+            !(is_temporary || name.ends_with(".md") || matches!(&*name, "tests" | "tests.rs" | "benches"))
+        };
+        let crate_files =
+            crate_files.filter_entry(is_read).filter_map(Result::ok).map(walkdir::DirEntry::into_path);
+        let manifests = ["Cargo.toml", "Cargo.lock", "rust-toolchain.toml"].map(|name| workspace.join(name));
+
+        let mut hasher = blake3::Hasher::new();
+        let mut modified = None;
+        for path in manifests.into_iter().chain(crate_files).filter(|path| path.is_file()) {
+            modified = modified.max(path.metadata().and_then(|metadata| metadata.modified()).ok());
+            let bytes = fs::read(&path).map_err(Error::io("read", &path))?;
+            hasher.update(path.as_os_str().as_encoded_bytes());
+            hasher.update(blake3::hash(&bytes).as_bytes());
+        }
+        Ok(Self { workspace, fingerprint: hasher.finalize(), modified })
+    }
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use super::discover::{Found, discover};
 use super::{BuildReport, Generated, Made, prepare, stages};
 use crate::base::output::{BuildSettings, Memory};
 use crate::base::rules::RuleId;
+use crate::demos::jobs::Jobs;
 use crate::demos::packs::{Loader, Purpose};
 use crate::site::cache::Cache;
 use crate::site::source::PageTexts;
@@ -29,7 +30,7 @@ pub struct Builder {
     /// The settings of the last build.
     pub(crate) settings: BuildSettings,
     cache_misses: Made,
-    pub(crate) packs: Loader,
+    packs: Loader,
     /// The cached page texts. Only the development server has this cache, because it relies on the server's file
     /// watcher.
     pub(crate) texts: Option<PageTexts>,
@@ -38,8 +39,10 @@ pub struct Builder {
 impl Builder {
     /// Creates a builder for the development server. It compiles packs quickly instead of optimizing them, and does not
     /// reread unchanged pages.
-    pub(crate) fn for_server() -> Self {
-        Self { packs: Loader::new(Purpose::Serve), texts: Some(PageTexts::default()), ..Self::default() }
+    pub(crate) fn for_server(jobs: Jobs) -> Self {
+        let mut packs = Loader::new(Purpose::Serve);
+        packs.jobs = jobs;
+        Self { packs, texts: Some(PageTexts::default()), ..Self::default() }
     }
 
     /// Like [`generate`]. The output doesn't depend on earlier builds.
@@ -75,6 +78,7 @@ impl Builder {
         content_read: impl FnOnce(&[PathBuf]),
         pages_ready: impl FnOnce(Output, &BuildReport, Vec<String>),
     ) -> Result<Generated, Error> {
+        self.packs.jobs.begin_build();
         let inputs = stages::load_cached(found, self.texts.as_ref(), &mut self.packs, options, progress)?;
         content_read(&inputs.requested);
         let is_incomplete = inputs.context.demos.catalog.is_incomplete;

@@ -61,7 +61,8 @@ pub fn export_demos(
     }
 
     progress.stage("building demos");
-    let live = LiveDemos { bundle: available.bundle(&demos, options, None, progress)?, demos };
+    let bundle = available.bundle(&demos, options, None, progress)?.unwrap_or_default();
+    let live = LiveDemos { bundle, demos };
     let output = match embed::export(&live, Theme::read_all(&[])?) {
         Ok(output) => output,
         Err(diagnostics) => return Ok(Export { diagnostics, ..Export::default() }),

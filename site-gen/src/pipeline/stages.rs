@@ -16,11 +16,13 @@ use super::build_record::Record;
 use super::discover::Folders;
 use super::files::FileList;
 use super::{BuildReport, Outcome};
+use crate::base::catalog::Demo;
 use crate::base::output::{BuildSettings, Committed, DemoQuality, Destination, Staged};
 use crate::base::path::{SourcePath, displayed};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel};
 use crate::demos::LiveDemos;
+use crate::demos::exercise_runtime::{self, ExerciseRuntime};
 use crate::demos::packs::{Loader, SiteDemos};
 use crate::lints::policy::Problems;
 use crate::markdown::{Document, Included, PageInputs, ParseOptions};
@@ -186,6 +188,8 @@ pub(super) struct Checked {
     context: Context,
     site: Site,
     live: Option<LiveDemos>,
+    /// Whether exercises run, but have no fallback interpreter.
+    lacks_interpreter: bool,
     pub(super) times: Vec<ModuleTime>,
     /// Whether the same inputs will always produce this site. False if the Git history lacks a commit that may be
     /// fetched later.
@@ -196,11 +200,16 @@ impl Checked {
     /// Returns the settings that distinguish a site for publishing from a preview.
     pub(super) fn settings(&self, options: &BuildOptions, packs: &Loader) -> BuildSettings {
         let config = &self.context.config;
-        let has_demos = self.site.pages.iter().any(render::has_demo)
+        let shows_demo = self.site.pages.iter().any(render::has_demo);
+        let lacks_module = packs.jobs.lack_a_module() || shows_demo && self.live.is_none();
+        let has_demos = shows_demo
             || !(config.packs.is_empty() && config.exercises.is_empty() && config.widgets.is_empty());
         let demos = if !has_demos {
             DemoQuality::Absent
-        } else if crate::demos::are_optimized(options) && !packs.has_previews() {
+        } else if crate::demos::are_optimized(options)
+            && !packs.has_previews()
+            && packs.jobs.delays().is_empty()
+        {
             DemoQuality::Optimized
         } else {
             DemoQuality::Preview
@@ -209,6 +218,9 @@ impl Checked {
             base_url: config.base_url.clone(),
             has_versions: config.frame.versions.is_some(),
             demos,
+            is_preview: packs.jobs.are_in_background(),
+            lacks_demos: options.demos != DemoMode::None && lacks_module,
+            lacks_interpreter: self.lacks_interpreter,
         }
     }
 
@@ -252,22 +264,58 @@ pub(super) fn check(
         &options.config.display().to_string(),
     ));
 
-    problems.elsewhere.extend(crate::demos::widget::add(&mut site, theme, config, options, progress)?);
+    problems.elsewhere.extend(crate::demos::widget::add(
+        &mut site,
+        theme,
+        config,
+        options,
+        &demos.jobs,
+        progress,
+    )?);
 
     let published = demos.published(&site, config.emit_demos);
     problems.elsewhere.extend(demos.check_defaults(&published));
-    let mut live = None;
-    if options.demos != DemoMode::None && !published.is_empty() {
-        progress.stage("building demos");
-        let bundle = demos.bundle(&published, options, folders.statics.as_deref(), progress)?;
-        live = Some(LiveDemos { demos: published, bundle });
-    }
+    let (live, runtime) = compile(&site, demos, published, folders, options, progress)?;
+    let lacks_interpreter = runtime.as_ref().is_some_and(|runtime| !runtime.has_interpreter);
+
     site.place_exercises();
-    crate::demos::exercise_assets::add(&mut site, theme, options, progress)?;
+    crate::demos::exercise_assets::add(&mut site, theme, runtime);
     context.add_static_files(&mut site);
     context.problems.elsewhere.extend(site.apply_host_rules(&context.config, &context.theme));
     context.problems.elsewhere.extend(site.misplaced_passwords(&context.folders.content, &context.theme));
-    Ok(Checked { context, site, live, times, is_final })
+    Ok(Checked { context, site, live, lacks_interpreter, times, is_final })
+}
+
+/// Obtains the modules of the `published` demos and of the site's exercises.
+fn compile(
+    site: &Site,
+    demos: &SiteDemos,
+    published: Vec<Demo>,
+    folders: &Folders,
+    options: &BuildOptions,
+    progress: &dyn Progress,
+) -> Result<(Option<LiveDemos>, Option<ExerciseRuntime>), Error> {
+    if options.demos == DemoMode::None {
+        return Ok((None, None));
+    }
+
+    let live = || -> Result<_, Error> {
+        if published.is_empty() {
+            return Ok(None);
+        }
+        progress.stage("building demos");
+        let bundle = demos.bundle(&published, options, folders.statics.as_deref(), progress)?;
+        Ok(bundle.map(|bundle| LiveDemos { demos: published, bundle }))
+    };
+    if !site.has_exercises() {
+        return Ok((live()?, None));
+    }
+
+    // In the background, the simulator is queued behind the demos, so those must be requested first.
+    let runtime = || exercise_runtime::assets(options, &demos.jobs, progress);
+    let (live, runtime) =
+        if demos.jobs.are_in_background() { (live(), runtime()) } else { parallel::both(live, runtime) };
+    Ok((live?, Some(runtime?)))
 }
 
 /// Renders the pages. After this stage, all diagnostics are known.

@@ -1,5 +1,6 @@
 //! Serves the site over HTTP and sends events to open pages.
 
+use std::collections::BTreeMap;
 use std::future::Future;
 use std::net::{SocketAddr, TcpListener};
 use std::ops::Range;
@@ -19,6 +20,7 @@ use super::address::{is_accepted_host, reachable};
 use super::events::Events;
 use super::{Answer, Changes, answer, answer::content_type};
 use crate::base::url::decoded;
+use crate::demos::jobs::{Delay, Job};
 use crate::{Diagnostic, Error, Output};
 
 /// The folder at the site root that is reserved for the server. Its leading underscore and the program's name keep it
@@ -26,6 +28,7 @@ use crate::{Diagnostic, Error, Output};
 const RESERVED: &str = "_site-gen/";
 const SCRIPT: &str = include_str!("live.js");
 const STYLE: &str = include_str!("live.css");
+const DELAY_STYLE: &str = include_str!("delays.css");
 
 /// The placeholder page served until the first successful build.
 const PLACEHOLDER_PAGE: &str = "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><title>Nothing to show yet</title></head><body><p id=\"site-gen-placeholder\">The site has not been built yet.</p></body></html>";
@@ -93,6 +96,8 @@ struct ServedState {
     builds: u64,
     /// The problems in the latest sources. Empty if the site is up to date.
     problems: Vec<Problem>,
+    /// The modules that are compiling or failed to compile, as `live.js` reads them.
+    delays: Vec<Value>,
     /// The path that the pages' URLs start with, without leading or trailing slashes; empty if the URLs are relative.
     base_path: String,
 }
@@ -267,6 +272,28 @@ impl Server {
         self.shared.events.send("failed", &value);
     }
 
+    /// Tells open pages which modules are compiling or failed to compile.
+    pub(super) fn set_delays(&self, delays: &BTreeMap<Job, Delay>) {
+        let mut values = Vec::new();
+        for (job, delay) in delays {
+            let (kind, name) = match job {
+                Job::Demos => ("demos", ""),
+                Job::Simulator => ("simulator", ""),
+                Job::Pack(name) => ("pack", name.as_str()),
+                Job::Widget(name) => ("widget", name.as_str()),
+            };
+            let error = match delay {
+                Delay::Compiling => None,
+                Delay::Failed(reason) => Some(reason),
+            };
+            values.push(json!({ "kind": kind, "name": name, "error": error }));
+        }
+
+        if self.shared.write(|shown| std::mem::replace(&mut shown.delays, values.clone())) != values {
+            self.shared.events.send("delays", &Value::Array(values));
+        }
+    }
+
     /// Spawns a task on the server's runtime.
     pub(super) fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
         if let Some(runtime) = &self.runtime {
@@ -314,6 +341,7 @@ async fn respond(State(shared): State<Arc<Shared>>, request: Request) -> Respons
         return match own {
             "live.js" => file(StatusCode::OK, "live.js", SCRIPT.into()),
             "live.css" => file(StatusCode::OK, "live.css", STYLE.into()),
+            "delays.css" => file(StatusCode::OK, "delays.css", DELAY_STYLE.into()),
             "events" => events(&shared, request.headers()),
             _ => plain(StatusCode::NOT_FOUND, "file not found"),
         };
@@ -445,7 +473,7 @@ fn events(shared: &Shared, headers: &HeaderMap) -> Response<Body> {
     shared.events.respond(last_id, || {
         shared.read(|shown| {
             let problems: Vec<&Value> = shown.problems.iter().map(|problem| &problem.0).collect();
-            json!({ "version": shared.version(shown), "problems": problems })
+            json!({ "version": shared.version(shown), "problems": problems, "delays": shown.delays })
         })
     })
 }

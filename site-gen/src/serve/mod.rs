@@ -14,21 +14,21 @@
 //! | `sources.rs` | Derives the paths to watch from a build's configuration |
 //! | `watch.rs` | Collects file changes and debounces them |
 //! | `live.js`, `live.css` | The client: reloads, keeps the reader's position and shows errors |
+//! | `delays.css` | The look of a demo that is still compiling, or failed to compile |
 
 use std::io::IsTerminal as _;
 use std::path::{Path, PathBuf};
-use std::sync::mpsc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, mpsc};
 use std::time::Instant;
 
 use crate::base::diagnostic::for_people;
 use crate::base::output::Written;
 use crate::base::path::displayed;
 use crate::base::rules::RuleId;
+use crate::demos::jobs::{Delay, Jobs, Report};
 use crate::pipeline::discover::{Found, discover};
-use crate::{
-    BuildDate, BuildOptions, BuildReport, Builder, DemoMode, Diagnostic, Error, Generated, Made, Progress,
-    demos,
-};
+use crate::{BuildDate, BuildOptions, BuildReport, Builder, Diagnostic, Error, Generated, Made, Progress};
 
 mod address;
 mod answer;
@@ -54,6 +54,8 @@ enum Event {
     Changed(PathBuf),
     /// The operating system dropped file change events, so any source may have changed.
     Lost,
+    /// A background job made progress or ended.
+    Job(Report),
     /// The user asked to stop.
     Stop,
 }
@@ -130,18 +132,18 @@ pub fn run_with(
         None => progress
             .note("this preview may show unpublished pages, so it is not saved; to save it, pass `--out`"),
     }
-    // Bind the port first, so that a port conflict is reported immediately rather than after the demos compile.
+    // Bind the port first, so that a port conflict is reported immediately rather than after the first build.
     let listener = address::listen(host.as_deref(), port, progress)?;
     let server = Server::start_on(listener, Mount::live(), host)?;
     // Watch before the first build, so that changes made during it aren't missed.
     watcher.watch_project(&found, options)?;
     progress.note(&format!("watching {}", watcher.describe(options)));
-    stop_on_interrupt(&server, sender.clone())?;
-    demos::exercise_runtime::postpone_compiling();
+    let is_stopping = stop_on_interrupt(&server, sender.clone())?;
 
-    // Compiling the demos takes a minute or two, so the site is served with static previews in the meantime.
-    let has_to_wait =
-        demos::need_compiling(options) || options.demos != DemoMode::None && watcher.has_crates();
+    let jobs = Jobs::in_background(move |report| {
+        // The channel is closed once the server has stopped.
+        let _ = sender.send(Event::Job(report));
+    });
     let mut session = Session {
         options,
         date,
@@ -149,42 +151,30 @@ pub fn run_with(
         kept_setting: None,
         progress,
         server: &server,
-        builder: Builder::for_server(),
+        builder: Builder::for_server(jobs.clone()),
         watcher,
         reported: Vec::new(),
-        awaits_demos: options.demos != DemoMode::None,
+        jobs,
     };
     let start = Instant::now();
-    let built = if has_to_wait { session.build_previews(found) } else { session.build_demos(found) };
-    if let Some((pages, _)) = built? {
+    if let Some((pages, _)) = session.build(found)? {
         progress.note(&format!("built {} in {}", count(pages, "page"), seconds(start)));
     }
-    progress.note(&format!("serving on {} (press Ctrl-C to stop)", server.url()));
-    if opens_browser && open::that_detached(server.url()).is_err() {
-        progress.note(&format!("cannot open a browser; open {} manually", server.url()));
-    }
 
-    if has_to_wait {
-        progress.note(
-            "demos are shown as static previews while they compile; open pages will reload automatically",
-        );
-        let found = session.discover(&Batch::default())?;
-        let start = Instant::now();
-        session.build_demos(found)?;
-        if !session.awaits_demos {
-            progress.note(&format!("built the demos in {}", seconds(start)));
+    if !is_stopping.load(Ordering::Relaxed) {
+        progress.note(&format!("serving on {} (press Ctrl-C to stop)", server.url()));
+        if opens_browser && open::that_detached(server.url()).is_err() {
+            progress.note(&format!("cannot open a browser; open {} manually", server.url()));
+        }
+        if !session.jobs.delays().is_empty() {
+            progress.note(
+                "demos are shown as static previews while they compile; open pages will reload automatically",
+            );
         }
     }
 
-    loop {
-        // The simulator for exercises is compiled in the background, to avoid delaying demos and rebuilds.
-        let sender = sender.clone();
-        demos::exercise_runtime::compile_postponed(progress, move |module| {
-            // The channel is closed once the server has stopped.
-            let _ = sender.send(Event::Changed(module));
-        });
-        let Some(batch) = session.watcher.wait(&events) else { break };
-        session.rebuild(&batch);
+    while let Some(batch) = session.watcher.wait(&events) {
+        session.handle(&batch);
     }
     progress.note("stopped");
     Ok(())
@@ -205,8 +195,13 @@ struct Session<'a> {
     watcher: watch::Watcher,
     /// The diagnostics of the last build. They are not printed again, so that new diagnostics are easy to see.
     reported: Vec<Diagnostic>,
-    /// Whether the site should have working demos, but no build has published them yet.
-    awaits_demos: bool,
+    jobs: Jobs,
+}
+
+impl Drop for Session<'_> {
+    fn drop(&mut self) {
+        self.jobs.stop();
+    }
 }
 
 /// The page count and the changes of a build, or `None` if the content has errors.
@@ -228,21 +223,55 @@ impl Session<'_> {
         Ok(found)
     }
 
-    fn rebuild(&mut self, batch: &Batch) {
+    /// Prints the progress of background jobs, and rebuilds if a job has ended or a file has changed.
+    fn handle(&mut self, batch: &Batch) {
+        let mut ended = Vec::new();
+        for report in &batch.reports {
+            match report {
+                Report::Note(text) => self.progress.note(text),
+                Report::Ended { job, start } => ended.push((job, *start)),
+            }
+        }
+
+        let cause = if batch.has_changes() {
+            let files = self.describe(batch);
+            self.progress.note(&format!("changed: {files}"));
+            self.jobs.retry();
+            format!("changes to {files}")
+        } else if ended.is_empty() {
+            return;
+        } else {
+            format!("running the compiler for {}", abridged(ended.iter().map(|(job, _)| job.to_string()), 3))
+        };
+        let is_built = self.rebuild(batch, &cause);
+
+        let delays = self.jobs.delays();
+        for (job, start) in ended {
+            match delays.get(job) {
+                Some(Delay::Failed(reason)) => self.progress.note(&format!(
+                    "error: {reason}\nserving static previews or the last compiled version; save a page to try again"
+                )),
+                None if is_built => self.progress.note(&format!("built {job} in {}", seconds(start))),
+                _ => {}
+            }
+        }
+    }
+
+    /// Builds the site again, and returns whether that succeeded.
+    fn rebuild(&mut self, batch: &Batch, cause: &str) -> bool {
         let start = Instant::now();
-        let why = self.describe(batch);
-        self.progress.note(&format!("changed: {why}"));
         if batch.paths.iter().any(|path| is_demo_source(path)) {
             self.progress.note(
                 "recompiling the demos because their source code changed; restart `site-gen serve` to \
                  update their static previews too",
             );
         }
-        let built = self.discover(batch).and_then(|found| self.build_demos(found));
+
+        let built = self.discover(batch).and_then(|found| self.build(found));
         let Made { pages, .. } = self.builder.made();
-        match built {
+        match &built {
             Ok(Some((_, changes))) => self.progress.note(&format!(
-                "rebuilt in {} after changes to {why} ({} parsed): {}",
+                "rebuilt in {} after {cause} ({} parsed): {}",
                 seconds(start),
                 count(pages, "page"),
                 changes.describe()
@@ -251,42 +280,16 @@ impl Session<'_> {
             Err(error) => {
                 self.progress.rest();
                 self.progress.note(&format!("error: {error}\n{}", self.status_after_failure()));
-                self.server.fail(vec![Problem::of_error(&error)]);
+                self.server.fail(vec![Problem::of_error(error)]);
             }
         }
-    }
-
-    /// Builds the site with working demos. If they have never compiled and still don't, builds it with static previews,
-    /// so that the author can work on the text.
-    fn build_demos(&mut self, found: Found) -> Built {
-        match self.build(found, self.options) {
-            Err(Error::Environment(reason)) if self.awaits_demos => {
-                // A problem that is unrelated to the demos fails this build too.
-                let built = self.build_previews(discover(self.options)?)?;
-                self.progress.note(&format!(
-                    "error: {reason}\nserving static previews of the demos; save a page to try again"
-                ));
-                Ok(built)
-            }
-            Ok(Some(built)) => {
-                self.awaits_demos = false;
-                Ok(Some(built))
-            }
-            failed => failed,
-        }
-    }
-
-    /// Builds the site with static previews of the demos, and compiles nothing.
-    fn build_previews(&mut self, found: Found) -> Built {
-        self.builder.packs.postpones_compiling = true;
-        let built = self.build(found, &BuildOptions { demos: DemoMode::None, ..self.options.clone() });
-        self.builder.packs.postpones_compiling = false;
-        built
+        matches!(built, Ok(Some(_)))
     }
 
     /// Runs a build. On success, publishes and writes the site, and returns the page count and the changes. If the
     /// content has errors, shows them and returns `None`.
-    fn build(&mut self, found: Found, options: &BuildOptions) -> Built {
+    fn build(&mut self, found: Found) -> Built {
+        let options = self.options;
         let found = Found { date: self.date, ..found };
         let mut previous = None;
         let base_path = found.config.url_prefix().unwrap_or_default().to_owned();
@@ -301,6 +304,7 @@ impl Session<'_> {
                 self.server.set_base_path(&base_path);
                 previous = Some(self.server.publish_pages(pages, pending));
             }
+            self.server.set_delays(&self.jobs.delays());
         };
         let Generated { output, report, .. } =
             self.builder.generate_in_steps(found, options, self.progress, watch, publish)?;
@@ -346,8 +350,8 @@ impl Session<'_> {
             Written::Skipped(setting) => {
                 self.kept_setting = Some(setting);
                 self.progress.note(&format!(
-                    "not updating `{}`, because `site-gen build` wrote it with {setting}; build again to publish \
-                     your changes, or pass `--out` to save this preview",
+                    "not updating `{}`, because {setting}; build again to publish your changes, or pass `--out` \
+                     to save this preview",
                     displayed(out)
                 ));
             }
@@ -383,7 +387,7 @@ impl Session<'_> {
     }
 
     /// Lists the changed files relative to the project root, naming at most three.
-    fn describe(&self, Batch { paths: changed, has_lost_events }: &Batch) -> String {
+    fn describe(&self, Batch { paths: changed, has_lost_events, .. }: &Batch) -> String {
         if *has_lost_events {
             return "more files than the watcher could report".to_owned();
         }
@@ -431,7 +435,8 @@ fn count(number: usize, noun: &str) -> String {
 }
 
 /// Makes Ctrl-C, and `SIGTERM` on Unix, stop the main thread after its current work. A second signal exits immediately.
-fn stop_on_interrupt(server: &Server, sender: mpsc::Sender<Event>) -> Result<(), Error> {
+/// Returns a flag that the first signal sets.
+fn stop_on_interrupt(server: &Server, sender: mpsc::Sender<Event>) -> Result<Arc<AtomicBool>, Error> {
     #[cfg(unix)]
     let mut signals = server.within(|| {
         use tokio::signal::unix::{SignalKind, signal};
@@ -441,6 +446,9 @@ fn stop_on_interrupt(server: &Server, sender: mpsc::Sender<Event>) -> Result<(),
             signal(SignalKind::terminate()).map_err(install_error)?,
         ))
     })?;
+
+    let is_stopping = Arc::new(AtomicBool::new(false));
+    let flag = Arc::clone(&is_stopping);
     server.spawn(async move {
         for is_first in [true, false] {
             #[cfg(unix)]
@@ -451,11 +459,12 @@ fn stop_on_interrupt(server: &Server, sender: mpsc::Sender<Event>) -> Result<(),
             #[cfg(not(unix))]
             let _ = tokio::signal::ctrl_c().await;
             if is_first {
+                flag.store(true, Ordering::Relaxed);
                 // The receiver is gone if the main thread has already finished.
                 let _ = sender.send(Event::Stop);
             }
         }
         std::process::exit(INTERRUPTED);
     });
-    Ok(())
+    Ok(is_stopping)
 }

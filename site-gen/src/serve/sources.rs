@@ -36,8 +36,6 @@ pub(super) struct Sources {
     /// The paths that a build writes. Changes there must not trigger another build.
     outputs: Vec<PathBuf>,
     out: PathBuf,
-    /// Whether the site has a demo pack or widget that is compiled from a Rust crate.
-    pub(super) has_crates: bool,
 }
 
 impl Sources {
@@ -57,7 +55,6 @@ impl Sources {
         files.push(options.config.clone());
 
         let mut outputs = widget::outputs(config, options);
-        let mut has_crates = !outputs.is_empty();
         outputs.extend(demos.map(|folder| folder.join("target")));
         outputs.extend(options.cache.clone().filter(|cache| !real_path(root).starts_with(real_path(cache))));
         // The server's own messages may be redirected to a file among the sources, which must not trigger a rebuild.
@@ -69,7 +66,6 @@ impl Sources {
                 folders.extend(sources.folders());
                 files.extend(sources.files().chain([path.join("Cargo.lock")]));
                 outputs.extend(["target", "pack.wasm"].map(|name| path.join(name)));
-                has_crates = true;
             } else {
                 files.push(path);
             }
@@ -88,7 +84,6 @@ impl Sources {
             requested: BTreeSet::new(),
             outputs: outputs.iter().map(|output| real_path(output)).collect(),
             out,
-            has_crates,
         }
     }
 
@@ -199,7 +194,6 @@ mod tests {
             requested: ["/book/code/new/a.rs".into(), "/book/content/build/dist/a.png".into()].into(),
             outputs: vec!["/book/demos-wasm/target".into()],
             out: "/book/content/build/dist".into(),
-            has_crates: false,
         }
     }
 

@@ -13,6 +13,7 @@ use super::Event;
 use super::snapshot::Snapshot;
 use super::sources::Sources;
 use crate::base::path::{displayed, real_path};
+use crate::demos::jobs::Report;
 use crate::pipeline::discover::Found;
 use crate::{BuildOptions, Error, demos};
 
@@ -33,6 +34,14 @@ pub(super) struct Batch {
     pub(super) paths: Vec<PathBuf>,
     /// Whether the operating system dropped events, in which case sources that are not in `paths` may have changed too.
     pub(super) has_lost_events: bool,
+    /// The messages that background jobs have sent meanwhile.
+    pub(super) reports: Vec<Report>,
+}
+
+impl Batch {
+    pub(super) fn has_changes(&self) -> bool {
+        self.has_lost_events || !self.paths.is_empty()
+    }
 }
 
 /// Sends an [`Event::Changed`] for every change to the sources of the latest build.
@@ -81,7 +90,7 @@ impl Watcher {
 
     /// Like [`Watcher::new`], but only compares snapshots, for file systems that send no events.
     pub(super) fn polling(options: &BuildOptions, sender: Sender<Event>) -> Self {
-        let workspace = (!demos::are_embedded(options)).then(|| demos::workspace(options.root()).ok());
+        let workspace = (!demos::are_embedded(options)).then(|| demos::checkout(options.root()));
         Self {
             system: None,
             sender,
@@ -111,11 +120,6 @@ impl Watcher {
         super::abridged(names.map(displayed), 5)
     }
 
-    /// Returns whether the site has a demo pack or widget that is compiled from a Rust crate.
-    pub(super) fn has_crates(&self) -> bool {
-        self.sources().has_crates
-    }
-
     /// Waits for the next batch of changes. Returns `None` if the server should stop.
     pub(super) fn wait(&mut self, events: &Receiver<Event>) -> Option<Batch> {
         let (sources, is_polling) = (self.sources(), self.system.is_none());
@@ -127,7 +131,7 @@ impl Watcher {
             }
             match snapshot.refresh(&sources) {
                 paths if paths.is_empty() => {}
-                paths if is_polling => return Some(Batch { paths, has_lost_events: false }),
+                paths if is_polling => return Some(Batch { paths, ..Batch::default() }),
                 _ => return collect_batch(Event::Lost, events),
             }
         }
@@ -253,6 +257,7 @@ fn collect_batch(first: Event, events: &Receiver<Event>) -> Option<Batch> {
         match event {
             Event::Changed(path) => batch.paths.push(path),
             Event::Lost => batch.has_lost_events = true,
+            Event::Job(report) => batch.reports.push(report),
             Event::Stop => return None,
         }
         let Some(left) = deadline.checked_duration_since(Instant::now()) else { break };
@@ -296,7 +301,7 @@ mod tests {
             std::thread::sleep(30 * SNAPSHOT_INTERVAL);
             let _ = sender.send(Event::Stop);
         });
-        assert_eq!(watcher.wait(&silent), Some(Batch { paths: Vec::new(), has_lost_events: true }));
+        assert_eq!(watcher.wait(&silent), Some(Batch { has_lost_events: true, ..Batch::default() }));
     }
 
     #[test]
@@ -330,7 +335,7 @@ mod tests {
     fn lost_events_alone_start_a_build() {
         let (sender, events) = mpsc::channel();
         sender.send(Event::Lost).unwrap();
-        assert_eq!(next_batch(&events), Some(Batch { paths: Vec::new(), has_lost_events: true }));
+        assert_eq!(next_batch(&events), Some(Batch { has_lost_events: true, ..Batch::default() }));
     }
 
     #[test]

@@ -27,7 +27,7 @@ pub(crate) struct Memory {
 pub(crate) enum Written {
     /// The folder was replaced. The note names any added files that were removed.
     Replaced(Option<Box<Diagnostic>>),
-    /// The folder was left alone, because it would have lost the named setting.
+    /// The folder was left alone, for the given reason.
     Skipped(&'static str),
 }
 
@@ -44,16 +44,17 @@ impl Memory {
     }
 
     /// Writes the last build to the output folder atomically. If the settings of a `preview` are given, a folder that
-    /// `build` wrote with other settings is left alone.
+    /// would lose a setting or its demos is left alone.
     pub(crate) fn write(&mut self, out: &Path, preview: Option<&BuildSettings>) -> Result<Written, Error> {
         let spare = self.spare.take();
-        let lost_setting = || preview.and_then(|preview| BuildSettings::read(out)?.lost_in(preview));
+        let lost_setting = || preview.and_then(|preview| BuildSettings::read(out)?.lost_in(preview, out));
         if let Some(setting) = lost_setting() {
             return Ok(Written::Skipped(setting));
         }
 
         let is_wanted = |name: &str, key| self.before.get(name).is_some_and(|(wanted, _)| *wanted == key);
-        let staged = Staged::begin_in(spare, is_wanted, out, std::mem::take(&mut self.written))?;
+        let mut staged = Staged::begin_in(spare, is_wanted, out, std::mem::take(&mut self.written))?;
+        staged.settings = preview.cloned();
         parallel::map(self.before.iter().filter(|(name, _)| !staged.has(name)), |(name, (key, bytes))| {
             if !staged.reuse(name, *key) {
                 staged.put(name, *key, bytes.clone());

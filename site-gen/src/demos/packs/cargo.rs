@@ -7,6 +7,8 @@ use std::process::{Command, Stdio};
 use serde_json::Value;
 
 use crate::base::diagnostic::Place;
+use crate::demos::jobs::CrateResult;
+use crate::demos::process_group;
 use crate::demos::sources::write_engine;
 use crate::demos::toolchain::{TARGET, ensure_target, remedy, reproducible};
 use crate::site::config::pack_config::PackConfig;
@@ -42,9 +44,6 @@ impl Profile {
     }
 }
 
-/// The result of compiling a pack: its WebAssembly module, or the compiler's errors.
-pub(super) type Compiled = Result<Vec<u8>, Vec<Diagnostic>>;
-
 /// Compiles the library in `folder`, which must be canonical. `engine` is the path at which the crate expects the
 /// engine's source.
 ///
@@ -57,7 +56,7 @@ pub(super) fn compile(
     profile: Profile,
     options: &BuildOptions,
     progress: &dyn Progress,
-) -> Result<Compiled, Error> {
+) -> Result<CrateResult<Vec<u8>>, Error> {
     ensure_target(folder, progress)?;
     progress.stage(&format!("compiling the pack `{}`", pack.name));
     let root = options.root().canonicalize().map_err(Error::io("find", options.root()))?;
@@ -97,8 +96,7 @@ pub(super) fn compile(
     let sources: Vec<PathBuf> = super::CrateSources::find(folder).folders().chain([root.clone()]).collect();
     let contains_all = |ancestor: &&Path| sources.iter().all(|source| source.starts_with(ancestor));
     let common = folder.ancestors().find(contains_all).unwrap_or(&root);
-    let output = reproducible(&mut command, common)
-        .output()
+    let output = process_group::output(reproducible(&mut command, common))
         .map_err(|error| Error::Environment(format!("cannot run `cargo`: {error}")))?;
 
     let lines = output.stdout.split(|byte| *byte == b'\n');

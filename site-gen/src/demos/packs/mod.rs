@@ -13,10 +13,11 @@ use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use self::cargo::{Compiled, Profile};
+use self::cargo::Profile;
 pub(crate) use self::crate_sources::CrateSources;
 pub(crate) use self::pack::Pack;
 use self::stamp::Stamp;
+use super::jobs::{Job, Jobs};
 use super::{sources, toolchain};
 use crate::base::catalog::{Catalog, Demo, Failure, Provider as _};
 use crate::base::hash::{Key, Parts};
@@ -45,27 +46,28 @@ pub(crate) struct SiteDemos {
     pub(crate) catalog: Catalog,
     /// The packs that were loaded, with their entries in `site.toml`.
     pub(crate) packs: Vec<(PackConfig, Arc<Pack>)>,
+    /// Compiles the other modules of the same build.
+    pub(crate) jobs: Jobs,
 }
 
 /// Loads packs, reusing any pack that has not changed since the previous load.
 #[derive(Debug, Default)]
 pub(crate) struct Loader {
     purpose: Purpose,
-    /// Whether to leave out the packs that would have to be compiled.
-    pub(crate) postpones_compiling: bool,
+    pub(crate) jobs: Jobs,
     /// The last module compiled from each crate folder.
     compiled: BTreeMap<PathBuf, (Profile, Vec<u8>)>,
     loaded: BTreeMap<String, Arc<Pack>>,
 }
 
 /// The arguments of one call to [`Loader::load`].
-struct Job<'a> {
+struct Load<'a> {
     options: &'a BuildOptions,
     progress: &'a dyn Progress,
     problems: &'a mut Vec<Diagnostic>,
 }
 
-impl Job<'_> {
+impl Load<'_> {
     fn reported(&mut self, config: &PackConfig, failure: Failure) -> Failure {
         self.problems.push(config.error(&failure.message, failure.hint.as_deref()));
         failure
@@ -95,17 +97,18 @@ impl Loader {
         progress: &dyn Progress,
         problems: &mut Vec<Diagnostic>,
     ) -> Result<SiteDemos, Error> {
-        let mut job = Job { options, progress, problems };
-        let mut demos = SiteDemos { catalog: Catalog::built_in().clone(), packs: Vec::new() };
+        let mut load = Load { options, progress, problems };
+        let mut demos =
+            SiteDemos { catalog: Catalog::built_in().clone(), packs: Vec::new(), jobs: self.jobs.clone() };
         for config in configs {
-            let Some(module) = self.module(config, &mut job)? else {
-                demos.catalog.is_incomplete = true;
-                continue;
-            };
+            let module = self.module(config, &mut load)?;
+            // Even if the previous module stands in, the new one may have other demos.
+            demos.catalog.is_incomplete |= self.jobs.delays().contains_key(&Job::Pack(config.name.clone()));
+            let Some(module) = module else { continue };
             let pack = module.and_then(|wasm| {
                 let pack =
                     self.pack(&config.name, wasm).and_then(|pack| demos.check_ids(&pack).map(|()| pack));
-                pack.map_err(|failure| job.reported(config, failure))
+                pack.map_err(|failure| load.reported(config, failure))
             });
             match pack {
                 Ok(pack) => {
@@ -118,11 +121,10 @@ impl Loader {
         Ok(demos)
     }
 
-    /// Whether a loaded pack was compiled without optimization, or compiling is postponed.
+    /// Whether a loaded pack was compiled without optimization.
     pub(crate) fn has_previews(&self) -> bool {
         let is_loaded = |wasm: &[u8]| self.loaded.values().any(|pack| pack.wasm == wasm);
-        self.postpones_compiling
-            || self.compiled.values().any(|(profile, wasm)| *profile == Profile::Quick && is_loaded(wasm))
+        self.compiled.values().any(|(profile, wasm)| *profile == Profile::Quick && is_loaded(wasm))
     }
 
     fn pack(&mut self, name: &str, wasm: Vec<u8>) -> Result<Arc<Pack>, Failure> {
@@ -134,21 +136,21 @@ impl Loader {
         Ok(pack)
     }
 
-    /// Returns a pack's module, or `None` if its compilation is postponed.
-    fn module(&mut self, config: &PackConfig, job: &mut Job<'_>) -> Result<Option<Found>, Error> {
+    /// Returns a pack's module, or `None` until a background job has compiled it.
+    fn module(&mut self, config: &PackConfig, load: &mut Load<'_>) -> Result<Option<Found>, Error> {
         let PackConfig { name, path: written, .. } = config;
-        let path = job.options.beside(written);
+        let path = load.options.beside(written);
         if path.join("Cargo.toml").is_file() {
             let folder = path.canonicalize().map_err(Error::io("find", &path))?;
-            return self.crate_module(config, &folder, job);
+            return self.crate_module(config, &folder, load);
         }
         let hint = "`path` is relative to `site.toml`, and names a crate folder or a compiled `.wasm` file";
         if path.is_dir() {
             let message = format!("the folder `{written}` of the pack `{name}` has no `Cargo.toml`");
-            return Ok(Some(Err(job.fail(config, message, hint))));
+            return Ok(Some(Err(load.fail(config, message, hint))));
         }
         let unreadable = |error| format!("cannot read the pack `{name}` from `{written}`: {error}");
-        Ok(Some(fs::read(&path).map_err(|error| job.fail(config, unreadable(error), hint))))
+        Ok(Some(fs::read(&path).map_err(|error| load.fail(config, unreadable(error), hint))))
     }
 
     /// Returns the WebAssembly module for a pack's crate. Compiles the crate unless a cached or committed module can be
@@ -157,20 +159,18 @@ impl Loader {
         &mut self,
         config: &PackConfig,
         folder: &Path,
-        job: &mut Job<'_>,
+        load: &mut Load<'_>,
     ) -> Result<Option<Found>, Error> {
         let sources = CrateSources::find(folder);
         let stamp = Stamp { sources: sources.hash(Selection::Shared)?, dependencies: dependencies(folder) };
-        let is_published = job.options.demos != DemoMode::None;
+        let is_published = load.options.demos != DemoMode::None;
         let profile =
             if is_published && self.purpose != Purpose::Serve { Profile::Small } else { Profile::Quick };
 
-        if let Some((known, wasm)) = self.compiled.get(folder)
-            && (*known, Stamp::read(wasm)) == (profile, Some(stamp))
-        {
-            return Ok(Some(Ok(wasm.clone())));
-        }
-
+        let known = self
+            .compiled
+            .get(folder)
+            .filter(|(known, wasm)| (*known, Stamp::read(wasm)) == (profile, Some(stamp)));
         let committed = fs::read(folder.join(COMMITTED)).ok();
         let mut recorded = committed.as_deref().and_then(Stamp::read);
         if let Some(recorded) = &mut recorded
@@ -185,44 +185,58 @@ impl Loader {
         // incrementally.
         let can_reuse =
             if is_published { profile == Profile::Small && recorded == Some(stamp) } else { is_current };
-        if can_reuse || toolchain::tool_version("cargo").is_none() {
-            return Ok(Some(without_compiling(config, committed, is_current, job)));
-        }
-        if self.postpones_compiling {
-            return Ok(None);
+        if known.is_none() && (can_reuse || toolchain::tool_version("cargo").is_none()) {
+            return Ok(Some(without_compiling(config, committed, is_current, load)));
         }
 
-        let engine = sources.engine.as_deref();
-        let compiled = cargo::compile(config, folder, engine, profile, job.options, job.progress)?;
-        self.finish(config, folder, (profile, stamp), compiled, job).map(Some)
+        let compile = {
+            let config = config.clone();
+            let folder = folder.to_path_buf();
+            let options = load.options.clone();
+            move |progress: &dyn Progress| {
+                let engine = sources.engine.as_deref();
+                let mut compiled = cargo::compile(&config, &folder, engine, profile, &options, progress)?;
+                if let Ok(wasm) = &mut compiled {
+                    // Cargo may have updated the lock file.
+                    Stamp { dependencies: dependencies(&folder), ..stamp }.append_to(wasm);
+                }
+                Ok(compiled)
+            }
+        };
+        let inputs = Parts::default().add(stamp.sources).add(stamp.dependencies).key();
+        let cached = || known.map(|(_, wasm)| wasm.clone());
+
+        match self.jobs.crate_module(
+            Job::Pack(config.name.clone()),
+            inputs,
+            load.progress,
+            cached,
+            compile,
+        )? {
+            Ok(Some(wasm)) => self.keep(config, folder, profile, wasm, load).map(Some),
+            Ok(None) => Ok(committed.filter(|_| is_current).map(Ok)),
+            Err(errors) => {
+                load.problems.extend(errors);
+                let message = format!("the pack `{}` does not compile", config.name);
+                Ok(Some(Err(Failure { message, hint: None })))
+            }
+        }
     }
 
-    /// Reports compilation errors, or stamps the compiled module with the hashes of its inputs and caches it. When
-    /// building the site on disk, also saves an optimized module as `pack.wasm`.
-    fn finish(
+    /// Caches a compiled module. When building the site on disk, also saves an optimized module as `pack.wasm`.
+    fn keep(
         &mut self,
         config: &PackConfig,
         folder: &Path,
-        (profile, stamp): (Profile, Stamp),
-        compiled: Compiled,
-        job: &mut Job<'_>,
+        profile: Profile,
+        wasm: Vec<u8>,
+        load: &Load<'_>,
     ) -> Result<Found, Error> {
-        let mut wasm = match compiled {
-            Ok(wasm) => wasm,
-            Err(errors) => {
-                job.problems.extend(errors);
-                let message = format!("the pack `{}` does not compile", config.name);
-                return Ok(Err(Failure { message, hint: None }));
-            }
-        };
-
-        // Cargo may have updated the lock file.
-        Stamp { dependencies: dependencies(folder), ..stamp }.append_to(&mut wasm);
         if (self.purpose, profile) == (Purpose::Build, Profile::Small)
             && self.pack(&config.name, wasm.clone()).is_ok()
         {
             save(folder, &wasm)?;
-            job.progress.note(&format!(
+            load.progress.note(&format!(
                 "compiled the pack `{}` to {}/{COMMITTED}",
                 config.name,
                 config.path.trim_end_matches('/')
@@ -240,7 +254,7 @@ fn without_compiling(
     config: &PackConfig,
     committed: Option<Vec<u8>>,
     is_current: bool,
-    job: &mut Job<'_>,
+    load: &mut Load<'_>,
 ) -> Found {
     let name = &config.name;
     let hint =
@@ -248,13 +262,13 @@ fn without_compiling(
     let Some(wasm) = committed else {
         let message =
             format!("the pack `{name}` has no `{COMMITTED}`, and `cargo` is not available to compile it");
-        return Err(job.fail(config, message, hint));
+        return Err(load.fail(config, message, hint));
     };
     if !is_current {
         let message = format!(
             "the source of the pack `{name}` has changed since its `{COMMITTED}` was compiled, and `cargo` is not available"
         );
-        job.fail(config, message, hint);
+        load.fail(config, message, hint);
     }
     Ok(wasm)
 }

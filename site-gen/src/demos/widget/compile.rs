@@ -9,6 +9,7 @@ use serde::Deserialize;
 
 use super::package::Package;
 use super::{Failure, compiler_errors, stamp};
+use crate::demos::process_group;
 use crate::site::config::widgets::Target;
 use crate::{Error, Progress};
 
@@ -80,7 +81,7 @@ fn wasm_pack(target: Target, folder: &Path, out: &Path) -> Command {
 /// Runs a tool in `folder` and returns its standard output. The paths in its errors are relative to `workspace`.
 fn run(command: &mut Command, folder: &Path, workspace: &Path) -> Result<Vec<u8>, Failure> {
     let tool = PathBuf::from(command.get_program());
-    let output = command.current_dir(folder).env("CARGO_TERM_COLOR", "never").output();
+    let output = process_group::output(command.current_dir(folder).env("CARGO_TERM_COLOR", "never"));
     let output = output.map_err(Error::io("run", &tool))?;
     if output.status.success() {
         return Ok(output.stdout);

@@ -18,6 +18,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use self::package::Package;
+use super::jobs::{Job, Jobs};
 use crate::base::hash::{HASH_DIGITS, Key, Parts, hashed_name};
 use crate::base::minify;
 use crate::markdown::WIDGET;
@@ -48,6 +49,19 @@ impl Failure {
     fn invalid(message: impl Into<String>, hint: impl Into<String>) -> Self {
         Self::Invalid { message: message.into(), hint: hint.into() }
     }
+
+    /// Returns the diagnostics for a failure that the author can fix in the site, and an error for any other.
+    fn into_diagnostics(self, name: &str, widget: &Widget, config: &Path) -> Result<Vec<Diagnostic>, Error> {
+        match self {
+            Self::Invalid { message, hint } => {
+                let message = format!("cannot use the widget `{name}`: {message}");
+                let error = Diagnostic::error(WIDGET, config.display().to_string(), message);
+                Ok(vec![error.in_place(widget.place.clone()).hint(hint)])
+            }
+            Self::Compiler(errors) => Ok(errors),
+            Self::Environment(error) => Err(error),
+        }
+    }
 }
 
 impl From<Error> for Failure {
@@ -65,6 +79,7 @@ pub(crate) fn add(
     theme: &mut Theme,
     config: &Config,
     options: &BuildOptions,
+    jobs: &Jobs,
     progress: &dyn Progress,
 ) -> Result<Vec<Diagnostic>, Error> {
     let used = site.used_widgets();
@@ -72,7 +87,7 @@ pub(crate) fn add(
 
     let mut problems = Vec::new();
     for (name, widget) in &config.widgets {
-        match load(name, widget, options, progress) {
+        match load(name, widget, options, jobs, progress) {
             Ok(Some(package)) if used.contains(name) => {
                 if package.target == Target::Web {
                     let message = format!(
@@ -87,13 +102,7 @@ pub(crate) fn add(
                 }
             }
             Ok(_) => {}
-            Err(Failure::Invalid { message, hint }) => {
-                let error =
-                    Diagnostic::error(WIDGET, &file, format!("cannot use the widget `{name}`: {message}"));
-                problems.push(error.in_place(widget.place.clone()).hint(hint));
-            }
-            Err(Failure::Compiler(errors)) => problems.extend(errors),
-            Err(Failure::Environment(error)) => return Err(error),
+            Err(failure) => problems.extend(failure.into_diagnostics(name, widget, &options.config)?),
         }
     }
 
@@ -109,11 +118,12 @@ pub(crate) fn add(
 }
 
 /// Loads a widget's package, compiling the crate if the package is out of date. Returns `None` if compilation is needed
-/// but disabled.
+/// but disabled, or until a background job has compiled it.
 fn load(
     name: &str,
     widget: &Widget,
     options: &BuildOptions,
+    jobs: &Jobs,
     progress: &dyn Progress,
 ) -> Result<Option<Package>, Failure> {
     let folder = options.beside(&widget.path);
@@ -125,12 +135,24 @@ fn load(
     if !is_crate(&folder) {
         return Package::find(&folder).map(Some);
     }
-    match stamp::current(&folder, widget.target) {
-        None if options.demos != DemoMode::None => {
-            compile::compile(name, &folder, widget.target, progress).map(Some)
-        }
-        current => Ok(current),
+    let cached = || stamp::current(&folder, widget.target);
+    if options.demos == DemoMode::None {
+        return Ok(cached());
     }
+
+    let compile = {
+        let name = name.to_owned();
+        let folder = folder.clone();
+        let widget = widget.clone();
+        let config = options.config.clone();
+        move |progress: &dyn Progress| match compile::compile(&name, &folder, widget.target, progress) {
+            Ok(package) => Ok(Ok(package)),
+            Err(failure) => failure.into_diagnostics(&name, &widget, &config).map(Err),
+        }
+    };
+    let inputs = Parts::default().add(stamp::hash_known_sources(&folder)?).add(widget.target.name()).key();
+    jobs.crate_module(Job::Widget(name.to_owned()), inputs, progress, cached, compile)?
+        .map_err(Failure::Compiler)
 }
 
 fn is_crate(folder: &Path) -> bool {
@@ -173,7 +195,9 @@ pub(crate) fn state(config: &Config, options: &BuildOptions) -> Option<Key> {
     let without_compiling = BuildOptions { demos: DemoMode::None, ..options.clone() };
     let mut parts = Parts::default();
     for (name, widget) in &config.widgets {
-        parts.add(hash(&load(name, widget, &without_compiling, &crate::Silent).ok()??.files));
+        parts.add(hash(
+            &load(name, widget, &without_compiling, &Jobs::default(), &crate::Silent).ok()??.files,
+        ));
     }
     Some(parts.key())
 }

@@ -22,6 +22,7 @@ pub(super) const SNIPPETS: &str = "snippets";
 const REBUILD: &str = "rebuild it with `wasm-pack build --target no-modules`, or with `--target web` if it uses JavaScript snippets";
 
 /// A compiled widget: the JavaScript bindings, WebAssembly module and snippets that a browser loads.
+#[derive(Clone)]
 pub(super) struct Package {
     pub(super) target: Target,
     /// The file name of the JavaScript bindings, without `.js`.

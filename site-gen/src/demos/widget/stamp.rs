@@ -52,6 +52,11 @@ pub(super) fn other_inputs(folder: &Path) -> Vec<PathBuf> {
     read(folder).into_iter().flat_map(|stamp| stamp.other_inputs).map(|path| folder.join(path)).collect()
 }
 
+/// Hashes the crate in `folder`, and the other inputs of its last build.
+pub(super) fn hash_known_sources(folder: &Path) -> Result<String, Error> {
+    hash_sources(folder, &read(folder).map(|stamp| stamp.other_inputs).unwrap_or_default())
+}
+
 /// Writes a package into the crate's `pkg/`. The stamp is written last, so a partially written package is never
 /// considered up to date.
 pub(super) fn save(
