@@ -3,7 +3,7 @@
 use site_gen::serve::{Mount, Problem, Server};
 use site_gen::{Diagnostic, Output};
 use whole_site_tests::browser::{Browser, in_browser};
-use whole_site_tests::served;
+use whole_site_tests::{Project, served};
 
 /// Builds a site with two long pages and a 404 page, all of which use the real content security policy.
 fn site(first: &str, second: &str, color: &str) -> Output {
@@ -153,5 +153,33 @@ fn the_errors_of_a_first_build_mention_no_earlier_one() {
             .await
             .to_string();
         assert!(text.contains("unknown demo") && !text.contains("successful"), "{text}");
+    });
+}
+
+#[test]
+fn a_demo_says_why_it_does_not_run_and_then_starts_without_moving_the_text() {
+    in_browser(|browser| async move {
+        let demo = "```demo\nid = \"raft-election\"\n```\n";
+        let page = format!("# Home\n\n{demo}\n## Here\n\n{demo}\n{}", "More text.\n\n".repeat(40));
+        let site = Project::of(&[
+            ("site.toml", "title = \"Test\"\nemit_demos = \"used\"\n"),
+            ("content/index.md", &page),
+            ("demos-wasm/Cargo.toml", ""),
+        ]);
+        let server = site.serve();
+        browser.open(server.wait_for("serving on ").split(' ').next().unwrap()).await;
+        browser.until("document.querySelector('.demo .site-gen-delay samp')").await;
+        assert!(browser.text(".site-gen-delay").await.contains("Could not compile the demo “raft-election”"));
+
+        let top = "document.getElementById('here').getBoundingClientRect().top";
+        browser.script(&format!("scrollBy({{ top: {top} - 100, behavior: 'instant' }})")).await;
+
+        // Without its own broken sources, the site uses those of the repository.
+        std::fs::remove_file(site.join("demos-wasm/Cargo.toml")).unwrap();
+        server.wait_for("reloading");
+        browser
+            .until("document.querySelector('[data-live]') && !document.querySelector('.site-gen-delay')")
+            .await;
+        browser.until(&format!("Math.abs({top} - 100) < 2")).await;
     });
 }

@@ -59,22 +59,51 @@
     }
   };
 
+  /** @typedef {{ text: string, occurrence: number, top: number }} Anchor A block of text, and its position in the window. */
+
+  const notices = () => document.querySelectorAll(".site-gen-delay");
+  const textBlocks = () =>
+    Array.from(document.querySelectorAll("main :is(h1, h2, h3, h4, p, li):not(figure *, .exercise *, .code *, nav *), main figcaption"));
+  /** @param {string} text */
+  const blocksWith = (text) => textBlocks().filter((block) => block.textContent === text);
+
+  /**
+   * Finds the text that must stay in place when the demos above it change their height.
+   * @returns {Anchor | undefined}
+   */
+  const findAnchor = () => {
+    const block = textBlocks().find((block) => block.getBoundingClientRect().bottom > 0);
+    if (!block || scrollY === 0) return undefined;
+    const text = block.textContent;
+    return { text, occurrence: blocksWith(text).indexOf(block), top: block.getBoundingClientRect().top };
+  };
+
+  /** @param {Anchor | undefined} anchor */
+  const scrollToAnchor = (anchor) => {
+    const block = anchor && blocksWith(anchor.text)[anchor.occurrence];
+    if (block) scrollBy({ top: block.getBoundingClientRect().top - anchor.top, behavior: "instant" });
+  };
+
   // What the author had on the screen: how far down, and which answers were open.
   const keepPlace = () => {
     const open = Array.from(document.querySelectorAll("details"), (details) => details.open);
-    sessionStorage.setItem(place, JSON.stringify({ top: scrollY, left: scrollX, open, bookmarks: examples().map(bookmarkOf) }));
+    const anchor = notices().length > 0 ? findAnchor() : undefined;
+    sessionStorage.setItem(place, JSON.stringify({ top: scrollY, left: scrollX, anchor, open, bookmarks: examples().map(bookmarkOf) }));
   };
 
   const restorePlace = () => {
     const kept = sessionStorage.getItem(place);
     if (kept === null) return;
     sessionStorage.removeItem(place);
-    const { top, left, open, bookmarks = [] } = JSON.parse(kept);
+    const { top, left, anchor, open, bookmarks = [] } = JSON.parse(kept);
     restoreNotes(bookmarks);
     document.querySelectorAll("details").forEach((details, index) => {
       if (index < open.length) details.open = open[index];
     });
-    const scroll = () => scrollTo({ top, left, behavior: "instant" });
+    const scroll = () => {
+      scrollTo({ top, left, behavior: "instant" });
+      scrollToAnchor(anchor);
+    };
     scroll();
     // Scroll again after images and fonts have loaded, and after the browser has restored its own saved position.
     if (document.readyState !== "complete") addEventListener("load", () => setTimeout(scroll), { once: true });
@@ -144,6 +173,61 @@
     document.body.append(host);
   };
 
+  /** @typedef {{ kind: "demos" | "simulator" | "pack" | "widget", name: string, error: string | null }} Delay */
+
+  /**
+   * Returns the selector of the elements that need a module.
+   * @param {Delay} delay
+   */
+  const selectorOf = ({ kind, name }) =>
+    ({
+      demos: "figure[data-demo]",
+      simulator: "section[data-exercise]",
+      // A pack's demos are code blocks until it has been compiled once.
+      pack: `figure[data-family="pack_${name.replaceAll("-", "_")}"], .code[data-language="demo"]`,
+      widget: `figure[data-widget="${name}"]`,
+    })[kind];
+
+  /**
+   * @param {Delay} delay
+   * @param {HTMLElement} target
+   */
+  const createNotice = ({ kind, name, error }, target) => {
+    const builtIn = {
+      demos: target.dataset.family?.startsWith("pack_") ? "the built-in demos" : `the demo “${target.dataset.demo}”`,
+      simulator: "the simulator for this exercise",
+    };
+    const subject = builtIn[kind] ?? `the ${kind} “${name}”`;
+    const text =
+      error === null
+        ? `Compiling ${subject}, which can take a few minutes. The page will update by itself.`
+        : `Could not compile ${subject}. Fix the problem, then save any page to try again.`;
+
+    const notice = Object.assign(element("div", "site-gen-delay", text), { role: "status", lang: "en", dir: "ltr" });
+    if (error !== null) notice.append(Object.assign(element("samp", "", error), { tabIndex: 0 }));
+    return notice;
+  };
+
+  /** @type {Promise<Event> | undefined} */
+  let delayStyle;
+
+  /** @param {Delay[]} delays */
+  const showDelays = async (delays) => {
+    if (delays.length === 0 && !delayStyle) return;
+    delayStyle ??= new Promise((resolve) => {
+      const link = { rel: "stylesheet", href: new URL("delays.css", base), onload: resolve, onerror: resolve };
+      document.head.append(Object.assign(document.createElement("link"), link));
+    });
+    await delayStyle;
+
+    const anchor = findAnchor();
+    for (const notice of notices()) notice.remove();
+    for (const delay of delays) {
+      for (const target of document.querySelectorAll(selectorOf(delay))) target.prepend(createNotice(delay, target));
+    }
+    scrollToAnchor(anchor);
+  };
+
   addEventListener("keydown", (event) => {
     if (event.key === "Escape") hide();
   });
@@ -153,7 +237,9 @@
   on("state", (state) => {
     show(state.problems);
     if (state.version !== version) reload();
+    else showDelays(state.delays);
   });
+  on("delays", showDelays);
   on("built", (built) => {
     show([]);
     version = built.version;
