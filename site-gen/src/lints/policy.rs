@@ -3,15 +3,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+use std::sync::Arc;
 
 use super::unsilenced;
 use crate::base::diagnostic::SIMPLIFIED;
 use crate::base::images::OUTSIDE;
 use crate::base::path::{SourcePath, displayed};
 use crate::base::rules::RuleId;
+use crate::markdown::Document;
 use crate::site::config::{Config, Level};
+use crate::site::publication::Selection;
 use crate::site::source::has_pages;
-use crate::site::{Site, TOLERATED_LINKS, is_non_documentation, published_at};
+use crate::site::{Site, TOLERATED_LINKS, is_draft, is_non_documentation, published_at};
 use crate::{Diagnostic, Severity};
 
 /// Rules that only give style advice.
@@ -39,6 +42,10 @@ const UPGRADE_NOTES: [RuleId; 11] = [
     RuleId::SavedRun,
 ];
 
+/// Rules whose problems leave it uncertain whether a page is published, or which files it keeps private.
+const FILE_RULES: [RuleId; 5] =
+    [RuleId::Crash, RuleId::Encoding, RuleId::FrontMatter, RuleId::Symlink, RuleId::Unreadable];
+
 /// The diagnostics of a build, grouped by the folder that their file names are relative to.
 #[derive(Debug, Default)]
 pub(crate) struct Problems {
@@ -59,6 +66,34 @@ pub(crate) fn retain_linked(omitted: &mut Vec<Diagnostic>, site: &Site, is_whole
 }
 
 impl Problems {
+    /// Adds the problems that the parser found. Those in unpublished text become notes, as do the ones that were found
+    /// when that text was loaded.
+    pub(crate) fn add_pages(&mut self, documents: &[Arc<Document>], selection: &Selection, config: &Config) {
+        let is_published =
+            |page: &&Arc<Document>| !is_draft(page, config) && !selection.withholds_snippet(&page.path);
+        let published = BTreeSet::from_iter(documents.iter().filter(is_published).map(|page| &page.path));
+        let is_in_body = |problem: &Diagnostic| !FILE_RULES.iter().any(|rule| problem.is(*rule));
+
+        // Loading reports a problem in an included file only under that file's name.
+        for problem in self.content.iter_mut().filter(|problem| is_in_body(problem)) {
+            let file = SourcePath::new(&problem.file);
+            let mut pages = selection.includers.get(&file).into_iter().flatten().chain([&file]);
+            if !pages.any(|page| published.contains(page)) {
+                problem.mark_unpublished();
+            }
+        }
+
+        // The parser reports it again in each page that includes the text.
+        for page in documents {
+            for mut problem in page.problems.iter().cloned() {
+                if !published.contains(&page.path) && is_in_body(&problem) {
+                    problem.mark_unpublished();
+                }
+                self.content.push(problem);
+            }
+        }
+    }
+
     /// Adds the diagnostics about `omitted` files. In another generator's project, diagnostics about omitted files and
     /// about symbolic links that lead to no page become notes, unless a page links to the file.
     pub(crate) fn add_omitted(
@@ -146,6 +181,8 @@ pub fn with_levels(
             diagnostic.is_advice || diagnostic.rule_id().is_some_and(|rule| ADVICE.contains(&rule));
         let severity = match levels.get(diagnostic.rule) {
             None if !wants_advice && is_advice => return None,
+            Some(Level::Off) => return None,
+            _ if diagnostic.is_unpublished() => Severity::Note,
             None if UPGRADE_NOTES.iter().any(|rule| diagnostic.is(*rule)) => diagnostic.severity,
             None if diagnostic.cause.as_deref() == Some(TOLERATED_LINKS) => diagnostic.severity,
             None if diagnostic.cause.as_deref().is_some_and(|it| it.starts_with(SIMPLIFIED)) => {
@@ -157,7 +194,6 @@ pub fn with_levels(
             None => diagnostic.severity,
             Some(Level::Error) => Severity::Error,
             Some(Level::Warning) => Severity::Warning,
-            Some(Level::Off) => return None,
         };
         Some(Diagnostic { severity, ..diagnostic })
     });

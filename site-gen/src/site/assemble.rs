@@ -55,6 +55,7 @@ impl Site {
         };
         let hidden = config.wiki_links.then(|| super::hidden_texts(&documents, &BTreeMap::new(), config));
         let mut problems = site.take_drafts(&mut documents, config);
+        documents.retain(|document| !site.selection.withholds_snippet(&document.path));
         site.beside = missing_targets::beside(&site.selection, config);
         let widgets: Vec<&str> = config.widgets.keys().map(String::as_str).collect();
         documents = documents.into_iter().map(|page| page.with_widgets(&widgets, &mut problems)).collect();

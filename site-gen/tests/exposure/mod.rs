@@ -3,6 +3,7 @@
 mod access_rules;
 mod apache;
 mod attachments;
+mod drafts;
 mod host_settings;
 mod markdown_copies;
 mod missed_urls;

@@ -73,6 +73,23 @@ const SHOWN: [(Severity, usize); 2] = [(Severity::Warning, 3), (Severity::Error,
 /// diagnostic.
 const KINDS_LISTED: usize = 30;
 
+const UNPUBLISHED_TITLE: &str = "these problems are in unpublished pages";
+const MINOR_TITLE: &str = "some minor content was omitted or is displayed differently";
+const REVIEW_TITLE: &str = "check these before you publish";
+
+/// The rules whose notes are listed under [`REVIEW_TITLE`].
+const REVIEW_RULES: [RuleId; 9] = [
+    RuleId::AbsoluteLink,
+    RuleId::AccessRule,
+    RuleId::Config,
+    RuleId::HostFile,
+    RuleId::IgnoredSetting,
+    RuleId::LargeFile,
+    RuleId::LostUrl,
+    RuleId::MovedAnchor,
+    RuleId::PromisedTime,
+];
+
 /// Formats a human-readable report, with one string per finding. It shows a few diagnostics for each rule, and puts
 /// errors last so that they stay visible in a terminal.
 #[must_use]
@@ -80,34 +97,10 @@ pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, col
     let all = Vec::from_iter(diagnostics);
     let diagnostics = grouping::most_common_first(all.iter().copied());
 
-    let needs_review = |note: &Diagnostic| {
-        use RuleId::{
-            AbsoluteLink, AccessRule, Config, HostFile, IgnoredSetting, LargeFile, LostUrl, MovedAnchor,
-            PromisedTime,
-        };
-        matches!(
-            note.rule_id(),
-            Some(
-                AbsoluteLink
-                    | AccessRule
-                    | Config
-                    | HostFile
-                    | IgnoredSetting
-                    | LargeFile
-                    | LostUrl
-                    | MovedAnchor
-                    | PromisedTime
-            )
-        )
-    };
-
     let mut texts = Vec::new();
-    for (title, is_review) in [
-        ("some minor content was omitted or is displayed differently", false),
-        ("check these before you publish", true),
-    ] {
+    for title in [UNPUBLISHED_TITLE, MINOR_TITLE, REVIEW_TITLE] {
         let notes = diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Note);
-        let notes = listed(notes.filter(|note| needs_review(note) == is_review));
+        let notes = listed(notes.filter(|note| note_title(note) == title));
         texts.extend((!notes.is_empty()).then(|| format!("note: {title}:{notes}")));
     }
 
@@ -134,6 +127,17 @@ pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, col
         texts.extend((repeats > 0).then(|| repeats_line(repeats, severity)));
     }
     texts
+}
+
+/// Returns the title of the list that a note belongs in.
+fn note_title(note: &Diagnostic) -> &'static str {
+    if note.is_unpublished() {
+        UNPUBLISHED_TITLE
+    } else if REVIEW_RULES.iter().any(|rule| note.is(*rule)) {
+        REVIEW_TITLE
+    } else {
+        MINOR_TITLE
+    }
 }
 
 /// Accounts for the diagnostics that are grouped with others, so that a report adds up to the totals in its summary.

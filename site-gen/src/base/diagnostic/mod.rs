@@ -56,6 +56,9 @@ pub struct Diagnostic {
 /// never becomes a warning by default.
 pub(crate) const SIMPLIFIED: &str = "simplified uses of";
 
+/// The end of the cause of a problem in text that is not published. No setting makes it more than a note.
+const UNPUBLISHED: &str = " in unpublished pages";
+
 /// The name of a diagnostic rule, which is one of [`RULES`](crate::base::rules::RULES).
 pub type Rule = &'static str;
 
@@ -124,6 +127,16 @@ impl Diagnostic {
             Some(name) => self.hint(format!("did you mean `{name}`?")),
             None => self,
         }
+    }
+
+    /// Turns this diagnostic into a note about text that is not published.
+    pub(crate) fn mark_unpublished(&mut self) {
+        self.severity = Severity::Note;
+        self.cause = Some(format!("{}{UNPUBLISHED}", self.cause.as_ref().unwrap_or(&self.message)));
+    }
+
+    pub(crate) fn is_unpublished(&self) -> bool {
+        self.cause.as_ref().is_some_and(|cause| cause.ends_with(UNPUBLISHED))
     }
 
     /// The diagnostic's rule; `None` if a library caller used an unknown rule name.

@@ -98,8 +98,8 @@ impl Linker {
     }
 
     fn report_page_problems(&mut self, documents: &[Arc<Document>]) {
-        let Context { config, template_keys, problems, .. } = &mut self.context;
-        problems.content.extend(documents.iter().flat_map(|page| page.problems.clone()));
+        let Context { config, template_keys, problems, selection, .. } = &mut self.context;
+        problems.add_pages(documents, selection, config);
         problems.content.extend(documents.iter().filter_map(|page| config.privacy_note(page, template_keys)));
         problems.content.extend(lints::malformed_entry::check(documents, config));
     }

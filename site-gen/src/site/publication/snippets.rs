@@ -45,6 +45,11 @@ impl Selection {
         found
     }
 
+    /// Whether a file is a snippet that only unpublished pages include.
+    pub(crate) fn withholds_snippet(&self, file: &SourcePath) -> bool {
+        self.snippets.contains(file) && !self.allows(file)
+    }
+
     /// Finds the snippets among `documents`, and withholds those that only unpublished pages include. Returns a note
     /// for each, and for each other page that only they include.
     pub(crate) fn withhold_snippets(

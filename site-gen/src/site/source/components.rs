@@ -169,7 +169,8 @@ impl SiteComponents {
             let Some((path, page)) = self.pages.get_key_value(&SourcePath::new(&problem.file)) else {
                 continue;
             };
-            let Some(place) = problem.place.as_ref().filter(|_| !page.earlier.contains(problem)) else {
+            let is_located = page.earlier.iter().any(|earlier| earlier.order() == problem.order());
+            let Some(place) = problem.place.as_ref().filter(|_| !is_located) else {
                 continue;
             };
             let (expanded, text) = (&page.expanded, page.expanded.text.as_str());
