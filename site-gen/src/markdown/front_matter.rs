@@ -83,10 +83,6 @@ impl FrontMatter {
     /// Returns a key that would hide the page if it were spelled correctly, and that spelling. A typo in `draft`, and keys that
     /// only affect the navigation, count if `is_native` is set.
     pub(crate) fn misspelled_key(&self, is_native: bool) -> Option<(&str, &'static str)> {
-        let is_off = |value: &Value| {
-            let text = crate::base::values::scalar(value).unwrap_or_default().to_lowercase();
-            ["", "0", "false", "no", "off"].contains(&text.as_str())
-        };
         let is_typo = |key: &str| {
             let is_word = ["craft", "drift", "graft", "kraft", "raft"].contains(&key);
             !is_word && strsim::osa_distance(key, "draft") == 1
@@ -184,6 +180,42 @@ pub(super) fn tolerate(front_matter: &str, problems: &mut [Diagnostic]) {
 pub(crate) fn values(text: &str) -> Option<BTreeMap<String, Value>> {
     let (mark, range, _) = locate(text)?;
     if mark == "---" { yaml(&text[range]) } else { toml(&text[range]) }.ok()
+}
+
+/// The delimiters of the comments that may precede misplaced front matter.
+const COMMENTS: [(&str, &str); 5] =
+    [("<!--", "-->"), ("{/*", "*/}"), ("%%", "%%"), ("[//]:", "\n"), ("[comment]:", "\n")];
+
+/// Returns the keys that would withhold a page, if comments didn't precede its front matter.
+pub(crate) fn flags_below_comments(text: &str) -> Vec<String> {
+    let rests = std::iter::successors(after_comment(text), |rest| after_comment(rest));
+    let Some(rest) = rests.last().filter(|rest| rest.starts_with("---") || rest.starts_with("+++")) else {
+        return Vec::new();
+    };
+
+    // If the front matter is also malformed, assume that it ends at the first blank line.
+    let entries = crate::base::guard::catch_panic(|| values(rest)).flatten().unwrap_or_else(|| {
+        let lines = rest.lines().take_while(|line| !line.trim().is_empty());
+        let pairs = lines.filter_map(|line| line.split_once([':', '=']));
+        pairs.map(|(key, value)| (key.trim_end().to_owned(), unparsed_flag(value))).collect()
+    });
+    let flags = entries.into_iter().filter(|(key, value)| {
+        key.eq_ignore_ascii_case("draft") && !is_off(value) || is_privacy_flag(key, value)
+    });
+    flags.map(|(key, _)| key).collect()
+}
+
+/// Returns the rest of a text that starts with a comment.
+fn after_comment(text: &str) -> Option<&str> {
+    COMMENTS.iter().find_map(|(start, end)| {
+        let (_, rest) = text.trim_start().strip_prefix(start)?.split_once(end)?;
+        Some(rest.trim_start())
+    })
+}
+
+fn is_off(flag: &Value) -> bool {
+    let text = crate::base::values::scalar(flag).unwrap_or_default().to_lowercase();
+    ["", "0", "false", "no", "off"].contains(&text.as_str())
 }
 
 /// The keys that distinguish JSON front matter from a page that starts with a brace.

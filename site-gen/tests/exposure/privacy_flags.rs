@@ -77,3 +77,28 @@ fn a_note_says_that_another_generator_publishes_a_flagged_page() {
 fn a_note_does_not_respell_the_flag() {
     build("private: yes", ("site.toml", "")).assert_reports(&["its `private` key makes it a draft"]);
 }
+
+#[test]
+fn a_flag_below_comments_withholds_the_page_with_a_warning() {
+    for (head, is_published) in [
+        ("<!-- License -->\n---\ndraft: true\n---", false),
+        ("<!-- A\r\nB -->\r\n\r\n[//]: # (C)\r\n+++\r\nprivate = true\r\n+++", false),
+        ("<!-- License -->\n---\ntitle: a: b\npublish: false", false),
+        ("<!-- License -->\n---\ndraft: false\n---", true),
+        ("<!-- License -->\nText\n\n---\ndraft: true\n---", true),
+        ("<!-- License -->\n---\n# Usage\n\n```yaml\ndraft: true\n```\n\n---", true),
+    ] {
+        let site = super::build(&[HOME], &[("content/diary.md", &format!("{head}\n\n# Diary"))]);
+        assert!(site.succeeded && site.has("diary") == is_published, "{head}: {:#?}", site.report);
+        assert_eq!(site.reports(&["warning[front-matter] content/diary.md"]), !is_published, "{head}");
+    }
+}
+
+#[test]
+fn a_flag_below_a_comment_respects_other_generators_and_readers_progress() {
+    let pages = [("docs/index.md", "<!-- A -->\n---\ndraft: true\n---\n# Diary"), ("docs/b.md", "# B")];
+    assert!(super::build(&pages, &[("mkdocs.yml", "site_name: T")]).text("index.html").contains("Diary"));
+
+    let pages = [("content/a.md", "<!-- A -->\n+++\ndraft = true\n+++\n# Diary"), ("content/b.md", "# B")];
+    super::build(&pages, &[("site.toml", "")]).assert_reports(&["`progress_key = \"Diary\"`"]);
+}

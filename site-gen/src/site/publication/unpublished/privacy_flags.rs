@@ -1,26 +1,36 @@
 //! The front matter with which other tools keep a page private: `private: true`, `publish: false` and
 //! `published: false`. It makes the page a draft, unless the site's templates read the key. In another generator's
 //! project, the adapter decides what these keys mean.
+//!
+//! In front matter that is misplaced below comments, `draft` counts as such a flag too.
 
-use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-
-use serde_json::Value;
 
 use super::{is_marked_as_draft, unparsed_entries};
 use crate::Diagnostic;
 use crate::base::values;
 use crate::markdown::keys::{is_privacy_flag, unparsed_flag};
-use crate::markdown::{Document, PageInputs, front_matter_values};
+use crate::markdown::{Document, PageInputs, flags_below_comments, front_matter_values};
 use crate::site::config::Config;
 use crate::site::publication::Selection;
 
-/// Returns a page's flags, even if its front matter is malformed.
-fn flags(document: &Document) -> impl Iterator<Item = (&str, Cow<'_, Value>)> {
-    let parsed = document.front_matter.extra.iter().map(|(key, value)| (key.as_str(), Cow::Borrowed(value)));
-    let unparsed = unparsed_entries(document).map(|(key, value)| (key, Cow::Owned(unparsed_flag(value))));
-    parsed.chain(unparsed).filter(|(key, value)| is_privacy_flag(key, value))
+/// Returns the keys of a page's flags, even if its front matter is malformed or misplaced.
+fn flags(document: &Document) -> impl Iterator<Item = String> {
+    let parsed = document.front_matter.extra.iter().filter(|(key, value)| is_privacy_flag(key, value));
+    let unparsed =
+        unparsed_entries(document).filter(|(key, value)| is_privacy_flag(key, &unparsed_flag(value)));
+    let keys = parsed.map(|(key, _)| key.clone()).chain(unparsed.map(|(key, _)| key.to_owned()));
+    keys.chain(flags_below_comments(&document.text))
+}
+
+/// Returns a warning if a draft's flag is in front matter that follows a comment.
+fn misplaced_flag(draft: &Document) -> Option<Diagnostic> {
+    let key = flags_below_comments(&draft.text).pop()?;
+    let message =
+        format!("this page is a draft because of its `{key}` key, but its front matter is not at the top");
+    let (_, span) = values::locate(&draft.text, &key);
+    Some(draft.warning("front-matter", span, message).hint("move the comments below the front matter"))
 }
 
 impl Config {
@@ -30,8 +40,8 @@ impl Config {
         mut document: Arc<Document>,
         template_keys: &BTreeSet<String>,
     ) -> Arc<Document> {
-        let is_private =
-            !self.project.has_tool() && flags(&document).any(|(key, _)| !template_keys.contains(key));
+        let is_private = !self.project.has_tool()
+            && flags(&document).any(|key| key == "draft" || !template_keys.contains(&key));
         if is_private && !is_marked_as_draft(&document, self) {
             let front_matter = &mut Arc::make_mut(&mut document).front_matter;
             front_matter.draft = true;
@@ -79,14 +89,17 @@ impl Config {
         notes.collect()
     }
 
-    /// Returns a note that says whether a page with a flag is published.
+    /// Returns a diagnostic that says whether a page with a flag is published.
     pub(crate) fn privacy_note(
         &self,
         document: &Document,
         template_keys: &BTreeSet<String>,
     ) -> Option<Diagnostic> {
-        let (key, _) = flags(document).min_by_key(|(key, _)| template_keys.contains(*key))?;
+        let key = flags(document).min_by_key(|key| template_keys.contains(key))?;
         let is_published = !is_marked_as_draft(document, self);
+        if !is_published && let Some(warning) = misplaced_flag(document) {
+            return Some(warning);
+        }
 
         let (message, hint) = if is_published && self.project.has_tool() && !self.drafts {
             (
@@ -109,7 +122,7 @@ impl Config {
             return None;
         };
 
-        let (_, span) = values::locate(&document.text[..document.start], key);
+        let (_, span) = values::locate(&document.text[..document.start], &key);
         Some(document.warning("ignored-setting", span, message.clone()).hint(hint).one_of(message).note())
     }
 }
