@@ -38,7 +38,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let mut other_problems = Vec::new();
     for page in site.pages.iter().chain(&site.not_found).filter(|page| !page.is_borrowed) {
         let Some(document) = &page.document else { continue };
-        other_problems.extend(super::wiki_links::check(document));
+        other_problems.extend(super::wiki_links::check(site, document));
         dead.extend(document.links.iter().zip(&page.targets).filter_map(|(link, target)| match target {
             Target::Dead(path) => Some((document, link, path.as_str())),
             Target::Other(url) => {

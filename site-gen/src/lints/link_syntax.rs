@@ -13,7 +13,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let pages = site.pages.iter().filter(|page| !page.is_borrowed);
 
     // A summary is not a page, so no other rule reports the entries that it loses.
-    let lost = site.summaries.iter().flat_map(|summary| super::wiki_links::check(summary));
+    let lost = site.summaries.iter().flat_map(|summary| super::wiki_links::check(site, summary));
     let mut found = Vec::from_iter(lost.map(|problem| Diagnostic { rule: "link-syntax", ..problem.note() }));
 
     for document in pages.filter_map(|page| page.document.as_ref()).chain(&site.summaries) {

@@ -2,15 +2,22 @@
 
 use crate::Diagnostic;
 use crate::markdown::{Document, WikiFault};
+use crate::site::{Site, TOLERATED_LINKS};
 
-pub(super) fn check(document: &Document) -> impl Iterator<Item = Diagnostic> {
+pub(super) fn check(site: &Site, document: &Document) -> impl Iterator<Item = Diagnostic> {
     document.wiki_links.iter().filter_map(|link| {
         let fault = link.fault.as_ref()?;
         let (problem, hint, group) = describe(fault);
         let rule = if fault.is_dead() { "dead-link" } else { "link-syntax" };
         let message = format!("`{}` {problem}", link.written);
         let warning = document.warning(rule, link.span.clone(), message).hint(hint).one_of(group);
-        Some(if fault.is_dead() { warning } else { warning.note() })
+        Some(match fault {
+            WikiFault::Withheld(path) if site.tolerates_links_to(path) => {
+                warning.one_of(TOLERATED_LINKS).note()
+            }
+            _ if fault.is_dead() => warning,
+            _ => warning.note(),
+        })
     })
 }
 

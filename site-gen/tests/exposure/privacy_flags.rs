@@ -102,3 +102,11 @@ fn a_flag_below_a_comment_respects_other_generators_and_readers_progress() {
     let pages = [("content/a.md", "<!-- A -->\n+++\ndraft = true\n+++\n# Diary"), ("content/b.md", "# B")];
     super::build(&pages, &[("site.toml", "")]).assert_reports(&["`progress_key = \"Diary\"`"]);
 }
+
+#[test]
+fn a_wiki_link_to_an_unpublished_page_has_the_severity_of_a_markdown_link() {
+    let files = [("site.toml", "wiki_links = true"), ("content/index.md", "# Home\n\n[[diary]]")];
+    for (flag, expected) in [("private: true", "note[dead-link]"), ("draft: true", "warning[dead-link]")] {
+        super::build(&files, &[("content/diary.md", &diary(flag))]).assert_reports(&[expected]);
+    }
+}

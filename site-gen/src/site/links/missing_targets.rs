@@ -205,6 +205,11 @@ impl Site {
         self.absent.extend(paths.map(|path| (path.to_owned(), Absence::Reported)));
     }
 
+    /// Whether a link to the unpublished file at `path` gets only a note.
+    pub(crate) fn tolerates_links_to(&self, path: &str) -> bool {
+        self.beside.get(path) == Some(&Absence::Tolerated)
+    }
+
     /// Returns the reason that a dead link's target is missing, if known.
     pub(crate) fn absence(&self, path: &str) -> Option<Absence> {
         self.absent.get(path).copied()
