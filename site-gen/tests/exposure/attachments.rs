@@ -197,11 +197,52 @@ fn a_file_that_only_a_drafts_svg_uses_is_withheld() {
         ("content/desk.png", ""),
     ];
 
-    for (text, is_published) in
-        [("# Home", false), ("![Desk](desk.png)", true), ("![A](img/floor.svg)", true), ("`plan.svg`", true)]
-    {
+    for (text, is_published) in [
+        ("# Home", false),
+        ("![Desk](desk.png)", true),
+        ("![A](img/floor.svg)", true),
+        ("`img/plan.svg`", true),
+        ("`plan.svg`", false),
+    ] {
         let site = build(&files, &[("content/index.md", text)]);
         assert_eq!(site.files.contains_key("desk.png"), is_published, "{text}");
         assert!(site.has("img/LICENSE") && site.has("img/desk.png"), "{text}");
+    }
+}
+
+#[test]
+fn prose_never_publishes_a_drafts_attachment_silently() {
+    let draft = format!("{DRAFT}[Key](key.py)");
+    let files = [
+        ("site.toml", "base_url = 'https://own.example/'"),
+        ("content/two/next.md", &draft),
+        ("content/two/key.py", ""),
+    ];
+    for (page, text, is_published, has_note) in [
+        ("content/one/a.md", "Hand in `key.py`.", false, false),
+        ("content/one/a.md", "`curl https://other.example/two/key.py`", false, false),
+        ("content/one/a.md", "Run `two/key.py`.", true, true),
+        ("content/two/a.md", "Hand in `key.py`.", true, true),
+        ("content/two/a.md", "Run [this](key.py): `two/key.py`", true, false),
+        ("content/one/a.md", "[Key](https://own.example/two/key.py)", true, false),
+    ] {
+        let site = build_strictly(&files, &[(page, text)]);
+        assert_eq!(site.has("two/key.py"), is_published, "{text}");
+        assert_eq!(site.reports(&["note[", "a.md` mentions", "[\"/two/key.py\"]"]), has_note, "{text}");
+    }
+}
+
+#[test]
+fn a_comment_does_not_withhold_a_file_that_readers_are_told_to_fetch() {
+    for (text, is_published) in [
+        ("```sh\ncurl -O https://a.example/bin/setup.sh\n```", true),
+        ("Run `setup.sh`.", true),
+        ("`curl https://a.example/old/setup.sh`", false),
+        ("See https://a.example/bin/setup.sh", false),
+        ("<!-- curl https://a.example/bin/setup.sh -->", false),
+    ] {
+        let page = format!("# Home\n\n<!-- Keep this in step with setup.sh -->\n\n{text}");
+        let site = build_strictly(&[("content/index.md", &page)], &[("content/bin/setup.sh", "")]);
+        assert_eq!(site.has("bin/setup.sh"), is_published, "{text}");
     }
 }

@@ -49,7 +49,7 @@ impl Site {
             let index = self.file_index(config);
             let uses = self.public_uses(&index, |page| !self.is_restricted(page), is_public, config, theme);
             // The host may be another name for this site, and that doubt must not stop the build.
-            BTreeSet::from_iter(uses.files.union(&uses.on_unknown_hosts).map(|path| self.file_url(path)))
+            BTreeSet::from_iter(uses.into_possible_files().map(|path| self.file_url(path)))
         });
 
         let everywhere = access.needed("index.html");

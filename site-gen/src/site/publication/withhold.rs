@@ -1,4 +1,4 @@
-//! Detects `[withhold]` patterns that were written relative to `site.toml` instead of the content folder.
+//! Suggests `[withhold]` patterns, and detects those that are relative to `site.toml` instead of the content folder.
 
 use crate::Diagnostic;
 use crate::base::path::normal;
@@ -32,4 +32,20 @@ pub(crate) fn check(site: &Site, config: &Config, config_file: &str) -> Vec<Diag
         Some(Diagnostic::error("config", config_file, message).hint(hint))
     });
     errors.collect()
+}
+
+/// Returns the pattern that matches only `path`.
+pub(super) fn literal_pattern(path: &str) -> String {
+    let mut pattern = String::from("/");
+    for character in path.chars() {
+        pattern.extend(r"\*?[]{}".contains(character).then_some('\\'));
+        pattern.push(character);
+    }
+    pattern
+}
+
+/// Describes the setting that withholds a file or folder.
+pub(super) fn remedy(path: &str) -> String {
+    let pattern = toml::Value::from(literal_pattern(path));
+    format!("list it at the top of `site.toml`, as in `withhold.private = [{pattern}]`")
 }

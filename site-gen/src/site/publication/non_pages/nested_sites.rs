@@ -9,6 +9,7 @@ use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::markdown::Document;
 use crate::site::config::Config;
+use crate::site::publication::withhold::literal_pattern;
 use crate::site::publication::{Selection, Verdict};
 use crate::site::{Site, is_draft};
 
@@ -73,13 +74,4 @@ impl Site {
 /// Returns the folders that contain a file, outermost first, with their trailing slashes.
 fn folders_of(path: &SourcePath) -> impl Iterator<Item = &str> {
     path.as_str().match_indices('/').map(|(slash, _)| &path.as_str()[..=slash])
-}
-
-fn literal_pattern(path: &str) -> String {
-    let mut pattern = String::from("/");
-    for character in path.chars() {
-        pattern.extend(r"\*?[]{}".contains(character).then_some('\\'));
-        pattern.push(character);
-    }
-    pattern
 }

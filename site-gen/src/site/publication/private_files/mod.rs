@@ -13,7 +13,7 @@ use pulldown_cmark::Event;
 
 use self::mentions::{FileIndex, Files, Scan};
 use super::host_files::is_host_file;
-use super::{Selection, Verdict};
+use super::{Selection, Verdict, withhold};
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::base::url::{decoded, is_address};
@@ -31,6 +31,8 @@ pub(crate) struct HiddenText {
     text: Arc<str>,
     /// The links of a draft, including those in the files that it includes.
     links: Vec<Link>,
+    /// Whether the whole page is unpublished. The files that it refers to are then its *attachments*.
+    is_whole_page: bool,
 }
 
 /// Returns the texts of the drafts, and the comments and other hidden parts of the remaining pages. `originals` has the
@@ -42,12 +44,14 @@ pub(crate) fn hidden_texts(
 ) -> Vec<HiddenText> {
     let mut texts = Vec::new();
     for document in documents {
-        let mut add = |text, links| texts.push(HiddenText { page: document.path.clone(), text, links });
+        let is_whole_page = is_draft(document, config);
+        let mut add =
+            |text, links| texts.push(HiddenText { page: document.path.clone(), text, links, is_whole_page });
         if let Some(original) = originals.get(&document.path) {
             add(Arc::<str>::from(replaced_lines(original, document)), Vec::new());
         }
 
-        if is_draft(document, config) {
+        if is_whole_page {
             add(Arc::clone(&document.text), document.links.clone());
         } else {
             let parts = hidden_ranges(document).filter_map(|range| document.text.get(range.clone()));
@@ -72,7 +76,7 @@ fn hidden_ranges(document: &Document) -> impl Iterator<Item = &Range<usize>> {
 }
 
 fn unparsed(pages: BTreeMap<SourcePath, Arc<str>>) -> impl Iterator<Item = HiddenText> {
-    pages.into_iter().map(|(page, text)| HiddenText { page, text, links: Vec::new() })
+    pages.into_iter().map(|(page, text)| HiddenText { page, text, links: Vec::new(), is_whole_page: true })
 }
 
 fn path_of(link: &Link) -> &str {
@@ -144,26 +148,47 @@ fn dependencies<'a>(index: &FileIndex<'a>, path: &str, bytes: &[u8]) -> Files<'a
     paths.filter_map(|mention| mention.resolved).collect()
 }
 
+/// Returns the files that a public text mentions, each with whether a folder precedes its name. The meaning of the names
+/// in `known` is settled, unless they are part of a path.
+fn mentioned_files<'a>(
+    index: &FileIndex<'a>,
+    folder: &str,
+    text: &str,
+    known: &str,
+) -> BTreeSet<(&'a str, bool)> {
+    let known = BTreeSet::from_iter(index.scan("", known).mentions.iter().map(|mention| mention.name));
+    let mut found = BTreeSet::new();
+    for mention in index.scan(folder, text).mentions {
+        let files = mention.resolved.map_or_else(|| mention.closest(), |file| Files::from([file]));
+        let is_specific =
+            mention.has_folder() && (mention.resolved.is_some() || files.len() < mention.namesakes.len());
+        if is_specific || !known.contains(mention.name) {
+            found.extend(files.into_iter().map(|file| (file, mention.has_folder())));
+        }
+    }
+    found
+}
+
 /// The files that public text refers to.
 #[derive(Default)]
 pub(in crate::site) struct PublicUses<'a> {
-    pub(in crate::site) files: Files<'a>,
-    /// The files whose paths directly follow an unknown host in the code on a page, as in a `curl` command.
-    pub(in crate::site) on_unknown_hosts: Files<'a>,
+    /// The files that links, settings, the theme and other files use.
+    files: Files<'a>,
+    /// The files that a page's text names by a path, or from the same folder. Each has one such page.
+    in_prose: BTreeMap<&'a str, &'a SourcePath>,
+    /// Like `in_prose`, but the page may mean another file. It has only the name of a file in another folder, or has the
+    /// path directly after an unknown host, as in a `curl` command.
+    uncertain: BTreeMap<&'a str, &'a SourcePath>,
 }
 
 impl<'a> PublicUses<'a> {
-    /// Adds the mentions in a text. The meaning of the names in `known` is settled, unless they are part of a path.
+    /// Returns every file that may be meant.
+    pub(in crate::site) fn into_possible_files(self) -> impl Iterator<Item = &'a str> {
+        self.files.into_iter().chain(self.in_prose.into_keys()).chain(self.uncertain.into_keys())
+    }
+
     fn add_text(&mut self, index: &FileIndex<'a>, folder: &str, text: &str, known: &str) {
-        let known = BTreeSet::from_iter(index.scan("", known).mentions.iter().map(|mention| mention.name));
-        for mention in index.scan(folder, text).mentions {
-            let files = mention.resolved.map_or_else(|| mention.closest(), |file| Files::from([file]));
-            let is_specific =
-                mention.has_folder() && (mention.resolved.is_some() || files.len() < mention.namesakes.len());
-            if is_specific || !known.contains(mention.name) {
-                self.files.extend(files);
-            }
-        }
+        self.files.extend(mentioned_files(index, folder, text, known).into_iter().map(|(file, _)| file));
     }
 
     fn add_file(&mut self, index: &FileIndex<'a>, path: &str, bytes: &[u8]) {
@@ -179,9 +204,13 @@ impl<'a> PublicUses<'a> {
     }
 
     /// Adds the mentions in a page's visible text. Its links are left out, because their targets are known.
-    fn add_page(&mut self, index: &FileIndex<'a>, document: &Document) {
-        let links =
-            Vec::from_iter(document.links.iter().filter(|link| index.own_path(&link.destination).is_none()));
+    fn add_page(&mut self, index: &FileIndex<'a>, document: &'a Document) {
+        let page = &document.path;
+        let (links, to_own_url): (Vec<_>, Vec<_>) =
+            document.links.iter().partition(|link| index.own_path(&link.destination).is_none());
+        let own_paths = to_own_url.into_iter().filter_map(|link| index.own_path(path_of(link)));
+        self.files.extend(own_paths.filter_map(|path| index.resolve("", &decoded(path))));
+
         let mut source = document.text.as_bytes().to_vec();
         let written = links.iter().filter(|link| link.folder.is_none()).map(|link| &link.span);
         for range in hidden_ranges(document).chain(written) {
@@ -198,11 +227,18 @@ impl<'a> PublicUses<'a> {
             .iter()
             .filter(|line| line.contains("://"))
             .flat_map(|line| index.scan("", line).remote_paths);
-        self.on_unknown_hosts.extend(remote.filter_map(|path| index.resolve("", &path)));
+        self.uncertain.extend(remote.filter_map(|path| Some((index.resolve("", &path)?, page))));
 
         // A link's label describes its target, even if it is another file's name.
         let names = Vec::from_iter(document.links.iter().filter_map(|link| path_of(link).rsplit('/').next()));
-        self.add_text(index, document.path.folder(), &text, &(names.join("\n") + &labels(document)));
+        let known = names.join("\n") + &labels(document);
+        for (file, has_folder) in mentioned_files(index, page.folder(), &text, &known) {
+            if has_folder || SourcePath::new(file).folder() == page.folder() {
+                self.in_prose.insert(file, page);
+            } else {
+                self.uncertain.insert(file, page);
+            }
+        }
     }
 }
 
@@ -223,6 +259,15 @@ fn labels(document: &Document) -> String {
         }
     }
     labels
+}
+
+/// Returns a note that `attachment` is published because `page` mentions it, or a file that uses it.
+fn published_by_prose(attachment: &str, page: &SourcePath, mentioned: &str) -> Diagnostic {
+    let message = format!(
+        "this attachment of an unpublished page is published because `{page}` mentions `{mentioned}`"
+    );
+    let hint = format!("if it is public, link to it; otherwise, {}", withhold::remedy(attachment));
+    Diagnostic::warning("ignored-setting", attachment, message).hint(hint).note()
 }
 
 impl Selection {
@@ -247,17 +292,15 @@ impl Site {
             return Vec::new();
         }
 
-        let notes = self.private_files(&hidden, config, theme).into_iter().map(|path| {
+        let mut notes = Vec::new();
+        for path in self.private_files(&hidden, config, theme, &mut notes) {
             self.files.remove(&path);
             self.selection.verdicts.insert(SourcePath::new(&path), Verdict::withheld(REASON));
-            let note = Diagnostic::warning(
-                "ignored-setting",
-                path,
-                format!("this file is withheld because {REASON}"),
-            );
-            note.hint("to publish it, link to it from a published page").one_of("such files").note()
-        });
-        notes.collect()
+            let message = format!("this file is withheld because {REASON}");
+            let note = Diagnostic::warning("ignored-setting", path, message).note();
+            notes.push(note.hint("to publish it, link to it from a published page").one_of("such files"));
+        }
+        notes
     }
 
     /// Returns the files that `hidden` or a withheld page refers to, and that no published page links to.
@@ -277,7 +320,14 @@ impl Site {
         mentioned.filter(|file| !linked.contains(file)).map(str::to_owned).collect()
     }
 
-    fn private_files(&self, hidden: &[HiddenText], config: &Config, theme: &Theme) -> Vec<String> {
+    /// Returns the files to withhold. Adds a note for each attachment that only a page's prose publishes.
+    fn private_files(
+        &self,
+        hidden: &[HiddenText],
+        config: &Config,
+        theme: &Theme,
+        notes: &mut Vec<Diagnostic>,
+    ) -> Vec<String> {
         let linked = linked_files(self.pages.iter().chain(&self.not_found));
         let mut unlinked = Files::from_iter(self.files.keys().map(String::as_str));
         unlinked.retain(|file| !linked.contains(file) && !is_host_file(file));
@@ -286,27 +336,64 @@ impl Site {
         }
 
         let index = self.file_index(config);
-        let mut mentioned = Files::from_iter(hidden.iter().flat_map(|text| text.files(&index)));
-        let mut private = Files::new();
-        while let Some(path) = mentioned.pop_first() {
-            let file = self.file_url(path);
-            if unlinked.contains(file) && private.insert(file) {
-                mentioned.extend(dependencies(&index, path, &self.files[file]));
-            }
-        }
+        let (pages, passages): (Vec<_>, Vec<_>) = hidden.iter().partition(|text| text.is_whole_page);
+        let attachments = self.referenced_files(&index, &pages, &unlinked);
+        let mut private = &attachments | &self.referenced_files(&index, &passages, &unlinked);
         if private.is_empty() {
             return Vec::new();
         }
 
         // The mentions in one of these files count only once that file proves to be public.
         let mut uses = self.public_uses(&index, |_| true, |file| !private.contains(file), config, theme);
-        while let Some(path) = uses.files.pop_first() {
-            let file = self.file_url(path);
-            if private.remove(file) {
-                uses.add_file(&index, path, &self.files[file]);
+        self.take_public(&index, uses.files, &mut private);
+
+        // An uncertain mention outweighs a hidden passage, but not an unpublished page.
+        uses.uncertain.retain(|path, _| !attachments.contains(self.file_url(path)));
+        for (path, page) in uses.in_prose.into_iter().chain(uses.uncertain) {
+            for file in self.take_public(&index, Files::from([path]), &mut private) {
+                if attachments.contains(self.file_url(file)) {
+                    notes.push(published_by_prose(file, page, path));
+                }
             }
         }
         private.into_iter().map(str::to_owned).collect()
+    }
+
+    /// Returns the `candidates` that `texts` refer to, directly or through images.
+    fn referenced_files<'a>(
+        &'a self,
+        index: &FileIndex<'a>,
+        texts: &[&HiddenText],
+        candidates: &Files<'a>,
+    ) -> Files<'a> {
+        let mut mentioned = Files::from_iter(texts.iter().flat_map(|text| text.files(index)));
+        let mut found = Files::new();
+        while let Some(path) = mentioned.pop_first() {
+            let file = self.file_url(path);
+            if candidates.contains(file) && found.insert(file) {
+                mentioned.extend(dependencies(index, path, &self.files[file]));
+            }
+        }
+        found
+    }
+
+    /// Removes `files` from `private`, along with the files that they mention. Returns the removed files.
+    fn take_public<'a>(
+        &'a self,
+        index: &FileIndex<'a>,
+        files: Files<'a>,
+        private: &mut Files<'a>,
+    ) -> Files<'a> {
+        let mut uses = PublicUses { files, ..PublicUses::default() };
+        let mut removed = Files::new();
+        while let Some(path) = uses.files.pop_first() {
+            let file = self.file_url(path);
+            if private.remove(file) {
+                removed.insert(path);
+                uses.add_file(index, path, &self.files[file]);
+            }
+        }
+        removed
     }
 
     /// Indexes the site's files. Unpublished ones count, so that a path to one is not taken for a namesake.
