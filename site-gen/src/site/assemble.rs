@@ -207,7 +207,7 @@ impl Site {
             page.targets = targets;
         }
         if config.wiki_links {
-            let private = self.unlinked_attachments(hidden, config);
+            let private = self.unlinked_attachments(&hidden, config);
             problems.extend(self.find_images_by_name(&private));
         }
 

@@ -4,6 +4,15 @@ use super::run;
 use crate::built::{assert_contains, assert_lacks};
 use crate::project::Project;
 
+/// Returns the first text in backticks that contains `part`.
+#[track_caller]
+fn suggested<'a>(printed: &'a str, part: &str) -> &'a str {
+    printed
+        .split('`')
+        .find(|text| text.contains(part))
+        .unwrap_or_else(|| panic!("no `{part}` in:\n{printed}"))
+}
+
 #[test]
 fn the_error_for_an_occupied_output_folder_advises_only_another_folder() {
     let site = Project::of(&[("content/README.md", "# Bread\n"), ("content/rye/README.md", "# Rye\n")]);
@@ -61,4 +70,41 @@ fn the_advice_for_a_template_beside_the_pages_publishes_no_other_folder() {
     assert_contains(&run(&site, "template head", 0), &["look/templates/head.html"]);
     run(&site, "build --strict --demos none", 0);
     assert!(!site.files("dist").keys().any(|name| name.ends_with(".txt") && name.contains("app")));
+}
+
+#[test]
+fn a_private_index_is_told_how_to_withhold_its_folder() {
+    for index in ["keys [1]/README.md", "keys [1].md"] {
+        let site = Project::of(&[
+            ("README.md", "# Bread"),
+            (index, "---\nprivate: true\n---"),
+            ("keys [1]/rye.md", "# Rye"),
+        ]);
+        let printed = run(&site, "check --strict", 0);
+        assert_contains(&printed, &["`keys [1]/rye.md`"]);
+
+        site.write("site.toml", suggested(&printed, "withhold.private"));
+        assert_lacks(&run(&site, "build --strict --demos none", 0), &["rye.md"]);
+        assert!(!site.join("dist/keys [1]").exists());
+    }
+}
+
+#[test]
+fn one_note_names_the_handouts_that_only_lack_a_link() {
+    let site = Project::of(&[
+        ("site.toml", "withhold.private = ['/staff/']"),
+        ("README.md", "# Bread"),
+        ("next.md", "---\ndraft: true\n---\n[Exam](exam.pdf)"),
+        ("staff/a.md", "[Grades](../grades.pdf)"),
+    ]);
+    let omitted = ["exam.pdf", "grades.pdf", "staff/pay.pdf", "tests/sample.pdf", "server.key"];
+    for file in omitted.into_iter().chain(["rye.PDF", "talk.pptx"]) {
+        site.write(file, "");
+    }
+    let printed = run(&site, "check --strict", 0);
+    assert_contains(&printed, &["`rye.PDF`, `talk.pptx`", "link to it"]);
+    assert_lacks(&printed, &omitted);
+
+    site.write("README.md", "# Bread\n\n[Rye](rye.PDF) [Talk](talk.pptx)");
+    assert_lacks(&run(&site, "check --strict", 0), &["slides"]);
 }

@@ -125,9 +125,15 @@ impl Linker {
         let needs_links = folders.needs_links(config);
         if needs_links {
             site.keep_linked_files();
+            problems.content.extend(site.unlinked_handouts_note(
+                &hidden,
+                &self.deferred.other_configs,
+                config,
+            ));
         }
         problems.content.extend(site.withhold_private_files(hidden, config, theme));
         problems.content.extend(site.nested_file_notes(needs_links));
+        problems.content.extend(site.draft_index_notes());
         site
     }
 

@@ -85,6 +85,14 @@ impl Page {
         })
     }
 
+    /// Returns the target of each link that leads to a page.
+    pub(crate) fn linked_pages(&self) -> impl Iterator<Item = PageIndex> {
+        self.targets.iter().filter_map(|target| match target {
+            Target::Page { page, .. } => Some(*page),
+            _ => None,
+        })
+    }
+
     /// Returns the page's source: its Markdown file, or the folder of a generated index.
     #[must_use]
     pub fn file(&self) -> &str {

@@ -8,12 +8,13 @@
 //! 3. `static_files`, `public_folder` and `host_files` add files to the root of the site.
 //! 4. `active_content` detects the files that could run scripts.
 //! 5. `withhold` and `other_config` report patterns and configurations that have no effect.
-//! 6. `inventory` lists the resulting status of each file.
+//! 6. `inventory` lists the resulting status of each file, and `notes` reports the results that authors may not expect.
 
 pub(crate) mod active_content;
 pub(crate) mod host_files;
 pub(crate) mod inventory;
 pub(super) mod non_pages;
+mod notes;
 pub(crate) mod other_config;
 pub(super) mod private_files;
 mod public_folder;

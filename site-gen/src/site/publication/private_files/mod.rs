@@ -306,17 +306,17 @@ impl Site {
     /// Returns the files that `hidden` or a withheld page refers to, and that no published page links to.
     pub(in crate::site) fn unlinked_attachments(
         &self,
-        mut hidden: Vec<HiddenText>,
+        hidden: &[HiddenText],
         config: &Config,
     ) -> BTreeSet<String> {
-        hidden.extend(unparsed(self.selection.withheld_texts.clone()));
-        if hidden.is_empty() {
+        let withheld = Vec::from_iter(unparsed(self.selection.withheld_texts.clone()));
+        if hidden.is_empty() && withheld.is_empty() {
             return BTreeSet::new();
         }
 
         let linked = linked_files(self.pages.iter().chain(&self.not_found));
         let index = self.file_index(config);
-        let mentioned = hidden.iter().flat_map(|text| text.files(&index));
+        let mentioned = hidden.iter().chain(&withheld).flat_map(|text| text.files(&index));
         mentioned.filter(|file| !linked.contains(file)).map(str::to_owned).collect()
     }
 

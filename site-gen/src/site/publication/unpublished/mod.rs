@@ -8,6 +8,7 @@ mod privacy_flags;
 use std::sync::Arc;
 
 use super::host_files::is_host_file;
+use super::notes::file_list;
 use super::{Publication, Verdict, Visibility};
 use crate::base::path::{SourcePath, normal};
 use crate::base::rules::RuleId;
@@ -211,21 +212,13 @@ impl Site {
 
     /// Returns a note that names the published pages that are missing from the book's `SUMMARY.md`, if there are any.
     pub(in crate::site) fn unlisted_chapters(&self, contents: &Contents) -> Option<Diagnostic> {
-        const NAMED_MAX: usize = 10;
         self.selection.verdict("SUMMARY.md")?;
         let pages = self.pages.iter().filter(|page| page.document.is_some() && !page.is_borrowed);
         let unlisted: Vec<_> = pages.map(Page::file).filter(|file| contents.place(file).is_none()).collect();
-        let names: Vec<_> = unlisted.iter().take(NAMED_MAX).map(|file| format!("`{file}`")).collect();
-        let rest = match unlisted.len() - names.len() {
-            0 => String::new(),
-            more => format!(" and {more} more"),
-        };
-        let message = format!(
-            "these pages are published although they are not listed here: {}{rest}",
-            names.join(", ")
-        );
+        let message =
+            format!("these pages are published although they are not listed here: {}", file_list(&unlisted));
         let hint = "to withhold them, remove `unlisted_chapters` from `site.toml`";
-        (!names.is_empty())
+        (!unlisted.is_empty())
             .then(|| Diagnostic::warning("unlisted-chapter", "SUMMARY.md", message).hint(hint).note())
     }
 }

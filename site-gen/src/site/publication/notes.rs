@@ -1,0 +1,95 @@
+//! Notes about files that an author may not expect to be published, or to be left out. Another generator's project gets
+//! none, because that generator's rules decide.
+
+use super::non_pages::is_non_documentation;
+use super::other_config::OtherConfig;
+use super::private_files::HiddenText;
+use super::{Verdict, withhold};
+use crate::Diagnostic;
+use crate::base::path::SourcePath;
+use crate::site::config::Config;
+use crate::site::{Page, Site, join};
+
+/// The maximum number of files that one note names.
+const NAMED_MAX: usize = 10;
+
+/// The file extensions of PDFs and slides. Keynote's `key` is omitted, because private keys have it too.
+const HANDOUTS: [&str; 6] = ["odp", "pdf", "pps", "ppsx", "ppt", "pptx"];
+
+/// Names the first few files, and counts the rest.
+pub(super) fn file_list(files: &[&str]) -> String {
+    let names = Vec::from_iter(files.iter().take(NAMED_MAX).map(|file| format!("`{file}`"))).join(", ");
+    match files.len().saturating_sub(NAMED_MAX) {
+        0 => names,
+        more => format!("{names} and {more} more"),
+    }
+}
+
+impl Site {
+    /// Returns a note for each folder whose index is a draft, if it has pages that the rest of the site doesn't link to.
+    pub(crate) fn draft_index_notes(&self) -> Vec<Diagnostic> {
+        let drafts = self.selection.verdicts.iter().filter(|(_, verdict)| **verdict == Verdict::Draft);
+        drafts.filter_map(|(draft, _)| self.draft_index_note(draft)).collect()
+    }
+
+    fn draft_index_note(&self, draft: &SourcePath) -> Option<Diagnostic> {
+        let folder =
+            if draft.is_index() { draft.folder().to_owned() } else { join(draft.folder(), draft.stem()) };
+        let index = &self.pages[self.folders.get(&folder)?.index];
+        if self.has_tool || folder.is_empty() || index.document.is_some() {
+            return None;
+        }
+
+        let folder = folder + "/";
+        let written = self.pages.iter().filter(|page| page.document.is_some() && !page.is_borrowed);
+        let (inside, outside): (Vec<_>, Vec<_>) = written.partition(|page| page.file().starts_with(&folder));
+        let linked = outside.into_iter().flat_map(Page::linked_pages).map(|page| self.pages[page].file());
+        let linked: foldhash::HashSet<_> = linked.filter(|file| file.starts_with(&folder)).collect();
+        let unlinked =
+            Vec::from_iter(inside.into_iter().map(Page::file).filter(|file| !linked.contains(file)));
+        if unlinked.is_empty() {
+            return None;
+        }
+
+        let message = format!(
+            "this index is not published, but other pages in `{folder}` are: {}",
+            file_list(&unlinked)
+        );
+        let hint = format!("to withhold the whole folder, {}", withhold::remedy(&folder));
+        Some(Diagnostic::warning("ignored-setting", draft.as_str(), message).hint(hint).note())
+    }
+
+    /// Returns one note about the PDFs and slides that are left out only because no page links to them.
+    pub(crate) fn unlinked_handouts_note(
+        &self,
+        hidden: &[HiddenText],
+        other_configs: &[OtherConfig],
+        config: &Config,
+    ) -> Option<Diagnostic> {
+        let is_handout = |file: &str| {
+            let (_, extension) = file.rsplit_once('.').unwrap_or_default();
+            HANDOUTS.iter().any(|known| known.eq_ignore_ascii_case(extension))
+        };
+        let is_excluded = |file: &str| {
+            let path = SourcePath::new(file);
+            is_non_documentation(file)
+                || self.selection.outside_nested_content.contains(&path)
+                || other_configs
+                    .iter()
+                    .any(|other| other.verdicts.get(&path).and_then(Verdict::refusal).is_some())
+        };
+        let mut files =
+            Vec::from_iter(self.unlinked_files().filter(|file| is_handout(file) && !is_excluded(file)));
+        if self.has_tool || files.is_empty() {
+            return None;
+        }
+
+        let private = self.unlinked_attachments(hidden, config);
+        files.retain(|file| !private.contains(*file));
+
+        let message =
+            format!("PDFs and slides that no page links to are not published: {}", file_list(&files));
+        let note = Diagnostic::warning("ignored-setting", *files.first()?, message).note();
+        Some(note.hint("to publish one, link to it from a published page"))
+    }
+}
