@@ -108,3 +108,37 @@ fn one_note_names_the_handouts_that_only_lack_a_link() {
     site.write("README.md", "# Bread\n\n[Rye](rye.PDF) [Talk](talk.pptx)");
     assert_lacks(&run(&site, "check --strict", 0), &["slides"]);
 }
+
+#[test]
+fn a_folder_without_markdown_gets_a_note() {
+    let site = Project::of(&[("bread.txt", "# Bread")]);
+    assert_contains(&run(&site, "check --strict", 0), &["no Markdown files", "`README.md`"]);
+
+    site.write("README.md", "# Bread");
+    assert_lacks(&run(&site, "check --strict", 0), &["note"]);
+}
+
+#[test]
+fn a_wiki_is_told_its_two_renames() {
+    let site = Project::of(&[("Home.md", "Welcome"), ("Rye.md", "Text"), ("_Sidebar.md", "- [Rye](Rye)")]);
+    for (old, new) in [("Home.md", "README.md"), ("_Sidebar.md", "SUMMARY.md")] {
+        assert_contains(&run(&site, "check --strict", 0), &[&format!("`{old}` to `{new}`")]);
+        std::fs::rename(site.join(old), site.join(new)).unwrap();
+    }
+    assert_lacks(&run(&site, "check --strict", 0), &["note"]);
+}
+
+#[test]
+fn a_page_that_links_to_all_others_is_told_to_become_the_home_page() {
+    for [first, second] in [["module-1-rye.md", "module-2-oat.md"], ["rye.md", "oat/README.md"]] {
+        let site = Project::of(&[(first, "# Rye"), (second, "# Oat")]);
+        site.write("plan.md", format!("# Bread\n\n[Rye]({first})"));
+        assert_lacks(&run(&site, "check --strict", 0), &["rename"]);
+
+        site.write("plan.md", format!("# Bread\n\n[Rye]({first}) [Oat]({second})"));
+        assert_contains(&run(&site, "check --strict", 0), &["plan.md", "rename it to `README.md`"]);
+
+        site.write("README.md", "---\ndraft: true\n---");
+        assert_lacks(&run(&site, "check --strict", 0), &["rename"]);
+    }
+}

@@ -106,7 +106,7 @@ impl Linker {
 
     /// Creates the site, without the files that are private or that lack a required link.
     fn assemble_site(&mut self, documents: Vec<Arc<Document>>, files: BTreeMap<SourcePath, Vec<u8>>) -> Site {
-        let Context { config, folders, theme, components, problems, dates, selection, .. } =
+        let Context { config, folders, theme, components, problems, dates, selection, is_incomplete, .. } =
             &mut self.context;
         let hidden = site::hidden_texts(&documents, &components.originals(), config);
         self.deferred.other_configs = mem::take(&mut selection.other_configs);
@@ -114,8 +114,9 @@ impl Linker {
         self.deferred.assembly = assembly;
 
         site.translate_names(config, &theme.words);
-        if !theme.has_own_template("index.html") {
+        if !*is_incomplete && !theme.has_own_template("index.html") {
             site.start_at_only_page();
+            problems.content.extend(site.home_note());
         }
         site.dates = mem::take(dates);
         site.syntaxes = config.syntaxes.clone();
