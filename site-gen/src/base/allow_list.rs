@@ -43,6 +43,20 @@ impl Resource {
         Self::ALL.into_iter().find(|resource| resource.key() == key)
     }
 
+    /// Returns the URL from which a browser can load this resource. On GitHub, a `/blob/` URL is an HTML page about the
+    /// file. Its `/raw/` form has the same host, so the same `[allow]` entries apply.
+    pub(crate) fn source_url(self, url: &str) -> String {
+        let url = with_scheme(url);
+        let mut parts = Vec::from_iter(url.split('/'));
+        if matches!(self, Self::Images | Self::Media)
+            && parts.get(5) == Some(&"blob")
+            && Origin::of(&url).is_some_and(|origin| origin.is_github())
+        {
+            parts[5] = "raw";
+        }
+        parts.join("/")
+    }
+
     fn directive(self) -> &'static str {
         match self {
             Self::Images => "img-src",
@@ -132,9 +146,14 @@ impl Origin {
         Self::parse(&format!("{scheme}://{authority}")).ok()
     }
 
-    /// Returns the origin to which this one is known to redirect `url`. A policy must allow both.
+    fn is_github(&self) -> bool {
+        self.host.trim_start_matches("www.") == "github.com"
+    }
+
+    /// Returns the origin to which this one is known to redirect the [source URL](Resource::source_url) for `url`. A
+    /// policy must allow both.
     fn redirect(&self, url: &str) -> Option<Self> {
-        if self.host.trim_start_matches("www.") != "github.com" {
+        if !self.is_github() {
             return None;
         }
         let host = match Vec::from_iter(url.split('/').skip(3))[..] {

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use crate::base::allow_list::{Origin, Resource, with_scheme};
+use crate::base::allow_list::{Origin, Resource};
 use crate::markdown::body::Walker;
 use crate::markdown::html::{self, Request, Tag};
 use crate::markdown::{Piece, Problem, Value};
@@ -16,7 +16,7 @@ impl Walker<'_> {
         value: &str,
         span: &Range<usize>,
     ) -> Option<String> {
-        let url = with_scheme(html::unescaped(value).trim());
+        let url = resource.source_url(html::unescaped(value).trim());
         self.report_blocked(resource, &url, span);
         self.inputs.settings.allowed_hosts.permits(resource, &url).then_some(url)
     }

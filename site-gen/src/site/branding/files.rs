@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::{FOLDER, NamedFile, Source, image_check};
 use crate::Diagnostic;
-use crate::base::allow_list::{Origin, Resource, with_scheme};
+use crate::base::allow_list::{Origin, Resource};
 use crate::base::css::{self, Reference};
 use crate::base::path::{displayed, is_open, linked_path};
 use crate::base::url::decoded;
@@ -82,7 +82,7 @@ impl<'a> Files<'a> {
 
     fn external(&self, url: &str, resource: Resource) -> Result<String, Refusal> {
         match self.config.allow.blocked(resource, url, self.config.trust_raw_html) {
-            None => Ok(with_scheme(url)),
+            None => Ok(resource.source_url(url)),
             Some(blocked) => Err(Refusal {
                 reason: format!("its host is not listed in `allow.{}`", resource.key()),
                 hint: format!("{}, or copy the file into the project", blocked.remedy()),

@@ -10,7 +10,6 @@ use super::fallbacks::below;
 use super::index::{LinkIndex, as_served, canonical_old_url, without_routes};
 use super::{Anchor, AnchorState, Target, encoded, has_scheme, missions, share_links};
 use crate::Diagnostic;
-use crate::base::allow_list::with_scheme;
 use crate::base::images::{outside_url, shared_url};
 use crate::base::media::MediaKind;
 use crate::base::path::{SourcePath, linked_path, normal};
@@ -75,13 +74,13 @@ pub(in crate::site) fn targets<'a>(
                 target => target,
             }
         }
-        Target::External(url)
-            if link.is_image && config.allow.permits(MediaKind::of(&url).resource(), &url) =>
-        {
-            Target::External(with_scheme(&url))
-        }
-        Target::External(url) if link.is_image && !(config.trust_raw_html && url.starts_with("https://")) => {
-            Target::Blocked(url)
+        Target::External(url) if link.is_image => {
+            let resource = MediaKind::of(&url).resource();
+            if config.allow.permits(resource, &url) || config.trust_raw_html && url.starts_with("https://") {
+                Target::External(resource.source_url(&url))
+            } else {
+                Target::Blocked(url)
+            }
         }
         Target::Other(url) if !config.trust_raw_html && !is_safe_url(&url) => Target::Refused,
         target => missions::resolve(site, page, link, &target)
