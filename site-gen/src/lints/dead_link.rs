@@ -250,8 +250,17 @@ fn dead_link_diagnostic(
     let is_hidden = path.split('/').any(|name| name.starts_with('.') && !name.starts_with(".."));
     if is_hidden || site.has_only_files(path) {
         let problem = warning("points to a hidden file or a folder without pages, which is not published");
-        let for_image = "to publish it, add its hidden folder to `hidden_includes` in `site.toml`";
-        return problem.hint(if link.is_image { for_image } else { ELSEWHERE }).one_of("such links");
+        let hint = if link.is_image {
+            "to publish it, add its hidden folder to `hidden_includes` in `site.toml`".to_owned()
+        } else {
+            let key = site.external_key(path);
+            format!(
+                "{ELSEWHERE}: `{} = \"https://…/{}\"`",
+                toml::Value::from(key.as_str()),
+                relative_url("", &key)
+            )
+        };
+        return problem.hint(hint).one_of("such links");
     }
 
     if site.absence(path) == Some(Absence::Reported) {

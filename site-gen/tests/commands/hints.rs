@@ -162,3 +162,19 @@ fn an_allowed_github_image_loads_from_its_raw_url_and_links_keep_theirs() {
         assert_contains(&html, &[&format!("href=\"{url}\"")]);
     }
 }
+
+#[test]
+fn a_linked_folder_is_told_an_external_key_that_covers_no_page() {
+    let site = Project::of(&[
+        ("README.md", "# Bread\n\n[Rye](unit/rye)"),
+        ("unit/rye.md", "# Rye\n\n[One](<my labs/one/>) [Two](<my labs/two>)"),
+        ("unit/my labs/one/main.py", ""),
+        ("unit/my labs/two/main.py", ""),
+    ]);
+    let entry = suggested(&run(&site, "check", 0), "https://…").replace('…', "git.example");
+    site.write("site.toml", format!("[external]\n{entry}"));
+
+    run(&site, "build --strict --demos none", 0);
+    assert_contains(&site.read("dist/unit/rye/index.html"), &["\"https://git.example/unit/my%20labs/one/\""]);
+    assert_lacks(&site.read("dist/index.html"), &["git.example"]);
+}

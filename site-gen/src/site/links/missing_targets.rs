@@ -7,6 +7,7 @@ use foldhash::{HashMap, HashSet};
 
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;
+use crate::base::path::SourcePath;
 use crate::site::config::Config;
 use crate::site::config::project::{Absence, Project};
 use crate::site::publication::{Selection, Verdict};
@@ -203,6 +204,18 @@ impl Site {
             url.into_iter().chain([file]).chain([published_at(file)])
         });
         self.absent.extend(paths.map(|path| (path.to_owned(), Absence::Reported)));
+    }
+
+    /// Returns the `[external]` key for a folder or hidden file. That is its outermost folder without Markdown, so that
+    /// the key covers similar links, but no link to a page.
+    pub(crate) fn external_key(&self, path: &str) -> String {
+        let has_markdown = |folder: &str| {
+            let later = self.selection.verdicts.range(SourcePath::new(folder)..).map(|(file, _)| file);
+            later.take_while(|file| file.as_str().starts_with(folder)).any(SourcePath::is_markdown)
+        };
+        let path = if self.has_only_files(path) { format!("{path}/") } else { path.to_owned() };
+        let mut folders = path.match_indices('/').take(DEPTH_MAX).map(|(slash, _)| &path[..=slash]);
+        folders.find(|folder| !has_markdown(folder)).unwrap_or(&path).to_owned()
     }
 
     /// Whether a link to the unpublished file at `path` gets only a note.
