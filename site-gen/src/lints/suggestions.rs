@@ -13,6 +13,9 @@ use crate::site::Site;
 /// used.
 const COMPARED_MAX: usize = 1_000_000;
 
+/// The maximum length of the end of a path by which a moved file is looked up, in bytes.
+const SUFFIX_MAX: usize = 255;
+
 /// The number of letters that the old and new names of a renamed page must share.
 const SHARED_LETTERS_MIN: usize = 4;
 
@@ -48,8 +51,8 @@ pub(super) struct Files<'a> {
     all: Vec<&'a str>,
     /// The files by lowercase path.
     by_letters: HashMap<String, &'a str>,
-    /// The files by language folder and file name.
-    by_name: HashMap<(&'a str, &'a str), &'a str>,
+    /// The files by language folder and each of their [`suffixes`]. `None` if several files share the suffix.
+    by_suffix: HashMap<(&'a str, &'a str), Option<&'a str>>,
     site: &'a Site,
     /// The cached result for each path, because many links can point to the same missing page.
     known: HashMap<String, Option<&'a str>>,
@@ -62,13 +65,18 @@ impl<'a> Files<'a> {
         let files = site.files.keys().map(String::as_str).filter(|file| !file.starts_with(OUTSIDE));
         let all: Vec<&str> =
             site.sources().map(SourcePath::as_str).chain(files).chain(site.unlinked_files()).collect();
-        let (mut by_letters, mut by_name) = (HashMap::default(), HashMap::default());
+        let mut by_letters = HashMap::default();
+        let mut by_suffix = HashMap::default();
         for path in &all {
             by_letters.entry(path.to_lowercase()).or_insert(*path);
-            by_name.entry((site.home(path), name(path))).or_insert(*path);
+            for suffix in suffixes(path) {
+                by_suffix
+                    .entry((site.home(path), suffix))
+                    .and_modify(|file| *file = None)
+                    .or_insert(Some(*path));
+            }
         }
-        by_name.retain(|(_, name), _| !COMMON.contains(&stem(name)));
-        Self { all, by_letters, by_name, site, known: HashMap::default(), guesses: Guesses::default() }
+        Self { all, by_letters, by_suffix, site, known: HashMap::default(), guesses: Guesses::default() }
     }
 
     /// Returns the file that a dead link's path was probably meant to refer to. Looks for a difference in case, then a
@@ -77,8 +85,11 @@ impl<'a> Files<'a> {
         if let Some(known) = self.known.get(path) {
             return *known;
         }
-        let moved = self.by_name.get(&(self.site.home(path), name(path))).copied();
-        let found = self.by_letters.get(&path.to_lowercase()).copied().or(moved);
+        let moved =
+            suffixes(path).find_map(|suffix| self.by_suffix.get(&(self.site.home(path), suffix)).copied());
+        let is_ambiguous = moved == Some(None);
+        let found = self.by_letters.get(&path.to_lowercase()).copied().or(moved.flatten());
+
         // Compare the file names separately, because a long shared folder name would make `cli.md` and `api.md` look
         // similar.
         let is_similar = |other: &&str| {
@@ -90,7 +101,7 @@ impl<'a> Files<'a> {
             // different page.
             let has_letters = stem(path).contains(char::is_alphabetic);
             has_letters
-                && (is_beside || is_typo && self.site.home(path) == self.site.home(other))
+                && (is_beside || is_typo && !is_ambiguous && self.site.home(path) == self.site.home(other))
                 && strsim::normalized_damerau_levenshtein(stem(path), stem(other)) >= 0.7
         };
         let found = found.or_else(|| self.guesses.nearest(path, self.all.iter().copied()).filter(is_similar));
@@ -122,6 +133,13 @@ impl<'a> Files<'a> {
         });
         similar.next().filter(|_| similar.next().is_none()).map(|page| page.path.as_str())
     }
+}
+
+/// Returns a path with ever fewer of its leading folders. The last suffix is its name, unless that is [`COMMON`].
+fn suffixes(path: &str) -> impl Iterator<Item = &str> {
+    let is_common = COMMON.iter().any(|common| common.eq_ignore_ascii_case(stem(path)));
+    let all = std::iter::successors(Some(path), |rest| Some(rest.split_once('/')?.1));
+    all.filter(move |suffix| suffix.len() <= SUFFIX_MAX && (!is_common || suffix.contains('/')))
 }
 
 /// The folders in a path that are named like versions, such as `v2` or `1.4`.

@@ -178,3 +178,14 @@ fn a_linked_folder_is_told_an_external_key_that_covers_no_page() {
     assert_contains(&site.read("dist/unit/rye/index.html"), &["\"https://git.example/unit/my%20labs/one/\""]);
     assert_lacks(&site.read("dist/index.html"), &["git.example"]);
 }
+
+#[test]
+fn among_namesakes_only_the_one_in_a_matching_folder_is_suggested() {
+    for name in ["plan.yml", "readme.md", "README.md"] {
+        let site = Project::of(&[(&format!("oat/{name}"), ""), (&format!("rye/{name}"), "")]);
+        site.write("weeks/one.md", format!("[Rye](rye/{name}) [Corn](corn/{name})"));
+        let printed = run(&site, "check --format json", 0);
+        assert_contains(&printed, &[&format!("did you mean `../rye/{name}`")]);
+        assert_eq!(printed.matches("did you mean").count(), 1, "{printed}");
+    }
+}
