@@ -130,7 +130,7 @@ impl Site {
             self.opening_with_section = titles::opening_with_section(&placed);
         }
         let mut problems = Vec::new();
-        let mut grouped = folders::group_by_folder(placed, config, &mut problems);
+        let mut grouped = folders::group_by_folder(placed, &self.selection.includers, config, &mut problems);
         if config.project.has_tool() {
             self.promote_translated_home_pages(&mut grouped);
         }

@@ -189,3 +189,17 @@ fn among_namesakes_only_the_one_in_a_matching_folder_is_suggested() {
         assert_eq!(printed.matches("did you mean").count(), 1, "{printed}");
     }
 }
+
+#[test]
+fn a_readme_that_supplies_the_index_is_not_told_to_be_renamed() {
+    let site = Project::of(&[("README.md", "# Bread"), ("index.md", "{{#include README.md}}")]);
+    #[cfg(unix)]
+    {
+        site.write("rye/README.md", "# Rye");
+        site.symlink("rye/index.md", "README.md");
+    }
+    assert_lacks(&run(&site, "check --strict", 0), &["rename"]);
+
+    site.write("index.md", "# Cake");
+    assert_contains(&run(&site, "check --strict", 1), &["rename"]);
+}

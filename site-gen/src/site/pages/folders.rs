@@ -6,12 +6,12 @@ use std::sync::Arc;
 use super::titles::{self, Titled, is_generic};
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
-use crate::markdown::title_of_name;
+use crate::markdown::{Document, title_of_name};
 use crate::site::config::Config;
 use crate::site::languages::Placed;
 use crate::site::navigation::index_links::IndexLinks;
 use crate::site::navigation::{Navigations, order};
-use crate::site::{Contents, Folder, Page, PageIndex, PageKind, Site, join, parent};
+use crate::site::{Contents, Folder, Includers, Page, PageIndex, PageKind, Site, join, parent};
 
 /// The documents of a folder, before they are ordered.
 #[derive(Debug, Default)]
@@ -29,6 +29,7 @@ pub(in crate::site) struct FolderContents {
 
 pub(in crate::site) fn group_by_folder(
     placed: Vec<Placed>,
+    includers: &Includers,
     config: &Config,
     problems: &mut Vec<Diagnostic>,
 ) -> BTreeMap<String, FolderContents> {
@@ -52,7 +53,7 @@ pub(in crate::site) fn group_by_folder(
                 let place = SourcePath::new(join(&folder, "readme.md"));
                 group.pages.insert(loser.place.name().to_owned(), Placed { place, ..loser });
             } else {
-                problems.push(duplicate_index(&loser.document.path, &winner.document.path, config));
+                problems.push(duplicate_index(&loser.document, &winner.document, includers, config));
                 group.also.push(loser.document.path.clone());
             }
             group.index = Some(winner);
@@ -84,17 +85,28 @@ fn promote_home_page(group: &mut FolderContents) -> Option<&Placed> {
     group.index.as_ref()
 }
 
-/// Returns a warning that `left` is not published, because `kept` is already the index page of its folder.
-fn duplicate_index(left: &SourcePath, winner: &SourcePath, config: &Config) -> Diagnostic {
-    let problem = Diagnostic::warning(
-        "same-url",
-        left.as_str(),
-        format!("this folder already has an index page, `{winner}`"),
-    );
+/// Reports that `loser` is not published, because `winner` is already the index page of its folder.
+fn duplicate_index(
+    loser: &Document,
+    winner: &Document,
+    includers: &Includers,
+    config: &Config,
+) -> Diagnostic {
+    let file = loser.path.as_str();
+    let message = format!("this folder already has an index page, `{}`", winner.path);
+    let cause = format!("`{}` files next to `{}`", loser.path.name(), winner.path.name());
     // A README at the root of another generator's content wasn't meant to be a page, so the warning is only advice.
-    let is_advice = config.project.has_tool() && left.as_str().eq_ignore_ascii_case("readme.md");
-    let problem = problem.hint("this page is not published; rename it to publish both");
-    Diagnostic { is_advice, ..problem.one_of(format!("`{}` files next to `{}`", left.name(), winner.name())) }
+    let is_advice = config.project.has_tool() && file.eq_ignore_ascii_case("readme.md");
+    let problem = Diagnostic { is_advice, ..Diagnostic::warning("same-url", file, message).one_of(cause) };
+
+    // Renaming the target of a symbolic link or an include would break the index.
+    if loser.text == winner.text
+        || includers.get(&loser.path).is_some_and(|pages| pages.contains(&winner.path))
+    {
+        problem.hint("that page has this file's text, so no change is needed").note()
+    } else {
+        problem.hint("this page is not published; rename it to publish both")
+    }
 }
 
 /// Makes `guide.md` the index of the sibling folder `guide`, if that folder has no index.
