@@ -7,6 +7,7 @@ use foldhash::HashMap;
 
 use crate::Diagnostic;
 use crate::base::allow_list::{AllowList, Blocked, Resource};
+use crate::base::diagnostic::ALLOW_IMAGES;
 use crate::base::media::MediaKind;
 use crate::markdown::{Document, Piece, Value};
 use crate::site::{Site, Target};
@@ -111,7 +112,7 @@ fn remedy_for_all_images(site: &Site) -> Option<String> {
     } else {
         " (replace any `images` list; below `[allow]`, omit `allow.`)"
     };
-    Some(format!("allow all of the site's images in `site.toml`{place}: `allow.images = [{list}]`"))
+    Some(format!("{ALLOW_IMAGES} in `site.toml`{place}: `allow.images = [{list}]`"))
 }
 
 /// The role of an external image or media file that is not essential to readers.

@@ -203,3 +203,28 @@ fn a_readme_that_supplies_the_index_is_not_told_to_be_renamed() {
     site.write("index.md", "# Cake");
     assert_contains(&run(&site, "check --strict", 1), &["rename"]);
 }
+
+#[test]
+fn the_line_that_allows_images_is_printed_once() {
+    let page = "# Bread\n\n![A](https://a.example/badge.svg) ![B](https://b.example/logo.png) ![C](https://c.example/c.png)";
+    let site = Project::of(&[("README.md", page)]);
+    for command in ["check", "build --demos none"] {
+        assert_eq!(run(&site, command, 0).matches("allow.images = ").count(), 1, "{command}");
+    }
+}
+
+#[test]
+fn check_lists_the_place_of_every_warning() {
+    let site = Project::of(&[]);
+    for number in 0..40 {
+        site.write(&format!("p{number}.md"), "[Gone](gone.md)\n\n<details>");
+    }
+
+    let printed = site_gen::diagnostic::with_every_place(site.built().problems(), false).concat();
+    for number in 0..40 {
+        for line in [1, 3] {
+            assert_eq!(printed.matches(&format!("p{number}.md:{line}:")).count(), 1, "{printed}");
+        }
+    }
+    assert_contains(&run(&site, "build --demos none", 0), &["`site-gen check` lists them all"]);
+}

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use annotate_snippets::{AnnotationKind, Level, Origin, Renderer, Snippet, renderer::DecorStyle};
 
-use super::{Diagnostic, Severity, grouping};
+use super::{ALLOW_IMAGES, Diagnostic, Severity, grouping};
 use crate::base::rules::RuleId;
 
 impl Diagnostic {
@@ -73,6 +73,8 @@ const SHOWN: [(Severity, usize); 2] = [(Severity::Warning, 3), (Severity::Error,
 /// diagnostic.
 const KINDS_LISTED: usize = 30;
 
+const SEE_CHECK: &str = "`site-gen check` lists them all";
+
 const UNPUBLISHED_TITLE: &str = "these problems are in unpublished pages";
 const MINOR_TITLE: &str = "some minor content was omitted or is displayed differently";
 const REVIEW_TITLE: &str = "check these before you publish";
@@ -94,13 +96,31 @@ const REVIEW_RULES: [RuleId; 9] = [
 /// errors last so that they stay visible in a terminal.
 #[must_use]
 pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, color: bool) -> Vec<String> {
-    let all = Vec::from_iter(diagnostics);
-    let diagnostics = grouping::most_common_first(all.iter().copied());
+    report(diagnostics.into_iter().cloned().collect(), color, Remainder::Counted)
+}
+
+/// Like [`for_people`], but adds a line for each warning and error that is not shown in full.
+#[doc(hidden)]
+#[must_use]
+pub fn with_every_place(diagnostics: &[Diagnostic], color: bool) -> Vec<String> {
+    report(diagnostics.to_vec(), color, Remainder::Listed)
+}
+
+/// What a report does with the warnings and errors that it doesn't show in full.
+#[derive(Clone, Copy, PartialEq)]
+enum Remainder {
+    Counted,
+    Listed,
+}
+
+fn report(mut all: Vec<Diagnostic>, color: bool, remainder: Remainder) -> Vec<String> {
+    let images_help = take_images_help(&mut all);
+    let diagnostics = grouping::most_common_first(&all);
 
     let mut texts = Vec::new();
     for title in [UNPUBLISHED_TITLE, MINOR_TITLE, REVIEW_TITLE] {
         let notes = diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Note);
-        let notes = listed(notes.filter(|note| note_title(note) == title));
+        let notes = listed(notes.filter(|note| note_title(note) == title), KINDS_LISTED);
         texts.extend((!notes.is_empty()).then(|| format!("note: {title}:{notes}")));
     }
 
@@ -115,18 +135,61 @@ pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, col
         let groups: usize = rules.iter().map(|(_, found)| found.len()).sum();
         rules.sort_by_key(|(_, found)| std::cmp::Reverse(found.len()));
         for (rule, found) in rules {
-            texts.extend(found.iter().take(shown).map(|diagnostic| diagnostic.to_text(color)));
-            if let Some(more) = found.get(shown..).filter(|more| !more.is_empty()) {
-                let kinds = listed(more.iter().copied().filter(|found| found.is(RuleId::Unsupported)));
-                texts.push(format!("… and {} more like it ({rule}){kinds}", thousands(more.len())));
+            let (first, more) = found.split_at(shown.min(found.len()));
+            texts.extend(first.iter().map(|diagnostic| diagnostic.to_text(color)));
+            if remainder == Remainder::Listed {
+                texts.extend(other_places(first, &all));
+            } else if !more.is_empty() {
+                let kinds =
+                    listed(more.iter().copied().filter(|found| found.is(RuleId::Unsupported)), KINDS_LISTED);
+                texts.push(format!(
+                    "… and {} more like it ({rule}); {SEE_CHECK}{kinds}",
+                    thousands(more.len())
+                ));
             }
         }
 
         let repeats =
             all.iter().filter(|diagnostic| diagnostic.severity == severity).count().saturating_sub(groups);
-        texts.extend((repeats > 0).then(|| repeats_line(repeats, severity)));
+        if repeats > 0 && remainder == Remainder::Counted {
+            texts.push(repeats_line(repeats, severity));
+        }
     }
+    texts.extend(images_help);
     texts
+}
+
+/// Removes the `allow.images` line from every hint, and returns it as a paragraph of its own.
+fn take_images_help(diagnostics: &mut [Diagnostic]) -> Option<String> {
+    let mut help = None;
+    for diagnostic in diagnostics {
+        if matches!(diagnostic.rule_id(), Some(RuleId::BlockedResource | RuleId::ExternalImage))
+            && let Some(hint) = &mut diagnostic.hint
+            && let Some(start) = hint.find(ALLOW_IMAGES)
+        {
+            help = Some(format!("help: {}", hint.split_off(start)));
+            hint.push_str("use the line at the end of this report");
+        }
+    }
+    help
+}
+
+/// Lists the other diagnostics that have the rule and severity of those in `shown`.
+fn other_places(shown: &[&Diagnostic], all: &[Diagnostic]) -> Option<String> {
+    let Diagnostic { rule, severity, .. } = shown.first()?;
+    // Grouping appends a count to a message.
+    let is_shown = |other: &Diagnostic| {
+        shown.iter().any(|first| {
+            first.file == other.file
+                && first.place == other.place
+                && first.message.starts_with(&other.message)
+        })
+    };
+    let others =
+        all.iter().filter(|other| other.rule == *rule && other.severity == *severity && !is_shown(other));
+
+    let count = others.clone().count();
+    (count > 0).then(|| format!("… and {} more like it ({rule}):{}", thousands(count), listed(others, count)))
 }
 
 /// Returns the title of the list that a note belongs in.
@@ -144,19 +207,17 @@ fn note_title(note: &Diagnostic) -> &'static str {
 fn repeats_line(count: usize, severity: Severity) -> String {
     let noun = if severity == Severity::Error { "error" } else { "warning" };
     let (count, plural) = (thousands(count), if count == 1 { "" } else { "s" });
-    format!(
-        "… and {count} more {noun}{plural} grouped with those above; `site-gen check --format json` lists them all"
-    )
+    format!("… and {count} more {noun}{plural} grouped with those above; {SEE_CHECK}")
 }
 
-/// Formats one line per diagnostic, each preceded by a line break.
-fn listed<'a>(mut found: impl Iterator<Item = &'a Diagnostic>) -> String {
+/// Formats one line per diagnostic, up to `limit`, each preceded by a line break.
+fn listed<'a>(mut found: impl Iterator<Item = &'a Diagnostic>, limit: usize) -> String {
     // An author's text must not be able to send control sequences to the terminal.
     let plain = |text: &str| text.replace(char::is_control, " ");
     let mut list = String::new();
     let mut previous_hint = &None;
 
-    for Diagnostic { file, place, message, hint, .. } in found.by_ref().take(KINDS_LISTED) {
+    for Diagnostic { file, place, message, hint, .. } in found.by_ref().take(limit) {
         let line = place.as_ref().map_or(String::new(), |place| format!(":{}", place.line));
         list += &format!("\n  {}{line}: {}", plain(file), plain(message));
 
@@ -227,7 +288,7 @@ mod tests {
                 "warning[dead-link]: no `0`",
                 "warning[dead-link]: no `1`",
                 "warning[dead-link]: no `2`",
-                "… and 4,438 more like it (dead-link)",
+                "… and 4,438 more like it (dead-link); `site-gen check` lists them all",
                 "warning[orphan-page]: no page links here",
                 "error[encoding]: not UTF-8",
             ]

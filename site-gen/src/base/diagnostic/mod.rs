@@ -10,7 +10,7 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-pub use self::format::for_people;
+pub use self::format::{for_people, with_every_place};
 pub use self::place::{Lines, Place};
 pub use self::suggestions::{alternatives, nearest};
 use super::rules::RuleId;
@@ -55,6 +55,9 @@ pub struct Diagnostic {
 /// The start of the cause of a note about a shortcode or component that is shown without losing any content. Such a note
 /// never becomes a warning by default.
 pub(crate) const SIMPLIFIED: &str = "simplified uses of";
+
+/// The words in a hint that introduce the site's `allow.images` line. A report prints that long line only once.
+pub(crate) const ALLOW_IMAGES: &str = "allow all of the site's images";
 
 /// The end of the cause of a problem in text that is not published. No setting makes it more than a note.
 const UNPUBLISHED: &str = " in unpublished pages";
