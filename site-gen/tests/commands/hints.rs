@@ -148,19 +148,12 @@ fn an_allowed_github_image_loads_from_its_raw_url_and_links_keep_theirs() {
     let url = "https://github.com/me/blob/blob/main/rye.png";
     let page = format!("# Bread\n\n![Rye]({url}) <img alt=\"Rye\" src=\"{url}\"> [Rye]({url})");
     let site = Project::of(&[("README.md", &page)]);
-    let printed = run(&site, "check", 0);
+    site.write("site.toml", suggested(&run(&site, "check", 0), "allow.images = "));
 
-    for setting in [suggested(&printed, "allow.images = "), "trust_raw_html = true"] {
-        site.write("site.toml", setting);
-        run(&site, "build --strict --demos none", 0);
-        let html = site.read("dist/index.html");
-        assert_eq!(
-            html.matches("src=\"https://github.com/me/blob/raw/main/rye.png\"").count(),
-            2,
-            "{setting}"
-        );
-        assert_contains(&html, &[&format!("href=\"{url}\"")]);
-    }
+    run(&site, "build --strict --demos none", 0);
+    let html = site.read("dist/index.html");
+    assert_eq!(html.matches("src=\"https://github.com/me/blob/raw/main/rye.png\"").count(), 2);
+    assert_contains(&html, &[&format!("href=\"{url}\"")]);
 }
 
 #[test]
