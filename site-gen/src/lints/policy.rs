@@ -1,6 +1,7 @@
 //! Decides which diagnostics are reported, and at what severity. All logic that drops or downgrades an existing
 //! diagnostic is in this module.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
@@ -14,7 +15,7 @@ use crate::markdown::Document;
 use crate::site::config::{Config, Level};
 use crate::site::publication::Selection;
 use crate::site::source::has_pages;
-use crate::site::{Site, TOLERATED_LINKS, is_draft, is_non_documentation, published_at};
+use crate::site::{HiddenText, Site, TOLERATED_LINKS, is_draft, is_non_documentation, published_at};
 use crate::{Diagnostic, Severity};
 
 /// Rules that only give style advice.
@@ -63,6 +64,27 @@ pub(crate) fn retain_linked(omitted: &mut Vec<Diagnostic>, site: &Site, is_whole
     omitted.retain(|Diagnostic { file, .. }| {
         !is_whole_project && !site.needs_link(file) || missed.contains(published_at(file))
     });
+}
+
+/// Turns the diagnostics about files in a format that can't be published, such as notebooks, into notes if only
+/// unpublished text refers to those files.
+pub(crate) fn downgrade_attachments<'a>(
+    problems: impl Iterator<Item = &'a mut Diagnostic>,
+    hidden: &[HiddenText],
+    site: &Site,
+    config: &Config,
+) {
+    let attachments = LazyCell::new(|| site.unlinked_attachments(hidden, config));
+    let missed = LazyCell::new(|| site.dead_link_targets());
+    for problem in problems {
+        if matches!(problem.rule_id(), Some(RuleId::RawHtml | RuleId::Unsupported))
+            && !site.publishes_source(&SourcePath::new(&problem.file))
+            && attachments.contains(&problem.file)
+            && !missed.contains(published_at(&problem.file))
+        {
+            problem.mark_unpublished();
+        }
+    }
 }
 
 impl Problems {

@@ -48,3 +48,17 @@ fn a_mistake_in_a_drafts_front_matter_is_still_an_error() {
     let site = build(&SITE, &[("content/next.md", "---\ndraft: true\norder: last\n---")]);
     site.assert_reports(&["error[front-matter] content/next.md:3"]);
 }
+
+#[test]
+fn an_unsupported_attachment_is_a_note_until_a_published_page_links_to_it() {
+    let draft = format!("{DRAFT}[Lab](lab.ipynb) [Quiz](quiz.html)");
+    let files = [
+        ("content/next.md", draft.as_str()),
+        ("content/lab.ipynb", "{}"),
+        ("content/quiz.html", "<script>a()</script>"),
+    ];
+    build_strictly(&SITE, &files).assert_reports(&["note[raw-html] content/quiz.html"]);
+
+    let site = build(&files, &[("site.toml", ""), ("content/index.md", "# Home\n\n[Quiz](quiz.html)")]);
+    site.assert_reports(&["warning[raw-html] content/quiz.html"]);
+}

@@ -132,9 +132,15 @@ impl Linker {
                 config,
             ));
         }
-        problems.content.extend(site.withhold_private_files(hidden, config, theme));
+        problems.content.extend(site.withhold_private_files(&hidden, config, theme));
         problems.content.extend(site.nested_file_notes(needs_links));
         problems.content.extend(site.draft_index_notes());
+
+        // If files need links, these diagnostics are already only notes, or are dropped.
+        if !needs_links {
+            let Deferred { active_content, assembly, .. } = &mut self.deferred;
+            policy::downgrade_attachments(active_content.iter_mut().chain(assembly), &hidden, &site, config);
+        }
         site
     }
 

@@ -283,11 +283,12 @@ impl Site {
     /// Another generator's project is left alone, because that generator decides which files are copied.
     pub(crate) fn withhold_private_files(
         &mut self,
-        mut hidden: Vec<HiddenText>,
+        hidden: &[HiddenText],
         config: &Config,
         theme: &Theme,
     ) -> Vec<Diagnostic> {
-        hidden.extend(unparsed(std::mem::take(&mut self.selection.withheld_texts)));
+        let withheld = Vec::from_iter(unparsed(self.selection.withheld_texts.clone()));
+        let hidden = Vec::from_iter(hidden.iter().chain(&withheld));
         if self.has_tool || hidden.is_empty() {
             return Vec::new();
         }
@@ -304,11 +305,7 @@ impl Site {
     }
 
     /// Returns the files that `hidden` or a withheld page refers to, and that no published page links to.
-    pub(in crate::site) fn unlinked_attachments(
-        &self,
-        hidden: &[HiddenText],
-        config: &Config,
-    ) -> BTreeSet<String> {
+    pub(crate) fn unlinked_attachments(&self, hidden: &[HiddenText], config: &Config) -> BTreeSet<String> {
         let withheld = Vec::from_iter(unparsed(self.selection.withheld_texts.clone()));
         if hidden.is_empty() && withheld.is_empty() {
             return BTreeSet::new();
@@ -323,7 +320,7 @@ impl Site {
     /// Returns the files to withhold. Adds a note for each attachment that only a page's prose publishes.
     fn private_files(
         &self,
-        hidden: &[HiddenText],
+        hidden: &[&HiddenText],
         config: &Config,
         theme: &Theme,
         notes: &mut Vec<Diagnostic>,
@@ -336,7 +333,7 @@ impl Site {
         }
 
         let index = self.file_index(config);
-        let (pages, passages): (Vec<_>, Vec<_>) = hidden.iter().partition(|text| text.is_whole_page);
+        let (pages, passages): (Vec<_>, Vec<_>) = hidden.iter().copied().partition(|text| text.is_whole_page);
         let attachments = self.referenced_files(&index, &pages, &unlinked);
         let mut private = &attachments | &self.referenced_files(&index, &passages, &unlinked);
         if private.is_empty() {
