@@ -76,6 +76,11 @@ impl<'a> Files<'a> {
                     .or_insert(Some(*path));
             }
         }
+
+        // A link that was meant for a draft must not be sent to a published namesake.
+        for draft in site.drafts().map(SourcePath::as_str) {
+            by_suffix.extend(suffixes(draft).map(|suffix| ((site.home(draft), suffix), None)));
+        }
         Self { all, by_letters, by_suffix, site, known: HashMap::default(), guesses: Guesses::default() }
     }
 

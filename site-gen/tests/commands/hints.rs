@@ -174,12 +174,15 @@ fn a_linked_folder_is_told_an_external_key_that_covers_no_page() {
 
 #[test]
 fn among_namesakes_only_the_one_in_a_matching_folder_is_suggested() {
-    for name in ["plan.yml", "readme.md", "README.md"] {
+    for name in ["plan.yml", "plan.md", "readme.md"] {
         let site = Project::of(&[(&format!("oat/{name}"), ""), (&format!("rye/{name}"), "")]);
         site.write("weeks/one.md", format!("[Rye](rye/{name}) [Corn](corn/{name})"));
         let printed = run(&site, "check --format json", 0);
         assert_contains(&printed, &[&format!("did you mean `../rye/{name}`")]);
         assert_eq!(printed.matches("did you mean").count(), 1, "{printed}");
+
+        site.write(&format!("rye/{name}"), "---\ndraft: true\n---");
+        assert_lacks(&run(&site, "check --format json", 0), &["oat/"]);
     }
 }
 

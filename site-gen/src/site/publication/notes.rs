@@ -28,8 +28,7 @@ pub(super) fn file_list(files: &[&str]) -> String {
 impl Site {
     /// Returns a note for each folder whose index is a draft, if it has pages that the rest of the site doesn't link to.
     pub(crate) fn draft_index_notes(&self) -> Vec<Diagnostic> {
-        let drafts = self.selection.verdicts.iter().filter(|(_, verdict)| **verdict == Verdict::Draft);
-        drafts.filter_map(|(draft, _)| self.draft_index_note(draft)).collect()
+        self.drafts().filter_map(|draft| self.draft_index_note(draft)).collect()
     }
 
     fn draft_index_note(&self, draft: &SourcePath) -> Option<Diagnostic> {

@@ -122,6 +122,15 @@ impl Site {
             .filter(|path| !self.files.contains_key(self.file_url(path)) && self.absence(path).is_none())
     }
 
+    /// Returns the paths of the drafts that this build withholds.
+    pub(crate) fn drafts(&self) -> impl Iterator<Item = &SourcePath> {
+        self.selection
+            .verdicts
+            .iter()
+            .filter(|(_, verdict)| **verdict == Verdict::Draft)
+            .map(|(path, _)| path)
+    }
+
     /// Returns the listings in which a page appears.
     pub(crate) fn visibility(&self, page: &Page) -> Visibility {
         self.publication(page).map_or(Visibility::Listed, |publication| publication.visibility)
