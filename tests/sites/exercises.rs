@@ -120,10 +120,20 @@ fn a_mistake_in_the_folder_is_reported_once_at_its_line() {
 }
 
 #[test]
+fn the_fence_accepts_toml() {
+    for body in ["id = \"sum\"", "# The first task\nid='sum' # Easy"] {
+        let site = build(&[("content/module-1-one.md", &format!("# One\n\n```exercise\n{body}\n```\n"))]);
+        assert!(text(&site, PAGE).contains("data-exercise=\"sum\""), "{body}");
+    }
+}
+
+#[test]
 fn a_mistake_in_the_fence_is_reported_at_its_line() {
     for (markdown, line, message) in [
         ("```exercise\nid: sun\n```", 4, "unknown exercise `sun`"),
-        ("```exercise\nid = 'sum'\n```", 4, "exactly one line"),
+        ("```exercise\nid = 'sun'\n```", 4, "unknown exercise `sun`"),
+        ("```exercise\nid = sum\n```", 4, "`id = \"NAME\"`"),
+        ("```exercise\nid = 'sum'\nheight = 3\n```", 5, "exactly one line"),
         ("```exercise\nid: sum\nheight: 3\n```", 5, "exactly one line"),
         ("```exercise\n```", 3, "exactly one line"),
         (&format!("{FENCE}\n{FENCE}"), 8, "already on this page"),

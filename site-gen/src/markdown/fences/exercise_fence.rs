@@ -148,13 +148,14 @@ impl Document {
             Diagnostic { severity: Severity::Error, ..self.warning(EXERCISE, span, message) }
         };
 
-        let mut lines = fence.code().lines().map(str::trim).filter(|line| !line.is_empty());
+        let mut lines =
+            fence.code().lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
         let first = lines.next().unwrap_or_default();
-        let id = first.strip_prefix("id:").map(|id| id.trim().trim_matches(['"', '\'']));
-        let (Some(id), None) = (id, lines.clone().next()) else {
+        let id = read_id(first);
+        let (Some(id), None) = (id.as_deref(), lines.clone().next()) else {
             let line = lines.next().filter(|_| id.is_some()).unwrap_or(first);
             let problem =
-                error(line, "an `exercise` block must have exactly one line, `id: NAME`".to_owned());
+                error(line, "an `exercise` block must have exactly one line, `id = \"NAME\"`".to_owned());
             return Err(Box::new(problem.hint(format!("NAME is {}", alternatives(enabled.keys().copied())))));
         };
 
@@ -173,4 +174,13 @@ impl Document {
         }
         Ok(*exercise)
     }
+}
+
+/// Reads the name from `id = "NAME"` or `id: NAME`.
+fn read_id(line: &str) -> Option<String> {
+    if let Some(id) = line.strip_prefix("id:") {
+        return Some(id.trim().trim_matches(['"', '\'']).to_owned());
+    }
+    let table: toml::Table = line.parse().ok()?;
+    table.get("id")?.as_str().map(str::to_owned)
 }
