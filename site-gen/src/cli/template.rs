@@ -30,5 +30,6 @@ pub(crate) fn run(name: Option<&str>, options: &BuildOptions) -> Result<String, 
         format!("{name:<23}{purpose}\n")
     });
     Ok(lines.collect::<String>()
-        + "\nRun `site-gen template NAME` to copy a template into your site for editing.\n")
+        + "\nRun `site-gen template NAME` to copy a template into your site for editing.\n\
+           NAME may also be a style sheet or script, such as `style.css`, `frame/reference.css` or `site.js`.\n")
 }

@@ -1,13 +1,13 @@
-//! Copies a built-in template into a site, where it overrides the original.
+//! Copies a built-in template, style sheet or script into a site, where it overrides the original.
 
 use std::fs;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
 use super::discover::discover;
-use crate::base::diagnostic::alternatives;
+use crate::base::diagnostic::{alternatives, nearest};
 use crate::base::path::displayed;
-use crate::site::source::{built_in_template, built_in_templates};
+use crate::site::source::{Theme, built_in_template, built_in_templates};
 use crate::{BuildOptions, Error};
 
 /// The names of the built-in templates, in alphabetical order.
@@ -17,23 +17,20 @@ pub fn template_names() -> Vec<&'static str> {
 }
 
 /// Copies the built-in template `name` into the site's templates folder, and returns the new file's path. The `.html`
-/// extension may be omitted from `name`, which may also be a translation, such as `words/uk.toml`.
+/// extension may be omitted from `name`, which may also be a translation, such as `words/uk.toml`. A style sheet or
+/// script, such as `style.css`, is copied into the static folder instead.
 ///
 /// # Errors
 /// Returns an error if there is no such template, the site already overrides it, or the file cannot be written.
 pub fn copy_template(options: &BuildOptions, name: &str) -> Result<PathBuf, Error> {
-    let extension = if name.starts_with("words/") { ".toml" } else { ".html" };
-    let file_name = format!("{}{extension}", name.strip_suffix(extension).unwrap_or(name));
-    let text = built_in_template(&file_name).ok_or_else(|| {
-        let names = alternatives(built_in_templates());
-        Error::Environment(format!(
-            "there is no built-in template `{name}`; use {names}, or a translation such as `words/uk.toml`"
-        ))
-    })?;
+    let is_static = is_style_or_script(name);
+    let (file_name, bytes) = if is_static { (name.to_owned(), static_file(name)?) } else { template(name)? };
 
     let folders = discover(options)?.folders;
+    let (folder_name, at_root) =
+        if is_static { ("static", folders.statics) } else { ("templates", folders.templates) };
     let mut candidates: Vec<PathBuf> =
-        folders.templates.into_iter().chain(folders.theme.map(|theme| theme.join("templates"))).collect();
+        at_root.into_iter().chain(folders.theme.map(|theme| theme.join(folder_name))).collect();
     if options.theme.is_some() {
         candidates.reverse();
     }
@@ -45,12 +42,13 @@ pub fn copy_template(options: &BuildOptions, name: &str) -> Result<PathBuf, Erro
     }
 
     let folder = candidates.first().ok_or_else(|| {
-        let remedy = match folders.is_whole_project {
+        // Another generator may own `static/`, even beside a `site.toml`.
+        let remedy = match folders.is_whole_project || is_static {
             true => "create a folder, and name it with `theme` in `site.toml`",
             false => "create a `site.toml`",
         };
         Error::Environment(format!(
-            "this project's `templates/` folder would be ignored; {remedy}, or pass `--theme DIR` to this command \
+            "this project's `{folder_name}/` folder would be ignored; {remedy}, or pass `--theme DIR` to this command \
              and to `build`"
         ))
     })?;
@@ -58,12 +56,45 @@ pub fn copy_template(options: &BuildOptions, name: &str) -> Result<PathBuf, Erro
     let path = folder.join(file_name);
     let parent = path.parent().unwrap_or(folder);
     fs::create_dir_all(parent).map_err(Error::io("create", parent))?;
-    write_new(&path, text).map_err(Error::io("write", &path))?;
+    write_new(&path, &bytes).map_err(Error::io("write", &path))?;
     Ok(path)
 }
 
+fn is_style_or_script(name: &str) -> bool {
+    name.ends_with(".css") || name.ends_with(".js")
+}
+
+/// Returns the file name and source of a built-in template or translation.
+fn template(name: &str) -> Result<(String, Vec<u8>), Error> {
+    let extension = if name.starts_with("words/") { ".toml" } else { ".html" };
+    let file_name = format!("{}{extension}", name.strip_suffix(extension).unwrap_or(name));
+    let text = built_in_template(&file_name).ok_or_else(|| {
+        let names = alternatives(built_in_templates());
+        Error::Environment(format!(
+            "there is no built-in template `{name}`; use {names}, a translation such as `words/uk.toml`, or a style \
+             sheet or script such as `style.css`"
+        ))
+    })?;
+    Ok((file_name, text.into()))
+}
+
+/// Returns the source of a built-in style sheet or script.
+fn static_file(name: &str) -> Result<Vec<u8>, Error> {
+    let statics = Theme::read_all(&[])?.statics;
+    statics.get(name).cloned().ok_or_else(|| {
+        let names = statics.keys().map(String::as_str).filter(|known| is_style_or_script(known));
+        let elsewhere =
+            names.clone().find(|known| Path::new(known).file_name() == Path::new(name).file_name());
+        let remedy = match elsewhere.or_else(|| nearest(name, names.clone())) {
+            Some(meant) => format!("did you mean `{meant}`?"),
+            None => format!("use {}", alternatives(names)),
+        };
+        Error::Environment(format!("there is no built-in style sheet or script `{name}`; {remedy}"))
+    })
+}
+
 /// Creates a file that must not exist yet, and removes it again if it cannot be written completely.
-fn write_new(path: &Path, text: &str) -> std::io::Result<()> {
-    let written = fs::File::create_new(path)?.write_all(text.as_bytes());
+fn write_new(path: &Path, bytes: &[u8]) -> std::io::Result<()> {
+    let written = fs::File::create_new(path)?.write_all(bytes);
     written.inspect_err(|_| drop(fs::remove_file(path)))
 }

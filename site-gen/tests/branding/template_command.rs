@@ -53,12 +53,19 @@ fn an_existing_override_is_neither_overwritten_nor_shadowed() {
 #[test]
 fn an_unknown_name_is_refused_with_the_valid_ones() {
     let project = Project::with("", &[]);
-    for name in ["header", "../static/style.css", ""] {
+    for (name, valid) in [
+        ("header", "`base.html`"),
+        ("", "`base.html`"),
+        ("../static/style.css", "mean `style.css`"),
+        ("styles.css", "mean `style.css`"),
+        ("reference.css", "mean `frame/reference.css`"),
+        ("unheard-of.js", "`site.js`"),
+    ] {
         let (code, message) = template(&project, &[name]);
         assert_eq!(code, 2);
-        assert_contains(&message, &["`base.html`"]);
+        assert_contains(&message, &[valid]);
     }
-    assert!(!project.join("templates").exists());
+    assert!(!project.join("templates").exists() && !project.join("static").exists());
 }
 
 #[test]
@@ -68,4 +75,24 @@ fn a_copy_goes_only_where_the_build_would_read_it() {
     assert!(code == 2 && message.contains("`--theme DIR`"), "{message}");
     assert_eq!(template(&project, &["head", "--theme", "look"]).0, 0);
     assert!(project.join("look/templates/head.html").is_file());
+
+    let (code, message) = template(&project, &["style.css"]);
+    assert!(code == 2 && message.contains("`static/`"), "{message}");
+    assert_eq!(template(&project, &["style.css", "--theme", "look"]).0, 0);
+    assert!(project.join("look/static/style.css").is_file());
+}
+
+#[test]
+fn a_style_sheet_or_script_is_copied_as_source_and_never_overwritten() {
+    let project = Project::with("", &[]);
+    let before = project.built();
+    for name in ["style.css", "theme.js", "frame/sidebar.js"] {
+        assert_eq!(template(&project, &[name]).0, 0, "{name}");
+    }
+    assert_contains(&project.read("static/style.css"), &["The default theme"]);
+    assert_eq!(project.built().0.output.files, before.0.output.files);
+
+    project.write("static/style.css", "mine");
+    assert_eq!(template(&project, &["style.css"]).0, 2);
+    assert_eq!(project.read("static/style.css"), "mine");
 }
