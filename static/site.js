@@ -70,7 +70,7 @@ globalThis.bookSay = (english, values = {}) => {
     if (event.target.closest?.('a')?.href === location.href) revealTarget();
   });
 
-  // The navigation starts where the reader is.
+  // Shows the current page's entry, for a template that doesn't load theme.js.
   const nav = document.getElementById('_nav');
   const reveal = () => {
     const here = nav?.querySelector('[aria-current="page"]');

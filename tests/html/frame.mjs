@@ -86,6 +86,11 @@ await build('plain', 'title = "Relay"\nlayout = "reference"', {
   'SUMMARY.md': '# Summary\n\n[Home](README.md)\n\n# Guide\n\n- [Flags](guide/flags.md)\n',
   'guide/flags.md': `# Flags\n\n| Flag | Use |\n|---|---|\n| \`${'flag'.repeat(20)}\` | Set \`${'key'.repeat(20)}\` first. |\n`,
 });
+const LONG = { 'README.md': '# Home\n', '01-dams/README.md': '# Dams\n', '01-dams/arch.md': '# Arch\n' };
+for (let number = 10; number < 70; number++) LONG[`${number}-pump.md`] = `# Pump ${number}\n`;
+await build('long/book', '', LONG);
+await build('long/reference', 'layout = "reference"', LONG);
+await build('long/themed', '', { ...LONG, '../static/theme.js': 'globalThis.isThemed = true // No semicolon' });
 const TRANSLATED = { 'README.md': '# Home\n', 'uk/README.md': '---\nlang: uk\n---\n# Головна\n' };
 await build('translated/1.0', 'versions = true\nlanguage = "en"', TRANSLATED);
 await build('translated/2.0', 'versions = true\nlanguage = "en"', { ...TRANSLATED, 'new.md': '# New\n', 'uk/new.md': '# Нове\n' });
@@ -141,6 +146,20 @@ test('groups fold without JavaScript', () =>
     await toggle(page, 'Api');
     assert.ok(await entry(page, 'Calls').isVisible());
   }));
+
+for (const site of ['book', 'reference', 'themed']) {
+  test(`a clicked entry stays still in the ${site} sidebar, and a page that is opened directly shows its entry`, () =>
+    visit(served(`long/${site}/01-dams/arch/`), WIDE, async (page) => {
+      const link = entry(page, 'Pump 40');
+      await link.evaluate((element) => (element.closest('nav').scrollTop += element.getBoundingClientRect().top - 700));
+      await Promise.all([page.waitForEvent('load'), link.click()]);
+      const clicked = await link.boundingBox();
+      assert.ok(Math.abs(clicked.y - 700) < 2, `${clicked.y}`);
+
+      await page.goto(served(`long/${site}/69-pump/`));
+      assert.ok((await entry(page, 'Pump 69').boundingBox()).y < WIDE.viewport.height);
+    }));
+}
 
 test('the sidebar remembers its groups, but always opens the current path', () =>
   visit(served('docs/1.0/removed/'), WIDE, async (page) => {

@@ -76,6 +76,16 @@ pub(crate) const EXERCISE_SCRIPT: ThemeAsset = ThemeAsset {
     ],
 };
 
+/// Runs before the first paint, in every layout.
+pub(crate) const HEAD_SCRIPT: ThemeAsset =
+    ThemeAsset { name: "theme.js", sources: &["theme.js", "frame/sidebar-position.js"] };
+
+/// Whether a file in `static/` is published only as a part of [`DEMO_SHEET`], a frozen sheet or [`HEAD_SCRIPT`].
+pub(crate) fn is_only_joined(name: &str) -> bool {
+    (is_demo_style(name) || HEAD_SCRIPT.sources.contains(&name))
+        && ![DEMO_SHEET.name, HEAD_SCRIPT.name].contains(&name)
+}
+
 /// Whether a file in `static/` is a source of the demos' sheets.
 pub(crate) fn is_demo_style(name: &str) -> bool {
     FROZEN_SHEETS.iter().chain([&DEMO_SHEET]).any(|sheet| sheet.sources.contains(&name))

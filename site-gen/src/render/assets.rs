@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::demo_styles;
 use crate::Output;
-use crate::base::asset_manifest::{DEMO_SHEET, is_demo_style};
+use crate::base::asset_manifest::{DEMO_SHEET, HEAD_SCRIPT, is_only_joined};
 use crate::base::hash::Parts;
 pub use crate::base::hash::hashed_name;
 use crate::base::memo::Memo;
@@ -40,7 +40,7 @@ pub fn add(statics: &BTreeMap<String, Vec<u8>>, output: &mut Output) -> AssetUrl
 
 fn process(statics: &BTreeMap<String, Vec<u8>>) -> (AssetUrls, Output) {
     let mut assets = Assets { statics, urls: AssetUrls::new(), output: Output::default() };
-    for name in statics.keys().filter(|name| *name == DEMO_SHEET.name || !is_demo_style(name)) {
+    for name in statics.keys().filter(|name| !is_only_joined(name)) {
         assets.place(name, &mut Vec::new());
     }
     (assets.urls, assets.output)
@@ -89,9 +89,12 @@ impl Assets<'_> {
                 self.rewritten(name, &minify::css(&demo_styles::current(self.statics)), open).into_bytes()
             }
             Ok(css) if name.ends_with(".css") => self.rewritten(name, &minify::css(css), open).into_bytes(),
-            Ok(script) if name.ends_with(".js") && source::is_built_in(name, original) => {
-                minify::script(script).into_bytes()
+            _ if name == HEAD_SCRIPT.name => {
+                let sources = HEAD_SCRIPT.sources.iter().filter_map(|source| self.script(source));
+                // A theme's script may end in a comment, or without a semicolon.
+                Vec::from_iter(sources).join(b"\n;".as_slice())
             }
+            _ if name.ends_with(".js") => self.script(name)?,
             _ => original.clone(),
         };
         open.pop();
@@ -99,6 +102,15 @@ impl Assets<'_> {
         self.output.files.insert(url.clone(), bytes.into());
         self.urls.insert(name.to_owned(), url.clone());
         Some(url)
+    }
+
+    /// Returns a script, which is minified if it is built in.
+    fn script(&self, name: &str) -> Option<Vec<u8>> {
+        let original = self.statics.get(name)?;
+        Some(match std::str::from_utf8(original) {
+            Ok(script) if source::is_built_in(name, original) => minify::script(script).into_bytes(),
+            _ => original.clone(),
+        })
     }
 
     fn rewritten(&mut self, name: &str, css: &str, open: &mut Vec<String>) -> String {
