@@ -75,8 +75,9 @@ impl Typography {
                         verbatim = if is_end { verbatim.saturating_sub(1) } else { verbatim + 1 };
                     }
                     // Reset the quotation state at the tags that this generator puts around table cells, and at tags
-                    // that break a line.
-                    Some(("td" | "th" | "br" | "summary" | "li" | "p" | "div", _)) => setter.begin(),
+                    // that start a block.
+                    Some(("td" | "th" | "summary" | "li" | "p" | "div", _)) => setter.begin(),
+                    Some(("br", _)) => setter.before = ' ',
                     _ => {}
                 },
                 Event::Code(_) | Event::InlineMath(_) | Event::FootnoteReference(_) => setter.before = 'x',
@@ -112,15 +113,17 @@ struct Typesetter {
     before: char,
     /// Whether a double quote is open.
     is_quoted: bool,
+    /// Whether a single quote is open.
+    is_single_quoted: bool,
 }
 
 impl Typesetter {
     fn new(marks: Typography) -> Self {
-        Self { marks, before: ' ', is_quoted: false }
+        Self { marks, before: ' ', is_quoted: false, is_single_quoted: false }
     }
 
     fn begin(&mut self) {
-        (self.before, self.is_quoted) = (' ', false);
+        *self = Self::new(self.marks);
     }
 
     /// Converts the punctuation in `text`. `after` is the character that follows the text, if any.
@@ -183,7 +186,7 @@ impl Typesetter {
         Some(self.marks.double[1])
     }
 
-    fn single(&self, follows: Option<char>) -> Option<&'static str> {
+    fn single(&mut self, follows: Option<char>) -> Option<&'static str> {
         let is_in_word = self.before.is_alphanumeric() && follows.is_some_and(char::is_alphanumeric);
         match follows {
             // A quote between two digits is a foot mark, as in 5'10", and stays unchanged.
@@ -191,11 +194,17 @@ impl Typesetter {
             _ if is_in_word => Some("’"),
             // A quote before a number is the apostrophe of an abbreviated year, as in '90s.
             Some(digit) if self.opens() && digit.is_ascii_digit() => Some("’"),
-            Some(letter) if self.opens() && !letter.is_whitespace() => Some(self.marks.single[0]),
+            Some(letter) if self.opens() && !letter.is_whitespace() => {
+                self.is_single_quoted = true;
+                Some(self.marks.single[0])
+            }
             // A quote that isn't attached to a word is not punctuation, so it stays unchanged.
             _ if self.opens() => None,
-            _ if self.marks.single[1] == "’" || self.before.is_whitespace() => Some("’"),
-            _ => Some(self.marks.single[1]),
+            _ if self.is_single_quoted => {
+                self.is_single_quoted = false;
+                Some(self.marks.single[1])
+            }
+            _ => Some("’"),
         }
     }
 
