@@ -1,4 +1,5 @@
-//! Images, line breaks, footnotes, includes, inline outlines and diagrams, and keeping a page out of search.
+//! Titles, quotes, collapsible sections, images, line breaks, footnotes, includes, inline outlines and diagrams, and
+//! keeping a page out of search.
 
 use super::{Project, assert_contains, built, native};
 
@@ -154,4 +155,39 @@ fn a_caption_track_can_be_the_default() {
     let page = "<video controls>\n<track src=\"en.vtt\" default>\n</video>\n";
     let site = native("", page, &[("content/en.vtt", "WEBVTT\n")]);
     assert_contains(site.text("index.html"), &["<track src=\"en.vtt\" default>"]);
+}
+
+#[test]
+fn only_a_numbered_module_title_is_split_and_every_title_keeps_its_markup() {
+    for (start, is_split) in
+        [("Module loading", false), ("Module IDs", false), ("Module 2.1", true), ("Module IV", true)]
+    {
+        let site = native("", "", &[("content/a.md", &format!("# {start}: the `<tide>` tag: a tour\n"))]);
+        let html = site.text("a/index.html");
+        assert_eq!(html.contains("eyebrow"), is_split, "{start}");
+        assert_contains(html, &[" the <code>&lt;tide&gt;</code> tag: a tour</h1>"]);
+    }
+}
+
+#[test]
+fn an_apostrophe_closes_only_an_open_quotation() {
+    let site = native("language = \"it\"", "Un po' di '*alta*<br>marea' da T'.\n\n'Ndrina\n\nVa' via.", &[]);
+    assert_contains(site.text("index.html"), &["Un po’ di “<em>", "marea” da T’.", "Va’ via."]);
+}
+
+#[test]
+fn a_collapsible_section_without_a_summary_gets_a_translated_one() {
+    for (inside, supplied) in [
+        ("Tide.", 1),
+        ("<details><summary>Inner</summary>Tide.</details>", 1),
+        ("<details>Tide.</details>\n\n<SUMMARY>Late</SUMMARY>", 1),
+        ("<!-- Note -->\n<summary>Own</summary>", 0),
+    ] {
+        for config in ["language = \"es\"", "language = \"es\"\ntrust_raw_html = true"] {
+            let site = native(config, &format!("Why?\n\n<details>\n\n{inside}\n\n</details>"), &[]);
+            let html = site.text("index.html");
+            assert_eq!(html.matches("<details><summary>Detalles</summary>").count(), supplied, "{inside}");
+            assert!(!html.contains("data-question"), "{inside}");
+        }
+    }
 }

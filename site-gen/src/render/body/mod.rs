@@ -1,6 +1,7 @@
 //! Renders a document's pieces as HTML.
 
 mod fences;
+mod folds;
 mod line_breaks;
 mod links;
 mod lists;
@@ -162,6 +163,10 @@ impl<'a> Writer<'a> {
                 self.html(html);
             }
             Piece::Html(html) if tables::is_raw_cell(html) => self.raw_cell(html),
+            Piece::Html(html) if folds::lacks_summary(html, following) => {
+                self.html(html);
+                self.inline(format!("<summary>{}</summary>", escaped(say(self.sheet.words, "Details"))));
+            }
             Piece::Html(html) => self.html(html),
             Piece::HeadingStart(index) => self.heading_start(*index),
             Piece::HeadingEnd(index) => self.heading_end(*index),
