@@ -41,6 +41,10 @@ struct Prompt {
 
 /// Returns the HTML of a transcript and the text of its commands, or `None` if the block is not a transcript.
 pub(super) fn highlight(label: &str, code: &str, own: &Syntaxes) -> Option<(String, String)> {
+    if label.is_empty() {
+        return only_commands(code).map(|commands| (escaped(code), commands));
+    }
+
     let is = |labels: &[&str]| labels.iter().any(|known| known.eq_ignore_ascii_case(label));
     let first =
         code.lines().find(|line| !line.trim().is_empty() && !line.starts_with('#')).unwrap_or_default();
@@ -80,6 +84,33 @@ pub(super) fn highlight(label: &str, code: &str, own: &Syntaxes) -> Option<(Stri
         (at, is_comment) = (at + command.len(), false);
     }
     Some((html, commands.trim_end().to_owned()))
+}
+
+/// Returns the commands of a block that has nothing but commands after `$ `, and comments. Without a label, any other
+/// line may mean that the block is not a transcript.
+fn only_commands(code: &str) -> Option<String> {
+    let lines: Vec<&str> = code.lines().collect();
+    let mut commands = Vec::new();
+    let mut at = 0;
+
+    while let Some(line) = lines.get(at) {
+        let text = line.trim_start();
+        if text.is_empty() || text.starts_with("# ") {
+            at += 1;
+            continue;
+        }
+
+        let typed = text.strip_prefix("$ ")?;
+        let is_price = typed.trim_start().starts_with(|first: char| first.is_ascii_digit());
+        if is_price {
+            return None;
+        }
+
+        let command = command(&lines[at..], Prompt { length: line.len() - typed.len(), language: "bash" });
+        at += command.len();
+        commands.extend(command.into_iter().map(|(_, text)| text));
+    }
+    (!commands.is_empty()).then(|| commands.join("\n"))
 }
 
 fn write_command(lines: &[(&str, &str)], language: &str, own: &Syntaxes, html: &mut String) {
