@@ -67,6 +67,27 @@ its loss is $a_1 + a_2 + a_3 + a_4 + a_5 + a_6 + a_7 + a_8 + a_9 + b_1 + b_2$, o
 ${markdownTable([['Task', 'State'], ['Draining the lower millpond before the first frost of the year', 'Unscheduled']])}
 ${markdownTable([['Task', 'Liters'], ['Filling the upper millpond after the last frost of the year', '`1048576000`']])}`;
 
+const textBlock = (columns, label = '') => `~~~${label}\n${'o'.repeat(columns)}\n~~~\n`;
+const textDiagram = (columns) => `~~~\n${'o'.repeat(columns)}\n┌─┐\n│ │\n└─┘\n~~~\n`;
+
+/** Blocks, with their font size at 390 px and how they are placed. */
+const TEXT_BLOCKS = [
+  [textBlock(30), 13, 'column'],
+  [textBlock(46), 13, 'window'],
+  [textBlock(57, 'text'), 11, 'window'],
+  [textBlock(65), 10, 'window'],
+  [textBlock(120), 10, 'window, scrolls'],
+  [textBlock(60, 'sh'), 13, 'column, scrolls'],
+  [textDiagram(40), 11, 'column'],
+  [textDiagram(63), 10, 'window'],
+  [textDiagram(80), 10, 'window, scrolls'],
+  [`> - Pump\n${textBlock(63).replace(/^/gm, '>   ')}\n`, 10, 'window'],
+  [`<details open>\n\n${textBlock(30)}\n</details>\n`, 13, 'column'],
+  [`## Quiz\n\nWhy?\n\n<details open><summary>Answer</summary>\n\n${textDiagram(63)}\n</details>\n`, 10, 'window'],
+];
+
+const FOLDS = ['<summary>Pumps</summary>', '', '<summary><h2>Valves</h2></summary>'].map((summary) => `<details>${summary}\n\nOil them.\n\n</details>\n\n`);
+
 const question = (heading) => `### ${heading}\n\nA) Air\nB) Water\n\n<details><summary>Answer</summary>Correct answer: B</details>\n\n`;
 
 const folder = await mkdtemp(join(tmpdir(), 'reading-'));
@@ -80,6 +101,9 @@ await writeFiles(folder, {
   'content/diagram.md': `# Diagram\n\n\`\`\`text\n┌${'─'.repeat(60)}┐\n│${' pump'.repeat(12)}│\n└${'─'.repeat(60)}┘\n\`\`\`\n`,
   'content/code.md': `# Code\n\n~~~sh\n${'pump | '.repeat(10)}reservoir\n~~~\n`,
   'content/sections.md': '# Sections\n\n## The `main` valve\n\nOpen it.\n',
+  'content/text.md': `# Text\n\n${TEXT_BLOCKS.map(([markdown]) => markdown).join('\n')}`,
+  'content/folds.md': `# Folds\n\n${FOLDS.join('')}`,
+  'content/tasks.md': "# Tasks\n\n## What You'll Learn\n\n- [ ] Priming\n\n## Key Takeaways\n\n- [ ] Prime it\n- Drain it\n",
   'content/tables.md': TABLES,
   'content/columns.md': `# Columns\n\n${markdownTable([Array(24).fill('Liters'), Array(24).fill('1048576')])}`,
   'content/lines.md': LINES,
@@ -348,6 +372,40 @@ onPage('a raw pre element scrolls instead of widening the page', 'raw', PHONE, a
   assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
   await tab.press('.prose pre', 'ArrowRight');
   await tab.waitForFunction(() => document.querySelector('.prose pre').scrollLeft > 0);
+});
+
+/** Returns the font size and placement of each block, in the form of `TEXT_BLOCKS`. */
+const measureBlocks = (tab) => tab.locator('.code pre, .diagram-scroll').evaluateAll(async (blocks) => {
+  await document.fonts.ready;
+  return blocks.map((block) => {
+    const text = block.querySelector('code, text');
+    const size = parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM?.().a ?? 1);
+    block.scrollIntoView({ block: 'center' });
+    const { top, height } = block.getBoundingClientRect();
+    const spansWindow = [1, innerWidth - 1].every((x) => block.contains(document.elementFromPoint(x, top + height / 2)));
+    return [Math.round(size), (spansWindow ? 'window' : 'column') + (block.scrollWidth > block.clientWidth ? ', scrolls' : '')];
+  });
+});
+
+onPage('a text block takes the width of a phone, then shrinks, and then scrolls', 'text', PHONE, async (tab) => {
+  for (const direction of ['ltr', 'rtl']) {
+    await tab.evaluate((value) => (document.dir = value), direction);
+    assert.deepEqual(await measureBlocks(tab), TEXT_BLOCKS.map(([, ...expected]) => expected));
+    assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
+  }
+
+  await tab.evaluate(() => (document.documentElement.style.fontSize = '150%'));
+  assert.equal(Math.min(...(await measureBlocks(tab)).map(([size]) => size)), 15);
+});
+
+onPage('a closed section has the same height with a heading as its summary, or with no summary', 'folds', DESKTOP, async (tab) => {
+  const [usual, ...others] = await stylesOf(tab, '.prose details', 'height');
+  assert.deepEqual(others, [usual, usual]);
+});
+
+onPage('a task has no marker but its checkbox', 'tasks', DESKTOP, async (tab) => {
+  const markers = await stylesOf(tab, '.family li', 'content', '::before');
+  assert.deepEqual(markers.map((content) => content !== 'none'), [false, false, true]);
 });
 
 onPage('plurals and the labels in the style sheet follow the language', 'ru', DESKTOP, async (tab) => {

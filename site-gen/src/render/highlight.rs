@@ -353,7 +353,7 @@ fn balanced_lines(html: &str) -> Vec<String> {
     lines.collect()
 }
 
-fn is_plain(label: &str) -> bool {
+pub(super) fn is_plain(label: &str) -> bool {
     PLAIN.iter().any(|plain| plain.eq_ignore_ascii_case(label))
 }
 

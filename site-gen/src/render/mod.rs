@@ -5,6 +5,7 @@ pub mod assets;
 mod bidi;
 mod body;
 mod card;
+mod columns;
 mod demo;
 mod demo_styles;
 pub mod diagram;

@@ -196,3 +196,33 @@ fn a_language_in_braces_and_a_php_fragment_are_highlighted() {
     }
     assert_contains(&block("php", "<p><?= 'ketch' ?></p>"), &["\"a\">p<", "\"s\">'ketch'"]);
 }
+
+#[test]
+fn an_unlabeled_block_loses_its_prompts_only_if_it_has_nothing_but_commands() {
+    for (info, code, copied) in [
+        ("", "$ tide\n\n# Then\n$ sail \\\n  --north", Some("tide\nsail \\\n  --north")),
+        ("", "$depth = 4;\nsail($depth);", None),
+        ("", "$ marks the end\n^ marks the start", None),
+        ("", "$ 12.50\n$  3.00", None),
+        ("", "# Tides", None),
+        ("text", "$ tide", None),
+    ] {
+        assert_eq!(attributes(&block(info, code), "data-copy").first().copied(), copied, "{code}");
+    }
+}
+
+#[test]
+fn a_text_block_states_the_width_at_which_it_is_displayed() {
+    let line = "~".repeat(40);
+    for (info, code, columns) in [
+        ("", format!("a\n{line}   "), Some("40")),
+        ("text", format!("<\t{line}"), Some("44")),
+        ("text linenums=\"99\"", format!("{line}\na"), Some("48")),
+        ("", "港".repeat(30), Some("50")),
+        ("", line.repeat(5), Some("109")),
+        ("", "~".repeat(19), None),
+        ("sh", line, None),
+    ] {
+        assert_eq!(attributes(&block(info, &code), "data-columns").first().copied(), columns, "{code}");
+    }
+}

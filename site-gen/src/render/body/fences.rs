@@ -6,7 +6,7 @@ use super::{Sheet, Writer};
 use crate::Diagnostic;
 use crate::markdown::{Document, Fence, WidgetFence};
 use crate::render::text::escaped;
-use crate::render::{demo, demo_styles, diagram, exercise, highlight, mermaid, tokens, widget};
+use crate::render::{columns, demo, demo_styles, diagram, exercise, highlight, mermaid, tokens, widget};
 use crate::site::cache::Cache;
 use crate::site::config::syntaxes::Syntaxes;
 use crate::site::{module_number, relative_url};
@@ -111,12 +111,20 @@ fn code(fence: &Fence, cache: &Cache, has_line_numbers: bool, own: &Syntaxes) ->
         drawing.map(|drawing| drawing + &title).unwrap_or_else(|| {
             let (html, copied) = highlight::block(label, code, &fence.marks, first_number, own);
             let copy = copied.map_or(String::new(), |text| format!(" data-copy=\"{}\"", escaped(&text)));
+            let width =
+                if is_text(label, own) { columns::attribute(columns::count(code, first_number)) } else { String::new() };
             format!(
-                "<div class=\"code\" data-language=\"{}\"{copy}>{title}<pre tabindex=\"0\"><code>{html}</code></pre></div>\n",
+                "<div class=\"code\" data-language=\"{}\"{width}{copy}>{title}<pre tabindex=\"0\"><code>{html}</code></pre></div>\n",
                 escaped(label),
             )
         })
     })
+}
+
+/// Whether a label denotes plain text rather than a language.
+fn is_text(label: &str, own: &Syntaxes) -> bool {
+    (highlight::is_plain(label) || diagram::is_candidate(label))
+        && highlight::own_syntax(label, own).is_none()
 }
 
 fn is_mermaid(fence: &Fence) -> bool {

@@ -12,6 +12,7 @@ mod words;
 
 use grid::Grid;
 
+use super::columns;
 use super::text::{escaped, escaped_text};
 
 /// The minimum number of line-drawing characters needed to treat a text without boxes as a diagram.
@@ -42,7 +43,8 @@ pub fn figure(text: &str) -> Option<String> {
     let boxes = straighten::straighten_all(&mut grid, boxes);
     let label = words::in_reading_order(&grid, &boxes);
     Some(format!(
-        "<figure class=\"diagram\"><div class=\"diagram-scroll\">{}</div><details class=\"diagram-text\"><summary>As text</summary><pre tabindex=\"0\">{}</pre></details></figure>\n",
+        "<figure class=\"diagram\"{}><div class=\"diagram-scroll\">{}</div><details class=\"diagram-text\"><summary>As text</summary><pre tabindex=\"0\">{}</pre></details></figure>\n",
+        columns::attribute(grid.width()),
         svg::draw(&grid, &boxes, &escaped(&label)),
         escaped_text(&grid.text()),
     ))
