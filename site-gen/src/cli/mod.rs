@@ -308,12 +308,14 @@ fn built(
         (true, _) => "nothing written".to_owned(),
         (false, files) => format!("{files} files in {}", displayed(options.out_dir())),
     };
-    show_report(&built, format, options.strict, &outcome)
+    show_report(&built, format, options.strict, &outcome, |diagnostics, color| {
+        site_gen::diagnostic::for_people(diagnostics, color)
+    })
 }
 
 fn run_check(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {
     let outcome = Build::new(options).with_date(date).check(&ProgressLine::default())?;
-    show_report(&outcome, format, options.strict, "checked only")
+    show_report(&outcome, format, options.strict, "checked only", site_gen::diagnostic::with_every_place)
 }
 
 fn list_files(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {
@@ -331,12 +333,18 @@ fn list_files(options: &BuildOptions, date: Option<BuildDate>, format: Format) -
 }
 
 /// Prints the build's diagnostics, any estimated module durations and a summary, and returns the exit code.
-fn show_report(built: &Outcome, format: Format, strict: bool, outcome: &str) -> Result<ExitCode, Error> {
+fn show_report(
+    built: &Outcome,
+    format: Format,
+    strict: bool,
+    outcome: &str,
+    format_diagnostics: fn(&[site_gen::Diagnostic], bool) -> Vec<String>,
+) -> Result<ExitCode, Error> {
     let Outcome { report, withheld, times, .. } = built;
     match format {
         Format::Human => {
             let color = std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
-            print_diagnostics(&site_gen::diagnostic::for_people(&report.diagnostics, color));
+            print_diagnostics(&format_diagnostics(&report.diagnostics, color));
 
             for module in times.iter().take(TIMES_SHOWN) {
                 eprintln!("{module}");

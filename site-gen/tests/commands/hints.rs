@@ -216,7 +216,7 @@ fn check_lists_the_place_of_every_warning() {
         site.write(&format!("p{number}.md"), "[Gone](gone.md)\n\n<details>");
     }
 
-    let printed = site_gen::diagnostic::with_every_place(site.built().problems(), false).concat();
+    let printed = run(&site, "check", 0);
     for number in 0..40 {
         for line in [1, 3] {
             assert_eq!(printed.matches(&format!("p{number}.md:{line}:")).count(), 1, "{printed}");
