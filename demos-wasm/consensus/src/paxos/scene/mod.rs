@@ -18,6 +18,8 @@ use demos_engine::sim::{Intervention, NodeId};
 use focus::Focus;
 
 const PERSON: Icon = Icon::filled("customer", "M12 1a5.2 5.2 0 1 0 .01 0zM1.5 23a10.5 10 0 0 1 21 0z");
+/// The distance that [`Drawing::label`] keeps from its anchor.
+const LABEL_DISTANCE: i64 = 3;
 
 struct Picture<'a> {
     drawing: Drawing,
@@ -473,7 +475,12 @@ impl<'a> Picture<'a> {
             members.iter().map(|id| self.area(history, phase, *id).grown(-inset)).collect();
         self.drawing.enclose(cells, tone);
         if let Some(id) = self.labeled_member(members) {
-            self.drawing.label(label, self.response(history, phase, id).grown(8), Side::Below);
+            // Between close lanes, the full margin would push the label out of the outline, into the path of messages.
+            let above = self.response(history, phase, id);
+            let below = self.response(history, phase, NodeId(id.0 + 1));
+            let spare = below.y - above.bottom() - self.drawing.size_of(&label).1;
+            let margin = (spare / 2 - LABEL_DISTANCE).clamp(1 - LABEL_DISTANCE, 8);
+            self.drawing.label(label, above.grown(margin), Side::Below);
         }
     }
 
