@@ -204,6 +204,7 @@ impl Player {
             }
             self.play_planned(beat.lasts, false);
         }
+        self.playback.director.beats.clear();
     }
 
     /// Whether the reader has paused a guided or recorded run on the way to an explanation.
