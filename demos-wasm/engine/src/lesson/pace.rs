@@ -95,7 +95,7 @@ impl Pace {
     #[doc(hidden)]
     #[must_use]
     pub const fn with_time_lapse(self) -> Self {
-        Self { speedup_max: 12, ..self }
+        Self { speedup_max: 6, ..self }
     }
 
     /// Disables fast-forwarding, so that every routine step is played.

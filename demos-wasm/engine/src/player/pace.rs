@@ -24,7 +24,7 @@ pub const CALM: u64 = 2_000_000;
 /// of such a period is capped at [`GAP`].
 const SLOW_DOWN: u64 = 100;
 /// The longest playback time of a routine period in a [time lapse](Pace::with_time_lapse), in real microseconds.
-const TIME_LAPSE_MAX: u64 = 8_000_000;
+const TIME_LAPSE_MAX: u64 = 7_000_000;
 /// A guided run that hasn't reached its conclusion after this many steps is assumed never to reach it.
 const GUIDED_STEPS_MAX: usize = 5_000;
 
