@@ -2,7 +2,7 @@
 
 use super::comparison::caption;
 use crate::player::Player;
-use crate::player::pace::Show;
+use crate::player::pace::{FLIGHT, Show};
 use crate::run::Usage;
 use crate::scene::Arrangement;
 use crate::sim::{EventKind, Weight};
@@ -34,7 +34,8 @@ fn overlay(player: &Player) -> Overlay {
     player.presenter().mark(player, &mut overlay);
     let is_playing = player.playback.is_playing;
     let skip = player.playback.director.beat().filter(|beat| is_playing && beat.show == Show::Skip);
-    overlay.passing = skip.map(|beat| (beat.to - beat.from) / 1_000);
+    // A time lapse is slow enough to show its messages.
+    overlay.passing = skip.filter(|beat| beat.lasts <= FLIGHT).map(|beat| (beat.to - beat.from) / 1_000);
     // While paused, omit the callout if nodes are highlighted as a mission's result, so that it doesn't cover them.
     overlay.speech = callout(player).filter(|_| is_playing || overlay.evidence.is_empty());
     overlay
