@@ -85,7 +85,9 @@ impl<H: Host> LiveDemo<H> {
                 } else {
                     Arrangement::Narrow
                 });
-                self.show(false);
+                // The drawing of an editor is not among the moving parts.
+                let is_editor = self.widget.phase().is_none();
+                self.show(is_editor);
                 self.keep_playing();
             }
             // The URL may hold another figure's run, which returning to a bookmark must not replace.
