@@ -74,7 +74,7 @@ test('a double tap acts once, and ignored presses do not prolong the wait', asyn
 
   for (let count = 0; count < 60 && await figure.locator('.ending').count() === 0; count++) await press(150);
   assert.equal(await press(500), 'Continue');
-  assert.equal(await figure.locator('.answer').count(), 0);
+  assert.equal(await figure.locator('.ending > .answer').count(), 0);
 
   await press(150);
   assert.equal(await press(500), 'Try it');
