@@ -306,7 +306,7 @@ fn a_lone_voter_needs_no_votes_and_sends_no_copies() {
 #[test]
 fn one_sentence_names_the_voters_that_refuse_for_a_reason() {
     const BEHIND: &str = "partition S4, S5\nS1: Client write\nheal & S4: Force timeout";
-    const RIVALS: &str = "S1: Crash & S4: Crash & S5: Crash\nS2: Force timeout & S3: Force timeout";
+    const RIVALS: &str = "S1: Crash & cut S2, S5 & cut S3, S4\nS2: Force timeout & S3: Force timeout";
     let lost_reply = BEHIND.replace("heal", "heal & cut S2 -> S4");
 
     for (options, steps, sentence) in [
