@@ -210,6 +210,8 @@
 
   /** @type {Promise<Event> | undefined} */
   let delayStyle;
+  // An exercise's script replaces the contents of its section, which would remove an earlier notice.
+  const pageScripts = new Promise((resolve) => addEventListener("DOMContentLoaded", resolve));
 
   /** @param {Delay[]} delays */
   const showDelays = async (delays) => {
@@ -218,7 +220,7 @@
       const link = { rel: "stylesheet", href: new URL("delays.css", base), onload: resolve, onerror: resolve };
       document.head.append(Object.assign(document.createElement("link"), link));
     });
-    await delayStyle;
+    await Promise.all([delayStyle, pageScripts]);
 
     const anchor = findAnchor();
     for (const notice of notices()) notice.remove();
