@@ -83,7 +83,7 @@ const TEXT_BLOCKS = [
   [textDiagram(80), 10, 'window, scrolls'],
   [`> - Pump\n${textBlock(63).replace(/^/gm, '>   ')}\n`, 10, 'window'],
   [`<details open>\n\n${textBlock(30)}\n</details>\n`, 13, 'column'],
-  [`## Quiz\n\nWhy?\n\n<details open><summary>Answer</summary>\n\n${textDiagram(63)}\n</details>\n`, 10, 'window'],
+  [`**Pause and predict:** why?\n\n<details open><summary>Answer</summary>\n\n${textDiagram(63)}\n</details>\n`, 10, 'window'],
 ];
 
 const FOLDS = ['<summary>Pumps</summary>', '', '<summary><h2>Valves</h2></summary>'].map((summary) => `<details>${summary}\n\nOil them.\n\n</details>\n\n`);
