@@ -119,9 +119,9 @@ enum Command {
         #[command(flatten)]
         source: SourceArguments,
     },
-    /// Copy a built-in template into the site for editing, or list the templates
+    /// Copy a built-in template, style sheet or script into the site for editing, or list them
     Template {
-        /// Template to copy, such as `head.html`; an existing file is not overwritten
+        /// File to copy, such as `head.html` or `style.css`; an existing file is not overwritten
         name: Option<String>,
         /// Configuration file of the site [default: site.toml, if it exists]
         #[arg(long, value_name = "FILE")]
