@@ -70,7 +70,7 @@ step_clippy() {
   # `--all-targets` leaves out the targets with `test = false`.
   clippy --config .ci/sweeps.toml --workspace --test '*' "$browser_feature" --features whole-site-tests/github
   # This checks the engine as packs use it. Each family below also checks the engine and the demos as the book uses them.
-  clippy_wasm interpreter --package demos-engine --package demos-exercise
+  clippy_wasm simulator --config "profile.simulator.inherits='interpreter'" --package demos-engine --package demos-exercise
   families=$(sed -nE 's/^([a-z_]+) = \["(runs|sheets)".*/\1/p' demos-wasm/page/Cargo.toml)
   [[ -n $families ]] || { echo 'found no family of demos in demos-wasm/page/Cargo.toml'; return 1; }
   for family in $families; do
