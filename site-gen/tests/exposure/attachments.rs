@@ -246,3 +246,14 @@ fn a_comment_does_not_withhold_a_file_that_readers_are_told_to_fetch() {
         assert_eq!(site.has("bin/setup.sh"), is_published, "{text}");
     }
 }
+
+#[test]
+fn a_file_that_is_fetched_from_another_host_publishes_no_attachment_of_a_draft() {
+    let home = "# Home\n\n<!-- a/list.txt -->\n\n```sh\ncurl https://other.example/a/list.txt\n```\n";
+    let draft = format!("{DRAFT}[Key](key.pdf)");
+    let pages = [("content/index.md", home), ("content/a/next.md", &draft)];
+    let site = build_strictly(&pages, &[("content/a/list.txt", "see key.pdf"), ("content/a/key.pdf", "")]);
+
+    assert!(site.has("a/list.txt"));
+    assert!(!site.has("a/key.pdf"));
+}

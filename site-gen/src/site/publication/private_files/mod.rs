@@ -341,19 +341,22 @@ impl Site {
         }
 
         // The mentions in one of these files count only once that file proves to be public.
-        let mut uses = self.public_uses(&index, |_| true, |file| !private.contains(file), config, theme);
+        let uses = self.public_uses(&index, |_| true, |file| !private.contains(file), config, theme);
         self.take_public(&index, uses.files, &mut private);
 
-        // An uncertain mention outweighs a hidden passage, but not an unpublished page.
-        uses.uncertain.retain(|path, _| !attachments.contains(self.file_url(path)));
-        for (path, page) in uses.in_prose.into_iter().chain(uses.uncertain) {
+        for (path, page) in uses.in_prose {
             for file in self.take_public(&index, Files::from([path]), &mut private) {
                 if attachments.contains(self.file_url(file)) {
                     notes.push(published_by_prose(file, page, path));
                 }
             }
         }
-        private.into_iter().map(str::to_owned).collect()
+
+        // An uncertain mention outweighs a hidden passage, but not an unpublished page.
+        let withheld = &private & &attachments;
+        let mut others = &private - &attachments;
+        self.take_public(&index, uses.uncertain.into_keys().collect(), &mut others);
+        withheld.union(&others).map(|file| (*file).to_owned()).collect()
     }
 
     /// Returns the `candidates` that `texts` refer to, directly or through images.
