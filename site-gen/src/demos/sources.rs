@@ -39,6 +39,10 @@ pub(super) fn match_files_in(checkout: &Path) -> bool {
 /// # Errors
 /// Returns an error if a file cannot be written or removed.
 pub fn write_engine(folder: &Path) -> Result<(), Error> {
+    // Packs compile at the same time, and one would remove the other's temporary files.
+    static WRITING: Mutex<()> = Mutex::new(());
+    let _lock = WRITING.lock().unwrap_or_else(PoisonError::into_inner);
+
     let files = || FILES.iter().filter_map(|(path, contents)| Some((path.strip_prefix(ENGINE)?, *contents)));
     for (path, contents) in files() {
         match path {
