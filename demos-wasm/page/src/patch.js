@@ -489,6 +489,8 @@ function demoFitPlayer(root, behavior) {
   // After a redraw, Firefox may return the declared sizes once, instead of the used ones.
   if (tracks.includes("auto")) tracks = getComputedStyle(root).gridTemplateRows;
   const rows = tracks.split("[after]")[0].match(/[\d.]+(?=px)/g);
+  // A player without its style sheet has no rows.
+  if (!rows) return;
   const height = rows.reduce((sum, row) => sum + Number(row), 0);
   const isTall = height > innerHeight - demoHeaderHeight(root);
   demoHideHeader(isTall);
