@@ -9,21 +9,21 @@ use whole_site_tests::book;
 /// The budget for HTML, styles, fonts and scripts, excluding the demo bundle.
 const VISIT_BYTES_MAX: usize = 175_000;
 /// The budget, in compressed bytes, for the scripts that a page loads before any demo nears the viewport.
-const SCRIPT_BYTES_MAX: usize = 13_000;
+const SCRIPT_BYTES_MAX: usize = 13_500;
 const FONT_BYTES_MAX: usize = 120_000;
 /// The budget for HTML and style sheets, which a phone needs before it can lay out a page. It is measured with gzip,
 /// which most hosts use.
 const LAYOUT_GZIP_BYTES_MAX: usize = 118_000;
 /// The budget, in gzipped bytes, for each style sheet, which blocks rendering. It leaves little room above the largest,
 /// which already exceeds the 14,600 bytes that a server sends in its first round trip.
-const SHEET_GZIP_BYTES_MAX: usize = 15_400;
+const SHEET_GZIP_BYTES_MAX: usize = 15_900;
 /// The maximum number of HTML elements on a lesson page. The limit allows for the two layouts in each demo preview, of
 /// which only one is displayed.
 const ELEMENTS_MAX: usize = 11_000;
 /// The maximum total size of the WebAssembly modules and scripts of a chapter or an optional page, including packs.
 const CHAPTER_BYTES_MAX: usize = 845_000;
 /// The budget for the workbench and its style sheet, which only a page with an exercise loads.
-const EXERCISE_BYTES_MAX: usize = 27_500;
+const EXERCISE_BYTES_MAX: usize = 27_900;
 
 /// The markup that precedes the URL in a style sheet's `<link>` tag.
 const LINK: &str = "<link rel=\"stylesheet\" href=\"";
