@@ -281,23 +281,18 @@ fn the_workflow_prefers_a_verified_archive_and_compiles_otherwise() {
 #[test]
 fn the_readmes_commands_create_a_site_with_its_own_workflow() {
     let readme = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../README.md")).unwrap();
-    let block = readme.split("```").find(|block| block.contains("\nsite-gen init")).unwrap();
+    let block = readme.split("```").find(|block| block.contains("\ncargo site-gen init")).unwrap();
     let clone = Project::of(&[(".git/HEAD", ""), (WORKFLOW, "name: Publish the book")]);
 
-    let mut folder = clone.path().to_owned();
-    for (command, arguments) in block.lines().filter_map(|line| line.split_once(' ')) {
-        match command {
-            "cargo" => {}
-            "cd" => folder.push(arguments),
-            "site-gen" => {
-                let arguments = arguments.replace("serve --open", "build --strict --demos none");
-                let report = stdout(run(&folder, &arguments));
-                assert!(!report.contains("does not build this site"), "{report}");
-            }
-            _ => panic!("unknown command `{command}`"),
-        }
+    for line in block.lines().skip(1) {
+        let command = line.replace("cargo book", "cargo site-gen build");
+        let arguments = command.strip_prefix("cargo site-gen ").expect("an alias");
+        let arguments = arguments.replace("build", "build --strict --demos none");
+        let report = stdout(run(clone.path(), &arguments));
+        assert!(!report.contains("does not build this site"), "{report}");
     }
 
+    let folder = clone.path().join("../my-track");
     assert!(folder.join("dist/index.html").is_file());
     assert_contains(&fs::read_to_string(folder.join(WORKFLOW)).unwrap(), &["site-gen build"]);
 }
