@@ -17,7 +17,8 @@ fn the_block_that_is_printed_for_a_demo_builds() {
 
 #[test]
 fn the_actions_of_every_crdt_type_are_listed() {
-    let printed = run(Project::of(&[]), "demos crdt", 0);
+    let folder = Project::of(&[]);
+    let printed = run(&folder, "demos crdt", 0);
 
     assert_contains(&printed, &["NODE: Add milk", "NODE: Like", "steps with type = \""]);
 }
