@@ -121,7 +121,8 @@ fn the_printed_diagnostics_add_up_to_the_summary() {
     project.write("site.toml", "rules.orphan-page = 'off'");
     project.write("_headers", "/:page/*\n  Basic-Auth: a:b\n");
     project.write("content/index.md", "# Home\n\n{{#include x.md}}\n\n{{#include y.md}}\n");
-    let report = String::from_utf8(project.command(&["check"]).output().unwrap().stderr).unwrap();
+    let output = project.command(&["build", "--demos", "none"]).output().unwrap();
+    let report = String::from_utf8(output.stderr).unwrap();
     assert_eq!((report.matches("error[").count(), report.matches("warning[").count()), (1, 1), "{report}");
     super::assert_contains(
         &report,
