@@ -153,7 +153,8 @@ fn an_example_prints_its_stages_whatever_the_reader_has_done() {
 #[test]
 fn a_crowded_diagram_fits_a_laptop_a_phone_and_a_printed_page() {
     in_browser(|browser| async move {
-        let steps = "A -> B\nA -> C\nA -> D\nB -> C\nB -> D\nC -> D\nC -> A\nD -> B";
+        // The first and last events have no message yet, so a drag connects them.
+        let steps = "A\nA -> B\nA -> C\nA -> D\nB -> C\nB -> D\nC -> D\nC -> A\nD -> B\nB";
         let server = served(&page_of(&[("clocks", steps), ("clocks", steps)]), Mount::untouched("site"));
         browser.resize_viewport(1366, 650).await;
         browser.open(&format!("{}index.html", server.url())).await;
@@ -171,9 +172,9 @@ fn a_crowded_diagram_fits_a_laptop_a_phone_and_a_printed_page() {
             )
         };
         browser.until(&fits(0.9, 400)).await;
-        browser.drag("#clocks [data-key='0']", "#clocks [data-key='15']", false).await;
+        browser.drag("#clocks [data-key='0']", "#clocks [data-key='17']", false).await;
         browser
-            .until("/from event a to event p/.test(document.querySelector('.demo-now').textContent)")
+            .until("/from event a to event r/.test(document.querySelector('.demo-now').textContent)")
             .await;
         browser.open_lab_of("#clocks").await;
         browser.click("#clocks [data-do=reset]").await;
