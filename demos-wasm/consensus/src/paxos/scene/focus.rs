@@ -20,24 +20,32 @@ struct Topic {
 
 /// Returns the fact that records a step's topic, if the step concerns a ballot.
 pub(crate) fn topic(world: &World<Node>, votes: &Votes, change: &Change<Node>) -> Option<Fact> {
-    let (id, received) = (change.node?, change.envelope.as_ref());
+    let id = change.node?;
     let node = &world.node(id).process;
-    let sent = change.sent.first().map(|it| it.message).filter(|it| it.ballot().is_some());
-    let message = sent.or(received.map(|it| it.message))?;
+    let received = change.envelope.as_ref();
+    let sent =
+        change.sent.first().map(|envelope| envelope.message).filter(|message| message.ballot().is_some());
+    let message = sent.or(received.map(|envelope| envelope.message))?;
+
+    // `Chosen` carries no ballot, so look for the sender's latest ballot that chose the value.
     let ballot = message.ballot().or_else(|| {
         let sender = received?.from;
         let mut chosen = votes.chosen().iter().rev();
-        Some(chosen.find(|it| it.0.proposer == sender && message == Message::Chosen(it.1))?.0)
+        let (ballot, _) =
+            chosen.find(|(ballot, value)| ballot.proposer == sender && message == Message::Chosen(*value))?;
+        Some(*ballot)
     })?;
+
     let cited = match message {
         Message::Refused { promised, .. } => Some(promised),
-        Message::Accepted(_) => Some(node.disk.promised).filter(|it| sent.is_some() && *it > ballot),
+        Message::Accepted(_) if sent.is_some() && node.disk.promised > ballot => Some(node.disk.promised),
         // If the proposer also rejects its own request, the rejection's label names the third ballot.
         Message::Accept(..) => {
             let Message::Promise(_, reported) = received?.message else { return None };
-            change.before.as_ref()?.attempt.as_ref()?.highest.max(reported).map(|it| it.0)
+            let attempt = change.before.as_ref()?.attempt.as_ref()?;
+            attempt.highest.max(reported).map(|(ballot, _)| ballot)
         }
-        Message::Promise(_, reported) => reported.map(|it| it.0),
+        Message::Promise(_, reported) => reported.map(|(ballot, _)| ballot),
         _ => None,
     };
     Some(Fact::event(id, Topic { ballot, cited }))
@@ -52,37 +60,60 @@ pub(super) struct Focus {
 }
 
 impl Focus {
-    /// Selects the narrated ballot, and the one that explains it. That is the one that the narration cites, or else a
-    /// chosen one, or else the latest one. The highest ballot is added, because it could seem to be missing.
+    /// Selects the narrated ballot, and the one that explains it. The highest ballot is added, because it could seem to
+    /// be missing.
     pub(super) fn of(moment: &Moment<'_, Paxos>) -> Self {
-        let (log, chosen) = (&moment.log, moment.ghost.chosen());
-        let latest = log.events::<Topic>().rfind(|it| log.is_important(it.step)).map(|it| *it.event);
+        let log = &moment.log;
+        let latest =
+            log.events::<Topic>().rfind(|topic| log.is_important(topic.step)).map(|topic| *topic.event);
         let topic = log.focus().and_then(|step| fault_topic(moment, step)).or(latest);
         let Some(Topic { ballot: subject, cited }) = topic else {
             return Self { ballots: Vec::new(), subject: Ballot::NONE };
         };
-        // The first ballot that violates agreement is shown beside the one that the violation's message names.
-        let conflicting = chosen.iter().find(|it| it.1 != chosen[0].1);
-        let first = chosen.first().filter(|_| conflicting.is_some_and(|it| it.0 == subject));
-        let decisive = first.into_iter().chain(chosen.iter().rev()).map(|it| it.0);
-        let other = cited.into_iter().chain(decisive).chain(latest_first(log)).find(|it| *it != subject);
-        let mut ballots = Vec::from_iter([subject].into_iter().chain(other).map(|it| History::of(log, it)));
-        let highest = latest_first(log).max().filter(|it| *it > subject && Some(*it) > other);
-        // A ballot that caused a rejection needs its promises as well as its votes.
-        let has_room = cited < Some(subject) || ballots[1..].iter().all(|it| it.proposed().is_none());
-        ballots.extend(highest.filter(|_| has_room).map(|it| History::of(log, it)));
-        // A ballot that began after a higher one can still win a majority of promises, but only ahead of the higher one.
-        let is_overtaken = |it: &History| {
-            ballots
-                .iter()
-                .any(|late| late.began > it.began && late.ballot < it.ballot && late.proposed().is_some())
-        };
-        let is_by_number = ballots.iter().any(is_overtaken);
-        Self {
-            ballots: in_order(ballots, |it| (if is_by_number { 0 } else { it.began }, it.ballot)),
-            subject,
+
+        let mut ballots = vec![History::of(log, subject)];
+        let other = explaining_ballot(moment, subject, cited);
+        if let Some(other) = other {
+            ballots.push(History::of(log, other));
         }
+
+        let highest = latest_first(log).max().filter(|ballot| *ballot > subject && Some(*ballot) > other);
+        // A ballot that caused a rejection needs its promises as well as its votes.
+        let cites_higher_ballot = cited >= Some(subject);
+        let has_room =
+            !cites_higher_ballot || ballots[1..].iter().all(|history| history.proposed().is_none());
+        if has_room && let Some(highest) = highest {
+            ballots.push(History::of(log, highest));
+        }
+
+        Self { ballots: left_to_right(ballots), subject }
     }
+}
+
+/// The ballot to show beside `subject`: the one that the narration cites, or else a chosen one, or else the latest one.
+fn explaining_ballot(moment: &Moment<'_, Paxos>, subject: Ballot, cited: Option<Ballot>) -> Option<Ballot> {
+    // The first ballot that violates agreement is shown beside the one that the violation's message names.
+    let chosen = moment.ghost.chosen();
+    let conflicting = chosen.iter().find(|(_, value)| *value != chosen[0].1);
+    let is_violation = conflicting.is_some_and(|(ballot, _)| *ballot == subject);
+    let contradicted = if is_violation { chosen.first() } else { None };
+
+    let chosen_ballots = contradicted.into_iter().chain(chosen.iter().rev()).map(|(ballot, _)| *ballot);
+    let mut candidates = cited.into_iter().chain(chosen_ballots).chain(latest_first(&moment.log));
+    candidates.find(|ballot| *ballot != subject)
+}
+
+/// Sorts ballots by the step in which they began, or by number if one has overtaken a higher one.
+fn left_to_right(ballots: Vec<History>) -> Vec<History> {
+    // A ballot that began after a higher one can still win a majority of promises, but only ahead of the higher one.
+    let is_overtaken = |early: &History| {
+        ballots
+            .iter()
+            .any(|late| late.began > early.began && late.ballot < early.ballot && late.proposed().is_some())
+    };
+    let is_by_number = ballots.iter().any(is_overtaken);
+
+    in_order(ballots, |history| (if is_by_number { 0 } else { history.began }, history.ballot))
 }
 
 /// The topic of a restart, which reads a promise from disk, or of a fault that loses a message.
@@ -91,11 +122,12 @@ fn fault_topic(moment: &Moment<'_, Paxos>, step: usize) -> Option<Topic> {
     let ballot = match record.happening {
         EventKind::Restart => Some(moment.world.node(record.node?).process.disk.promised),
         EventKind::Network | EventKind::Loss(_) => {
-            let mut lost =
-                moment.messages().filter(|it| it.fate == Fate::Lost && it.ended_step == Some(step));
-            lost.find_map(|it| it.message.ballot())
+            let mut lost = moment
+                .messages()
+                .filter(|transit| transit.fate == Fate::Lost && transit.ended_step == Some(step));
+            lost.find_map(|transit| transit.message.ballot())
         }
         _ => None,
     };
-    ballot.filter(|it| *it != Ballot::NONE).map(|ballot| Topic { ballot, cited: None })
+    ballot.filter(|ballot| *ballot != Ballot::NONE).map(|ballot| Topic { ballot, cited: None })
 }

@@ -20,6 +20,8 @@ use focus::Focus;
 const PERSON: Icon = Icon::filled("customer", "M12 1a5.2 5.2 0 1 0 .01 0zM1.5 23a10.5 10 0 0 1 21 0z");
 /// The distance that [`Drawing::label`] keeps from its anchor.
 const LABEL_DISTANCE: i64 = 3;
+/// The number of recent ballots that the text description covers, whether or not they are drawn.
+const DESCRIBED_BALLOTS: usize = 4;
 
 struct Picture<'a> {
     drawing: Drawing,
@@ -38,24 +40,38 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Paxos>) -> Scene {
     let extra_height = if servers.len() > 5 { 70 } else { 0 };
     let drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, extra_height);
     let focus = &Focus::of(moment);
-    let (ballots, is_dense) = (&focus.ballots, servers.len() > 3);
+    let ballots = &focus.ballots;
+    let is_dense = servers.len() > 3;
     let mut picture = Picture { drawing, moment, servers: &servers, ballots, focus, is_dense };
+
     picture.layout();
-    picture.carry_over();
-    picture.report(rules.adopt);
-    ballots.iter().for_each(|ballot| picture.majorities(ballot));
+    picture.connect_vote_to_promise();
+    picture.draw_report(rules.adopt);
+    for ballot in ballots {
+        picture.outline_majorities(ballot);
+        picture.draw_proposal_arrow(ballot);
+        picture.label_rejections(ballot);
+    }
     for (_, value) in moment.ghost.chosen() {
         picture.drawing.require(format!("chosen {value}"));
     }
     picture.traffic();
-    let recent = distinct(latest_first(&moment.log).take(4).chain(ballots.iter().map(|it| it.ballot)));
-    picture.describe(&recent.into_iter().map(|ballot| History::of(&moment.log, ballot)).collect::<Vec<_>>());
+
+    let shown = ballots.iter().map(|history| history.ballot);
+    let described = distinct(latest_first(&moment.log).take(DESCRIBED_BALLOTS).chain(shown));
+    let histories: Vec<History> =
+        described.into_iter().map(|ballot| History::of(&moment.log, ballot)).collect();
+    picture.describe(&histories);
     picture.drawing.into()
 }
 
 fn distinct(ballots: impl Iterator<Item = Ballot>) -> Vec<Ballot> {
     let mut distinct = Vec::new();
-    ballots.for_each(|ballot| distinct.extend((!distinct.contains(&ballot)).then_some(ballot)));
+    for ballot in ballots {
+        if !distinct.contains(&ballot) {
+            distinct.push(ballot);
+        }
+    }
     distinct
 }
 
@@ -98,7 +114,11 @@ impl<'a> Picture<'a> {
 
     /// Whether a ballot has a column for this phase.
     fn has_column(&self, history: &History, phase: Phase) -> bool {
-        !self.is_compact(history) || history.proposed().is_some() == (phase == Phase::Accept)
+        if !self.is_compact(history) {
+            return true;
+        }
+        let latest_phase = if history.proposed().is_some() { Phase::Accept } else { Phase::Promise };
+        phase == latest_phase
     }
 
     /// Whether a ballot shows only its latest phase, to make room for a third ballot.
@@ -148,136 +168,111 @@ impl<'a> Picture<'a> {
     fn decision(&self, history: &History) -> Option<(&'static str, Color)> {
         let chosen = self.moment.ghost.chosen();
         let index = chosen.iter().position(|(ballot, _)| *ballot == history.ballot)?;
-        Some(if chosen[..index].iter().any(|(_, value)| *value != chosen[index].1) {
-            ("also chosen", Color::Red)
+        let (_, value) = chosen[index];
+
+        if index == 0 {
+            Some(("chosen", Color::Green))
+        } else if chosen[..index].iter().any(|(_, earlier)| *earlier != value) {
+            Some(("also chosen", Color::Red))
         } else {
-            (if index > 0 { "chosen again" } else { "chosen" }, Color::Green)
-        })
+            Some(("chosen again", Color::Green))
+        }
     }
 
     /// Lists every chosen value with the ballot that first chose it, which may have no column.
     fn outcome(&self) -> Token {
         let chosen = self.moment.ghost.chosen();
-        let firsts = chosen.iter().filter(|it| chosen.iter().find(|first| first.1 == it.1) == Some(it));
+        let first_choice_of = |value: Value| chosen.iter().find(|(_, other)| *other == value);
+        let firsts = chosen.iter().filter(|choice| first_choice_of(choice.1) == Some(*choice));
         let entries = firsts.map(|&(ballot, value)| {
             let entry = Token::text(format!("{} in {ballot}", name(value)));
             entry.bold().color(color(value)).key(format!("chosen {value}"))
         });
+
         let tone = if self.moment.ghost.two_values().is_some() { Color::Red } else { Color::Green };
         let title = if chosen.is_empty() {
             Token::note(self.drawing.pick("no value is\nchosen yet", "no value is chosen yet"))
         } else {
             Token::text("chosen:").bold().color(tone)
         };
+
         let parts: Vec<Token> = [title].into_iter().chain(entries).collect();
         self.drawing.pick(Token::column(parts.clone()).gap(1), Token::row(parts).gap(8))
     }
 
-    /// Counts the ballots that have no column, and names the latest ballots of the server that the reader last asked to
-    /// propose and of the servers that are still trying.
-    fn omitted(&self) -> Option<Token> {
-        let (log, world) = (&self.moment.log, self.moment.world);
-        let is_omitted = |ballot: &Ballot| self.ballots.iter().all(|it| it.ballot != *ballot);
-        let count = latest_first(log).filter(is_omitted).count();
-        let requested = log.interventions().iter().rev().find_map(|it| match it.what {
+    /// The server that the reader last asked to propose, followed by the servers that are still trying.
+    fn active_proposers(&self) -> impl Iterator<Item = NodeId> {
+        let world = self.moment.world;
+        let mut interventions = self.moment.log.interventions().iter().rev();
+        let requested = interventions.find_map(|intervention| match intervention.what {
             Intervention::Request(id, _) => Some(id),
             _ => None,
         });
-        let is_trying = |id: &NodeId| world.is_up(*id) && world.node(*id).process.requested().is_some();
-        let proposers = requested.into_iter().chain(self.servers.iter().copied().filter(is_trying));
-        let latest = proposers.filter_map(|id| latest_first(log).find(|it| it.proposer == id));
-        let listed = distinct(latest.filter(is_omitted));
+
+        let is_trying = move |id: &NodeId| world.is_up(*id) && world.node(*id).process.requested().is_some();
+        requested.into_iter().chain(self.servers.iter().copied().filter(is_trying))
+    }
+
+    /// A note on the ballots that have no column. It names the latest ones of the active proposers, and counts the rest.
+    fn omitted(&self) -> Option<Token> {
+        let log = &self.moment.log;
+        let is_omitted = |ballot: &Ballot| self.ballots.iter().all(|shown| shown.ballot != *ballot);
+        let count = latest_first(log).filter(is_omitted).count();
+        if count == 0 {
+            return None;
+        }
+
+        let latest_of = |id: NodeId| latest_first(log).find(|ballot| ballot.proposer == id);
+        let listed = distinct(self.active_proposers().filter_map(latest_of).filter(is_omitted));
         if listed.is_empty() {
             let noun = if count == 1 { "ballot" } else { "ballots" };
-            return (count > 0).then(|| Token::note(format!("{count} other {noun} not shown")));
+            return Some(Token::note(format!("{count} other {noun} not shown")));
         }
-        let entries = listed.iter().take(self.drawing.pick(3, 2)).map(|&ballot| {
+
+        let max_listed = self.drawing.pick(3, 2);
+        let mut notes = vec![Token::note("other ballots:")];
+        for &ballot in listed.iter().take(max_listed) {
             let history = History::of(log, ballot);
             let value = history.proposed().unwrap_or(history.wanted);
-            Token::note(format!("{ballot} for {}", name(value))).bold().color(color(value))
-        });
-        let more = (count > entries.len()).then(|| Token::note(format!("{} more", count - entries.len())));
-        Some(Token::row([Token::note("other ballots:")].into_iter().chain(entries).chain(more)).gap(8))
+            notes.push(Token::note(format!("{ballot} for {}", name(value))).bold().color(color(value)));
+        }
+
+        let named = listed.len().min(max_listed);
+        if count > named {
+            notes.push(Token::note(format!("{} more", count - named)));
+        }
+        Some(Token::row(notes).gap(8))
     }
 
     /// The member of a majority below whose response a label fits inside the outline.
     fn labeled_member(&self, members: &[NodeId]) -> Option<NodeId> {
-        members.windows(2).find(|pair| !self.is_dense && pair[0].0 + 1 == pair[1].0).map(|pair| pair[0])
+        if self.is_dense {
+            return None;
+        }
+        let neighbors = members.windows(2).find(|pair| pair[0].0 + 1 == pair[1].0)?;
+        Some(neighbors[0])
     }
 
+    /// Arranges a grid of a header, one lane per acceptor and a footer, with notes and buttons below it.
     fn layout(&mut self) {
-        let gap = self.drawing.pick(if self.ballots.len() > 2 { 16 } else { 56 }, 8);
-        // A row has a heading, and then a cell for each ballot.
-        let row = |heading: Part, cell: &dyn Fn(&History) -> Part| {
-            let cells = (0..self.ballots.len().max(2)).map(|index| {
-                let ballot = self.ballots.get(index);
-                let is_compact = ballot.is_some_and(|ballot| self.is_compact(ballot));
-                Part::from(ballot.map(cell)).grow(if is_compact { 4 } else { 7 })
-            });
-            Part::row([heading].into_iter().chain(cells)).gap(gap).align(self.lane_alignment(), Align::Center)
-        };
-        let phases = |ballot: &History, parts: [Part; 2]| {
-            let shown = parts
-                .into_iter()
-                .zip([Phase::Promise, Phase::Accept])
-                .filter(|(_, phase)| self.has_column(ballot, *phase));
-            Part::row(shown.map(|(part, _)| part)).evenly().gap(gap)
-        };
-
+        // The outcome goes in the header's corner in a wide drawing, and below the grid in a narrow one.
         let omitted = self.omitted();
-        let outcome = omitted.is_some().then(|| self.outcome());
-        let (corner, outcome) =
-            self.drawing.pick((outcome.clone(), None), (Some(Token::note("server")), outcome));
-        let corner = Part::from(corner).align(Align::Center, self.drawing.pick(Align::Center, Align::End));
-        let mut header = row(corner, &|ballot| {
-            Part::row(self.proposer(ballot))
-                .evenly()
-                .gap(gap)
-                .padding(0, 4)
-                .framed(color(ballot.wanted), Style::Soft)
-                .fill()
-        });
-        if self.ballots.is_empty() {
-            let customer = |value| {
-                Token::column([Token::icon(PERSON).scaled(210), Token::text(name(value)).bold()])
-                    .color(color(value))
-            };
-            let count = if self.buttons().is_some() { 3 } else { 2 };
-            let customers = VALUES.into_iter().take(count).map(|value| customer(value).scaled(120));
-            header = Part::stack([Part::row(customers).evenly()]);
-        }
+        let outcome = if omitted.is_some() { Some(self.outcome()) } else { None };
+        let is_wide = self.drawing.pick(true, false);
+        let (corner, outcome_below) =
+            if is_wide { (outcome, None) } else { (Some(Token::note("server")), outcome) };
 
-        let lanes = self.servers.iter().map(|&id| {
-            row(self.acceptor(id), &|ballot| phases(ballot, self.responses(ballot, id))).lane().grow(1)
-        });
-
-        let is_chronological = self.ballots.is_sorted_by_key(|ballot| ballot.began);
-        let axis = if is_chronological { self.drawing.pick("time →", "") } else { "" };
-        let footer = row(Token::note(axis).into(), &|ballot| {
-            let is_inside = self.labeled_member(&self.majority(|id| ballot.accepted(id).is_some())).is_some();
-            let decision = self
-                .decision(ballot)
-                .filter(|_| !is_inside)
-                .map(|decision| self.decision_label(ballot, decision));
-            let promised = self.promised(ballot);
-            let promise = if promised.is_empty() || self.labeled_member(&promised).is_some() {
-                Token::note("promise")
-            } else {
-                Token::text("majority").bold().color(color(ballot.wanted))
-            };
-            phases(ballot, parts![promise, decision.unwrap_or(Token::note("accept"))])
-        });
-
+        let header = if self.ballots.is_empty() { self.customers() } else { self.header(corner) };
         let header_height = self.drawing.pick(112, self.drawing.quiet(86).unwrap_or(106));
-        let rows = [header.min_size((0, header_height))]
-            .into_iter()
-            .chain(lanes)
-            .chain([self.reserved(footer, 20, 32)]);
+        let lanes = self.servers.iter().map(|&id| self.lane(id));
+        let footer = self.reserved(self.footer(), 20, 32);
+        let rows = [header.min_size((0, header_height))].into_iter().chain(lanes).chain([footer]);
+
         let omitted =
             Part::from(omitted).align(self.drawing.pick(Align::Start, Align::Center), Align::Center);
         let rows = parts![
             Part::grid(rows).gap(4).grow(1),
-            self.reserved(outcome.into(), 0, 16),
+            self.reserved(outcome_below.into(), 0, 16),
             self.reserved(omitted, 18, 16),
             self.buttons()
         ];
@@ -285,11 +280,86 @@ impl<'a> Picture<'a> {
         self.connect_servers();
     }
 
+    fn column_gap(&self) -> i64 {
+        self.drawing.pick(if self.ballots.len() > 2 { 16 } else { 56 }, 8)
+    }
+
+    /// A row of the grid: a heading, and then a cell for each ballot. There are always at least two cells.
+    fn row(&self, heading: Part, cell: &dyn Fn(&History) -> Part) -> Part {
+        let cells = (0..self.ballots.len().max(2)).map(|index| {
+            let ballot = self.ballots.get(index);
+            let is_compact = ballot.is_some_and(|ballot| self.is_compact(ballot));
+            let relative_width = if is_compact { 4 } else { 7 };
+            Part::from(ballot.map(cell)).grow(relative_width)
+        });
+        Part::row([heading].into_iter().chain(cells))
+            .gap(self.column_gap())
+            .align(self.lane_alignment(), Align::Center)
+    }
+
+    /// Puts the parts for a ballot's two phases side by side, omitting a phase that has no column.
+    fn phase_columns(&self, history: &History, parts: [Part; 2]) -> Part {
+        let phases = parts.into_iter().zip([Phase::Promise, Phase::Accept]);
+        let shown = phases.filter(|(_, phase)| self.has_column(history, *phase));
+        Part::row(shown.map(|(part, _)| part)).evenly().gap(self.column_gap())
+    }
+
+    /// The row of proposers.
+    fn header(&self, corner: Option<Token>) -> Part {
+        let corner = Part::from(corner).align(Align::Center, self.drawing.pick(Align::Center, Align::End));
+        self.row(corner, &|ballot| {
+            let proposer = Part::row(self.proposer(ballot)).evenly().gap(self.column_gap());
+            proposer.padding(0, 4).framed(color(ballot.wanted), Style::Soft).fill()
+        })
+    }
+
+    /// The customers, who replace the header while no ballot is shown.
+    fn customers(&self) -> Part {
+        let count = if self.buttons().is_some() { 3 } else { 2 };
+        let customers = VALUES.into_iter().take(count).map(|value| {
+            let customer = Token::column([Token::icon(PERSON).scaled(210), Token::text(name(value)).bold()]);
+            customer.color(color(value)).scaled(120)
+        });
+        Part::stack([Part::row(customers).evenly()])
+    }
+
+    fn lane(&self, id: NodeId) -> Part {
+        let row =
+            self.row(self.acceptor(id), &|ballot| self.phase_columns(ballot, self.responses(ballot, id)));
+        row.lane().grow(1)
+    }
+
+    fn footer(&self) -> Part {
+        let is_chronological = self.ballots.is_sorted_by_key(|ballot| ballot.began);
+        let axis = if is_chronological { self.drawing.pick("time →", "") } else { "" };
+        self.row(Token::note(axis).into(), &|ballot| self.column_labels(ballot))
+    }
+
+    /// Names a ballot's phases. A majority's label replaces the name if it doesn't fit inside the outline.
+    fn column_labels(&self, history: &History) -> Part {
+        let voters = self.majority(|id| history.accepted(id).is_some());
+        let accept = match self.decision(history) {
+            Some(decision) if self.labeled_member(&voters).is_none() => {
+                self.decision_label(history, decision)
+            }
+            _ => Token::note("accept"),
+        };
+
+        let promised = self.promised(history);
+        let promise = if promised.is_empty() || self.labeled_member(&promised).is_some() {
+            Token::note("promise")
+        } else {
+            Token::text("majority").bold().color(color(history.wanted))
+        };
+
+        self.phase_columns(history, parts![promise, accept])
+    }
+
     fn connect_servers(&mut self) {
         for (index, &id) in self.servers.iter().enumerate() {
-            self.servers[..index]
-                .iter()
-                .for_each(|&other| self.drawing.wire(Wire::new(other, id).quiet(true)));
+            for &other in &self.servers[..index] {
+                self.drawing.wire(Wire::new(other, id).quiet(true));
+            }
         }
     }
 
@@ -312,10 +382,11 @@ impl<'a> Picture<'a> {
 
     /// The heading of an acceptor's lane.
     fn acceptor(&self, id: NodeId) -> Part {
-        let actor = Actor::of(id, Silhouette::Heading);
+        let width = self.drawing.pick(104, 28);
         let height = if self.is_dense { self.drawing.pick(26, 20) } else { self.drawing.pick(40, 28) };
-        let actor = actor.size((self.drawing.pick(104, 28), height));
+        let actor = Actor::of(id, Silhouette::Heading).size((width, height));
         let actor = if self.is_dense { actor.without_caption() } else { actor };
+
         // The margin leaves room for a wall and for announcements, which the narrow gaps between three ballots don't.
         let margin = self.drawing.pick(if self.ballots.len() > 2 { 148 } else { 0 }, 0);
         let heading = Part::from(self.drawing.pick(actor.clone(), actor.short_name(id.number().to_string())));
@@ -354,36 +425,19 @@ impl<'a> Picture<'a> {
         let is_active =
             self.moment.world.is_up(proposer) && attempt.is_some_and(|(ballot, ..)| ballot == history.ballot);
         let (above, value) = match history.proposed() {
-            Some(value) if value != wanted => (
-                own.style(Style::Outline).scaled(scale - 25).struck(),
-                chip(value).highlighted(self.is_latest(history)),
-            ),
-            Some(_) => {
-                let counted = self.servers.iter().filter(|id| history.is_counted(**id));
-                let reported: Vec<Value> = counted.filter_map(|id| Some(history.reported(*id)?.1)).collect();
-                let note = match reported.first().filter(|_| !reported.contains(&wanted)) {
-                    Some(&ignored) => {
-                        let note = format!("ignores{}{}", drawing.pick(' ', '\n'), name(ignored));
-                        Token::note(note).bold().color(color(ignored))
-                    }
-                    None => Token::note(if is_active { "proposes" } else { "proposed" }),
-                };
-                (note, own)
+            Some(adopted) if adopted != wanted => {
+                let abandoned = own.style(Style::Outline).scaled(scale - 25).struck();
+                (abandoned, chip(adopted).highlighted(self.is_latest(history)))
             }
+            Some(_) => (self.own_proposal_note(history, is_active), own),
             None if is_active => (Token::note("wants"), own),
-            None => {
-                let latest = latest_first(&self.moment.log).find(|ballot| ballot.proposer == proposer);
-                let note = match latest.filter(|ballot| *ballot != history.ballot) {
-                    Some(latest) => format!("replaced{}by {latest}", drawing.pick(' ', '\n')),
-                    None => "gave up".to_owned(),
-                };
-                (Token::note(note), own.style(Style::Outline))
-            }
+            None => (self.abandonment_note(history), own.style(Style::Outline)),
         };
 
         if self.is_compact(history) {
             let [_, number, by] = identity;
-            let state = (!is_active && self.decision(history).is_none()).then(|| Token::note("ended"));
+            let has_ended = !is_active && self.decision(history).is_none();
+            let state = if has_ended { Some(Token::note("ended")) } else { None };
             let lines = [number, by, value.highlighted(false)].into_iter().chain(state);
             return vec![Token::column(lines).gap(2).color(color(wanted)).into()];
         }
@@ -392,19 +446,48 @@ impl<'a> Picture<'a> {
         vec![Token::column(identity).gap(1).color(color(wanted)).into(), value]
     }
 
+    /// The note for a proposer that proposes its own value. It names a reported value that the proposer ignored.
+    fn own_proposal_note(&self, history: &History, is_active: bool) -> Token {
+        let counted = self.servers.iter().filter(|id| history.is_counted(**id));
+        let reported: Vec<Value> =
+            counted.filter_map(|id| history.reported(*id).map(|(_, value)| value)).collect();
+
+        match reported.first() {
+            Some(&ignored) if !reported.contains(&history.wanted) => {
+                let note = format!("ignores{}{}", self.drawing.pick(' ', '\n'), name(ignored));
+                Token::note(note).bold().color(color(ignored))
+            }
+            _ => Token::note(if is_active { "proposes" } else { "proposed" }),
+        }
+    }
+
+    /// The note for a ballot that ended before phase 2.
+    fn abandonment_note(&self, history: &History) -> Token {
+        let latest = latest_first(&self.moment.log).find(|ballot| ballot.proposer == history.ballot.proposer);
+        Token::note(match latest {
+            Some(latest) if latest != history.ballot => {
+                format!("replaced{}by {latest}", self.drawing.pick(' ', '\n'))
+            }
+            _ => "gave up".to_owned(),
+        })
+    }
+
     /// An acceptor's responses to a ballot. A promise or vote that the acceptor has lost is struck out.
     fn responses(&self, history: &History, id: NodeId) -> [Part; 2] {
         let disk = self.moment.world.node(id).process.disk;
         let rejected =
             |request: Token| Part::from(request.style(Style::Dashed).with_badge(Icon::CROSS, Color::Red));
+
         let promise = if history.has_promised(id) {
             let shield = self.promise(history);
-            Some(
-                Part::from(if disk.promised < history.ballot { shield.struck() } else { shield }).held_by(id),
-            )
+            let shield = if disk.promised < history.ballot { shield.struck() } else { shield };
+            Some(Part::from(shield).held_by(id))
+        } else if history.rejection(Phase::Promise, id).is_some() {
+            Some(rejected(self.promise(history)))
         } else {
-            history.rejection(Phase::Promise, id).map(|_| rejected(self.promise(history)))
+            None
         };
+
         let vote = match history.proposed() {
             Some(value) if history.accepted(id).is_some() => {
                 let vote = chip(value).scaled(if self.is_dense { 100 } else { self.drawing.pick(135, 115) });
@@ -414,40 +497,47 @@ impl<'a> Picture<'a> {
             Some(value) if history.rejection(Phase::Accept, id).is_some() => Some(rejected(chip(value))),
             _ => None,
         };
+
         [(Phase::Promise, promise), (Phase::Accept, vote)].map(|(phase, response)| {
-            Part::stack(response.map(|it| it.named(mark(history, phase, id)))).named(cell(history, phase, id))
+            Part::stack(response.map(|part| part.named(mark(history, phase, id))))
+                .named(cell(history, phase, id))
         })
     }
 
-    /// Outlines a ballot's majorities, and explains its rejections.
-    fn majorities(&mut self, history: &History) {
+    /// Outlines the majority that promised a ballot, and the majority that accepted it.
+    fn outline_majorities(&mut self, history: &History) {
         let members = self.promised(history);
         let tone = color(history.wanted);
-        let is_labeled = self.is_latest(history) && self.drawing.pick(self.ballots.len() > 2, true);
-        let shared = members.iter().find(|id| is_labeled && self.is_in_both(**id));
+        let names_overlap = self.is_latest(history) && self.drawing.pick(self.ballots.len() > 2, true);
+        let shared = if names_overlap { members.iter().find(|id| self.is_in_both(**id)) } else { None };
         let label = shared.map_or("majority".to_owned(), |id| format!("{id}\nin both"));
-        self.outline(history, Phase::Promise, &members, (Token::text(label).bold().color(tone), tone));
+        self.outline(history, Phase::Promise, &members, Token::text(label).bold().color(tone), tone);
 
-        if let Some(decision) = self.decision(history) {
+        if let Some((words, tone)) = self.decision(history) {
             let members = self.majority(|id| history.accepted(id).is_some());
-            self.outline(
-                history,
-                Phase::Accept,
-                &members,
-                (self.decision_label(history, decision), decision.1),
-            );
+            let label = self.decision_label(history, (words, tone));
+            self.outline(history, Phase::Accept, &members, label, tone);
+        }
+    }
+
+    /// Draws an arrow from a proposed value down to the ballot's column of votes.
+    fn draw_proposal_arrow(&mut self, history: &History) {
+        let Some(value) = history.proposed() else { return };
+        let Some(value_area) = self.drawing.area(proposal(history)) else { return };
+
+        let x = value_area.center().x;
+        let column_top = self.area(history, Phase::Accept, self.servers[0]).y;
+        let line = Line::new((x, value_area.bottom() + 4), (x, column_top + self.drawing.pick(8, -2)));
+        self.drawing.line(line.color(color(value)).thick().arrow());
+    }
+
+    /// Labels each rejection of a ballot with the comparison that caused it, such as `1 < 2`.
+    fn label_rejections(&mut self, history: &History) {
+        if self.is_dense {
+            return;
         }
 
-        if let Some((value, from)) = history.proposed().zip(self.drawing.area(proposal(history))) {
-            let top = self.area(history, Phase::Accept, self.servers[0]).y;
-            let line = Line::new(
-                (from.center().x, from.bottom() + 4),
-                (from.center().x, top + self.drawing.pick(8, -2)),
-            );
-            self.drawing.line(line.color(color(value)).thick().arrow());
-        }
-
-        for &id in self.servers.iter().filter(|_| !self.is_dense) {
+        for &id in self.servers {
             for phase in [Phase::Promise, Phase::Accept] {
                 let Some(promised) = history.rejection(phase, id) else { continue };
                 let reason = if self.ballots.iter().any(|shown| shown.ballot == promised) {
@@ -455,6 +545,7 @@ impl<'a> Picture<'a> {
                 } else {
                     format!("{} < {promised}", history.ballot)
                 };
+
                 // The buttons leave no room between the last lane and the heading of the column.
                 let is_tight = self.buttons().is_some() && self.servers.last() == Some(&id);
                 let side = if is_tight { self.drawing.pick(Side::Left, Side::Below) } else { Side::Below };
@@ -463,23 +554,21 @@ impl<'a> Picture<'a> {
         }
     }
 
-    fn outline(
-        &mut self,
-        history: &History,
-        phase: Phase,
-        members: &[NodeId],
-        (label, tone): (Token, Color),
-    ) {
+    /// Outlines the cells of `members` in one column, and puts the label inside if it fits.
+    fn outline(&mut self, history: &History, phase: Phase, members: &[NodeId], label: Token, tone: Color) {
         let inset = if self.is_dense { self.drawing.pick(5, 3) } else { self.drawing.pick(16, 3) };
         let cells: Vec<Rect> =
             members.iter().map(|id| self.area(history, phase, *id).grown(-inset)).collect();
         self.drawing.enclose(cells, tone);
+
         if let Some(id) = self.labeled_member(members) {
             // Between close lanes, the full margin would push the label out of the outline, into the path of messages.
             let above = self.response(history, phase, id);
             let below = self.response(history, phase, NodeId(id.0 + 1));
-            let spare = below.y - above.bottom() - self.drawing.size_of(&label).1;
-            let margin = (spare / 2 - LABEL_DISTANCE).clamp(1 - LABEL_DISTANCE, 8);
+            let (_, label_height) = self.drawing.size_of(&label);
+            let spare = below.y - above.bottom() - label_height;
+            let max_margin = 8;
+            let margin = (spare / 2 - LABEL_DISTANCE).clamp(1 - LABEL_DISTANCE, max_margin);
             self.drawing.label(label, above.grown(margin), Side::Below);
         }
     }
@@ -496,8 +585,9 @@ impl<'a> Picture<'a> {
 
     /// Returns the ends of the path from an acceptor's response up to the ballot's value.
     fn way_up(&self, history: &History, phase: Phase, id: NodeId) -> (Point, Point) {
-        let (from, to) = (self.response(history, phase, id), self.drawing.area(proposal(history)));
-        let to = to.unwrap_or(from);
+        let from = self.response(history, phase, id);
+        let to = self.drawing.area(proposal(history)).unwrap_or(from);
+
         match phase {
             Phase::Promise => ((from.right() + 4, from.center().y).into(), (to.x - 6, to.center().y).into()),
             Phase::Accept => {
@@ -509,27 +599,34 @@ impl<'a> Picture<'a> {
 
     /// The acceptor and the value of the report that matters most to a ballot's proposer.
     fn best_report(&self, history: &History) -> Option<(NodeId, Value)> {
-        let source = self.ballots[0].ballot;
+        let leftmost = self.ballots[0].ballot;
         let reports = self.servers.iter().filter_map(|id| Some((*id, history.reported(*id)?)));
-        let best = reports.min_by_key(|&(id, (ballot, value))| {
-            (!history.is_counted(id), history.proposed() != Some(value), ballot != source)
-        });
+        // Prefer a report that was counted, then one of the proposed value, then one from the leftmost ballot.
+        let (id, (ballot, value)) = reports.min_by_key(|&(id, (ballot, value))| {
+            (!history.is_counted(id), history.proposed() != Some(value), ballot != leftmost)
+        })?;
+
         // A report of the proposer's own value changes nothing, so it is drawn only if its source is.
-        let (id, (ballot, value)) = best?;
-        (ballot == source || value != history.wanted).then_some((id, value))
+        if ballot == leftmost || value != history.wanted { Some((id, value)) } else { None }
     }
 
     /// Joins a vote in the earlier ballot to the promise that reports it. A promise that was just made comes first.
-    fn carry_over(&mut self) {
+    fn connect_vote_to_promise(&mut self) {
         let [earlier, later, ..] = self.ballots else { return };
-        let narrated = self.moment.messages().find(|it| {
-            Some(it.sent_step) == self.moment.log.focus()
-                && matches!(it.message, Message::Promise(_, Some(_)))
+        let narrated = self.moment.messages().find(|transit| {
+            Some(transit.sent_step) == self.moment.log.focus()
+                && matches!(transit.message, Message::Promise(_, Some(_)))
         });
-        let Some(id) = narrated.map(|it| it.from).or(self.best_report(later).map(|it| it.0)) else { return };
-        let Some((_, value)) = later.reported(id).filter(|it| it.0 == earlier.ballot) else { return };
-        let (from, to) = (mark(earlier, Phase::Accept, id), mark(later, Phase::Promise, id));
+        let best_reporter = self.best_report(later).map(|(id, _)| id);
+        let Some(id) = narrated.map(|transit| transit.from).or(best_reporter) else { return };
+        let Some((_, value)) = later.reported(id).filter(|(ballot, _)| *ballot == earlier.ballot) else {
+            return;
+        };
+
+        let from = mark(earlier, Phase::Accept, id);
+        let to = mark(later, Phase::Promise, id);
         self.drawing.connect(from, to, Line::connector().color(color(value)).thick().arrow());
+
         // A phone or a third ballot leaves no room between the columns, so the label of the later majority says this instead.
         if self.is_in_both(id) && !self.is_dense && self.drawing.pick(self.ballots.len() == 2, false) {
             let between = self.area(earlier, Phase::Accept, id).union(self.area(later, Phase::Promise, id));
@@ -542,38 +639,43 @@ impl<'a> Picture<'a> {
     }
 
     /// Draws the path of a reported value from a promise up to the proposer that has used that promise.
-    fn report(&mut self, adopts: bool) {
-        let Some(history) = self.latest().filter(|it| !self.is_compact(it)) else { return };
+    /// The path is dashed if another value was proposed. `adopts` is whether proposers must adopt reported values.
+    fn draw_report(&mut self, adopts: bool) {
+        let Some(history) = self.latest().filter(|history| !self.is_compact(history)) else { return };
         let Some((id, value)) = self.best_report(history) else { return };
-        let tone = color(value);
+        let Some(proposed) = history.proposed() else { return };
+
         // Without the rule, a proposal can equal the reported value only by coincidence.
-        let is_drawn = |proposed: &Value| {
-            history.is_counted(id) && if *proposed == value { adopts } else { self.drawing.pick(true, false) }
-        };
-        if let Some(proposed) = history.proposed().filter(is_drawn) {
-            let (from, to) = self.way_up(history, Phase::Promise, id);
-            let x = self
-                .area(history, Phase::Promise, id)
-                .right()
-                .midpoint(self.area(history, Phase::Accept, id).x);
-            let path = Line::new(from, (x, from.y)).then((x, to.y)).then(to);
-            self.drawing.line(if proposed == value {
-                path.color(tone).thick().arrow()
-            } else {
-                path.dashed()
-            });
-            if self.drawing.pick(proposed == value, false) {
-                let label = Token::note(format!("reports {}", name(value))).bold().color(tone);
-                self.drawing.label(label, Point { x: x + 2, y: to.y - 8 }, Side::Above);
-            }
+        let is_wide = self.drawing.pick(true, false);
+        let is_proposed = proposed == value;
+        let is_drawn = if is_proposed { adopts } else { is_wide };
+        if !is_drawn || !history.is_counted(id) {
+            return;
+        }
+
+        // The path runs up between the ballot's two columns.
+        let (from, to) = self.way_up(history, Phase::Promise, id);
+        let promise_cell = self.area(history, Phase::Promise, id);
+        let vote_cell = self.area(history, Phase::Accept, id);
+        let x = promise_cell.right().midpoint(vote_cell.x);
+        let path = Line::new(from, (x, from.y)).then((x, to.y)).then(to);
+        let tone = color(value);
+        self.drawing.line(if is_proposed { path.color(tone).thick().arrow() } else { path.dashed() });
+
+        if is_wide && is_proposed {
+            let label = Token::note(format!("reports {}", name(value))).bold().color(tone);
+            self.drawing.label(label, Point { x: x + 2, y: to.y - 8 }, Side::Above);
         }
     }
 
     fn describe(&mut self, recent: &[History]) {
         for history in in_order(recent, |history| history.ballot) {
-            let (ballot, wanted, all) = (history.ballot, history.wanted, self.servers.len());
+            let ballot = history.ballot;
+            let wanted = history.wanted;
+            let all = self.servers.len();
             let promises = self.servers.iter().filter(|id| history.has_promised(**id)).count();
             let votes = self.servers.iter().filter(|id| history.accepted(**id).is_some()).count();
+
             let second_phase = history.proposed().map_or(String::new(), |value| {
                 let verb = if value == wanted { "proposes" } else { "adopts" };
                 format!(". It {verb} {}, and {votes} of {all} have accepted", name(value))
@@ -583,13 +685,16 @@ impl<'a> Picture<'a> {
                 ballot.proposer,
                 name(wanted)
             ));
+
             for id in self.servers.iter().filter(|id| history.rejection(Phase::Accept, **id).is_some()) {
                 self.drawing.describe(format!("{id}’s promise blocked ballot {ballot}"));
             }
         }
+
         if let Some(id) = self.servers.iter().find(|id| self.is_in_both(**id)) {
             self.drawing.describe(format!("{id} is in both majorities"));
         }
+
         let votes = self.moment.ghost;
         self.drawing.describe(votes.two_values().unwrap_or_else(|| match votes.chosen().first() {
             Some((_, value)) => format!("{} is chosen", name(*value)),
