@@ -125,13 +125,13 @@ impl Default for Server {
 }
 
 /// Returns the sequence number in the path of a queue znode.
-pub fn number(place: &str) -> u32 {
-    place.trim_start_matches(ZNODE_PREFIX).parse().unwrap_or(0)
+pub fn number(path: &str) -> u32 {
+    path.trim_start_matches(ZNODE_PREFIX).parse().unwrap_or(0)
 }
 
 /// Returns the display name of a queue znode, such as `lock-3`. The actual path pads the number to ten digits.
-pub(super) fn znode(place: &str) -> String {
-    format!("lock-{}", number(place))
+pub(super) fn znode(path: &str) -> String {
+    format!("lock-{}", number(path))
 }
 
 impl Server {
@@ -158,22 +158,12 @@ impl Server {
             // The server doesn't know how long it was down, so it renews every session.
             Event::Start => {
                 let until = out.clock() + TIMEOUT;
-                self.clients.values_mut().for_each(|client| client.until = until);
-            }
-            Event::Command(()) => {}
-            Event::Timeout(_) => {
-                let earliest = self.clients.iter().min_by_key(|(_, client)| client.until);
-                if let Some((session, id)) = earliest.map(|(session, client)| (*session, client.id)) {
-                    explain!(
-                        out,
-                        "has received no heartbeat from {id} in time and expires that client’s session"
-                    );
-                    self.clients.remove(&session);
-                    self.watches.remove(session);
-                    self.tree.close(session);
-                    out.persist(self.disk());
+                for client in self.clients.values_mut() {
+                    client.until = until;
                 }
             }
+            Event::Command(()) => {}
+            Event::Timeout(_) => self.expire_session(out),
             Event::Receive { from, message } => self.handle_request(rules, from, message, out),
         }
 
@@ -184,13 +174,35 @@ impl Server {
         self.tree.discard_history();
 
         if let Some(until) = self.clients.values().map(|client| client.until).min() {
-            let left = until.saturating_sub(out.clock());
-            out.set_timer(Timer::Session, left..=left);
+            let remaining = until.saturating_sub(out.clock());
+            out.set_timer(Timer::Session, remaining..=remaining);
         }
+    }
+
+    /// Closes the session with the earliest deadline.
+    fn expire_session(&mut self, out: &mut Effects<Node>) {
+        let Some((&session, client)) = self.clients.iter().min_by_key(|(_, client)| client.until) else {
+            return;
+        };
+        let id = client.id;
+        explain!(out, "has received no heartbeat from {id} in time and expires that client’s session");
+
+        self.clients.remove(&session);
+        self.watches.remove(session);
+        self.tree.close(session);
+        out.persist(self.disk());
     }
 
     fn handle_request(&mut self, rules: Rules, from: NodeId, message: Message, out: &mut Effects<Node>) {
         let until = out.clock() + TIMEOUT;
+        if message == Message::Connect {
+            let session = self.tree.open();
+            self.clients.insert(session, Client { id: from, until, created: (0, String::new()) });
+            out.persist(self.disk());
+            return out.send(from, Message::Connected(session));
+        }
+
+        // Every other request names a session, and renews it.
         let (Message::Create(session, _)
         | Message::List(session)
         | Message::Watch(session, _)
@@ -198,33 +210,28 @@ impl Server {
         | Message::Ping(session)
         | Message::Delete(session, _)) = message
         else {
-            if message == Message::Connect {
-                let session = self.tree.open();
-                self.clients.insert(session, Client { id: from, until, created: (0, String::new()) });
-                out.persist(self.disk());
-                out.send(from, Message::Connected(session));
-            }
             return;
         };
-
         let Some(client) = self.clients.get_mut(&session) else {
             return out.send(from, Message::Expired(session));
         };
         client.until = until;
 
         match message {
-            Message::Create(_, asked) => {
-                if asked > client.created.0 || !rules.once {
-                    let owner = rules.ephemeral.then_some(session);
+            Message::Create(_, request) => {
+                let (last_request, _) = client.created;
+                if request > last_request || !rules.once {
+                    let owner = if rules.ephemeral { Some(session) } else { None };
                     let Ok(path) = self.tree.create(ZNODE_PREFIX, &from.to_string(), owner, true) else {
                         return;
                     };
                     explain!(out, "creates {} for {from}", znode(&path));
-                    client.created = (asked, path);
+                    client.created = (request, path);
                     out.persist(self.disk());
                 }
+
                 let path = self.clients.get(&session).map(|client| client.created.1.clone());
-                out.send(from, Message::Created(session, asked, path.unwrap_or_default()));
+                out.send(from, Message::Created(session, request, path.unwrap_or_default()));
             }
             Message::List(_) => {
                 if !rules.predecessor {
@@ -307,6 +314,7 @@ impl Till {
             out,
             "has had no response for two thirds of the session timeout, and considers itself disconnected"
         );
+
         if self.phase == Phase::Holds {
             explain!(out, "stops using the lock, because its session may expire");
             self.enter_phase(Phase::Looks, out);
@@ -318,6 +326,7 @@ impl Till {
         if self.session.is_none() {
             return out.cancel_timer(Timer::Connection);
         }
+
         if std::mem::take(&mut self.is_disconnected) {
             explain!(out, "is connected again");
         }
@@ -333,6 +342,7 @@ impl Till {
             (Some(session), Phase::Leaves) => Message::Delete(session, self.place.clone()),
             (Some(_), Phase::Outside | Phase::Waits(_) | Phase::Holds) => return,
         };
+
         out.send(SERVER, message);
         out.set_timer(Timer::Work, HEARTBEAT_INTERVAL);
     }
@@ -351,8 +361,8 @@ impl Till {
             Event::Timeout(Timer::Beat) => {
                 explain!(routine, out, "sends a heartbeat");
                 match (self.session, &self.phase) {
-                    (Some(session), Phase::Waits(place)) => {
-                        out.send(SERVER, Message::Rewatch(session, place.clone()));
+                    (Some(session), Phase::Waits(predecessor)) => {
+                        out.send(SERVER, Message::Rewatch(session, predecessor.clone()));
                     }
                     (Some(session), _) => out.send(SERVER, Message::Ping(session)),
                     (None, _) => {}
@@ -388,23 +398,24 @@ impl Till {
                 out.persist(Disk::Till(self.latest));
                 self.join(out);
             }
-            Message::Created(session, asked, place)
-                if self.phase == Phase::Joins && (Some(session), asked) == (self.session, self.asked) =>
+            Message::Created(session, request, path)
+                if self.phase == Phase::Joins && self.session == Some(session) && request == self.asked =>
             {
-                self.place = place;
+                self.place = path;
                 self.enter_phase(Phase::Looks, out);
             }
             // Ignore a listing that lacks the client's own znode, because it responds to an earlier attempt to acquire
             // the lock.
             Message::Queue(queue) if self.phase == Phase::Looks && queue.contains(&self.place) => {
                 out.cancel_timer(Timer::Work);
-                match (self.session, queue.into_iter().rfind(|place| *place < self.place)) {
-                    (Some(session), Some(before)) => {
-                        explain!(out, "waits behind {}", znode(&before));
+                let predecessor = queue.into_iter().rfind(|path| *path < self.place);
+                match (self.session, predecessor) {
+                    (Some(session), Some(predecessor)) => {
+                        explain!(out, "waits behind {}", znode(&predecessor));
                         if rules.predecessor {
-                            out.send(SERVER, Message::Watch(session, before.clone()));
+                            out.send(SERVER, Message::Watch(session, predecessor.clone()));
                         }
-                        self.phase = Phase::Waits(before);
+                        self.phase = Phase::Waits(predecessor);
                     }
                     _ => {
                         explain!(out, "owns the znode with the lowest number, so it holds the lock");
@@ -417,7 +428,7 @@ impl Till {
                 explain!(out, "is woken by its watch and lists the queue again");
                 self.enter_phase(Phase::Looks, out);
             }
-            Message::Deleted(place) if self.phase == Phase::Leaves && place == self.place => {
+            Message::Deleted(path) if self.phase == Phase::Leaves && path == self.place => {
                 self.phase = Phase::Outside;
                 self.place = String::new();
                 out.set_timer(Timer::Work, REST);

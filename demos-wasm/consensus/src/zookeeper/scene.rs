@@ -22,6 +22,9 @@ const ROOMY: usize = 5;
 /// The distance between the server and the nearest client on a phone.
 const NARROW_LINK_LENGTH: i64 = 44;
 
+/// The height of the arc of a watch that passes over other columns.
+const LONG_ARC_RISE: i64 = 46;
+
 pub(super) fn facts(change: &Change<Node>) -> Vec<Fact> {
     let created = change.sent.iter().filter(|sent| matches!(sent.message, Message::Created(..)));
     created.map(|sent| Fact::event(sent.to, Created)).collect()
@@ -41,20 +44,26 @@ struct View<'a, 'b> {
 pub(super) fn draw(rules: Rules, moment: &Moment<'_, ZooKeeper>) -> Scene {
     let Some(server) = moment.world.node(SERVER).process.server() else { return Scene::new() };
     let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, 0);
+
     let mut clients = Vec::new();
     for id in moment.log.events::<Created>().map(|fact| fact.node).chain(moment.world.ids()) {
         if id != SERVER && !clients.contains(&id) {
             clients.push(id);
         }
     }
+
     let children = server.tree.children(QUEUE).into_iter();
     let queue =
         children.map(|child| (child.key.as_str(), child.value.as_deref().and_then(NodeId::read))).collect();
     let view = View { moment, server, deletion: moment.ghost.deletion.as_ref(), clients, queue };
+
     view.layout(&mut drawing, rules);
-    view.clients.iter().for_each(|id| view.connect(&mut drawing, *id));
+    for &id in &view.clients {
+        view.connect(&mut drawing, id);
+    }
     view.suggest_wall(&mut drawing);
     view.watches(&mut drawing);
+
     let is_wide = drawing.pick(true, false);
     drawing.messages(moment.messages(), 0, |transit| view.style(transit, is_wide));
     drawing.into()
@@ -66,73 +75,99 @@ fn slot(id: NodeId) -> String {
 }
 
 impl View<'_, '_> {
+    /// Arranges the headline, the server and the clients from top to bottom.
     fn layout(&self, drawing: &mut Drawing, rules: Rules) {
-        let parent = (!rules.predecessor).then(|| {
-            let width = drawing.bounds().width * 9 / 10 - 12;
-            Part::from(Token::chip("the whole queue").style(Style::Outline).min_size(width, 0)).named("queue")
-        });
         let owners = self.owners();
-        let znodes: Vec<Part> =
-            owners.iter().map(|id| self.znode(drawing, *id, owners != self.clients)).collect();
-        let queue = parts![
-            Part::from(parent).align(Align::Center, Align::Start).grow(1),
-            Part::row(znodes).evenly().gap(0)
-        ];
-        let server =
-            Actor::of(SERVER, Silhouette::Server).without_caption().holding(Part::column(queue).gap(0));
+        let queue = self.queue_part(drawing, rules, &owners);
+        let server = Actor::of(SERVER, Silhouette::Server).without_caption().holding(queue);
 
         let is_staggered = drawing.pick(false, self.clients.len() > ROOMY);
-        let client = |(index, id): (usize, &NodeId)| {
-            let actor = Part::from(self.client(drawing, *id, is_staggered));
+        let mut clients = Vec::new();
+        for (index, &id) in self.clients.iter().enumerate() {
+            let actor = Part::from(self.client(drawing, id, is_staggered));
             let vertical = if is_staggered && index % 2 == 0 { Align::Start } else { Align::End };
-            (actor.align(Align::Center, vertical), owners[index])
-        };
-        let clients: Vec<(Part, NodeId)> = self.clients.iter().enumerate().map(client).collect();
+            clients.push(actor.align(Align::Center, vertical));
+        }
 
-        // In a wide drawing, a single wakeup is labeled where it happens.
-        let outcome = self.outcome().filter(|(text, _)| {
-            let is_local = drawing.pick(text == "1 woken", false);
-            if is_local {
-                drawing.describe(text);
-            }
-            !is_local
-        });
-        let outcome = outcome.map(|(text, color)| Part::headline(Token::text(text).color(color)));
-
+        let headline = self.headline(drawing);
         let holder = holders(self.moment.world).first().copied().unwrap_or(self.clients[0]);
         let button =
             self.moment.button(holder, LEAVE, "Release the lock").map(|button| button.min_size((0, 50)));
         // On a phone, the button shares the headline's row.
-        let (above, below) = if drawing.pick(true, false) { (None, button) } else { (button, None) };
+        let is_wide = drawing.pick(true, false);
+        let (top_button, bottom_button) = if is_wide { (None, button) } else { (button, None) };
+
         let rows = [
-            Part::row(above.into_iter().chain([Part::from(outcome).grow(1)])).min_size((0, 28)),
+            Part::row(top_button.into_iter().chain([Part::from(headline).grow(1)])).min_size((0, 28)),
             server.fill().grow(1),
             Part::space().named("clients").grow(1),
         ];
-        drawing.arrange(Part::column(rows.into_iter().chain(below)).gap(0));
+        drawing.arrange(Part::column(rows.into_iter().chain(bottom_button)).gap(0));
+        Self::arrange_clients(drawing, clients, &owners);
+    }
 
-        let link_length = drawing.pick(60, NARROW_LINK_LENGTH);
-        // A caption can be wider than its column. Each client gets a cell as wide as the row, so that no caption moves it.
+    /// Centers one client below each column of the queue. `owners` identifies the columns.
+    fn arrange_clients(drawing: &mut Drawing, clients: Vec<Part>, owners: &[NodeId]) {
         let Some(area) = drawing.area("clients") else { return };
-        for (client, id) in clients {
-            let x = drawing.area(slot(id)).map_or(0, |znode| znode.center().x);
+        let link_length = drawing.pick(60, NARROW_LINK_LENGTH);
+
+        // A caption can be wider than its column. Each client gets a cell as wide as the row, so that no caption moves it.
+        for (client, &owner) in clients.into_iter().zip(owners) {
+            let x = drawing.area(slot(owner)).map_or(0, |znode| znode.center().x);
             let cell =
                 Rect::new(x - area.width / 2, area.y + link_length, area.width, area.height - link_length);
             drawing.arrange_in(cell, client);
         }
     }
 
+    /// The row of znodes. If clients watch the whole queue, a bar above the row represents it.
+    fn queue_part(&self, drawing: &mut Drawing, rules: Rules, owners: &[NodeId]) -> Part {
+        let parent = if rules.predecessor {
+            None
+        } else {
+            let width = drawing.bounds().width * 9 / 10 - 12;
+            let bar = Token::chip("the whole queue").style(Style::Outline).min_size(width, 0);
+            Some(Part::from(bar).named("queue"))
+        };
+
+        let names_owners = owners != self.clients.as_slice();
+        let znodes: Vec<Part> = owners.iter().map(|id| self.znode(drawing, *id, names_owners)).collect();
+
+        let rows = parts![
+            Part::from(parent).align(Align::Center, Align::Start).grow(1),
+            Part::row(znodes).evenly().gap(0)
+        ];
+        Part::column(rows).gap(0)
+    }
+
+    fn headline(&self, drawing: &mut Drawing) -> Option<Part> {
+        let (text, color) = self.outcome()?;
+        // In a wide drawing, a single wakeup is labeled where it happens.
+        if drawing.pick(text == "1 woken", false) {
+            drawing.describe(text);
+            return None;
+        }
+        Some(Part::headline(Token::text(text).color(color)))
+    }
+
     /// The owner of the znode in each column. The znodes are in queue order, so once a client has rejoined the queue, they
     /// are no longer above their owners.
     fn owners(&self) -> Vec<NodeId> {
-        let place = |id: NodeId| {
-            let deleted = self.deletion.filter(|it| it.owner == Some(id)).map(|it| it.znode.as_str());
-            self.queue.iter().find(|it| it.1 == Some(id)).map(|it| it.0).or(deleted).map(number)
-        };
-        let mut queued =
-            in_order(self.clients.iter().copied().filter(|id| place(*id).is_some()), |id| place(*id))
-                .into_iter();
-        self.clients.iter().map(|id| place(*id).and_then(|_| queued.next()).unwrap_or(*id)).collect()
+        let has_znode = |id: &NodeId| self.sequence_number(*id).is_some();
+        let queued = in_order(self.clients.iter().copied().filter(has_znode), |id| self.sequence_number(*id));
+
+        // A client without a znode keeps its own column. The other columns are filled in queue order.
+        let mut queued = queued.into_iter();
+        self.clients.iter().map(|id| if has_znode(id) { queued.next().unwrap_or(*id) } else { *id }).collect()
+    }
+
+    /// The sequence number of a client's first znode, or else of the most recently deleted znode if the client owned it.
+    fn sequence_number(&self, id: NodeId) -> Option<u32> {
+        if let Some((path, _)) = self.queue.iter().find(|(_, owner)| *owner == Some(id)) {
+            return Some(number(path));
+        }
+        let deletion = self.deletion.filter(|deletion| deletion.owner == Some(id))?;
+        Some(number(&deletion.znode))
     }
 
     fn owner(&self, path: &str) -> Option<NodeId> {
@@ -149,44 +184,35 @@ impl View<'_, '_> {
     fn expiry(&self, id: NodeId) -> Option<u64> {
         let until =
             self.server.clients.values().filter(|client| client.id == id).map(|client| client.until).min()?;
-        let left = until.saturating_sub(self.moment.log.clock(SERVER));
-        (left < TIMEOUT * 3 / 5 || !self.moment.world.is_up(id)).then_some(left)
+        let remaining = until.saturating_sub(self.moment.log.clock(SERVER));
+        let is_overdue = remaining < TIMEOUT * 3 / 5;
+        if is_overdue || !self.moment.world.is_up(id) { Some(remaining) } else { None }
     }
 
     /// A client's first znode in the queue, above a note. If the client has none but owned the most recently deleted
     /// znode, that znode is crossed out.
     fn znode(&self, drawing: &mut Drawing, id: NodeId, names_owner: bool) -> Part {
         let is_roomy = self.clients.len() <= ROOMY;
-        let (width, height) =
-            if is_roomy { drawing.pick((100, 72), (48, 50)) } else { drawing.pick((84, 72), (32, 50)) };
-        let card = |drawing: &Drawing, path: &str, picture: Token| {
+        let width = if is_roomy { drawing.pick(100, 48) } else { drawing.pick(84, 32) };
+        let height = drawing.pick(72, 50);
+        let card = |drawing: &Drawing, path: &str, icon: Token| {
             let name = Token::text(drawing.pick(znode(path), number(path).to_string())).bold();
-            let face = Token::column([picture.scaled(drawing.pick(140, 100)), name]).gap(0);
+            let face = Token::column([icon.scaled(drawing.pick(140, 100)), name]).gap(0);
             face.framed().min_size(width, height).color(drawing.color_of(id)).key(znode(path))
         };
 
-        let mut own = self.queue.iter().enumerate().filter(|(_, (_, owner))| *owner == Some(id));
-        let (token, note) = match (own.next(), own.count(), self.deletion) {
-            (Some((index, (path, _))), others, _) => {
+        let position = self.queue.iter().position(|(_, owner)| *owner == Some(id));
+        let (token, note) = match (position, self.deletion) {
+            (Some(index), _) => {
+                let (path, _) = self.queue[index];
                 drawing.describe(format!("{id} owns {}", znode(path)));
-                let icon = Token::icon(if index == 0 { Icon::LOCK } else { Icon::DOCUMENT });
-                let token = card(drawing, path, icon).highlighted(index == 0);
-                let note = match self.expiry(id) {
-                    _ if others > 0 => Token::text(format!("1 of {}", others + 1)).bold().color(Color::Red),
-                    Some(left) => Token::row([
-                        Token::gauge(left, TIMEOUT, "").scaled(80),
-                        Token::note(drawing.pick("session", "")),
-                    ]),
-                    None if names_owner => {
-                        let name =
-                            if drawing.pick(true, is_roomy) { id.to_string() } else { format!("c{}", id.0) };
-                        Token::note(name).bold().color(drawing.color_of(id))
-                    }
-                    None => Token::note(if index == 0 { "first" } else { "" }),
-                };
-                (Some(token), note)
+
+                let is_first = index == 0;
+                let icon = Token::icon(if is_first { Icon::LOCK } else { Icon::DOCUMENT });
+                let token = card(drawing, path, icon).highlighted(is_first);
+                (Some(token), self.znode_note(drawing, id, is_first, names_owner))
             }
-            (None, _, Some(deletion)) if deletion.owner == Some(id) => {
+            (None, Some(deletion)) if deletion.owner == Some(id) => {
                 let cause = if deletion.is_expired { "expired" } else { "deleted" };
                 drawing.describe(format!("The znode {} has been deleted", znode(&deletion.znode)));
                 let token = card(drawing, &deletion.znode, Token::icon(Icon::CROSS))
@@ -201,20 +227,44 @@ impl View<'_, '_> {
         Part::column([card, Part::from(note.key(format!("note {id}"))).min_size((0, 20))]).gap(5)
     }
 
+    /// The note below a client's znode: the number of its znodes, its session's countdown, its name, or “first”.
+    fn znode_note(&self, drawing: &Drawing, id: NodeId, is_first: bool, names_owner: bool) -> Token {
+        let owned = self.queue.iter().filter(|(_, owner)| *owner == Some(id)).count();
+        if owned > 1 {
+            Token::text(format!("1 of {owned}")).bold().color(Color::Red)
+        } else if let Some(remaining) = self.expiry(id) {
+            Token::row([
+                Token::gauge(remaining, TIMEOUT, "").scaled(80),
+                Token::note(drawing.pick("session", "")),
+            ])
+        } else if names_owner {
+            let full_name_fits = drawing.pick(true, self.clients.len() <= ROOMY);
+            let name = if full_name_fits { id.to_string() } else { format!("c{}", id.0) };
+            Token::note(name).bold().color(drawing.color_of(id))
+        } else {
+            Token::note(if is_first { "first" } else { "" })
+        }
+    }
+
     /// Draws each watch as an arrow to the watched znode. The arrow is reversed once the watch has fired.
     fn watches(&self, drawing: &mut Drawing) {
         if !self.moment.world.is_up(SERVER) {
             return;
         }
+
         for &(path, owner) in &self.queue {
             let Some(id) = owner else { continue };
             let fired = self.deletion.filter(|deletion| deletion.woken.iter().any(|woken| woken == path));
-            // Once the owner of the deleted znode has a new one, the arrow would start at the wrong znode.
-            let is_drawn =
-                |it: &&Deletion| it.watched == QUEUE || self.queue.iter().all(|node| node.1 != it.owner);
-            if let Some(deletion) = fired.filter(is_drawn) {
-                self.watch(drawing, id, deletion.owner.filter(|_| deletion.watched != QUEUE), true);
+            if let Some(deletion) = fired {
+                // Once the owner of the deleted znode has a new one, the arrow would start at the wrong znode.
+                let has_rejoined = self.queue.iter().any(|(_, owner)| *owner == deletion.owner);
+                if deletion.watched == QUEUE {
+                    self.watch(drawing, id, None, true);
+                } else if !has_rejoined {
+                    self.watch(drawing, id, deletion.owner, true);
+                }
             }
+
             match self.server.watched_by(path) {
                 Some(QUEUE) if fired.is_none() => self.watch(drawing, id, None, false),
                 Some(QUEUE) | None => {}
@@ -229,17 +279,17 @@ impl View<'_, '_> {
     /// Draws a client's watch on the znode of `target`, or on the whole queue if `target` is `None`.
     fn watch(&self, drawing: &mut Drawing, id: NodeId, target: Option<NodeId>, has_fired: bool) {
         let top = |id| drawing.area(slot(id)).map(|area| Point { y: area.y - 6, ..area.center() });
-        let (Some(own), Some(first), Some(second)) =
-            (top(id), drawing.area(self.clients[0]), drawing.area(self.clients[1]))
-        else {
-            return;
-        };
+        let Some(own) = top(id) else { return };
+        let Some(first) = drawing.area(self.clients[0]) else { return };
+        let Some(second) = drawing.area(self.clients[1]) else { return };
+        let column_width = second.x - first.x;
 
-        let pitch = second.x - first.x;
+        // A watch on a znode is an arc of height `rise`. A watch on the queue is a straight, vertical line.
         let (from, to, rise) = match (target.and_then(top), drawing.area("queue")) {
             (Some(target), _) => {
-                let inset = (target.x - own.x).signum() * pitch / 7;
-                let rise = if (target.x - own.x).abs() > pitch * 3 / 2 { 46 } else { drawing.pick(32, 22) };
+                let inset = (target.x - own.x).signum() * column_width / 7;
+                let skips_column = (target.x - own.x).abs() > column_width * 3 / 2;
+                let rise = if skips_column { LONG_ARC_RISE } else { drawing.pick(32, 22) };
                 (own.offset(inset, 0), target.offset(-inset, 0), rise)
             }
             (None, Some(queue)) => (own, Point { y: queue.bottom() + 3, ..own }, 0),
@@ -255,28 +305,46 @@ impl View<'_, '_> {
             .above_actors();
         drawing.line(if has_fired { line.thick() } else { line });
 
-        let mark = Token::badge(if has_fired { BELL } else { Icon::EYE }).color(color);
-        let mark = mark.scaled(if has_fired && rise > 0 { 125 } else { 95 });
-        // A client that watches its own orphaned znode has no arc with room for a label.
-        let label = ((1..46).contains(&rise) && pitch > 60 && target != Some(id))
-            .then(|| Token::text(if has_fired { "fired" } else { "watch" }));
-        let parts = label.into_iter().chain([mark]);
-        let mark = drawing.pick(Token::column(parts.clone().rev()).gap(3), Token::column(parts).gap(0));
-
-        let (width, height) = drawing.size_of(&mark);
-        // In a wide drawing, the badge sits on the arc, above its label.
-        let lift = drawing.pick(13 - height / 2, height / 2 + 2);
-        let (dx, dy) = if rise == 0 { (width / 2 + 6, 0) } else { (0, -rise - lift) };
-        if rise < 46 {
-            let at = from.towards(to, 500).offset(dx, dy);
-            drawing.hold(SERVER, mark.color(color).key(format!("watch {id} {has_fired}")), at);
+        if rise < LONG_ARC_RISE {
+            // A client that watches its own orphaned znode has no arc with room for a label.
+            let has_label = rise > 0 && column_width > 60 && target != Some(id);
+            Self::mark_watch(drawing, id, from.towards(to, 500), rise, has_fired, has_label);
         }
+    }
+
+    /// Puts a bell or an eye at the top of a watch's arc, or beside its line if `rise` is 0. `midpoint` is halfway
+    /// between the ends of the arrow.
+    fn mark_watch(
+        drawing: &mut Drawing,
+        id: NodeId,
+        midpoint: Point,
+        rise: i64,
+        has_fired: bool,
+        has_label: bool,
+    ) {
+        let is_arc = rise > 0;
+        let color = drawing.color_of(id);
+        let badge = Token::badge(if has_fired { BELL } else { Icon::EYE }).color(color);
+        let badge = badge.scaled(if has_fired && is_arc { 125 } else { 95 });
+        let text = if has_fired { "fired" } else { "watch" };
+        let label = if has_label { Some(Token::text(text)) } else { None };
+
+        // In a wide drawing, the badge sits on the arc, above its label. In a narrow one, both are above the arc.
+        let parts = label.into_iter().chain([badge]);
+        let mark = drawing.pick(Token::column(parts.clone().rev()).gap(3), Token::column(parts).gap(0));
+        let (width, height) = drawing.size_of(&mark);
+        let lift = drawing.pick(13 - height / 2, height / 2 + 2);
+
+        let center =
+            if is_arc { midpoint.offset(0, -rise - lift) } else { midpoint.offset(width / 2 + 6, 0) };
+        drawing.hold(SERVER, mark.color(color).key(format!("watch {id} {has_fired}")), center);
     }
 
     fn client(&self, drawing: &mut Drawing, id: NodeId, is_small: bool) -> Actor {
         let actor = Actor::of(id, Silhouette::Person);
         let actor = if is_small { actor.size((30, 32)) } else { actor };
         let Some(client) = self.moment.world.node(id).process.till() else { return actor };
+
         let is_holder = self.moment.world.is_up(id) && client.phase == Phase::Holds;
         if is_holder && self.server.tree.get(&client.place).is_none() {
             drawing.describe(format!("{id} believes that it holds the lock"));
@@ -289,6 +357,7 @@ impl View<'_, '_> {
             let actor = if self.has_large_lock(drawing, id) { actor } else { actor.icon(Icon::LOCK) };
             return actor.status(Token::text("holder").bold());
         }
+
         let is_asleep = matches!(client.phase, Phase::Waits(_)) && !self.was_woken(id);
         actor.faded(is_asleep).status(if client.is_disconnected { "offline" } else { status(client) })
     }
@@ -303,10 +372,11 @@ impl View<'_, '_> {
             && self.clients.iter().all(|other| self.moment.log.is_connected(*other, SERVER))
     }
 
-    /// Draws a client's link straight up to the server.
+    /// Draws a client's link straight up to the server, and the large lock if the client has one.
     fn connect(&self, drawing: &mut Drawing, id: NodeId) {
         let Some((server, client)) = drawing.area(SERVER).zip(drawing.area(id)) else { return };
         let x = client.center().x;
+
         if self.has_large_lock(drawing, id) {
             let lock = Token::icon(Icon::LOCK).scaled(170).color(drawing.color_of(id));
             drawing.label(lock, id, Side::Left);
@@ -321,7 +391,11 @@ impl View<'_, '_> {
 
         let is_crowded = drawing.pick(false, self.clients.len() > ROOMY);
         let mut isolated = self.clients.iter().filter(|id| !self.moment.log.is_connected(**id, SERVER));
-        let (true, Some(id), None) = (is_crowded, isolated.next(), isolated.next()) else { return };
+        let Some(id) = isolated.next() else { return };
+        if !is_crowded || isolated.next().is_some() {
+            return;
+        }
+
         let areas = [SERVER, *id, self.clients[0], self.clients[1]].map(|id| drawing.area(id));
         let [Some(server), Some(client), Some(first), Some(second)] = areas else { return };
 
@@ -332,15 +406,19 @@ impl View<'_, '_> {
 
     /// Whether a message is the notification that woke a client, which hasn't set its next watch yet.
     fn has_woken(&self, transit: &Transit<'_, Message>) -> bool {
+        let client = transit.to;
+        if *transit.message != Message::Event || transit.fate != Fate::Delivered || !self.was_woken(client) {
+            return false;
+        }
+
         let mut flights = self.moment.world.flights().iter();
-        (transit.message, transit.fate) == (&Message::Event, Fate::Delivered)
-            && self.was_woken(transit.to)
-            && !flights.any(|it| it.from == transit.to && matches!(it.message, Message::Watch(..)))
-            && self
-                .moment
-                .messages()
-                .find(|it| it.to == transit.to && *it.message == Message::Event)
-                .is_some_and(|it| it.id == transit.id)
+        if flights.any(|flight| flight.from == client && matches!(flight.message, Message::Watch(..))) {
+            return false;
+        }
+
+        let notification =
+            self.moment.messages().find(|other| other.to == client && *other.message == Message::Event);
+        notification.is_some_and(|notification| notification.id == transit.id)
     }
 
     fn style(&self, transit: &Transit<'_, Message>, is_wide: bool) -> MessageStyle {
@@ -357,11 +435,13 @@ impl View<'_, '_> {
                 .with_guided_token(None),
             _ => token.clone().map_or_else(MessageStyle::routine, MessageStyle::payload),
         };
+
         if self.has_woken(transit) {
-            let is_alone = is_wide && self.deletion.is_some_and(|it| it.woken.len() == 1);
+            let is_alone = is_wide && self.deletion.is_some_and(|deletion| deletion.woken.len() == 1);
             let label = if is_alone { "only 1 woken" } else { "woken" };
             return style.with_guided_token(token.map(|bell| bell.message_label(label))).in_focus(true);
         }
+
         let is_distraction = match (transit.message, transit.fate) {
             (message, Fate::Lost) => *message != Message::Event,
             (Message::Deleted(_), Fate::InFlight(0)) => true,
@@ -372,10 +452,11 @@ impl View<'_, '_> {
     }
 
     fn token(&self, transit: &Transit<'_, Message>) -> Option<Token> {
-        let receiver = ZooKeeper::COLORS
+        let receiver_color = ZooKeeper::COLORS
             .iter()
             .find(|(id, _)| *id == transit.to)
             .map_or(Color::Ink, |(_, color)| *color);
+
         Some(match transit.message {
             Message::Create(..) => Token::icon(Icon::DOCUMENT).message_label("create"),
             Message::Delete(..) => Token::badge(Icon::CROSS).scaled(125).message_label("delete"),
@@ -384,7 +465,7 @@ impl View<'_, '_> {
             // A client that watches the whole queue is also notified of its own release, which doesn't count as a
             // wakeup.
             Message::Event if !self.queue.iter().any(|(_, owner)| *owner == Some(transit.to)) => return None,
-            Message::Event => Token::badge(BELL).color(receiver).scaled(135).message_label("wake up"),
+            Message::Event => Token::badge(BELL).color(receiver_color).scaled(135).message_label("wake up"),
             Message::Expired(_) => Token::badge(Icon::CLOCK).color(Color::Red).message_label("expired"),
             Message::Ping(_) | Message::Rewatch(..) | Message::Pong(_) => {
                 Token::icon(Icon::HEART).scaled(75).color(Color::Gray).message_label("heartbeat")
@@ -394,12 +475,12 @@ impl View<'_, '_> {
     }
 
     fn outcome(&self) -> Option<(String, Color)> {
-        match (holders(self.moment.world).len(), self.deletion.map(|deletion| deletion.woken.len())) {
-            (holders @ 2.., _) => Some((format!("{holders} holders"), Color::Red)),
-            (_, Some(woken)) => {
-                Some((format!("{woken} woken"), if woken > 1 { Color::Red } else { Color::Ink }))
-            }
-            (_, None) => None,
+        let holders = holders(self.moment.world).len();
+        if holders > 1 {
+            return Some((format!("{holders} holders"), Color::Red));
         }
+
+        let woken = self.deletion?.woken.len();
+        Some((format!("{woken} woken"), if woken > 1 { Color::Red } else { Color::Ink }))
     }
 }
