@@ -7,76 +7,115 @@ use demos_engine::figure::Moment;
 use demos_engine::prelude::Beat;
 use demos_engine::sim::{NodeId, TimerId};
 
+/// Narrates a step in which a client makes a request, or a server applies a write, changes a watch or handles a read.
 pub(super) fn beat(step: &Step<'_, Node>) -> Option<Beat> {
     let Some((before, after)) = step.before.server().zip(step.after.server()) else {
-        let text = match step.sent.filter(|_| !step.is_timeout && step.received.is_none())? {
-            Message::Raise(_) => "The admin asks to raise the price",
-            Message::Sync(_) => "The shop calls sync before it reads",
-            _ => "The shop reads from the follower",
-        };
-        return Some(Beat::new(text).topic(step.id.0.into()));
+        return client_beat(step);
     };
-    let (price, is_applied) = (after.price(), after.zxid() > before.zxid());
-    let read = |text: String| Beat::new(text).topic(SHOP.0.into());
-    Some(match step.sent {
-        _ if is_applied && step.id == LEADER => Beat::new(format!("The leader commits €{price}")).notable(),
-        Some(Message::Event) if is_applied => {
-            Beat::new(format!("The follower applies €{price}, and fires the watch")).notable()
-        }
-        _ if is_applied => Beat::new(format!("The follower applies €{price}")).notable(),
-        _ if after.has_lost_watch && !before.has_lost_watch => {
-            Beat::new("The follower drops the shop’s watch")
-        }
-        _ if before.has_lost_watch && !after.has_lost_watch => {
-            Beat::new("The shop registers its watch again")
-        }
-        Some(Message::Sync(_)) => read("The follower asks for the leader’s latest transaction".to_owned()),
-        Some(Message::Price(..)) => read(format!("The follower answers €{price} from its own copy")),
+    let price = after.price();
+
+    if after.zxid() > before.zxid() {
+        let text = if step.id == LEADER {
+            format!("The leader commits €{price}")
+        } else if matches!(step.sent, Some(Message::Event)) {
+            format!("The follower applies €{price}, and fires the watch")
+        } else {
+            format!("The follower applies €{price}")
+        };
+        return Some(Beat::new(text).notable());
+    }
+
+    if after.has_lost_watch && !before.has_lost_watch {
+        return Some(Beat::new("The follower drops the shop’s watch"));
+    }
+    if before.has_lost_watch && !after.has_lost_watch {
+        return Some(Beat::new("The shop registers its watch again"));
+    }
+
+    let text = match step.sent? {
+        Message::Sync(_) => "The follower asks for the leader’s latest transaction".to_owned(),
+        Message::Price(..) => format!("The follower answers €{price} from its own copy"),
         _ => return None,
-    })
+    };
+    Some(Beat::new(text).topic(SHOP.0.into()))
 }
 
+/// Narrates a client's request, unless a timeout or a message caused it.
+fn client_beat(step: &Step<'_, Node>) -> Option<Beat> {
+    if step.is_timeout || step.received.is_some() {
+        return None;
+    }
+
+    let text = match step.sent? {
+        Message::Raise(_) => "The admin asks to raise the price",
+        Message::Sync(_) => "The shop calls sync before it reads",
+        _ => "The shop reads from the follower",
+    };
+    Some(Beat::new(text).topic(step.id.0.into()))
+}
+
+/// Reports the exchange that is still pending, or else the outcome for the shop.
 pub(super) fn status(moment: &Moment<'_, ZooKeeperReads>) -> Option<Beat> {
     let node = |id| &moment.world.node(id).process;
-    let (leader, follower, shop) = (node(LEADER).server()?, node(FOLLOWER).server()?, node(SHOP).shop()?);
-    let (is_read, latest, shown) =
-        (requester(moment) == Some(SHOP), leader.price(), shop.seen.last().map(|it| it.1));
+    let leader = node(LEADER).server()?;
+    let follower = node(FOLLOWER).server()?;
+    let shop = node(SHOP).shop()?;
+    let is_read = requester(moment) == Some(SHOP);
+
+    // A pending write.
     let is_writing =
         is_active(moment, OFFICE) && matches!(node(OFFICE), Node::Office(raises, done) if done < raises);
-    let [replication, reading] = [LEADER, SHOP].map(|id| obstacle(moment, id, FOLLOWER));
-    Some(match shop.phase() {
-        _ if !is_read && is_writing => wait(moment, "The write", OFFICE, LEADER),
-        _ if !is_read && follower.zxid() < leader.zxid() => wait(moment, "Replication", FOLLOWER, LEADER),
-        Phase::Syncs if reading.is_none() && replication.is_some() => {
-            wait(moment, "The sync", FOLLOWER, LEADER)
-        }
-        Phase::Syncs | Phase::Reads if is_active(moment, SHOP) => wait(moment, "The read", SHOP, FOLLOWER),
-        _ if is_read && shown != Some(latest) => {
-            Beat::outcome(format!("The shop reads €{}, but the leader has €{latest}", shown?))
-        }
-        _ if shown != Some(follower.price()) => wait(moment, "The notification", FOLLOWER, SHOP),
-        _ => Beat::outcome(match replication.or(reading).filter(|_| !is_read) {
-            Some(reason) => format!("Updates stop: {reason}"),
-            None if shown == Some(latest) => format!("The shop shows the latest price, €{latest}"),
-            None => format!("The shop shows €{}, but the leader has €{latest}", shown?),
-        }),
-    })
+    if !is_read && is_writing {
+        return Some(wait(moment, "The write", OFFICE, LEADER));
+    }
+    if !is_read && follower.zxid() < leader.zxid() {
+        return Some(wait(moment, "Replication", FOLLOWER, LEADER));
+    }
+
+    // A pending read.
+    let replication_obstacle = obstacle(moment, LEADER, FOLLOWER);
+    let read_obstacle = obstacle(moment, SHOP, FOLLOWER);
+    if matches!(shop.phase(), Phase::Syncs) && read_obstacle.is_none() && replication_obstacle.is_some() {
+        return Some(wait(moment, "The sync", FOLLOWER, LEADER));
+    }
+    if matches!(shop.phase(), Phase::Syncs | Phase::Reads) && is_active(moment, SHOP) {
+        return Some(wait(moment, "The read", SHOP, FOLLOWER));
+    }
+
+    // A price that differs from a server's.
+    let latest = leader.price();
+    let shown = shop.seen.last().map(|&(_, price)| price);
+    if is_read && shown != Some(latest) {
+        return Some(Beat::outcome(format!("The shop reads €{}, but the leader has €{latest}", shown?)));
+    }
+    if shown != Some(follower.price()) {
+        return Some(wait(moment, "The notification", FOLLOWER, SHOP));
+    }
+
+    Some(Beat::outcome(match replication_obstacle.or(read_obstacle) {
+        Some(reason) if !is_read => format!("Updates stop: {reason}"),
+        _ if shown == Some(latest) => format!("The shop shows the latest price, €{latest}"),
+        _ => format!("The shop shows €{}, but the leader has €{latest}", shown?),
+    }))
 }
 
 /// The state of an exchange between two nodes, which `from` retries.
-fn wait(moment: &Moment<'_, ZooKeeperReads>, what: &str, from: NodeId, to: NodeId) -> Beat {
+fn wait(moment: &Moment<'_, ZooKeeperReads>, exchange: &str, from: NodeId, to: NodeId) -> Beat {
     match obstacle(moment, from, to) {
-        Some(reason) => Beat::waiting(format!("{what} waits: {reason}")),
+        Some(reason) => Beat::waiting(format!("{exchange} waits: {reason}")),
         None if moment.world.flights().is_empty() => {
-            Beat::waiting(format!("{what} will be retried")).with_timer(from, TimerId(0))
+            Beat::waiting(format!("{exchange} will be retried")).with_timer(from, TimerId(0))
         }
-        None => Beat::waiting(format!("{what} is in progress")),
+        None => Beat::waiting(format!("{exchange} is in progress")),
     }
 }
 
 /// Says why two nodes can't exchange messages. Their names are common nouns, which need articles.
 fn obstacle(moment: &Moment<'_, ZooKeeperReads>, from: NodeId, to: NodeId) -> Option<String> {
     let outage = [to, from].into_iter().find_map(|id| crate::beats::obstacle(moment, id, id));
-    let cut = || (!moment.log.is_connected(from, to)).then(|| format!("{from} can’t reach the {to}"));
-    outage.or_else(cut).map(|reason| format!("the {reason}"))
+    match outage {
+        Some(reason) => Some(format!("the {reason}")),
+        None if moment.log.is_connected(from, to) => None,
+        None => Some(format!("the {from} can’t reach the {to}")),
+    }
 }
