@@ -13,16 +13,16 @@ use super::stamps::Stamps;
 
 /// Describes the diagram in one sentence, for screen readers.
 pub fn describe(diagram: &Diagram) -> String {
-    let count = |count: usize, one: &str, more: &str| match count {
-        0 => format!("0 {more}"),
-        1 => format!("1 {one}"),
-        _ => format!("{count} {more}"),
+    let count = |count: usize, singular: &str, plural: &str| match count {
+        0 => format!("0 {plural}"),
+        1 => format!("1 {singular}"),
+        _ => format!("{count} {plural}"),
     };
-    let (lines, events) = (diagram.lines().len(), diagram.len());
+
     format!(
         "{}, {}, {}.",
-        count(lines, "process", "processes"),
-        count(events, "event", "events"),
+        count(diagram.lines().len(), "process", "processes"),
+        count(diagram.len(), "event", "events"),
         count(diagram.messages().len(), "message", "messages")
     )
 }
@@ -30,18 +30,19 @@ pub fn describe(diagram: &Diagram) -> String {
 /// Describes an event: its process, its time, and the message that it sends or receives, if any.
 pub fn event(diagram: &Diagram, id: EventId) -> String {
     let Some(place) = diagram.place(id) else { return format!("{id} (deleted)") };
-    let deed = if let Some(message) = diagram.arriving(id).first() {
+    let action = if let Some(message) = diagram.arriving(id).first() {
         format!("receives a message from {}", message.send)
     } else if let Some(message) = diagram.leaving(id).next() {
         format!("sends a message to {}", message.receive)
     } else {
         "local event".to_owned()
     };
+
     let name = diagram.name(place.process);
     if diagram.is_log() {
-        return format!("{id} on {name}, {deed}");
+        return format!("{id} on {name}, {action}");
     }
-    format!("{id} on {name} at {} ms, {deed}", place.at)
+    format!("{id} on {name} at {} ms, {action}", place.at)
 }
 
 /// Lists an event's four timestamps, or only the two logical ones for a log.
@@ -59,6 +60,7 @@ pub fn stamps(diagram: &Diagram, stamps: &Stamps, id: EventId) -> String {
             hybrid.c
         ));
     }
+
     text.push_str(&format!(", vector {}.", vector(stamps.vector(id))));
     text
 }
@@ -66,17 +68,17 @@ pub fn stamps(diagram: &Diagram, stamps: &Stamps, id: EventId) -> String {
 /// Formats a vector timestamp in bracket notation, such as `[2,0,1]`.
 pub fn vector(entries: &[u32]) -> String {
     let mut text = "[".to_owned();
-    for (place, entry) in entries.iter().enumerate() {
-        let comma = if place == 0 { "" } else { "," };
+    for (index, entry) in entries.iter().enumerate() {
+        let comma = if index == 0 { "" } else { "," };
         text.push_str(&format!("{comma}{entry}"));
     }
     text.push(']');
     text
 }
 
-/// Describes an applied edit in one sentence. `diagram` is the state after the edit, and `gone` is the number of
-/// messages that the edit deleted with an event.
-pub fn edit(diagram: &Diagram, edit: Edit, gone: usize) -> String {
+/// Describes an applied edit in one sentence. `diagram` is the state after the edit, and `deleted_messages` is the
+/// number of messages that the edit deleted with an event.
+pub fn edit(diagram: &Diagram, edit: Edit, deleted_messages: usize) -> String {
     let newest = EventId::at(diagram.ids().saturating_sub(1));
     match edit {
         Edit::AddProcess => {
@@ -96,7 +98,8 @@ pub fn edit(diagram: &Diagram, edit: Edit, gone: usize) -> String {
             let receive = if let End::Event(event) = to { event } else { newest };
             let send = match from {
                 End::Event(event) => event,
-                End::New(..) => EventId(newest.0.saturating_sub(u16::from(to.is_new()))),
+                End::New(..) if to.is_new() => EventId(newest.0.saturating_sub(1)),
+                End::New(..) => newest,
             };
             format!("Added a message from event {send} to event {receive}.")
         }
@@ -108,7 +111,7 @@ pub fn edit(diagram: &Diagram, edit: Edit, gone: usize) -> String {
             text.push_str(". The causal order is unchanged.");
             text
         }
-        Edit::DeleteEvent(event) => match gone {
+        Edit::DeleteEvent(event) => match deleted_messages {
             0 => format!("Deleted event {event}."),
             1 => format!("Deleted event {event} and its message."),
             more => format!("Deleted event {event} and its {more} messages."),
@@ -127,6 +130,7 @@ pub fn clock(clock: LocalClock) -> String {
         fast @ 1.. => format!("starts {fast} ms ahead"),
         slow => format!("starts {} ms behind", slow.unsigned_abs()),
     };
+
     match rate_percent {
         100 => offset,
         rate => format!("{offset} and runs at {rate}% speed"),
@@ -196,19 +200,20 @@ pub fn reason(diagram: &Diagram, stamps: &Stamps, a: EventId, b: EventId) -> Str
     let Some((relation, reason)) = explain(diagram, stamps, a, b) else {
         return format!("Event {a} or {b} was deleted.");
     };
+
     let mut text = format!("{a} {} {b}", sign(relation));
     match reason {
         Reason::Same => text.push_str(": they are the same event."),
         Reason::Path(hops) => {
             text.push_str(": ");
-            for (place, hop) in hops.iter().enumerate() {
-                let lead = if place == 0 { "" } else { ", then " };
+            for (index, hop) in hops.iter().enumerate() {
+                let separator = if index == 0 { "" } else { ", then " };
                 match hop {
                     Hop::Line(from, to) => {
-                        text.push_str(&format!("{lead}{from} comes before {to} on the same process"))
+                        text.push_str(&format!("{separator}{from} comes before {to} on the same process"))
                     }
                     Hop::Message(from, to) => {
-                        text.push_str(&format!("{lead}{to} receives a message from {from}"))
+                        text.push_str(&format!("{separator}{to} receives a message from {from}"))
                     }
                 };
             }
@@ -233,17 +238,18 @@ pub fn way(diagram: &Diagram, stamps: &Stamps, from: EventId, to: EventId) -> Op
             Hop::Message(_, next) => format!("{comma}by message to {next}"),
         });
     }
-    (!text.is_empty()).then_some(text)
+    if text.is_empty() { None } else { Some(text) }
 }
 
+/// States that `one` has seen more of a process's events than `other` has.
 fn ahead(diagram: &Diagram, one: EventId, other: EventId, ahead: Ahead) -> String {
     let Ahead { process, knows, other_knows } = ahead;
     let events = if knows == 1 { "event" } else { "events" };
-    let less = match other_knows {
+    let fewer = match other_knows {
         0 => "none".to_owned(),
-        some => format!("only {some}"),
+        count => format!("only {count}"),
     };
-    format!("{one} has seen {knows} {events} on {}, but {other} has seen {less}", diagram.name(process))
+    format!("{one} has seen {knows} {events} on {}, but {other} has seen {fewer}", diagram.name(process))
 }
 
 /// States whether a cut is consistent, with the reason if it isn't.
@@ -261,6 +267,7 @@ pub fn cut(diagram: &Diagram, stamps: &Stamps, cut: &Cut) -> String {
         };
         return text;
     }
+
     text.push_str("Consistent cut: every received message has been sent");
     match cut.under_way(diagram, stamps).len() {
         0 => text.push_str("; no messages are in flight."),
@@ -286,15 +293,15 @@ pub fn question(stamps: &Stamps, question: &Question) -> String {
             stamps.lamport(*a),
             stamps.lamport(*b)
         ),
-        Question::Concurrent(event, offers) => {
+        Question::Concurrent(event, choices) => {
             let mut text = format!("Which event is concurrent with {event}:");
-            for (place, offer) in offers.iter().enumerate() {
-                let lead = match place {
+            for (index, choice) in choices.iter().enumerate() {
+                let separator = match index {
                     0 => " ",
-                    last if last + 1 == offers.len() => " or ",
+                    last if last + 1 == choices.len() => " or ",
                     _ => ", ",
                 };
-                text.push_str(&format!("{lead}{offer}"));
+                text.push_str(&format!("{separator}{choice}"));
             }
             text.push('?');
             text
@@ -305,8 +312,9 @@ pub fn question(stamps: &Stamps, question: &Question) -> String {
 
 /// The feedback for an answer: whether it is correct, and why.
 pub fn verdict(diagram: &Diagram, stamps: &Stamps, question: &Question, given: Answer) -> String {
-    let right = answer(diagram, stamps, question);
-    let mut text = if given == right { "Correct. ".to_owned() } else { "Not quite. ".to_owned() };
+    let correct = answer(diagram, stamps, question);
+    let mut text = if given == correct { "Correct. ".to_owned() } else { "Not quite. ".to_owned() };
+
     match question {
         Question::Order(a, b) | Question::Vectors(a, b) => text.push_str(&reason(diagram, stamps, *a, *b)),
         Question::Lamport(a, b) => {
@@ -315,9 +323,9 @@ pub fn verdict(diagram: &Diagram, stamps: &Stamps, question: &Question, given: A
                 text.push_str(" A cause always has the smaller timestamp, but a smaller timestamp doesn’t imply causality.");
             }
         }
-        Question::Concurrent(event, offers) => {
-            let shown = match (given, right) {
-                (Answer::Event(chosen), Answer::Event(_)) if offers.contains(&chosen) => chosen,
+        Question::Concurrent(event, choices) => {
+            let shown = match (given, correct) {
+                (Answer::Event(chosen), Answer::Event(_)) if choices.contains(&chosen) => chosen,
                 (_, Answer::Event(wanted)) => wanted,
                 _ => *event,
             };
@@ -333,27 +341,29 @@ const RANGES_MAX: usize = 10;
 
 /// Describes the lines of a log that the expression doesn't match. Empty if there are none.
 pub fn left_out(lines: &[u32]) -> String {
-    let mut stretches: Vec<(u32, u32)> = Vec::new();
+    let mut ranges: Vec<(u32, u32)> = Vec::new();
     for &line in lines {
-        match stretches.last_mut() {
+        match ranges.last_mut() {
             Some((_, last)) if *last + 1 == line => *last = line,
-            Some(_) | None => stretches.push((line, line)),
+            Some(_) | None => ranges.push((line, line)),
         }
     }
+
     let mut text = match lines.len() {
         0 => return String::new(),
         1 => "1 line doesn’t match the expression and was skipped: ".to_owned(),
         count => format!("{count} lines don’t match the expression and were skipped: "),
     };
-    for (place, &(first, last)) in stretches.iter().take(RANGES_MAX).enumerate() {
-        let comma = if place == 0 { "" } else { ", " };
+
+    for (index, &(first, last)) in ranges.iter().take(RANGES_MAX).enumerate() {
+        let comma = if index == 0 { "" } else { ", " };
         text.push_str(&if first == last {
             format!("{comma}{first}")
         } else {
             format!("{comma}{first} to {last}")
         });
     }
-    text.push_str(if stretches.len() > RANGES_MAX { " and more." } else { "." });
+    text.push_str(if ranges.len() > RANGES_MAX { " and more." } else { "." });
     text
 }
 
@@ -376,12 +386,13 @@ pub fn import_error(error: &ImportError) -> (String, String) {
             "remove the events of some hosts; causal paths through them are preserved".to_owned(),
         ),
         ImportError::Event(line, flaw) => {
-            let (what, hint) = self::flaw(flaw);
-            (format!("line {line}: {what}"), hint)
+            let (message, hint) = self::flaw(flaw);
+            (format!("line {line}: {message}"), hint)
         }
     }
 }
 
+/// The message and the suggested fix for an invalid event.
 fn flaw(flaw: &Flaw) -> (String, String) {
     match flaw {
         Flaw::NoHost => {

@@ -67,8 +67,8 @@ impl History {
     }
 
     /// A clause that describes an operation, such as `cart reads paid = nil`.
-    pub fn told(&self, place: usize) -> String {
-        let Operation { client, item, is_write, value, .. } = self.operations[place];
+    pub fn told(&self, index: usize) -> String {
+        let Operation { client, item, is_write, value, .. } = self.operations[index];
         let verb = if is_write { "writes" } else { "reads" };
         format!("{} {verb} {} = {}", client_text(&self.clients[client]), self.items[item], value_text(value))
     }
@@ -76,21 +76,25 @@ impl History {
     /// Returns the index of the write whose value a read returned, or `None` if the read returned nil or the operation
     /// is a write.
     pub fn seen(&self, read: &Operation) -> Option<usize> {
-        let is_it = |one: &Operation| one.is_write && (one.item, one.value) == (read.item, read.value);
-        self.operations.iter().position(is_it).filter(|_| !read.is_write)
+        if read.is_write {
+            return None;
+        }
+        self.operations
+            .iter()
+            .position(|other| other.is_write && other.item == read.item && other.value == read.value)
     }
 
     /// A value that hasn't been written to this item yet.
     pub fn fresh(&self, item: usize) -> u32 {
-        let written = self.operations.iter().filter(|one| one.is_write && one.item == item);
-        written.filter_map(|one| one.value).max().unwrap_or(0).saturating_add(1)
+        let writes = self.operations.iter().filter(|operation| operation.is_write && operation.item == item);
+        writes.filter_map(|operation| operation.value).max().unwrap_or(0).saturating_add(1)
     }
 
     /// Returns the start time nearest to `at` at which an operation of this length fits between the client's other
-    /// operations. The operation with the index `but` is ignored.
-    pub fn room(&self, client: usize, length: u16, at: u16, but: Option<usize>) -> Option<u16> {
+    /// operations. The operation with the index `except` is ignored.
+    pub fn room(&self, client: usize, length: u16, at: u16, except: Option<usize>) -> Option<u16> {
         let fits = |from: &u16| {
-            let others = self.operations.iter().enumerate().filter(|(place, _)| Some(*place) != but);
+            let others = self.operations.iter().enumerate().filter(|(index, _)| Some(*index) != except);
             let mut own = others.filter(|(_, other)| other.client == client);
             own.all(|(_, other)| other.to < *from || from.saturating_add(length) < other.from)
         };
@@ -98,11 +102,14 @@ impl History {
     }
 
     /// Removes an operation. If it is a write, any reads that returned its value are changed to return nil.
-    pub fn remove(&mut self, place: usize) {
-        let gone = self.operations.remove(place);
-        for one in &mut self.operations {
-            if gone.is_write && !one.is_write && (one.item, one.value) == (gone.item, gone.value) {
-                one.value = None;
+    pub fn remove(&mut self, index: usize) {
+        let removed = self.operations.remove(index);
+        for operation in &mut self.operations {
+            if removed.is_write
+                && !operation.is_write
+                && (operation.item, operation.value) == (removed.item, removed.value)
+            {
+                operation.value = None;
             }
         }
     }
@@ -122,32 +129,42 @@ impl History {
 
     /// The index of the first invalid operation, and a description of the problem.
     pub(super) fn first_flaw(&self) -> Option<(usize, String)> {
-        self.operations.iter().enumerate().find_map(|(index, one)| {
-            let mut earlier = self.operations[..index].iter();
-            let repeats =
-                |other: &Operation| other.is_write && (other.item, other.value) == (one.item, one.value);
-            let overlaps = |other: &Operation| {
-                other.client == one.client && other.from <= one.to && one.from <= other.to
-            };
-            let (client, key) = (self.clients.get(one.client), self.items.get(one.item));
-            let (Some(client), Some(key), true) = (client, key, one.from < one.to && one.to <= TIME_MAX)
-            else {
-                return Some((index, format!("operation {} has an invalid client, key or time", index + 1)));
-            };
-            let value = one.value.unwrap_or_default();
-            let reason = if one.is_write && (one.value.is_none() || earlier.clone().any(repeats)) {
-                format!(
-                    "{value} is written to {key} twice, and the demo needs a distinct value for each write"
-                )
-            } else if !one.is_write && one.value.is_some() && self.seen(one).is_none() {
-                format!("a read of {key} returns {value}, which no client wrote")
-            } else if earlier.any(overlaps) {
-                format!("client {client} has two operations in progress at once")
-            } else {
-                return None;
-            };
-            Some((index, reason))
-        })
+        for (index, operation) in self.operations.iter().enumerate() {
+            if let Some(reason) = self.operation_flaw(index, operation) {
+                return Some((index, reason));
+            }
+        }
+        None
+    }
+
+    /// Describes why the operation at `index` is invalid, or how it conflicts with an earlier one.
+    fn operation_flaw(&self, index: usize, operation: &Operation) -> Option<String> {
+        let has_valid_times = operation.from < operation.to && operation.to <= TIME_MAX;
+        let (client, key) = match (self.clients.get(operation.client), self.items.get(operation.item)) {
+            (Some(client), Some(key)) if has_valid_times => (client, key),
+            _ => return Some(format!("operation {} has an invalid client, key or time", index + 1)),
+        };
+
+        let earlier = &self.operations[..index];
+        let repeats = |other: &Operation| {
+            other.is_write && other.item == operation.item && other.value == operation.value
+        };
+        let overlaps = |other: &Operation| {
+            other.client == operation.client && other.from <= operation.to && operation.from <= other.to
+        };
+
+        let value = operation.value.unwrap_or_default();
+        if operation.is_write && (operation.value.is_none() || earlier.iter().any(repeats)) {
+            Some(format!(
+                "{value} is written to {key} twice, and the demo needs a distinct value for each write"
+            ))
+        } else if !operation.is_write && operation.value.is_some() && self.seen(operation).is_none() {
+            Some(format!("a read of {key} returns {value}, which no client wrote"))
+        } else if earlier.iter().any(overlaps) {
+            Some(format!("client {client} has two operations in progress at once"))
+        } else {
+            None
+        }
     }
 }
 
@@ -155,14 +172,16 @@ impl History {
 /// to), with `n` for no value. Operations are separated by `-`.
 impl fmt::Display for History {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (place, one) in self.operations.iter().enumerate() {
-            let (dash, kind) = (if place == 0 { "" } else { "-" }, if one.is_write { 'w' } else { 'r' });
-            write!(formatter, "{dash}{}{kind}{}.", one.client, one.item)?;
-            match one.value {
+        for (index, operation) in self.operations.iter().enumerate() {
+            let dash = if index == 0 { "" } else { "-" };
+            let kind = if operation.is_write { 'w' } else { 'r' };
+
+            write!(formatter, "{dash}{}{kind}{}.", operation.client, operation.item)?;
+            match operation.value {
                 Some(value) => write!(formatter, "{value}")?,
                 None => formatter.write_str("n")?,
             }
-            write!(formatter, ".{}.{}", one.from, one.to)?;
+            write!(formatter, ".{}.{}", operation.from, operation.to)?;
         }
         Ok(())
     }
@@ -174,9 +193,13 @@ pub fn parse(text: &str, clients: Vec<String>, items: Vec<String>) -> Option<His
     let mut history = History { clients, items, operations: Vec::new() };
     for call in text.split('-').filter(|call| !call.is_empty()) {
         let mut parts = call.split('.');
-        let (who, value, from, to) = (parts.next()?, parts.next()?, parts.next()?, parts.next()?);
-        let is_write = who.contains('w');
-        let (client, item) = who.split_once(if is_write { 'w' } else { 'r' })?;
+        let head = parts.next()?;
+        let value = parts.next()?;
+        let from = parts.next()?;
+        let to = parts.next()?;
+
+        let is_write = head.contains('w');
+        let (client, item) = head.split_once(if is_write { 'w' } else { 'r' })?;
         history.operations.push(Operation {
             client: client.parse().ok()?,
             item: item.parse().ok()?,
@@ -186,14 +209,18 @@ pub fn parse(text: &str, clients: Vec<String>, items: Vec<String>) -> Option<His
             to: to.parse().ok()?,
         });
     }
-    history.flaw().is_none().then_some(history)
+
+    if history.flaw().is_none() { Some(history) } else { None }
 }
 
 /// Encodes names for a link, separated by commas. A byte other than a letter, a digit or `-` becomes `.` and two hex digits.
 pub(super) fn encode_names(names: &[String]) -> String {
-    let encode = |byte: u8| match byte.is_ascii_alphanumeric() || byte == b'-' {
-        true => char::from(byte).to_string(),
-        false => format!(".{byte:02x}"),
+    let encode = |byte: u8| {
+        if byte.is_ascii_alphanumeric() || byte == b'-' {
+            char::from(byte).to_string()
+        } else {
+            format!(".{byte:02x}")
+        }
     };
     names.iter().map(|name| name.bytes().map(encode).collect()).collect::<Vec<String>>().join(",")
 }
@@ -210,6 +237,7 @@ pub(super) fn decode_names(text: &str) -> Option<Vec<String>> {
         }
         String::from_utf8(bytes).ok()
     };
+
     text.split(',').map(decode).collect()
 }
 

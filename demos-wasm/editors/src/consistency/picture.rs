@@ -18,6 +18,10 @@ const LANE: i64 = 74;
 pub(super) const BAR: i64 = 40;
 /// The minimum number of time steps that the timeline spans.
 const STEPS_MIN: i64 = 20;
+/// The minimum width of a time step in a diagram that scrolls, in tenths of a unit.
+const SCROLLING_STEP: i64 = 90;
+/// The width of the icon beside a lane.
+const ICON_WIDTH: i64 = 28;
 
 /// The SVG path of the person icon; `STORE` is the path of the cylinder icon. Each icon is 28 units wide and has the
 /// left end of its base at the current point.
@@ -30,6 +34,7 @@ pub(super) struct Scale {
     step: i64,
     /// The x coordinate of time 0.
     left: i64,
+    /// Whether the whole history is visible without scrolling.
     fits: bool,
 }
 
@@ -37,18 +42,25 @@ impl Scale {
     /// Chooses a scale that fits the whole history if the labels allow it. Otherwise, the scale makes every bar wide
     /// enough for its label.
     pub(super) fn of(history: &History) -> Self {
-        let end = history.operations.iter().map(|one| i64::from(one.to)).fold(0, i64::max);
-        let needed = |one: &Operation| {
-            let lines =
-                [verb(one), &history.items[one.item], &format!("= {}", value_text(one.value))].map(width);
-            10 * (lines.into_iter().fold(0, i64::max) + 4) / i64::from(one.to - one.from)
-        };
+        let end = history.operations.iter().map(|operation| i64::from(operation.to)).fold(0, i64::max);
+
+        // Steps and the available width are in tenths of a unit.
+        let label_padding = 4;
+        let mut min_step: i64 = 0;
+        for operation in &history.operations {
+            let value = format!("= {}", value_text(operation.value));
+            let label_width =
+                width(verb(operation)).max(width(&history.items[operation.item])).max(width(&value));
+            let duration = i64::from(operation.to - operation.from);
+            min_step = min_step.max(10 * (label_width + label_padding) / duration);
+        }
+
         let names = names_width(history);
-        let (needed, room) =
-            (history.operations.iter().map(needed).fold(0, i64::max), 10 * (FIT_WIDTH - names - MARGIN));
-        let fits = needed * end <= room && names <= FIT_WIDTH / 3;
-        let (step, left) = if fits { (room / end.max(STEPS_MIN), names) } else { (90, MARGIN) };
-        Self { step: needed.max(step), left, fits }
+        let available = 10 * (FIT_WIDTH - names - MARGIN);
+        let fits = min_step * end <= available && names <= FIT_WIDTH / 3;
+        let step = if fits { available / end.max(STEPS_MIN) } else { SCROLLING_STEP };
+        let left = if fits { names } else { MARGIN };
+        Self { step: min_step.max(step), left, fits }
     }
 
     pub(super) fn x(&self, time: u16) -> i64 {
@@ -101,18 +113,20 @@ impl HistoryDocument {
     /// The number of lanes to draw: one for each client up to the last client that has an operation, and at least two
     /// if there are two clients.
     pub(super) fn lanes(&self) -> usize {
-        let used = self.history().operations.iter().map(|one| one.client + 1).fold(2, usize::max);
+        let used = self.history().operations.iter().map(|operation| operation.client + 1).fold(2, usize::max);
         used.min(self.history().clients.len())
     }
 
     /// The keys that get a register lane, which shows the values that a single copy would hold. A drag in progress
     /// doesn't change them, so that the lanes stay under the pointer.
     fn registers(&self) -> Vec<usize> {
+        if self.shown_model() != Model::Linearizable {
+            return Vec::new();
+        }
+
         let history = self.history_before_drag();
-        let is_used = |item: &usize| history.operations.iter().any(|one| one.item == *item);
-        (0..history.items.len())
-            .filter(|item| self.shown_model() == Model::Linearizable && is_used(item))
-            .collect()
+        let is_used = |item: &usize| history.operations.iter().any(|operation| operation.item == *item);
+        (0..history.items.len()).filter(is_used).collect()
     }
 
     /// Whether the only register lies between the only two clients, where no arrow has to cross a lane. Otherwise, the
@@ -123,7 +137,7 @@ impl HistoryDocument {
 
     /// The y coordinate of a client's line.
     pub(super) fn client_y(&self, client: usize) -> i64 {
-        middle(client + usize::from(client > 0 && self.is_register_between()))
+        middle(if client > 0 && self.is_register_between() { client + 1 } else { client })
     }
 
     fn register_y(&self, row: usize) -> i64 {
@@ -137,12 +151,13 @@ impl HistoryDocument {
 
     /// The height of the diagram, including the time axis below the lanes.
     fn height(&self) -> i64 {
-        middle(self.lanes() + self.registers().len()) - LANE / 2 + 16
+        let axis_height = 16;
+        middle(self.lanes() + self.registers().len()) - LANE / 2 + axis_height
     }
 
     pub(super) fn right_edge(&self) -> i64 {
         let scale = self.scale();
-        let end = self.history().operations.iter().map(|one| scale.x(one.to));
+        let end = self.history().operations.iter().map(|operation| scale.x(operation.to));
         if scale.fits { FIT_WIDTH - MARGIN } else { end.fold(FIT_WIDTH, i64::max) }
     }
 
@@ -156,30 +171,37 @@ impl HistoryDocument {
         let column = names_width(self.history());
         self.frame(column).open_hidden(html);
         let x = column / 2;
+        let icon_left = x - ICON_WIDTH / 2;
         let label = |html: &mut Html, color: Color, y: i64, text: &str| {
             put!(html, "<text class=\"client {}\" x=\"{}\" y=\"{}\">{}</text>", color.class(), x, y, text);
         };
+
         for (client, name) in self.history().clients[..self.lanes()].iter().enumerate() {
-            let (color, y) = (Color::nth(client), self.client_y(client));
+            let color = Color::nth(client);
+            let y = self.client_y(client);
             put!(
                 html,
                 "<path class=\"silhouette {}\" d=\"M{} {}{}\"/>",
                 color.class(),
-                x - 14,
+                icon_left,
                 y + 7,
                 CLIENT
             );
             label(html, color, y + 21, &client_text(name));
         }
-        for y in (0..self.registers().len()).map(|row| self.register_y(row)) {
-            put!(html, "<path class=\"store\" d=\"M{} {}{}\"/>", x - 14, y + 2, STORE);
+
+        for row in 0..self.registers().len() {
+            let y = self.register_y(row);
+            put!(html, "<path class=\"store\" d=\"M{} {}{}\"/>", icon_left, y + 2, STORE);
             label(html, Color::Ink, y + 16, "single");
             label(html, Color::Ink, y + 28, "copy");
         }
+
         label(html, Color::Gray, self.height() - 5, "time");
         put!(html, "</svg>");
     }
 
+    /// Draws the timeline from back to front: the time axis, the lanes, the registers, the arrows and the operations.
     pub(super) fn picture(&self, live: bool, html: &mut Html) {
         let scale = self.scale();
         let right = self.right_edge();
@@ -232,8 +254,11 @@ impl HistoryDocument {
         html.add(&registers);
 
         put!(html, "</g><g class=\"precedes\">");
-        for &(first, second) in self.witness().map_or(&[][..], |witness| &witness.edges) {
-            self.edge(html, &scale, &self.history().operations[first], &self.history().operations[second]);
+        if let Some(witness) = self.witness() {
+            let operations = &self.history().operations;
+            for &(first, second) in &witness.edges {
+                self.edge(html, &scale, &operations[first], &operations[second]);
+            }
         }
 
         put!(html, "</g><g class=\"calls\">");
@@ -245,40 +270,51 @@ impl HistoryDocument {
     }
 
     /// Returns the color of an operation's value, which is the color of the client that wrote it. Nil is gray.
-    pub(super) fn color(&self, one: &Operation) -> Color {
+    pub(super) fn color(&self, operation: &Operation) -> Color {
         let history = self.history();
-        let write =
-            if one.is_write { Some(one) } else { history.seen(one).map(|write| &history.operations[write]) };
+        let write = if operation.is_write {
+            Some(operation)
+        } else {
+            history.seen(operation).map(|write| &history.operations[write])
+        };
         write.map_or(Color::Gray, |write| Color::nth(write.client))
     }
 
     /// Draws an arrow from one operation's bar to another's.
     fn edge(&self, html: &mut Html, scale: &Scale, first: &Operation, second: &Operation) {
-        let (from, to) = (self.client_y(first.client), self.client_y(second.client));
-        let (end, rim) = (scale.x(first.to), (to - from).signum() * (BAR / 2 + 1));
-        let (start, tip) = if from == to {
-            (end, scale.x(second.from))
+        let from_y = self.client_y(first.client);
+        let to_y = self.client_y(second.client);
+        let bar_edge = (to_y - from_y).signum() * (BAR / 2 + 1);
+
+        let tip_inset = 8;
+        let (tail_x, tip_x) = if from_y == to_y {
+            (scale.x(first.to), scale.x(second.from))
         } else if second.to < first.from {
-            (scale.x(first.from) + 16, scale.x(second.to) - 8)
+            // The arrow points back in time.
+            (scale.x(first.from) + 16, scale.x(second.to) - tip_inset)
         } else {
-            (end - 12, (end - 12).max(scale.x(second.from) + 8).min(scale.x(second.to) - 8))
+            // The arrow is as close to vertical as the second bar allows.
+            let tail_x = scale.x(first.to) - 12;
+            (tail_x, tail_x.max(scale.x(second.from) + tip_inset).min(scale.x(second.to) - tip_inset))
         };
-        arrow(html, Point { x: start, y: from + rim }, Point { x: tip, y: to - rim });
+
+        arrow(html, Point { x: tail_x, y: from_y + bar_edge }, Point { x: tip_x, y: to_y - bar_edge });
     }
 
-    fn call(&self, html: &mut Html, live: bool, scale: &Scale, index: usize, one: &Operation) {
-        let left = scale.x(one.from);
-        let length = scale.x(one.to) - left;
+    /// Draws an operation as a labeled bar, which is also a button if the editor is `live`.
+    fn call(&self, html: &mut Html, live: bool, scale: &Scale, index: usize, operation: &Operation) {
+        let left = scale.x(operation.from);
+        let length = scale.x(operation.to) - left;
         let is_chosen = self.chosen == Some(index);
         put!(
             html,
             "<g class=\"call {} {}{}{}\" transform=\"translate({} {})\" data-key=\"{}\"",
-            verb(one),
-            self.color(one).class(),
+            verb(operation),
+            self.color(operation).class(),
             if self.witness().is_some_and(|witness| witness.is_invalid(index)) { " invalid" } else { "" },
             if is_chosen { " chosen" } else { "" },
             left,
-            self.client_y(one.client),
+            self.client_y(operation.client),
             index
         );
 
@@ -292,7 +328,7 @@ impl HistoryDocument {
                 index,
                 if is_focus { 0 } else { -1 },
                 is_chosen,
-                self.history().label(one),
+                self.history().label(operation),
                 self.spoken(index),
                 Flag("data-focus", is_focus),
                 length
@@ -308,18 +344,31 @@ impl HistoryDocument {
             length,
             BAR
         );
+        self.bar_label(html, operation, length);
+        put!(html, "</g>");
+    }
 
-        let key = &self.history().items[one.item];
-        let value = format!("= {}", value_text(one.value));
+    /// Writes an operation's verb above its key and value, which share a line if the bar is long enough.
+    fn bar_label(&self, html: &mut Html, operation: &Operation, length: i64) {
+        let key = &self.history().items[operation.item];
+        let value = format!("= {}", value_text(operation.value));
         let whole = format!("{key} {value}");
         let x = length / 2;
         let lines =
             if width(&whole) - 3 <= length { vec![(11, &whole)] } else { vec![(4, key), (16, &value)] };
-        put!(html, "<text class=\"verb\" x=\"{}\" y=\"{}\">{} </text>", x, lines[0].0 - 13, verb(one));
+
+        let (first_y, _) = lines[0];
+        let line_height = 13;
+        put!(
+            html,
+            "<text class=\"verb\" x=\"{}\" y=\"{}\">{} </text>",
+            x,
+            first_y - line_height,
+            verb(operation)
+        );
         for (y, text) in lines {
             put!(html, "<text x=\"{}\" y=\"{}\">{}</text>", x, y, text);
         }
-        put!(html, "</g>");
     }
 
     /// Draws the annotations on top of the bars: the order, the invalid reads, and the operations that complete a
@@ -382,6 +431,7 @@ impl HistoryDocument {
             }
             _ => "Each bar spans the time from a request to its response.",
         };
+
         put!(html, "<div class=\"map\"><p class=\"hint\">{}</p>", text);
         if self.is_revealed() && !Model::ALL.into_iter().all(|model| self.is_featured(model)) {
             put!(html, "<details><summary>Other models</summary>");
@@ -396,10 +446,12 @@ impl HistoryDocument {
         if !self.is_revealed() {
             return;
         }
+
         put!(html, "<div class=\"map\" role=\"group\" aria-label=\"Consistency models\">");
-        for (index, model) in
-            Model::ALL.into_iter().enumerate().filter(|(_, model)| self.is_featured(*model) == featured)
-        {
+        for (index, model) in Model::ALL.into_iter().enumerate() {
+            if self.is_featured(model) != featured {
+                continue;
+            }
             put!(
                 html,
                 "<button type=\"button\" class=\"{}\" data-do=\"model:{}\" aria-pressed=\"{}\"{}>{}</button>",

@@ -34,10 +34,12 @@ impl<'a> Events<'a> {
         let start = input.len() - input.trim_start_matches('\u{feff}').len();
         let mut scanner = Scanner { input, offset: start, is_json: false };
         let mut events = Self::default();
+
         if matches!(scanner.peek(), Some(b'[' | b'(')) {
             scanner.offset += 1;
         }
         if matches!(scanner.peek(), None | Some(b'{' | b'#' | b']' | b')')) {
+            // A quotation mark after the first map's opening brace indicates JSON.
             scanner.offset = (scanner.offset + 1).min(input.len());
             let is_json = scanner.peek() == Some(b'"');
             events.read_maps(Scanner { input, offset: start, is_json })?;
@@ -49,14 +51,19 @@ impl<'a> Events<'a> {
 
     /// Reads events in the form of EDN or JSON maps, which may be wrapped in one vector or list.
     fn read_maps(&mut self, mut scanner: Scanner<'a>) -> Result<(), Problem> {
-        let opening = matches!(scanner.peek(), Some(b'[' | b'(')).then_some(scanner.offset);
-        scanner.offset += usize::from(opening.is_some());
+        let mut opening = None;
+        if matches!(scanner.peek(), Some(b'[' | b'(')) {
+            opening = Some(scanner.offset);
+            scanner.offset += 1;
+        }
+
         while let Some(form) = scanner.next_form()? {
             self.add_map(form)?;
         }
         if let Some(opening) = opening {
             scanner.close(opening)?;
         }
+
         if scanner.peek().is_some() {
             let message = "unexpected text after the end of the history; check the brackets".to_owned();
             return Err(Problem { offset: scanner.offset, message });
@@ -65,14 +72,17 @@ impl<'a> Events<'a> {
     }
 
     fn add_map(&mut self, form: Form<'a>) -> Result<(), Problem> {
-        let (text, offset) = (form.text, form.offset);
+        let text = form.text;
+        let offset = form.offset;
         let problem = |message: &str| Problem { offset, message: message.to_owned() };
         let entries = form.into_entries().ok_or_else(|| {
             problem(
                 "expected an event such as {:process 0, :type :invoke, :f :write, :value 1}, in EDN or JSON",
             )
         })?;
-        let (mut entries, mut fields) = (entries.into_iter(), [const { None }; FIELDS.len()]);
+
+        let mut entries = entries.into_iter();
+        let mut fields = [const { None }; FIELDS.len()];
         while let (Some(name), Some(value)) = (entries.next(), entries.next()) {
             if let Some(index) = FIELDS.iter().position(|field| *field == name.name()) {
                 if fields[index].replace(value).is_some() {
@@ -84,9 +94,11 @@ impl<'a> Events<'a> {
                 return Err(name.problem(format!("unknown field `{}`; did you mean `{field}`?", name.name())));
             }
         }
+
         let [process, stage, function, key, value] = fields;
         let process = process.ok_or_else(|| problem("missing field `process`"))?;
         let stage = stage.ok_or_else(|| problem("missing field `type`"))?;
+
         if process.name() == "nemesis" {
             self.nemesis += 1;
         } else {
@@ -98,13 +110,16 @@ impl<'a> Events<'a> {
     /// Reads events in the line-based format of Jepsen's `history.txt` and log files.
     fn read_lines(&mut self, input: &'a str, start: usize) -> Result<(), Problem> {
         let lines = || input[start..].split(['\n', '\r']);
-        let is_log = lines().any(|line| columns(line).is_some_and(|at| has_prefix(line, at)));
-        let (mut next, mut is_in_error) = (start, false);
+        let is_log = lines().any(|line| process_column(line).is_some_and(|at| has_prefix(line, at)));
+
+        let mut next = start;
+        let mut is_in_error = false;
         for line in lines() {
             let offset = next;
             next += line.len() + 1;
             let problem = |message: &str| Err(Problem { offset, message: message.to_owned() });
-            match columns(line) {
+
+            match process_column(line) {
                 Some(at) if is_log && !has_prefix(line, at) => {
                     return problem(
                         "this event lacks the log prefix that others have; use history.edn instead",
@@ -137,22 +152,27 @@ impl<'a> Events<'a> {
             self.nemesis += 1;
             return Ok(true);
         }
+
         let function = scanner.next_form()?;
-        let (mut key, mut value) = (None, None);
+        let mut key = None;
+        let mut value = None;
         // After `:fail` and `:info`, the value and the error don't affect the verdict and may not be valid EDN.
         if matches!(stage.name(), "invoke" | "ok") {
             value = scanner.next_form()?;
+            // If one more value follows, the first one was the key.
             let last = scanner.input[scanner.offset..].trim();
             if last == "nil" || integer(last).is_some() {
                 key = std::mem::replace(&mut value, scanner.next_form()?);
             }
         }
+
         let has_rest = scanner.peek().is_some_and(|byte| byte != b']');
         let rest = &scanner.input[scanner.offset..];
-        if has_rest && (stage.name() == "invoke" || columns(rest).is_some()) {
+        if has_rest && (stage.name() == "invoke" || process_column(rest).is_some()) {
             let message = "unexpected text after the value; write one event per line".to_owned();
             return Err(Problem { offset: scanner.offset, message });
         }
+
         let may_continue = has_rest && stage.name() != "ok";
         self.list.push(Event { text, offset, process, stage, function, key, value });
         Ok(may_continue)
@@ -160,8 +180,11 @@ impl<'a> Events<'a> {
 }
 
 /// Returns the byte offset of the process column, or `None` if the line doesn't contain an event.
-fn columns(line: &str) -> Option<usize> {
-    let (mut offset, mut previous) = (0, None);
+fn process_column(line: &str) -> Option<usize> {
+    let mut offset = 0;
+    let mut previous = None;
+
+    // The process is the word before the event's type.
     for word in line.split([' ', '\t', '[']) {
         if let Some((at, process)) = previous
             && matches!(word, ":invoke" | ":ok" | ":fail" | ":info" | ":mismatch")
@@ -172,6 +195,7 @@ fn columns(line: &str) -> Option<usize> {
                 return Some(at);
             }
         }
+
         if !word.is_empty() {
             previous = Some((offset, word));
         }
@@ -180,6 +204,7 @@ fn columns(line: &str) -> Option<usize> {
     None
 }
 
+/// Whether a log prefix precedes the process column, which starts at the offset `at`.
 fn has_prefix(line: &str, at: usize) -> bool {
     !line[..at].trim_matches([' ', '\t', '[']).is_empty()
 }

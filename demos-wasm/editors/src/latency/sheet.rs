@@ -27,7 +27,7 @@ const KEYS: &[Key] = &[
 /// The maximum error of an estimate that counts as correct, in parts per million.
 const TOLERANCE: u64 = 50_000;
 /// The duration of the animation in which the pages fall, in microseconds.
-const FALL: u64 = 3_000_000;
+const FALL_DURATION: u64 = 3_000_000;
 
 impl Editor for Latency {
     fn info(&self) -> Info {
@@ -66,6 +66,7 @@ fn opening(example: &Example) -> Opening {
     let Example { id, title, options, .. } = *example;
     let info = ScenarioInfo { id, title, questions: Vec::new() };
     let opening = Opening { info, about: "", answer: "", now_try: "", options, mission: None };
+
     match example.task {
         Task::Answer { question, lesson, now_try } => {
             let questions = vec![QuestionInfo { id, text: question, choices: Choices::Percent }];
@@ -115,7 +116,7 @@ pub(super) struct LatencyDocument {
     pub(super) unhedged: Option<u64>,
     /// The reader's estimate of slow pages, in percent. `None` until the reader moves the slider.
     pub(super) mark: Option<usize>,
-    bet: Option<Prediction>,
+    prediction: Option<Prediction>,
     /// The elapsed time of the animation that drops page loads into the histogram, in microseconds. `None` when the
     /// animation isn't running.
     fall: Option<u64>,
@@ -139,7 +140,7 @@ pub(super) fn percent(share: u64) -> String {
 
 impl LatencyDocument {
     pub(super) fn open(opening: usize, seed: u64, values: &Values) -> Self {
-        let mut drawing = Self {
+        let mut document = Self {
             example: EXAMPLES.get(opening).unwrap_or(&EXAMPLES[0]),
             start: options::page(values),
             is_revealed: false,
@@ -152,11 +153,11 @@ impl LatencyDocument {
             sample: Vec::new(),
             unhedged: None,
             mark: None,
-            bet: None,
+            prediction: None,
             fall: None,
         };
-        drawing.update_derived_state();
-        drawing
+        document.update_derived_state();
+        document
     }
 
     pub(super) fn page(&self) -> Page {
@@ -174,31 +175,42 @@ impl LatencyDocument {
 
     /// Returns the reader's answer, unless the options have changed since the reader answered.
     pub(super) fn answer(&self) -> Option<usize> {
-        self.bet.as_ref().filter(|bet| bet.values == self.now.values).map(|bet| bet.answer)
+        self.prediction
+            .as_ref()
+            .filter(|prediction| prediction.values == self.now.values)
+            .map(|prediction| prediction.answer)
     }
 
     /// Returns the number of page loads that the animation has dropped into the histogram. The number grows slowly at
     /// first so that individual page loads are visible.
     pub(super) fn fallen(&self) -> usize {
-        let all = self.pages.len();
-        let fallen = self.fall.map(|time| all as u64 * time * time / (FALL * FALL));
-        fallen.and_then(|fallen| usize::try_from(fallen).ok()).map_or(all, |fallen| fallen.clamp(1, all))
+        let total = self.pages.len();
+        let Some(elapsed) = self.fall else { return total };
+        let fallen = total as u64 * elapsed * elapsed / (FALL_DURATION * FALL_DURATION);
+        usize::try_from(fallen).map_or(total, |fallen| fallen.clamp(1, total))
     }
 
     fn update_derived_state(&mut self) {
         let page = self.page();
         self.pages = page.load(self.now.seed, PAGES);
+
         let share = |calls| (calls, slow(&Page { calls, ..page }.load(self.now.seed, PAGES)));
         self.smaller_fan_outs = [1, 10].into_iter().filter(|calls| *calls < page.calls).map(share).collect();
-        let without = page.hedge_after.map(|_| Page { hedge_after: None, ..page }.load(self.now.seed, PAGES));
-        self.unhedged = without.as_deref().map(|pages| percentile(pages, 99));
+
+        let unhedged_pages = if page.hedge_after.is_some() {
+            Some(Page { hedge_after: None, ..page }.load(self.now.seed, PAGES))
+        } else {
+            None
+        };
+        self.unhedged = unhedged_pages.as_deref().map(|pages| percentile(pages, 99));
+
         // Sample the first page load that hits a slow server, so that the sample stays the same when hedging is turned
         // on. If hedging increases latency, sample the page load at the 99th percentile instead, which shows the
         // overload.
         let p99 = percentile(&self.pages, 99);
         let sample = match self.unhedged {
             Some(unhedged) if unhedged < p99 => self.pages.iter().position(|page| page.time == p99),
-            _ => without.as_ref().unwrap_or(&self.pages).iter().position(|page| page.is_slow),
+            _ => unhedged_pages.as_ref().unwrap_or(&self.pages).iter().position(|page| page.is_slow),
         };
         self.sample = page.trace(self.now.seed, sample.unwrap_or(0) as u64);
         self.fall = None;
@@ -210,10 +222,11 @@ impl LatencyDocument {
             self.future.clear();
         }
         self.update_derived_state();
+
         // Announce nothing during a mission, because the narration already reports its status, or while the result
         // would reveal the answer to the question.
-        let is_told = !self.is_revealed() || self.standing().is_some();
-        Reply::Said(if is_told { String::new() } else { self.result(&self.pages) })
+        let is_silent = !self.is_revealed() || self.standing().is_some();
+        Reply::Said(if is_silent { String::new() } else { self.result(&self.pages) })
     }
 
     /// Sets the option `name` to `value`. If the previous command set the same option (`moved`), the two edits become
@@ -227,23 +240,28 @@ impl LatencyDocument {
         let (Some(spec), Some(number)) = (OPTIONS.iter().find(|spec| spec.name == name), number) else {
             return Reply::Quiet;
         };
+
         let now = self.now.values.iter();
         let wanted = options::read(now.map(|(known, value)| if known == name { number } else { value }));
         let Some(values) = wanted else { return Reply::Quiet };
+
         // Treat consecutive moves of a slider as one edit.
-        if let Some(before) = self.past.pop_if(|_| moved == Some(name)) {
+        if moved == Some(name)
+            && let Some(before) = self.past.pop()
+        {
             self.now = before;
         }
         let edits = self.past.len();
         let reply = self.change(State { values, ..self.now.clone() });
-        self.moved = Some(spec.name).filter(|_| self.past.len() > edits);
+        self.moved = if self.past.len() > edits { Some(spec.name) } else { None };
         reply
     }
 
     /// Describes the median and p99 load times of these pages.
     pub(super) fn result(&self, pages: &[Loaded]) -> String {
-        let [half, late] = [50, 99].map(|percent| format_duration(percentile(pages, percent)));
-        format!("The median load time is {half}, and p99 is {late}.")
+        let median = format_duration(percentile(pages, 50));
+        let p99 = format_duration(percentile(pages, 99));
+        format!("The median load time is {median}, and p99 is {p99}.")
     }
 
     /// Returns whether an option's control appears beside the drawing rather than in the Lab panel.
@@ -256,8 +274,10 @@ impl LatencyDocument {
 
     /// Describes the share of slow pages and explains its cause.
     fn reason(&self) -> String {
-        let (page, share) = (self.page(), percent(slow(&self.pages)));
+        let page = self.page();
+        let share = percent(slow(&self.pages));
         let expected = page.expected_slow();
+
         let why = if page.is_together {
             format!(
                 "All servers slow down at the same time, so the slow calls affect the same pages. With independent servers, about {} of the pages would be slow.",
@@ -279,6 +299,7 @@ impl LatencyDocument {
                 fast % 100
             )
         };
+
         format!("{share} of the pages waited for a slow call. {why}")
     }
 
@@ -290,6 +311,7 @@ impl LatencyDocument {
             Some(mark) => ("main primary", format!("choose:{mark}"), "Check answer"),
             None => ("main", "play".to_owned(), "Skip question"),
         };
+
         put!(
             html,
             "<button type=\"button\" class=\"{}\" data-key=\"main\" data-do=\"{}\"{}>{}</button>",
@@ -303,8 +325,8 @@ impl LatencyDocument {
 
 /// Converts a digit to a superscript.
 fn superscript(digit: char) -> char {
-    let place = digit.to_digit(10).and_then(|digit| usize::try_from(digit).ok());
-    place.and_then(|place| "⁰¹²³⁴⁵⁶⁷⁸⁹".chars().nth(place)).unwrap_or(digit)
+    let index = digit.to_digit(10).and_then(|digit| usize::try_from(digit).ok());
+    index.and_then(|index| "⁰¹²³⁴⁵⁶⁷⁸⁹".chars().nth(index)).unwrap_or(digit)
 }
 
 impl editor::Document for LatencyDocument {
@@ -332,8 +354,8 @@ impl editor::Document for LatencyDocument {
     }
 
     fn undo(&mut self) -> Option<String> {
-        let was = self.past.pop()?;
-        self.future.push(std::mem::replace(&mut self.now, was));
+        let previous = self.past.pop()?;
+        self.future.push(std::mem::replace(&mut self.now, previous));
         self.moved = None;
         self.update_derived_state();
         Some(format!("Undone. {}", self.describe()))
@@ -356,6 +378,7 @@ impl editor::Document for LatencyDocument {
     }
 
     fn judge(&self, answer: usize) -> Judgement {
+        // The answer is in percent, and the share is in parts per million.
         let share = slow(&self.pages);
         let is_near = (answer as u64 * 10_000).abs_diff(share) <= TOLERANCE;
         let nearest = usize::try_from((share + 5_000) / 10_000).unwrap_or(0);
@@ -368,7 +391,7 @@ impl editor::Document for LatencyDocument {
     }
 
     fn play(&mut self, answer: Option<usize>) {
-        self.bet = answer.map(|answer| Prediction { answer, values: self.now.values.clone() });
+        self.prediction = answer.map(|answer| Prediction { answer, values: self.now.values.clone() });
         self.fall = Some(0);
     }
 
@@ -377,7 +400,7 @@ impl editor::Document for LatencyDocument {
     }
 
     fn advance(&mut self, elapsed: u64) -> Reply {
-        self.fall = self.fall.map(|time| time.saturating_add(elapsed)).filter(|time| *time < FALL);
+        self.fall = self.fall.map(|time| time.saturating_add(elapsed)).filter(|time| *time < FALL_DURATION);
         Reply::Quiet
     }
 
@@ -424,8 +447,11 @@ impl editor::Document for LatencyDocument {
         let written = field("d").unwrap_or_default();
         let (seed, numbers) = written.split_once('.').unwrap_or_default();
         let numbers: Option<Vec<i64>> = numbers.split('.').map(|number| number.parse().ok()).collect();
-        let (seed, values) = (seed.parse().ok(), numbers.and_then(|all| options::read(all.into_iter())));
-        let (Some(seed), Some(values)) = (seed, values) else { return false };
+        let Some(values) = numbers.and_then(|numbers| options::read(numbers.into_iter())) else {
+            return false;
+        };
+        let Ok(seed) = seed.parse() else { return false };
+
         self.now = State { seed, values, is_another: field("o").is_some() };
         self.update_derived_state();
         true
