@@ -11,35 +11,37 @@ impl Search {
     pub(super) fn moves(&self, configuration: &Configuration, due: usize) -> Vec<Placement> {
         let Configuration { at, held, .. } = *configuration;
         let mut open = self.unplaced(configuration);
-        sort_by_key(&mut open, |place| self.definite[*place].returned);
-        let updates = open.iter().filter_map(|&place| match self.definite[place].effect {
-            KnownEffect::Changed(update) => Some((self.seen_from(update, at), place)),
+        sort_by_key(&mut open, |index| self.definite[*index].returned);
+        let updates = open.iter().filter_map(|&index| match self.definite[index].effect {
+            KnownEffect::Changed(update) => Some((self.seen_from(update, at), index)),
             KnownEffect::Found(_) | KnownEffect::Missed(_) => None,
         });
         let updates: Vec<(Update, usize)> = updates.collect();
 
         let wanted = self.wanted(configuration, &open);
         let mut moves = self.possible_moves(configuration, &wanted, &updates);
-        for (place, &(update, number)) in updates.iter().enumerate().rev() {
+        for (position, &(update, index)) in updates.iter().enumerate().rev() {
             // Among open operations with the same effect, try only the one that returns first (observation 3).
-            let is_first = updates[..place].iter().all(|(other, _)| *other != update);
-            let is_useful = number == due || !update.is_write() || wanted.has(update.to);
+            let is_first = updates[..position].iter().all(|(other, _)| *other != update);
+            let is_useful = index == due || !update.is_write() || wanted.has(update.to);
             if is_first && is_useful && update.is_possible_at(held) {
-                moves.push(Placement::Definite(number));
+                moves.push(Placement::Definite(index));
             }
         }
         sort_by_key(&mut moves, |placement| self.is_direct(*placement, due, at));
 
         // The operation that is due comes first in `updates`, so its placement comes last in `moves`.
-        if let Some(&(update, _)) = updates.first().filter(|(update, number)| {
-            *number == due && update.is_write() && self.is_covered(due, configuration)
-        }) {
+        if let Some(&(update, index)) = updates.first()
+            && index == due
+            && update.is_write()
+            && self.is_covered(due, configuration)
+        {
             let later = &updates[1..];
-            let is_fresh = |&(other, number): &(Update, usize)| {
-                other.is_write() && !self.is_covered(number, configuration)
+            let is_uncovered_write = |&(other, index): &(Update, usize)| {
+                other.is_write() && !self.is_covered(index, configuration)
             };
             let can_matter = update.to == held || self.can_matter(update.to, held, at);
-            if !(wanted.has(update.to) || can_matter || later.iter().any(is_fresh)) {
+            if !(wanted.has(update.to) || can_matter || later.iter().any(is_uncovered_write)) {
                 moves.pop();
             }
             if update.to != held {
@@ -53,27 +55,28 @@ impl Search {
     /// Whether the placement makes the operation `due` take effect, or produces a value that lets `due` take effect
     /// next.
     fn is_direct(&self, placement: Placement, due: usize, at: usize) -> bool {
-        let leaves = match placement {
-            Placement::Definite(place) | Placement::Overwritten(place) if place == due => return true,
-            Placement::Definite(place) => match self.definite[place].effect {
+        let produced = match placement {
+            Placement::Definite(index) | Placement::Overwritten(index) if index == due => return true,
+            Placement::Definite(index) => match self.definite[index].effect {
                 KnownEffect::Changed(update) => self.seen_from(update, at).to,
                 KnownEffect::Found(_) | KnownEffect::Missed(_) => None,
             },
             Placement::Overwritten(_) => None,
             Placement::Possible { update, .. } => update.to,
         };
+
         match self.definite[due].effect {
             KnownEffect::Found(value) | KnownEffect::Changed(Update { from: Some(value), .. }) => {
-                leaves == Some(value)
+                produced == Some(value)
             }
-            KnownEffect::Missed(value) => leaves != Some(value),
+            KnownEffect::Missed(value) => produced != Some(value),
             KnownEffect::Changed(Update { from: None, .. }) => false,
         }
     }
 
-    /// Whether the most recently placed write could have overwritten the write at index `place`. (Observation 2.)
-    fn is_covered(&self, place: usize, configuration: &Configuration) -> bool {
-        self.definite[place].invoked < configuration.covered
+    /// Whether the most recently placed write could have overwritten the write at `index`. (Observation 2.)
+    fn is_covered(&self, index: usize, configuration: &Configuration) -> bool {
+        self.definite[index].invoked < configuration.covered
     }
 
     /// Whether a later operation could observe that the value is `to` instead of `held`.
@@ -83,19 +86,20 @@ impl Search {
 
     /// Returns the indexes of the open operations that have a known outcome and haven't taken effect yet.
     fn unplaced(&self, configuration: &Configuration) -> Vec<usize> {
-        let is_placed = |place: &usize| {
-            configuration.changed.binary_search(place).is_ok()
-                || configuration.observed.binary_search(place).is_ok()
+        let is_placed = |index: &usize| {
+            configuration.changed.binary_search(index).is_ok()
+                || configuration.observed.binary_search(index).is_ok()
         };
-        self.open[configuration.at].iter().copied().filter(|place| !is_placed(place)).collect()
+        self.open[configuration.at].iter().copied().filter(|index| !is_placed(index)).collect()
     }
 
     /// Returns the updates that produce `value`, each with the number of unknown-outcome operations that perform it and
     /// were invoked before event `at`.
-    fn leaving(&self, value: Value, at: usize) -> impl Iterator<Item = (Update, usize)> {
+    fn producers(&self, value: Value, at: usize) -> impl Iterator<Item = (Update, usize)> {
         let first = self.effects.partition_point(|(update, _)| update.to < Some(value));
         let of_value = self.effects[first..].iter().take_while(move |(update, _)| update.to == Some(value));
-        of_value.map(move |(update, places)| (*update, places.partition_point(|place| *place < at)))
+        of_value
+            .map(move |(update, invocations)| (*update, invocations.partition_point(|invoked| *invoked < at)))
     }
 
     /// Returns the updates that produce a wanted value, in sorted order. Each is paired with the number of
@@ -103,8 +107,8 @@ impl Search {
     fn offers(&self, wanted: &Wanted, at: usize) -> Vec<(Update, usize)> {
         let mut offers: Vec<(Update, usize)> = Vec::new();
         if wanted.any {
-            for (update, places) in &self.effects {
-                let count = places.partition_point(|place| *place < at);
+            for (update, invocations) in &self.effects {
+                let count = invocations.partition_point(|invoked| *invoked < at);
                 let update = self.seen_from(*update, at);
                 match offers.iter_mut().find(|(known, _)| update.to.is_none() && *known == update) {
                     Some((_, known)) => *known += count,
@@ -112,10 +116,11 @@ impl Search {
                 }
             }
         } else {
-            offers = wanted.values.iter().flat_map(|value| self.leaving(*value, at)).collect();
+            offers = wanted.values.iter().flat_map(|value| self.producers(*value, at)).collect();
         }
+
         offers.retain(|(_, count)| *count > 0);
-        sort_by_key(&mut offers, |it| *it);
+        sort_by_key(&mut offers, |offer| *offer);
         offers
     }
 
@@ -135,7 +140,8 @@ impl Search {
         // Writing the current value changes nothing, but lets other writes count as overwritten.
         let can_cover = updates
             .iter()
-            .any(|&(update, number)| update.is_write() && !self.is_covered(number, configuration));
+            .any(|&(update, index)| update.is_write() && !self.is_covered(index, configuration));
+
         let mut moves = Vec::new();
         for (update, count) in self.offers(wanted, at) {
             if (update.to != configuration.held || update.is_write() && can_cover)
@@ -160,8 +166,9 @@ impl Search {
                 values.push(value);
             }
         };
-        for &place in open {
-            match self.definite[place].effect {
+
+        for &index in open {
+            match self.definite[index].effect {
                 KnownEffect::Found(value) | KnownEffect::Changed(Update { from: Some(value), .. }) => {
                     add(&mut wanted.values, value);
                 }
@@ -171,10 +178,12 @@ impl Search {
                 KnownEffect::Changed(Update { from: None, .. }) => {}
             }
         }
+
+        // Add the values that compare-and-swaps can turn into wanted ones, transitively.
         let mut reached = 0;
         while reached < wanted.values.len() {
-            let leaving = self.leaving(wanted.values[reached], configuration.at);
-            for from in leaving.filter(|(_, count)| *count > 0).filter_map(|(update, _)| update.from) {
+            let producers = self.producers(wanted.values[reached], configuration.at);
+            for from in producers.filter(|(_, count)| *count > 0).filter_map(|(update, _)| update.from) {
                 add(&mut wanted.values, from);
             }
             reached += 1;
@@ -199,16 +208,19 @@ impl Wanted {
 /// The visited configurations, in a hash table keyed by fingerprint. The number of buckets is a power of two.
 #[derive(Default)]
 pub(super) struct Seen {
-    table: Vec<Vec<(Place, Vec<Rest>)>>,
+    table: Vec<Vec<(Key, Vec<Progress>)>>,
     count: usize,
 }
 
 /// The fields that must be equal for one configuration to subsume another: `at`, `held`, and `changed`.
-type Place = (usize, Held, Vec<usize>);
+type Key = (usize, Held, Vec<usize>);
 
-/// The fields that decide which of two otherwise equal configurations subsumes the other: `observed`, `used`, and
-/// `covered`.
-type Rest = (Vec<usize>, Vec<Update>, usize);
+/// The fields that decide which of two otherwise equal configurations subsumes the other.
+struct Progress {
+    observed: Vec<usize>,
+    used: Vec<Update>,
+    covered: usize,
+}
 
 impl Seen {
     /// Records a configuration. Returns false if an earlier configuration subsumes it: the two are equal, except that
@@ -218,41 +230,48 @@ impl Seen {
         if self.count >= self.table.len() {
             self.grow();
         }
+
         let Configuration { at, held, changed, observed, used, covered } = configuration.clone();
-        let (place, rest) = ((at, held, changed), (observed, used, covered));
-        let cell = self.cell(&place);
-        let Some((_, known)) = self.table[cell].iter_mut().find(|(known, _)| *known == place) else {
-            self.table[cell].push((place, vec![rest]));
+        let key = (at, held, changed);
+        let progress = Progress { observed, used, covered };
+
+        let bucket = self.bucket(&key);
+        let Some((_, known)) = self.table[bucket].iter_mut().find(|(known, _)| *known == key) else {
+            self.table[bucket].push((key, vec![progress]));
             self.count += 1;
             return true;
         };
-        if known.iter().any(|other| subsumes(other, &rest)) {
+
+        if known.iter().any(|other| subsumes(other, &progress)) {
             return false;
         }
-        known.retain(|other| !subsumes(&rest, other));
-        known.push(rest);
+        known.retain(|other| !subsumes(&progress, other));
+        known.push(progress);
         true
     }
 
-    fn cell(&self, place: &Place) -> usize {
+    fn bucket(&self, key: &Key) -> usize {
         let mask = self.table.len() as u64 - 1;
-        usize::try_from(Fingerprint::of(place) & mask).unwrap_or(0)
+        usize::try_from(Fingerprint::of(key) & mask).unwrap_or(0)
     }
 
     fn grow(&mut self) {
         let mut old = std::mem::take(&mut self.table);
         self.table.resize_with((old.len() * 4).max(64), Vec::new);
-        for cell in &mut old {
-            while let Some(entry) = cell.pop() {
-                let cell = self.cell(&entry.0);
-                self.table[cell].push(entry);
+
+        for old_bucket in &mut old {
+            while let Some(entry) = old_bucket.pop() {
+                let bucket = self.bucket(&entry.0);
+                self.table[bucket].push(entry);
             }
         }
     }
 }
 
-fn subsumes(this: &Rest, other: &Rest) -> bool {
-    is_within(&other.0, &this.0) && is_within(&this.1, &other.1) && this.2 >= other.2
+fn subsumes(this: &Progress, other: &Progress) -> bool {
+    is_within(&other.observed, &this.observed)
+        && is_within(&this.used, &other.used)
+        && this.covered >= other.covered
 }
 
 /// Whether `small` is a subset of `large`, counting duplicates. Both must be sorted.
