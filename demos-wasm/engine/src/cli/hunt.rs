@@ -29,11 +29,15 @@ pub fn hunt(
     seeds: u64,
 ) -> Result<Answer, String> {
     // If a rule that liveness depends on is disabled, a stall is the likely result, so search for a stall first.
-    let early = lacks_liveness_rule(figure, settings).then(|| check_liveness(figure, settings, seeds));
-    let early = match early.transpose()? {
-        Some(stall) if stall.code != 0 => return Ok(stall),
-        passed => passed,
-    };
+    let mut liveness = None;
+    if lacks_liveness_rule(figure, settings) {
+        let answer = check_liveness(figure, settings, seeds)?;
+        if answer.code != 0 {
+            return Ok(answer);
+        }
+        liveness = Some(answer);
+    }
+
     let id = figure.info().id;
     let mut search = CounterexampleSearch::hunt(figure, settings.clone(), rule, seeds).map_err(explain)?;
     Meter::new().finish(&mut search, id, Some(seeds));
@@ -41,11 +45,17 @@ pub fn hunt(
         return report(figure, found, &format!("{id}, seed {}", found.settings.seed));
     }
     let safety = format!("{id}: nothing broke in {seeds} schedules, {} events\n", search.progress().states);
-    let liveness = early.map_or_else(|| check_liveness(figure, settings, seeds), Ok)?;
-    let note = (liveness.code == 0).then(|| {
+
+    let liveness = match liveness {
+        Some(answer) => answer,
+        None => check_liveness(figure, settings, seeds)?,
+    };
+    let note = if liveness.code == 0 {
         let added = added_options(settings, search.settings());
-        format!("note: random schedules are only a sample of all runs, so this is not a proof{added}")
-    });
+        Some(format!("note: random schedules are only a sample of all runs, so this is not a proof{added}"))
+    } else {
+        None
+    };
     Ok(Answer { text: safety + &liveness.text, remark: note, ..liveness })
 }
 
@@ -56,29 +66,41 @@ pub fn hunt(
 /// # Errors
 /// If a demo rejects the settings.
 pub fn hunt_all(figures: &[&'static dyn Figure], seed: u64, schedules: u64) -> Result<Answer, String> {
-    let (mut answer, mut total) = (Answer::new(String::new()), (0, 0));
+    let mut answer = Answer::new(String::new());
+    let mut total_schedules = 0;
+    let mut total_events = 0;
     let mut meter = Meter::new();
+
     for &figure in figures {
-        let (id, scenarios, mut played) = (figure.info().id, figure.scenarios(), (0, 0));
+        let id = figure.info().id;
+        let scenarios = figure.scenarios();
+        let mut played = 0;
+        let mut events = 0;
+
         for (scenario, first) in scenarios.iter().cycle().zip((0..schedules).step_by(SCHEDULES_PER_SETTINGS))
         {
             let settings = random_settings(figure, scenario.id, seed + first)?;
             let count = (schedules - first).min(SCHEDULES_PER_SETTINGS as u64);
             let mut search = CounterexampleSearch::hunt(figure, settings, "", count).map_err(explain)?;
             meter.finish(&mut search, &format!("{id}, after {first} of {schedules}"), Some(count));
+
             let progress = search.progress();
-            played = (played.0 + progress.schedules, played.1 + progress.states);
+            played += progress.schedules;
+            events += progress.states;
             if let Some(found) = search.found() {
                 let found = report(figure, found, &format!("{id}, seed {}", found.settings.seed))?;
                 answer = Answer { text: answer.text + &found.text + "\n", ..found };
                 break;
             }
         }
-        total = (total.0 + played.0, total.1 + played.1);
+
+        total_schedules += played;
+        total_events += events;
         // Writing to a String can't fail.
-        let _ = writeln!(answer.text, "{id}: {} schedules, {} events", played.0, played.1);
+        let _ = writeln!(answer.text, "{id}: {played} schedules, {events} events");
     }
-    let _ = writeln!(answer.text, "all: {} schedules, {} events", total.0, total.1);
+
+    let _ = writeln!(answer.text, "all: {total_schedules} schedules, {total_events} events");
     Ok(answer)
 }
 
@@ -96,9 +118,11 @@ fn random_settings(figure: &dyn Figure, scenario: &str, seed: u64) -> Result<Set
         Some((option.name.to_owned(), option.kind.value(value)))
     };
     let options = figure.options().iter().filter_map(draw).collect();
+
     let plain = Settings { seed, scenario: Some(scenario.to_owned()), options: Vec::new() };
     let drawn = safe_settings(figure, &Settings { options, ..plain.clone() });
     let settings = if figure.validate(&drawn).is_ok() { drawn } else { safe_settings(figure, &plain) };
+
     // Set every option explicitly, so that the search uses the page's configuration instead of the demo's small model.
     let run = figure.open(&settings).map_err(explain)?;
     let options = figure.options().iter();
