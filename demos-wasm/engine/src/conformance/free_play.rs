@@ -14,6 +14,8 @@ use crate::sim::{Intervention, Rng};
 /// The number of actions in a random trial.
 pub const ACTIONS: usize = 16;
 const GUIDED_STEPS_MAX: usize = 3_000;
+/// The number of attempts to draw random settings that the demo accepts.
+const SETTINGS_ATTEMPTS: usize = 20;
 /// The real time for which the Step button may play, in microseconds.
 const STEP_TIME_MAX: u64 = 60_000_000;
 
@@ -49,8 +51,12 @@ impl Trial {
     /// # Errors
     /// If the demo rejects its default settings.
     pub fn random(figure: &'static dyn Figure, seed: u64) -> Result<Self, String> {
+        if seed == 0 {
+            return Self::new(figure, "", seed);
+        }
+
         let mut random = Rng::new(!seed);
-        let mut attempts = (0..20).filter(|_| seed != 0).map(|_| random_settings(figure, &mut random));
+        let mut attempts = (0..SETTINGS_ATTEMPTS).map(|_| random_settings(figure, &mut random));
         let settings = attempts.find(|settings| figure.validate(&parse_settings(settings)).is_ok());
         Self::new(figure, &settings.unwrap_or_default(), seed)
     }
@@ -82,12 +88,15 @@ impl Trial {
             }
             _ => drop(player.handle(action, "")),
         }
+
         self.actions.push(action.to_owned());
     }
 
     /// Performs a random action. Every second one lets time pass.
     pub fn act_at_random(&mut self) {
-        let (run, random) = (self.player.run(), &mut self.random);
+        let run = self.player.run();
+        let random = &mut self.random;
+
         let action = if self.actions.len().is_multiple_of(2) {
             random_action(run, random)
         } else {
@@ -125,25 +134,30 @@ impl Trial {
 fn random_settings(figure: &dyn Figure, random: &mut Rng) -> String {
     let mut scenarios = figure.scenarios();
     scenarios.retain(|scenario| !figure.superseded_runs().contains(&scenario.id));
-    let mut fields: Vec<String> = pick(random, &scenarios)
-        .filter(|_| random.chance(50))
-        .map(|it| format!("scenario={}", it.id))
-        .into_iter()
-        .collect();
+
+    let mut fields: Vec<String> = Vec::new();
+    if let Some(scenario) = pick(random, &scenarios)
+        && random.chance(50)
+    {
+        fields.push(format!("scenario={}", scenario.id));
+    }
+
     for option in figure.options() {
         let values = match option.kind {
             OptionKind::Integer { min, max, .. } => {
-                [min, max, min.saturating_add_unsigned(random.within(&(0..=max.abs_diff(min))))]
-                    .map(|it| it.to_string())
-                    .to_vec()
+                let between = min.saturating_add_unsigned(random.within(&(0..=max.abs_diff(min))));
+                vec![min.to_string(), max.to_string(), between.to_string()]
             }
             OptionKind::Flag { .. } => vec!["true".to_owned(), "false".to_owned()],
             OptionKind::Choice { values } => values.iter().map(|value| (*value).to_owned()).collect(),
         };
+
         let is_changed = random.chance(if figure.main_option() == Some(option.name) { 70 } else { 35 });
-        fields.extend(
-            pick(random, &values).filter(|_| is_changed).map(|value| format!("{}={value}", option.name)),
-        );
+        if let Some(value) = pick(random, &values)
+            && is_changed
+        {
+            fields.push(format!("{}={value}", option.name));
+        }
     }
     fields.join(";")
 }
@@ -155,11 +169,11 @@ fn random_action(run: &DemoRun, random: &mut Rng) -> String {
         Some(Intervention::Request(node, request)) => format!("request:{}:{request}", node.code()),
         Some(Intervention::Cut(a, b)) if random.chance(60) => format!("cut-both:{}:{}", a.code(), b.code()),
         Some(Intervention::Partition(groups)) => {
-            let nodes = run.roster().ids().enumerate().filter(|(place, _)| groups.of(*place) == 1);
+            let nodes = run.roster().ids().enumerate().filter(|(position, _)| groups.of(*position) == 1);
             let codes: Vec<String> = nodes.map(|(_, node)| node.code().to_string()).collect();
             format!("{}:{}", if codes.len() == 1 { "isolate" } else { "apart" }, codes.join("+"))
         }
-        Some(what) => command_for(what),
+        Some(intervention) => command_for(intervention),
     }
 }
 

@@ -62,6 +62,7 @@ pub fn mission_solutions_complete_their_missions(demos: &[DemoEntry]) -> Outcome
             ensure!(story.contains("class=\"answer\""), "the reason in `Solution::Nobody` is not shown");
             return Ok(());
         };
+
         ensure!(player.is_playing(), "the solution does not play\n{RECORD_AGAIN}");
         wait(&mut player, 600);
         let story = player.region("story").into_string();
@@ -70,6 +71,7 @@ pub fn mission_solutions_complete_their_missions(demos: &[DemoEntry]) -> Outcome
             "the solution does not complete the mission, and ends with: {}\n{RECORD_AGAIN}",
             text_of(&story)
         );
+
         ensure!(
             highlights_a_node(figure, mission, player.region("picture").as_str())?,
             "the picture highlights no node\nhelp: list the nodes that show the result in `evidence` of `MissionStatus::Done`."
@@ -100,6 +102,7 @@ pub fn mission_solutions_need_no_lab(demos: &[DemoEntry]) -> Outcome {
     each_mission(demos, |figure, mission| {
         let Solution::Run(link) = mission.solution else { return Ok(()) };
         let mut player = open(figure, mission)?;
+
         let fields = link.split(';').filter_map(|field| field.split_once('='));
         for (name, _) in fields.filter(|(name, _)| !["seed", "do"].contains(name)) {
             ensure!(
@@ -107,12 +110,14 @@ pub fn mission_solutions_need_no_lab(demos: &[DemoEntry]) -> Outcome {
                 "the solution sets `{name}`, which has no control\nhelp: keep only `seed`, `do` and options in `Solution::Run`."
             );
         }
+
         player.handle("show", "");
         for (step, node, request) in requests(link)? {
             // This node takes its requests from a text box, so there is no button to check.
             if seen(&player).contains(&format!("data-do=\"type:{node}\"")) {
                 continue;
             }
+
             for command in [format!("goto:{step}"), "deselect".to_owned(), format!("select:{node}")] {
                 player.handle(&command, "");
             }
@@ -129,16 +134,24 @@ pub fn mission_solutions_need_no_lab(demos: &[DemoEntry]) -> Outcome {
 /// Parses the client requests in a link, each as a step, a node, and a command.
 fn requests(link: &str) -> Result<Vec<(usize, &str, &str)>, String> {
     let actions = link.split(';').find_map(|field| field.strip_prefix("do=")).unwrap_or_default();
-    let (mut next, mut requests) = (0, Vec::new());
+    let mut requests = Vec::new();
+    let mut next_step = 0;
+
     for action in actions.split(',') {
-        let (step, what) = match action.split_once('.') {
-            Some((step, rest)) => (step.parse().ok())
-                .zip(rest.split_once('.').map(|(_, what)| what))
-                .ok_or_else(|| format!("`{action}` in the solution is not an action\n{RECORD_AGAIN}"))?,
-            None => (next, action),
+        // An action without a step number directly follows the previous one.
+        let (step, intervention) = match action.split_once('.') {
+            Some((step, rest)) => {
+                let (Ok(step), Some((_, intervention))) = (step.parse::<usize>(), rest.split_once('.'))
+                else {
+                    return Err(format!("`{action}` in the solution is not an action\n{RECORD_AGAIN}"));
+                };
+                (step, intervention)
+            }
+            None => (next_step, action),
         };
-        next = step + 1;
-        if let Some(request) = what.strip_prefix('w') {
+        next_step = step + 1;
+
+        if let Some(request) = intervention.strip_prefix('w') {
             let (node, command) = request.split_once('-').unwrap_or((request, ""));
             requests.push((step, node, command));
         }
@@ -151,12 +164,15 @@ fn requests(link: &str) -> Result<Vec<(usize, &str, &str)>, String> {
 pub fn impossible_missions_have_no_counterexample(demos: &[DemoEntry]) -> Outcome {
     each_mission(demos, |figure, mission| {
         let Solution::Nobody(_) = mission.solution else { return Ok(()) };
-        let (bounds, states) = (figure.model().bounds, depth(2_000, 50_000));
+
+        let bounds = figure.model().bounds;
+        let states = depth(2_000, 50_000);
         let settings = crate::player::safe_settings(figure, &Settings::default());
         let mut search = CounterexampleSearch::check(figure, settings, bounds, states).map_err(rejected)?;
         while !search.is_over() {
             search.advance(100_000);
         }
+
         ensure!(
             search.progress().phase != Phase::Found,
             "the mission is declared impossible, but an invariant can be broken\nhelp: `cargo run -- check {}` prints the shortest \

@@ -11,8 +11,10 @@ const HELP: &str = "leave more space around the actors and their captions, and r
 
 impl Frame<'_> {
     pub(super) fn check_walls(&mut self) {
-        let (walls, boundaries) = (self.segments(StrokeKind::Wall), self.segments(StrokeKind::Boundary));
+        let walls = self.segments(StrokeKind::Wall);
+        let boundaries = self.segments(StrokeKind::Boundary);
         let cells = self.segments(StrokeKind::CellWall);
+
         let has_wall = !walls.is_empty() || !cells.is_empty();
         if has_wall && !self.has_cut() {
             self.report("a wall is drawn, but no link is cut".to_owned(), HELP);
@@ -20,10 +22,12 @@ impl Frame<'_> {
         if shapes::length(&walls) * 2 < shapes::length(&boundaries) {
             self.report("most of a wall is missing, because it has no room".to_owned(), HELP);
         }
+
         self.check_crossings(&walls, &boundaries);
         if cells.is_empty() {
             self.check_separation(&boundaries);
         }
+
         let points = shapes::samples(&walls);
         for area in self.areas {
             let is_movable =
@@ -35,7 +39,11 @@ impl Frame<'_> {
     }
 
     fn segments(&self, kind: StrokeKind) -> Vec<Segment> {
-        self.strokes.iter().filter(|stroke| stroke.kind == kind).flat_map(|it| it.segments.clone()).collect()
+        self.strokes
+            .iter()
+            .filter(|stroke| stroke.kind == kind)
+            .flat_map(|stroke| stroke.segments.clone())
+            .collect()
     }
 
     fn is_up(&self, from: NodeId, to: NodeId) -> bool {
@@ -53,13 +61,15 @@ impl Frame<'_> {
             let crosses = || shapes::cross(&stroke.segments, walls);
             let fault = match stroke.kind {
                 StrokeKind::Wire { a, b, looks_cut } => {
-                    let is_cut =
-                        !(self.is_up(a, b) && self.is_up(b, a) || [Some(a), Some(b)].contains(&hidden));
-                    match is_cut {
-                        true if !looks_cut => "is cut, but looks intact",
-                        true if !shapes::cross(&stroke.segments, boundaries) => "is cut, but crosses no wall",
-                        false if looks_cut => "works, but looks cut",
-                        false if crosses() => "works, but crosses a wall",
+                    let works =
+                        (self.is_up(a, b) && self.is_up(b, a)) || hidden == Some(a) || hidden == Some(b);
+                    match (works, looks_cut) {
+                        (false, false) => "is cut, but looks intact",
+                        (false, true) if !shapes::cross(&stroke.segments, boundaries) => {
+                            "is cut, but crosses no wall"
+                        }
+                        (true, true) => "works, but looks cut",
+                        (true, false) if crosses() => "works, but crosses a wall",
                         _ => continue,
                     }
                 }
@@ -80,32 +90,38 @@ impl Frame<'_> {
         shapes::ends(line).is_some_and(|ends| ends.iter().all(is_at_actor))
     }
 
-    /// Whether a node has one wire, which crosses a wall, and has never exchanged a message with another node.
+    /// Whether a node has one wire, which crosses a wall, and has exchanged messages only over that wire.
     fn has_only_a_walled_wire(&self, node: NodeId, boundaries: &[Segment]) -> bool {
         let mut wires = self.strokes.iter().filter_map(|stroke| match stroke.kind {
             StrokeKind::Wire { a, b, .. } if a == node || b == node => Some((stroke, [a, b])),
             _ => None,
         });
         let (Some((wire, ends)), None) = (wires.next(), wires.next()) else { return false };
-        let mut past = self.run.flights().iter().filter(|it| it.sent_by < self.run.position());
+
+        let sent = self.run.flights().iter().filter(|flight| flight.sent_by < self.run.position());
+        let mut own = sent.filter(|flight| flight.from == node || flight.to == node);
         shapes::cross(&wire.segments, boundaries)
-            && past.all(|it| {
-                it.from != node && it.to != node || ends.contains(&it.from) && ends.contains(&it.to)
-            })
+            && own.all(|flight| ends.contains(&flight.from) && ends.contains(&flight.to))
     }
 
     /// A wall must stand between any two actors that can't reach each other, even through other actors.
     fn check_separation(&mut self, boundaries: &[Segment]) {
-        let actors = if self.has_cut() { self.actors() } else { Vec::new() };
+        if !self.has_cut() {
+            return;
+        }
+
+        let actors = self.actors();
         for (index, &(a, from)) in actors.iter().enumerate() {
+            // Find the actors that `a` is connected to, by links that work in either direction.
             let mut reached = vec![a];
             let is_next = |reached: &[NodeId], node: NodeId| {
                 !reached.contains(&node)
-                    && reached.iter().any(|it| self.is_up(*it, node) || self.is_up(node, *it))
+                    && reached.iter().any(|other| self.is_up(*other, node) || self.is_up(node, *other))
             };
             while let Some((node, _)) = actors.iter().find(|(node, _)| is_next(&reached, *node)) {
                 reached.push(*node);
             }
+
             for &(b, to) in actors[..index].iter().filter(|(b, _)| !reached.contains(b)) {
                 let is_walled = |node| self.has_only_a_walled_wire(node, boundaries);
                 if !shapes::cross(&[[from.center(), to.center()]], boundaries)
