@@ -60,17 +60,20 @@ impl Exhaustive {
     pub(super) fn of_run(mut run: DemoRun, bounds: Bounds) -> Self {
         let roster = run.roster();
         run.seek(0);
+
         let mut probe = run.cluster().box_clone();
         let mut start = |node| probe.apply(Action::Start(node), seeded(0)).map(|_| probe.last_inputs());
         let inputs: Vec<StepInputs> = roster.ids().filter_map(&mut start).collect();
         if inputs.iter().any(|inputs| inputs.next_seed.is_some()) {
             return Self::with_starts(run.cluster().box_clone(), bounds, roster.len());
         }
+
         run.seek(roster.len());
         let mut search = Self::new(run.cluster().box_clone(), bounds);
         if inputs.iter().any(|inputs| inputs.used_random) {
             search.add_limitation(Limitation::RandomNumbers);
         }
+
         let has_started =
             run.records().iter().take(roster.len()).all(|record| record.happening == EventKind::Start);
         if !has_started || run.cluster().flights().len() != probe.flights().len() {
@@ -84,11 +87,12 @@ impl Exhaustive {
         let mut visited = Visited::default();
         visited.insert(fingerprint(&*root, spent, starts));
         let found = root.violations().first().map(|violation| (0, violation.clone()));
-        let anything = Action::Start(crate::sim::NodeId(0));
+        let placeholder = Action::Start(crate::sim::NodeId(0));
+
         Self {
             bounds,
             visited,
-            parents: vec![(0, anything)],
+            parents: vec![(0, placeholder)],
             seeds: Vec::new(),
             starts,
             limitations: Vec::new(),
@@ -116,49 +120,58 @@ impl Exhaustive {
     /// Tries every outcome of every action that is possible in the next state, and returns the number of outcomes.
     fn expand_next(&mut self) -> usize {
         self.rebuild(self.next);
-        let Some(here) = self.path.pop() else { return 0 };
-        let actions = match here.cluster.roster().ids().nth(self.depth).filter(|_| self.depth < self.starts) {
-            Some(node) => vec![Action::Start(node)],
-            None => self.bounds.choices(&*here.cluster, here.spent),
+        let Some(parent) = self.path.pop() else { return 0 };
+        let actions = match parent.cluster.roster().ids().nth(self.depth) {
+            Some(node) if self.depth < self.starts => vec![Action::Start(node)],
+            _ => self.bounds.choices(&*parent.cluster, parent.spent),
         };
+
         let mut tried = 0;
         for action in actions {
-            let (mut next_seed, limit) = (Some(0), tried + OUTCOMES_MAX);
-            while let Some(seed) = next_seed.filter(|_| self.found.is_none()) {
+            let limit = tried + OUTCOMES_MAX;
+            let mut next_seed = Some(0);
+            while self.found.is_none()
+                && let Some(seed) = next_seed
+            {
                 if tried == limit {
                     self.add_limitation(Limitation::Outcomes);
                     break;
                 }
                 tried += 1;
-                next_seed = self.visit(&here, action, seed);
+                next_seed = self.visit(&parent, action, seed);
             }
         }
-        self.path.push(here);
+
+        self.path.push(parent);
         tried
     }
 
     /// Records the state that one outcome of an action leads to, and returns the seed of the action's next outcome.
-    fn visit(&mut self, here: &RebuiltState, action: Action, seed: u64) -> Option<u64> {
-        let (cluster, spent) = act(&self.bounds, here, action, seed)?;
+    fn visit(&mut self, parent: &RebuiltState, action: Action, seed: u64) -> Option<u64> {
+        let (cluster, spent) = act(&self.bounds, parent, action, seed)?;
         let StepInputs { next_seed, used_random, read_clock, .. } = cluster.last_inputs();
+
         if used_random {
             self.add_limitation(Limitation::RandomNumbers);
         }
         if read_clock && self.depth >= self.starts {
             self.add_limitation(Limitation::Clock);
         }
+
         // A violation counts even if the state exceeds the bounds.
         let violation = cluster.violations().first();
         if violation.is_none() && self.depth >= self.starts && !self.bounds.admits(&*cluster) {
             self.add_limitation(Limitation::InFlight(self.bounds.in_flight));
-        } else if self.visited.insert(fingerprint(
-            &*cluster,
-            spent,
-            self.starts.saturating_sub(self.depth + 1),
-        )) {
+            return next_seed;
+        }
+
+        let unstarted = self.starts.saturating_sub(self.depth + 1);
+        if self.visited.insert(fingerprint(&*cluster, spent, unstarted)) {
             let state = number(self.parents.len());
-            self.parents.push((here.state, action));
-            self.seeds.extend((seed != 0).then_some((state, seed)));
+            self.parents.push((parent.state, action));
+            if seed != 0 {
+                self.seeds.push((state, seed));
+            }
             self.found = violation.map(|violation| (state, violation.clone()));
             if cluster.has_undecided_invariant() {
                 self.add_limitation(Limitation::Undecided);
@@ -188,17 +201,19 @@ impl Exhaustive {
     /// `path`. The state becomes the last entry of `path`.
     fn rebuild(&mut self, state: usize) {
         let mut missing = Vec::new();
-        let mut at = number(state);
+        let mut ancestor = number(state);
         let mut depth = self.depth;
-        while self.path.get(depth).is_none_or(|rebuilt| rebuilt.state != at) {
-            missing.push(at);
-            at = self.parents[at as usize].0;
+        while self.path.get(depth).is_none_or(|rebuilt| rebuilt.state != ancestor) {
+            missing.push(ancestor);
+            let (parent, _) = self.parents[ancestor as usize];
+            ancestor = parent;
             depth -= 1;
         }
         self.path.truncate(depth + 1);
+
         for &state in missing.iter().rev() {
             let Some(parent) = self.path.last() else { return };
-            let action = self.parents[state as usize].1;
+            let (_, action) = self.parents[state as usize];
             let Some((cluster, spent)) = act(&self.bounds, parent, action, self.seed(state)) else { return };
             self.path.push(RebuiltState { state, cluster, spent });
         }
@@ -233,6 +248,7 @@ impl Exhaustive {
     /// Like [`Exhaustive::found`], with the [seed](crate::sim::StepContext::seed) that reproduces each action's choices.
     pub fn found_with_seeds(&self) -> Option<(Vec<(Action, u64)>, &Violation)> {
         let (state, violation) = self.found.as_ref()?;
+
         let mut actions = Vec::new();
         let mut at = *state;
         while at != 0 {
@@ -240,6 +256,7 @@ impl Exhaustive {
             actions.push((action, self.seed(at)));
             at = parent;
         }
+
         actions.reverse();
         Some((actions, violation))
     }

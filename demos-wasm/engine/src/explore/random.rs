@@ -45,7 +45,7 @@ pub struct RandomSearch {
     figure: &'static dyn Figure,
     settings: Settings,
     hint: Hint,
-    left: u64,
+    remaining: u64,
     tried: u64,
     events: u64,
     /// The first seed that can play an [`IsolationSchedule`], if any can.
@@ -66,7 +66,7 @@ impl RandomSearch {
             figure,
             settings,
             hint,
-            left: schedules,
+            remaining: schedules,
             tried: 0,
             events: 0,
             isolates_from: None,
@@ -83,13 +83,15 @@ impl RandomSearch {
                 self.begin();
             }
             let Some((run, schedule)) = &mut self.current else { return };
+
             let before = run.position();
-            let goes_on = match schedule {
+            let continues = match schedule {
                 AnySchedule::Faults(schedule) => schedule.step(run),
                 AnySchedule::Isolation(schedule) => schedule.step(run),
             };
             self.events += (run.position() - before) as u64;
-            if !goes_on {
+
+            if !continues {
                 self.current = None;
                 self.tried += 1;
                 self.settings.seed = self.settings.seed.wrapping_add(1);
@@ -101,8 +103,8 @@ impl RandomSearch {
 
     fn begin(&mut self) {
         match self.figure.open(&self.settings) {
-            Ok(mut run) if self.left > 0 => {
-                self.left -= 1;
+            Ok(mut run) if self.remaining > 0 => {
+                self.remaining -= 1;
                 let seed = self.settings.seed;
                 let can_isolate = self.isolates_from.is_some_and(|first| seed >= first);
                 let schedule = if can_isolate && seed % SEEDS_PER_ISOLATION == SEEDS_PER_ISOLATION - 1 {
@@ -112,7 +114,7 @@ impl RandomSearch {
                 };
                 self.current = Some((run, schedule));
             }
-            Ok(_) | Err(_) => self.left = 0,
+            Ok(_) | Err(_) => self.remaining = 0,
         }
     }
 
@@ -133,7 +135,7 @@ impl RandomSearch {
 
     /// Whether a violation was found or all schedules have been played.
     pub fn is_over(&self) -> bool {
-        self.found.is_some() || self.current.is_none() && self.left == 0
+        self.found.is_some() || self.current.is_none() && self.remaining == 0
     }
 
     /// Removes and returns the finding, if there is one.
@@ -152,10 +154,11 @@ pub(super) struct RandomSchedule {
     injector: FaultInjector,
     delays: Delays,
     stale_copies: Option<StaleCopies>,
-    /// `wait` is the number of events since the last fault, and `stretch` is the planned number of events between that
-    /// fault and the next.
-    wait: usize,
-    stretch: usize,
+    /// The number of events since the last fault.
+    since_fault: usize,
+    /// The planned number of events between the last fault and the next.
+    interval: usize,
+    /// The position at which the schedule ends.
     end: usize,
 }
 
@@ -165,21 +168,24 @@ impl RandomSchedule {
         if !hint.opening.is_empty() {
             run.seek(run.roster().len());
         }
+
         let stale_copies = StaleCopies::new(hint, seed, run);
         // Allow a longer schedule when stale copies are enabled, because each copy takes three events: duplicate, hold
         // and deliver.
         let end = run.position() + if stale_copies.is_some() { 3 * EVENTS_MAX } else { EVENTS_MAX };
+
         let mut injector = FaultInjector::new(hint, seed);
         // Speed up every server's clock but one, so that the remaining server's timeouts expire last.
         let slow = injector.below(run.roster().servers.into());
         for node in NodeId::all(run.roster().servers) {
             if hint.clock_max > 100 && node.index() != slow {
-                injector.then.push(Intervention::Rate(node, hint.clock_max));
+                injector.pending.push(Intervention::Rate(node, hint.clock_max));
             }
         }
-        injector.then.extend(hint.opening.iter().rev());
+        injector.pending.extend(hint.opening.iter().rev());
+
         let delays = Delays::new(hint, seed, run);
-        Self { injector, delays, stale_copies, wait: 0, stretch: 0, end }
+        Self { injector, delays, stale_copies, since_fault: 0, interval: 0, end }
     }
 
     /// Creates a schedule with a random length of up to `events` events.
@@ -198,35 +204,38 @@ impl RandomSchedule {
         let is_quiet = self.injector.is_quiet(run);
         // Never intervene between simultaneous events, so that the time alone identifies an intervention's position.
         let is_between = run.next_at() != Some(run.now());
-        while is_between && let Some((at, what)) = self.delays.next(run) {
-            if run.intervene(at, what) {
+        while is_between && let Some((at, intervention)) = self.delays.next(run) {
+            if run.intervene(at, intervention) {
                 return true;
             }
         }
 
         while HAS_STALE_COPIES
             && is_between
-            && let Some(what) = self.stale_copies.as_mut().and_then(|stale_copies| stale_copies.next(run))
+            && let Some(intervention) =
+                self.stale_copies.as_mut().and_then(|stale_copies| stale_copies.next(run))
         {
-            if run.intervene(run.now(), what) {
+            if run.intervene(run.now(), intervention) {
                 return true;
             }
         }
 
-        if is_between && self.wait >= self.stretch && (!is_quiet || self.wait >= QUIET_MAX) {
-            let what = self.injector.next(run);
-            self.stretch = self.injector.stretch();
-            if run.intervene(run.now(), what) {
-                self.wait = 0;
+        if is_between && self.since_fault >= self.interval && (!is_quiet || self.since_fault >= QUIET_MAX) {
+            let intervention = self.injector.next(run);
+            self.interval = self.injector.next_interval();
+            if run.intervene(run.now(), intervention) {
+                self.since_fault = 0;
                 // Cutting a link doesn't count toward the schedule's length, because the cuts of one large partition
                 // would otherwise use up all of its events.
-                self.end += usize::from(uses_cuts(run.roster()) && matches!(what, Intervention::Cut(..)));
+                if uses_cuts(run.roster()) && matches!(intervention, Intervention::Cut(..)) {
+                    self.end += 1;
+                }
                 return true;
             }
-            self.stretch = self.stretch.max(self.wait + 1);
+            self.interval = self.interval.max(self.since_fault + 1);
         }
 
-        self.wait += 1;
+        self.since_fault += 1;
         run.forward() || self.continues_when_idle()
     }
 
@@ -234,7 +243,8 @@ impl RandomSchedule {
     /// next fault immediately, because a demo that only responds to requests would otherwise finish after a dozen
     /// events.
     fn continues_when_idle(&mut self) -> bool {
-        (self.stretch, self.end) = (0, self.end - 1);
+        self.interval = 0;
+        self.end -= 1;
         self.injector.hint.rule.is_empty()
     }
 }
@@ -246,6 +256,7 @@ fn finding(run: &mut DemoRun, seed: u64) -> Option<(Finding, Vec<u64>)> {
     let start = run.roster().len();
     let (actions, seeds) = happened(run, start).into_iter().unzip();
     let interventions = run.interventions().to_vec();
+
     run.seek(start);
     let root = run.cluster().box_clone();
     Some((Finding { seed, root, actions, deeds: interventions, events, violation }, seeds))
@@ -273,8 +284,10 @@ struct Delays {
     late: u8,
     /// If set, only messages that were sent because this timer fired are held.
     after: Option<TimerId>,
-    /// The number of messages and the number of steps examined so far.
-    seen: (u32, usize),
+    /// The number of messages examined so far.
+    seen_messages: u32,
+    /// The number of steps examined so far.
+    seen_steps: usize,
     held: Vec<(Until, MessageId)>,
 }
 
@@ -285,7 +298,8 @@ impl Delays {
             generator,
             late: hint.late,
             after: hint.late_after,
-            seen: (run.cluster().messages_sent(), run.position()),
+            seen_messages: run.cluster().messages_sent(),
+            seen_steps: run.position(),
             held: Vec::new(),
         }
     }
@@ -296,7 +310,16 @@ impl Delays {
             return None;
         }
 
-        for record in &run.records()[self.seen.1.min(run.position())..run.position()] {
+        self.update_conditions(run);
+        if let Some(message) = self.hold_next(run) {
+            return Some((run.now(), Intervention::Hold(Some(message))));
+        }
+        self.release_next(run)
+    }
+
+    /// Gives a release time to each held message whose condition a new step has met.
+    fn update_conditions(&mut self, run: &DemoRun) {
+        for record in &run.records()[self.seen_steps.min(run.position())..run.position()] {
             for (until, _) in &mut self.held {
                 let is_met = match (*until, record.action) {
                     (Until::Timeout(node, timer), Some(Action::Fire(at, fired))) => {
@@ -310,24 +333,34 @@ impl Delays {
                 }
             }
         }
-        self.seen.1 = run.position();
+        self.seen_steps = run.position();
+    }
 
-        while self.seen.0 < run.cluster().messages_sent() {
-            let message = MessageId(self.seen.0);
-            self.seen.0 += 1;
+    /// Examines new messages until it chooses one to hold.
+    fn hold_next(&mut self, run: &DemoRun) -> Option<MessageId> {
+        while self.seen_messages < run.cluster().messages_sent() {
+            let message = MessageId(self.seen_messages);
+            self.seen_messages += 1;
+
             if let Some((from, to)) = run.cluster().flight(message)
                 && self.may_hold(run, message)
                 && self.generator.chance(self.late)
             {
                 let until = self.until(run, from, to);
                 self.held.push((until, message));
-                return Some((run.now(), Intervention::Hold(Some(message))));
+                return Some(message);
             }
         }
+        None
+    }
 
-        let time = |until: Until| if let Until::Time(at) = until { Some(at) } else { None };
-        let (due, index) =
-            self.held.iter().enumerate().filter_map(|(index, held)| Some((time(held.0)?, index))).min()?;
+    /// Releases the message with the earliest release time, if that is before the next event.
+    fn release_next(&mut self, run: &DemoRun) -> Option<(Tick, Intervention)> {
+        let release_times = self.held.iter().enumerate().filter_map(|(index, (until, _))| match *until {
+            Until::Time(at) => Some((at, index)),
+            Until::Timeout(..) | Until::Arrival(_) => None,
+        });
+        let (due, index) = release_times.min()?;
         let due = due.max(run.now());
         if run.next_at().is_some_and(|next| next <= due) {
             return None;
@@ -343,6 +376,7 @@ impl Delays {
         sender.is_some_and(|record| matches!(record.action, Some(Action::Fire(_, timer)) if timer == after))
     }
 
+    /// Chooses the condition that releases a message.
     fn until(&mut self, run: &DemoRun, sender: NodeId, receiver: NodeId) -> Until {
         // When the hint identifies the relevant messages, their order matters and their latency doesn't.
         if let Some(timer) = self.after {
@@ -352,17 +386,19 @@ impl Delays {
                 Until::Arrival(receiver)
             };
         }
+
         // If the recipient has no timers (a store, for example), use the timers of the sender, which is waiting for the
         // response.
-        let whose = if run.cluster().timers(receiver).is_empty() { sender } else { receiver };
-        let timers = run.cluster().timers(whose);
+        let owner = if run.cluster().timers(receiver).is_empty() { sender } else { receiver };
+        let timers = run.cluster().timers(owner);
         let last = (timers.len() as u64).saturating_sub(1);
         let timer = timers.get(usize::try_from(self.generator.within(&(0..=last))).unwrap_or(0)).copied();
+
         match (self.generator.within(&(0..=2)), timer) {
-            (0, Some(timer)) => Until::Timeout(whose, timer),
+            (0, Some(timer)) => Until::Timeout(owner, timer),
             (1, _) => Until::Arrival(receiver),
             (_, timer) => {
-                let countdown = timer.and_then(|timer| run.scheduler().countdown(whose, timer));
+                let countdown = timer.and_then(|timer| run.scheduler().countdown(owner, timer));
                 let length = countdown.map_or(1, |(since, at)| at.0 - since.0).max(1);
                 Until::Time(Tick(run.now().0 + self.generator.within(&(1..=length * HELD_MAX))))
             }
@@ -378,39 +414,43 @@ struct StaleCopies {
     /// The held copies, each with its recipient.
     held: Vec<(NodeId, MessageId)>,
     /// The pending interventions, as a stack.
-    then: Vec<Intervention>,
+    pending: Vec<Intervention>,
 }
 
 impl StaleCopies {
     fn new(hint: Hint, seed: u64, run: &DemoRun) -> Option<Self> {
         let mut generator = Rng::new(!seed.rotate_left(16));
         let seen = run.cluster().messages_sent();
-        (HAS_STALE_COPIES && generator.chance(hint.echoes)).then_some(Self {
-            generator,
-            seen,
-            held: Vec::new(),
-            then: Vec::new(),
-        })
+        if HAS_STALE_COPIES && generator.chance(hint.echoes) {
+            Some(Self { generator, seen, held: Vec::new(), pending: Vec::new() })
+        } else {
+            None
+        }
     }
 
     fn next(&mut self, run: &DemoRun) -> Option<Intervention> {
-        while self.then.is_empty() && self.seen < run.cluster().messages_sent() {
+        while self.pending.is_empty() && self.seen < run.cluster().messages_sent() {
             let message = MessageId(self.seen);
             self.seen += 1;
-            let flight = run.cluster().flight(message).filter(|_| !run.scheduler().is_held(message));
-            let Some((from, to)) = flight else { continue };
+            let Some((from, to)) = run.cluster().flight(message) else { continue };
+            if run.scheduler().is_held(message) {
+                continue;
+            }
+
             if self.generator.chance(10) {
                 let old = self.held.extract_if(.., |(receiver, _)| *receiver == from);
-                self.then.extend(old.map(|(_, copy)| Intervention::Deliver(copy)));
+                self.pending.extend(old.map(|(_, copy)| Intervention::Deliver(copy)));
                 // A stale response does the most damage when the new request never arrives.
-                self.then.extend(self.generator.chance(50).then_some(Intervention::Drop(message)));
+                if self.generator.chance(50) {
+                    self.pending.push(Intervention::Drop(message));
+                }
             } else if self.generator.chance(60) {
                 let copy = MessageId(run.cluster().messages_sent());
                 self.held.push((to, copy));
-                self.then = vec![Intervention::Hold(Some(copy)), Intervention::Duplicate(message)];
+                self.pending = vec![Intervention::Hold(Some(copy)), Intervention::Duplicate(message)];
             }
         }
-        self.then.pop()
+        self.pending.pop()
     }
 }
 
@@ -424,7 +464,7 @@ struct FaultInjector {
     /// The weight of each fault, indexed like the hint's list of faults.
     weights: Vec<u64>,
     /// A stack of interventions to apply immediately, such as the remaining link cuts of a partition.
-    then: Vec<Intervention>,
+    pending: Vec<Intervention>,
     /// A timer that must fire on some node before more faults are injected.
     awaited: Option<TimerId>,
 }
@@ -434,28 +474,34 @@ impl FaultInjector {
         // Use a different sequence from the scheduler's, which starts from the seed itself.
         let mut generator = Rng::new(!seed);
         let stretch_max = generator.within(&(2..=hint.stretch_max));
+
         let mut weights = vec![0; hint.harms.len()];
         for weight in &mut weights {
             if !hint.rule.is_empty() || generator.chance(50) {
                 *weight = generator.within(&(1..=4));
             }
         }
-        Self { generator, hint, stretch_max, weights, then: Vec::new(), awaited: None }
+        Self { generator, hint, stretch_max, weights, pending: Vec::new(), awaited: None }
     }
 
     /// Whether the schedule is still waiting for the last fault to take effect.
     fn is_quiet(&mut self, run: &DemoRun) -> bool {
         let last = run.position().checked_sub(1).and_then(|last| run.records().get(last)?.action);
-        if self.then.is_empty() && matches!(last, Some(Action::Fire(_, timer)) if Some(timer) == self.awaited)
+        if self.pending.is_empty()
+            && matches!(last, Some(Action::Fire(_, timer)) if Some(timer) == self.awaited)
         {
             self.awaited = None;
         }
-        self.then.is_empty() && self.awaited.is_some()
+        self.pending.is_empty() && self.awaited.is_some()
     }
 
     /// Chooses the number of events until the next fault. It is often 0, because many violations need several faults at once.
-    fn stretch(&mut self) -> usize {
-        if !self.then.is_empty() || self.generator.chance(40) { 0 } else { self.below(self.stretch_max) + 1 }
+    fn next_interval(&mut self) -> usize {
+        if !self.pending.is_empty() || self.generator.chance(40) {
+            0
+        } else {
+            self.below(self.stretch_max) + 1
+        }
     }
 
     /// A random number below `count`, or 0 if `count` is 0.
@@ -464,20 +510,20 @@ impl FaultInjector {
     }
 
     fn one_of<T: Copy>(&mut self, list: &[T]) -> Option<T> {
-        let place = self.below(list.len() as u64);
-        list.get(place).copied()
+        let index = self.below(list.len() as u64);
+        list.get(index).copied()
     }
 
-    fn any(&mut self, run: &DemoRun) -> NodeId {
-        let place = self.below(run.roster().len() as u64);
-        run.roster().at(u8::try_from(place).unwrap_or(0))
+    fn any_node(&mut self, run: &DemoRun) -> NodeId {
+        let index = self.below(run.roster().len() as u64);
+        run.roster().at(u8::try_from(index).unwrap_or(0))
     }
 
     /// Chooses a node, favoring the sender of the latest message, which is often a leader or a candidate.
     fn likely_sender(&mut self, run: &DemoRun) -> NodeId {
         match run.flights().last() {
             Some(flight) if self.generator.chance(60) => flight.from,
-            _ => self.any(run),
+            _ => self.any_node(run),
         }
     }
 
@@ -487,37 +533,62 @@ impl FaultInjector {
         self.one_of(&in_flight).map_or(MessageId(0), |(message, _, _)| message)
     }
 
-    fn ask(&mut self, run: &DemoRun, mut node: NodeId) -> Intervention {
-        let Some(ask) = self.one_of(self.hint.asks) else {
+    /// Chooses one of the hint's requests, for a random client if there are clients. If the hint has no requests, chooses
+    /// one that `node` offers.
+    fn request(&mut self, run: &DemoRun, mut node: NodeId) -> Intervention {
+        let Some(request) = self.one_of(self.hint.asks) else {
             let requests = run.requests(node);
-            let place = self.below(requests.len() as u64);
+            let index = self.below(requests.len() as u64);
             return Intervention::Request(
                 node,
-                requests.get(place).map_or_else(Default::default, |(ask, _)| *ask),
+                requests.get(index).map_or_else(Default::default, |(request, _)| *request),
             );
         };
+
         let clients = run.roster().clients;
         if clients > 0 {
             node = NodeId::client(u8::try_from(self.below(clients.into())).unwrap_or(0));
         }
-        Intervention::Request(node, ask)
+        Intervention::Request(node, request)
     }
 
     fn next(&mut self, run: &DemoRun) -> Intervention {
-        self.then.pop().unwrap_or_else(|| self.draw(run))
+        self.pending.pop().unwrap_or_else(|| self.draw(run))
+    }
+
+    /// Splits the nodes into two random halves, except for one server that stays connected to both.
+    fn push_bridge(&mut self, run: &DemoRun) {
+        let sender = self.likely_sender(run);
+        let servers: Vec<NodeId> = run.roster().ids().filter(|id| !id.is_client() && *id != sender).collect();
+        let bridge = self.one_of(&servers);
+
+        let mut others: Vec<NodeId> = run.roster().ids().filter(|id| Some(*id) != bridge).collect();
+        let mut sides = [Vec::new(), Vec::new()];
+        while !others.is_empty() {
+            let node = others.swap_remove(self.below(others.len() as u64));
+            sides[others.len() % 2].push(node);
+        }
+
+        for &a in &sides[0] {
+            for &b in &sides[1] {
+                self.pending.extend([Intervention::Cut(a, b), Intervention::Cut(b, a)]);
+            }
+        }
     }
 
     fn push_partition(&mut self, run: &DemoRun, partition: Partition) {
-        self.then.extend(partition.interventions(run.roster()).into_iter().rev());
+        self.pending.extend(partition.interventions(run.roster()).into_iter().rev());
     }
 
+    /// Chooses a fault with a probability proportional to its weight, and returns its first intervention.
     fn draw(&mut self, run: &DemoRun) -> Intervention {
         let total: u64 = self.weights.iter().sum();
         let mut ticket = self.below(total) as u64;
+
         let mut fault = Fault::Heal;
-        for (place, &weight) in self.weights.iter().enumerate() {
+        for (index, &weight) in self.weights.iter().enumerate() {
             if ticket < weight {
-                fault = self.hint.harms[place];
+                fault = self.hint.harms[index];
                 break;
             }
             ticket -= weight;
@@ -525,6 +596,7 @@ impl FaultInjector {
         self.intervention(run, fault)
     }
 
+    /// Returns a fault's first intervention, and pushes any others onto the stack.
     fn intervention(&mut self, run: &DemoRun, fault: Fault) -> Intervention {
         match fault {
             Fault::Crash => Intervention::Crash(self.likely_sender(run)),
@@ -535,15 +607,15 @@ impl FaultInjector {
             }
             Fault::Request => {
                 let node = self.likely_sender(run);
-                self.ask(run, node)
+                self.request(run, node)
             }
             Fault::Habit => {
-                let place = self.below(run.roster().clients.into());
-                let ask = self.hint.asks.get(place).copied().unwrap_or_default();
-                Intervention::Request(NodeId::client(u8::try_from(place).unwrap_or(0)), ask)
+                let index = self.below(run.roster().clients.into());
+                let request = self.hint.asks.get(index).copied().unwrap_or_default();
+                Intervention::Request(NodeId::client(u8::try_from(index).unwrap_or(0)), request)
             }
             Fault::Hurry => {
-                let node = self.any(run);
+                let node = self.any_node(run);
                 let timers = run.cluster().timers(node);
                 Intervention::fire_timer(node, self.one_of(&timers))
             }
@@ -562,26 +634,10 @@ impl FaultInjector {
             }
             Fault::Bridge => {
                 self.awaited = self.hint.late_after;
-                let sender = self.likely_sender(run);
-                let servers: Vec<NodeId> =
-                    run.roster().ids().filter(|id| !id.is_client() && *id != sender).collect();
-                let middle = self.one_of(&servers);
-
-                let mut others: Vec<NodeId> = run.roster().ids().filter(|id| Some(*id) != middle).collect();
-                let mut sides = [Vec::new(), Vec::new()];
-                while !others.is_empty() {
-                    let node = others.swap_remove(self.below(others.len() as u64));
-                    sides[others.len() % 2].push(node);
-                }
-
-                for &here in &sides[0] {
-                    for &there in &sides[1] {
-                        self.then.extend([Intervention::Cut(here, there), Intervention::Cut(there, here)]);
-                    }
-                }
+                self.push_bridge(run);
                 Intervention::Heal
             }
-            Fault::Cut => Intervention::Cut(self.likely_sender(run), self.any(run)),
+            Fault::Cut => Intervention::Cut(self.likely_sender(run), self.any_node(run)),
             Fault::Freeze => {
                 let node = self.likely_sender(run);
                 if run.is_paused(node) { Intervention::Resume(node) } else { Intervention::Pause(node) }
@@ -590,15 +646,15 @@ impl FaultInjector {
             Fault::Deliver => Intervention::Deliver(self.message(run)),
             Fault::Duplicate => Intervention::Duplicate(self.message(run)),
             Fault::Reboot => {
-                let node = self.any(run);
-                self.then.push(Intervention::Restart(node));
+                let node = self.any_node(run);
+                self.pending.push(Intervention::Restart(node));
                 Intervention::PowerFailure(node)
             }
             Fault::AskAndIsolate => {
                 let node = self.likely_sender(run);
                 self.push_partition(run, Partition::alone(run.roster().position(node)));
-                self.then.push(Intervention::Heal);
-                self.ask(run, node)
+                self.pending.push(Intervention::Heal);
+                self.request(run, node)
             }
             Fault::Heal => Intervention::Heal,
         }
