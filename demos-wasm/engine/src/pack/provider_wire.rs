@@ -75,6 +75,7 @@ impl Message for Request {
         let mut writer = Writer::default();
         writer.put("demo", &self.demo).put("seed", &self.settings.seed.to_string());
         writer.put_some("scenario", self.settings.scenario.as_deref());
+
         for (name, value) in &self.settings.options {
             let kind = match value {
                 Value::Integer(_) => "integer",
@@ -83,10 +84,15 @@ impl Message for Request {
             };
             writer.put(kind, &format!("{name}={value}"));
         }
+
         writer.put_some("ask", self.ask.as_deref()).put_some("predict", self.predict.as_deref());
         writer.put_some("run", self.run.as_deref()).put_some("compare", self.compare.as_deref());
-        writer.put_some("thumbnail", self.is_thumbnail.then_some("true"));
-        writer.put_some("nodes", self.lists_nodes.then_some("true"));
+        if self.is_thumbnail {
+            writer.put("thumbnail", "true");
+        }
+        if self.lists_nodes {
+            writer.put("nodes", "true");
+        }
         writer.0
     }
 
@@ -130,9 +136,11 @@ impl Message for Vec<Manifest> {
             writer.put("steps", &demo.has_steps.to_string());
             writer.put("cuts", &demo.has_cuts.to_string());
             writer.put("manual-elections", &demo.has_manual_elections.to_string());
+
             for option in &demo.options {
                 write_option(&mut writer, option);
             }
+
             for scenario in &demo.scenarios {
                 writer.put("scenario", &scenario.id).put("scenario.title", &scenario.title);
                 writer.put("scenario.superseded", &scenario.is_superseded.to_string());
@@ -140,6 +148,7 @@ impl Message for Vec<Manifest> {
                     writer.put("question", &question.id).put("question.text", &question.title);
                 }
             }
+
             for mission in &demo.missions {
                 writer.put("mission", &mission.id).put("mission.title", &mission.title);
             }
@@ -150,10 +159,10 @@ impl Message for Vec<Manifest> {
     fn from_fields(fields: &[&str]) -> Result<Self, String> {
         let mut demos = Self::new();
         for &[name, value] in pairs(fields)? {
-            match demos.last_mut() {
-                _ if name == "demo" => demos.push(Manifest { id: value.to_owned(), ..Manifest::default() }),
-                Some(demo) => read_manifest_field(demo, name, value)?,
-                None => {}
+            if name == "demo" {
+                demos.push(Manifest { id: value.to_owned(), ..Manifest::default() });
+            } else if let Some(demo) = demos.last_mut() {
+                read_manifest_field(demo, name, value)?;
             }
         }
         Ok(demos)
@@ -165,6 +174,7 @@ fn write_option(writer: &mut Writer, option: &OptionManifest) {
         .put("option", &option.name)
         .put("option.unit", &option.unit)
         .put("option.summary", &option.summary);
+
     match &option.values {
         OptionValues::Integer { min, max, default } => {
             writer.put("option.integer", &format!("{min} {max} {default}"));
@@ -231,6 +241,7 @@ impl Message for Validation {
             writer.put_some("error.hint", error.hint.as_deref());
         }
         writer.put_some("comparison", self.comparison.as_deref());
+
         for node in &self.nodes {
             writer.put("node", &node.name);
             for action in &node.actions {
@@ -240,6 +251,7 @@ impl Message for Validation {
         for (name, value) in &self.script_defaults {
             writer.put("script-default", &format!("{name}={value}"));
         }
+
         if let Some(run) = &self.run {
             let replay = match run.replay {
                 Replay::Same => "same",
