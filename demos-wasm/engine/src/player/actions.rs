@@ -26,7 +26,7 @@ pub(super) const PRESETS: [Preset; 4] = [
 ];
 
 impl Player {
-    /// Returns `None` if the value is invalid.
+    /// Applies one of the reader's actions. Returns `None` if the value is invalid.
     pub(super) fn act(&mut self, action: Action, value: &str) -> Option<()> {
         match action {
             Action::CrashOrRestart(id) if id.index() < self.run.nodes() => {
@@ -36,8 +36,10 @@ impl Player {
             Action::Isolate(id) => self.isolate(id),
             Action::IsolateWith(server, client) => {
                 let roster = self.run.roster();
-                let [server, client] = [server, client].map(|id| roster.has(id).then(|| roster.position(id)));
-                self.partition(Partition::alone(server?).with(client?, 1));
+                if !roster.has(server) || !roster.has(client) {
+                    return None;
+                }
+                self.partition(Partition::alone(roster.position(server)).with(roster.position(client), 1));
             }
             Action::SwitchSides(id) => self.switch_sides(id),
             Action::ToggleOnline(id) => self.toggle_online(id),
@@ -46,7 +48,10 @@ impl Player {
             Action::RestoreLink(a, b) => self.both_ways(Intervention::Mend, a, b),
             Action::Slash => self.slash(line(value)?),
             Action::Suggested => {
-                self.run.showcase()?.action?.1.into_iter().for_each(|what| self.intervene(what))
+                let (_, interventions) = self.run.showcase()?.action?;
+                for intervention in interventions {
+                    self.intervene(intervention);
+                }
             }
             Action::Request(id, request) => self.request(id, request),
             Action::Send(id) => self.request(id, CommandId::read(value)?),
@@ -64,9 +69,9 @@ impl Player {
     }
 
     /// Applies an intervention, or explains why it was refused.
-    pub(super) fn intervene(&mut self, what: Intervention) {
-        if !self.try_intervene(what) {
-            self.explain_refusal(&refusal(&self.run, what));
+    pub(super) fn intervene(&mut self, intervention: Intervention) {
+        if !self.try_intervene(intervention) {
+            self.explain_refusal(&refusal(&self.run, intervention));
         }
     }
 
@@ -78,18 +83,20 @@ impl Player {
 
     /// Applies an intervention and returns whether it was accepted. The first intervention in a guided or recorded run
     /// takes control of it, which cancels its remaining cues.
-    fn try_intervene(&mut self, what: Intervention) -> bool {
+    fn try_intervene(&mut self, intervention: Intervention) -> bool {
         let at = Tick(self.playback.cursor / 1_000);
-        if self.mode.example().is_some() && self.run.can(at, what) {
+        if self.mode.example().is_some() && self.run.can(at, intervention) {
             self.leave_example();
         }
+
         if self.run.is_guided() || self.mode.is_recorded() && self.run.follows_script() {
-            if !self.run.can(at, what) {
+            if !self.run.can(at, intervention) {
                 return false;
             }
             self.run.intervene(at, Intervention::TakeOver);
         }
-        let is_applied = self.run.intervene(at, what);
+
+        let is_applied = self.run.intervene(at, intervention);
         if is_applied {
             self.interrupt_step();
             self.playback.cursor = self.playback.cursor.max(self.run.now().0 * 1_000);
@@ -117,11 +124,16 @@ impl Player {
         if !self.run.roster().has(id) {
             return Vec::new();
         }
+
         let reaches = |from, to| from == to || self.run.links().get(from, to).up;
         let is_split =
             self.nodes().all(|a| self.nodes().all(|b| reaches(a, b) == (reaches(id, a) == reaches(id, b))));
         let is_revealed = self.run.cluster().hidden().is_none();
-        self.nodes().filter(|other| is_split && is_revealed && !reaches(id, *other)).collect()
+        if !is_split || !is_revealed {
+            return Vec::new();
+        }
+
+        self.nodes().filter(|other| !reaches(id, *other)).collect()
     }
 
     fn switch_sides(&mut self, id: NodeId) {
@@ -136,13 +148,16 @@ impl Player {
         }
 
         let roster = self.run.roster();
-        let alone = Partition::alone(roster.position(id));
-        self.partition(others.iter().fold(alone, |groups, other| groups.with(roster.position(*other), 1)));
+        let mut groups = Partition::alone(roster.position(id));
+        for other in &others {
+            groups = groups.with(roster.position(*other), 1);
+        }
+        self.partition(groups);
     }
 
     pub(super) fn partition(&mut self, partition: Partition) {
-        for what in partition.interventions(self.run.roster()) {
-            self.intervene(what);
+        for intervention in partition.interventions(self.run.roster()) {
+            self.intervene(intervention);
         }
     }
 
@@ -156,21 +171,22 @@ impl Player {
     fn slash(&mut self, ends: [Point; 2]) {
         self.input.has_dragged = true;
         let arrangement = self.page.arrangement.unwrap_or(Arrangement::Wide);
-        if let Some((id, request)) = self
-            .run
-            .dragged_request(arrangement, self.playback.cursor, ends)
-            .filter(|_| self.input.tool.is_none())
+        if let Some((id, request)) = self.run.dragged_request(arrangement, self.playback.cursor, ends)
+            && self.input.tool.is_none()
         {
             return self.request(id, request);
         }
+
         let cut = self.run.cut(arrangement, self.playback.cursor, ends);
         self.input.tool = None;
         if cut.is_whole {
-            let sides = cut.sides.iter().enumerate();
-            let groups =
-                sides.fold(Partition::default(), |groups, (position, side)| groups.with(position, *side));
+            let mut groups = Partition::default();
+            for (position, side) in cut.sides.iter().enumerate() {
+                groups = groups.with(position, *side);
+            }
             return self.partition(groups);
         }
+
         for (a, b) in cut.crossed {
             self.both_ways(Intervention::Cut, a, b);
         }
@@ -184,9 +200,12 @@ impl Player {
     pub(super) fn apply_preset(&mut self, preset: usize) {
         let Some((_, group_of)) = PRESETS.get(preset) else { return };
         let servers = self.run.nodes();
-        self.input.groups = (0..servers).fold(Partition::default(), |groups, position| {
-            groups.with(position, u8::try_from(group_of(position, servers)).unwrap_or(0))
-        });
+
+        let mut groups = Partition::default();
+        for position in 0..servers {
+            groups = groups.with(position, u8::try_from(group_of(position, servers)).unwrap_or(0));
+        }
+        self.input.groups = groups;
     }
 
     /// Whether there is an action, a comparison, a change of the main option, or an exit from an example to undo.
@@ -219,8 +238,11 @@ impl Player {
     fn undo_action(&mut self) {
         let count = self.run.interventions().len();
         self.input.undo_points.retain(|point| *point < count);
-        let index = self.input.undo_points.pop().or(count.checked_sub(1)).filter(|_| self.can_undo());
-        let Some(index) = index else { return self.say("There is nothing to undo.") };
+        let index = match self.input.undo_points.pop().or(count.checked_sub(1)) {
+            Some(index) if self.can_undo() => index,
+            _ => return self.say("There is nothing to undo."),
+        };
+
         let at = self.run.interventions()[index].at;
         self.playback.is_playing = false;
         self.run.undo(index);
@@ -274,15 +296,17 @@ impl Player {
         if !self.run.roster().has(id) {
             return;
         }
+
         if self.run.view.is_offline(self.run.links(), id) {
             // A device synchronizes as soon as it is online, but a server's timers may start an election.
             let layout = self.run.layout(self.playback.cursor, crate::scene::Arrangement::Wide);
-            return if layout.is_some_and(|it| it.has_switches) {
+            return if layout.is_some_and(|layout| layout.has_switches) {
                 self.rejoin(id)
             } else {
                 self.reconnect(id)
             };
         }
+
         self.mark_offline(id);
         for other in self.nodes().filter(|other| *other != id) {
             self.both_ways(Intervention::Cut, id, other);
@@ -291,9 +315,11 @@ impl Player {
 
     /// Restores a node's links to the nodes that the reader hasn't taken offline.
     fn reconnect(&mut self, id: NodeId) {
-        let (view, links) = (&self.run.view, self.run.links());
+        let view = &self.run.view;
+        let links = self.run.links();
         let is_off = |other: &NodeId| view.switched_off.contains(other) && links.is_isolated(*other);
         let peers: Vec<NodeId> = self.nodes().filter(|other| *other != id && !is_off(other)).collect();
+
         self.run.view.switched_off.retain(|other| *other != id);
         for other in peers {
             self.both_ways(Intervention::Mend, id, other);

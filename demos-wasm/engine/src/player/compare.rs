@@ -72,6 +72,7 @@ impl Follower {
             self.same = 0;
         }
         self.same = self.same.min(first.records().len());
+
         let done = first.interventions().partition_point(|intervention| intervention.step < first.position());
         for intervention in first.interventions()[..done].iter().skip(self.followed.len()) {
             let mut at = intervention.at;
@@ -83,11 +84,13 @@ impl Follower {
             } else {
                 self.seek_in_step(first, intervention.step, at.0 * 1_000);
             }
+
             // An action that doesn't apply here, such as dropping a message that was never sent, is skipped.
             self.run.intervene(at, intervention.what);
             self.same = self.same.min(intervention.step);
             self.followed.push(*intervention);
         }
+
         self.seek_in_step(first, first.position(), time);
     }
 
@@ -98,6 +101,7 @@ impl Follower {
             // Play further to find out whether the runs stay identical.
             self.run.seek(position);
         }
+
         let is_same = self.count_same(first) >= position;
         let has_happened = |at: Tick| at.0 * 1_000 < time || !is_same && at.0 * 1_000 == time;
         let known = self.run.records().partition_point(|record| has_happened(record.at));
@@ -106,7 +110,8 @@ impl Follower {
     }
 
     fn count_same(&mut self, first: &DemoRun) -> usize {
-        let (ours, theirs) = (self.run.records(), first.records());
+        let ours = self.run.records();
+        let theirs = first.records();
         while let (Some(our), Some(their)) = (ours.get(self.same), theirs.get(self.same))
             && (our.at, our.node, &our.sentence) == (their.at, their.node, &their.sentence)
         {
@@ -131,6 +136,7 @@ impl Comparison {
         let run = figure.open(&settings.with_option(option.name, value))?;
         let other = Follower { run, followed: Vec::new(), same: 0 };
         let agreed = opened_at(&ahead);
+
         Ok(Self {
             option,
             is_second_shown: false,
@@ -155,6 +161,7 @@ impl Comparison {
                 hint: Some("specify an option and its value, such as `beside=nodes:3`".to_owned()),
             });
         };
+
         let option = figure.options().iter().find(|spec| spec.name == name);
         let option = option.ok_or_else(|| SettingsError::no_option(name, figure.options()))?;
         Self::open(figure, settings, option, parse_value(value))
@@ -171,7 +178,8 @@ impl Comparison {
 
     /// Whether the recent steps of both runs are identical, including routine ones and the timers that they set.
     pub(super) fn is_identical(&self, first: &DemoRun) -> bool {
-        let (second, end) = (&self.other.run, first.position());
+        let second = &self.other.run;
+        let end = first.position();
         let recent = end.saturating_sub(RECENT_STEPS)..end;
         let is_same = |(a, b): (&Record, &Record)| (a.at, a.due, &a.sentence) == (b.at, b.due, &b.sentence);
         second.position() == end
@@ -198,8 +206,11 @@ impl Comparison {
             |run: &DemoRun| run.interventions().partition_point(|intervention| intervention.at.0 <= end);
         if first.interventions()[..before(first)] != self.ahead.interventions()[..before(&self.ahead)] {
             self.ahead.replay(first.interventions().to_vec());
-            (self.examined, self.agreed, self.difference) = (0, opened_at(&self.ahead), None);
+            self.examined = 0;
+            self.agreed = opened_at(&self.ahead);
+            self.difference = None;
         }
+
         // Round the limit to a multiple of `AHEAD`, so that opening a link to this position finds the same difference
         // as playing up to it.
         let end = (first.position() / AHEAD + 2) * AHEAD;
@@ -211,26 +222,30 @@ impl Comparison {
     /// Plays both runs another `STEPS_PER_CHECK` steps ahead, and records their first significant difference, if any.
     fn check_next_steps(&mut self) {
         self.examined += STEPS_PER_CHECK;
-        let (here, there) = (&mut self.ahead, &mut self.other);
-        here.seek(self.examined);
-        there.follow(here, here.now().0 * 1_000);
-        let there = &mut there.run;
-        if here.next_at().is_none() {
+        let first = &mut self.ahead;
+        first.seek(self.examined);
+        self.other.follow(first, first.now().0 * 1_000);
+        let second = &mut self.other.run;
+        if first.next_at().is_none() {
             // The first run has ended, so the second continues alone.
-            there.seek(there.records().len() + STEPS_PER_CHECK);
+            second.seek(second.records().len() + STEPS_PER_CHECK);
         }
-        let (ours, theirs) = (here.records(), there.records());
-        let (our, their) = (only_in(ours, theirs, self.agreed), only_in(theirs, ours, self.agreed));
+
+        let only_in_first = only_in(first.records(), second.records(), self.agreed);
+        let only_in_second = only_in(second.records(), first.records(), self.agreed);
+        let earliest = only_in_first.iter().chain(&only_in_second).map(|record| record.at).min();
+
         // Don't report a difference among the latest events yet. An event's counterpart in the other run may occur
         // slightly later, and so may the match for that counterpart.
-        let certain = known_before(here).min(known_before(there)).saturating_sub(2 * TIME_TOLERANCE);
-        let first = our.iter().chain(&their).map(|record| record.at).min();
-        if let Some(at) = first.filter(|at| at.0 < certain) {
+        let certain = known_before(first).min(known_before(second)).saturating_sub(2 * TIME_TOLERANCE);
+        if let Some(at) = earliest
+            && at.0 < certain
+        {
             self.difference = Some(Difference {
                 at,
-                position: ours.partition_point(|record| record.at < at),
-                here: describe(here, our, their, at),
-                there: describe(there, their, our, at),
+                position: first.records().partition_point(|record| record.at < at),
+                here: describe(first, only_in_first, only_in_second, at),
+                there: describe(second, only_in_second, only_in_first, at),
             });
         } else {
             self.agreed = self.agreed.max(Tick(certain.saturating_sub(1)));
@@ -259,6 +274,7 @@ fn only_in<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option
                 == (our.node, &our.sentence, our.violation.is_some())
         })
     };
+
     let first = ours.partition_point(|our| our.at <= since);
     ours[first..].iter().find(|our| our.weight == Weight::Important && !has_match(our))
 }
@@ -270,6 +286,7 @@ fn describe(run: &DemoRun, event: Option<&Record>, other: Option<&Record>, at: T
     let is_near = |event: &&Record| event.at.0 <= at.0 + TIME_TOLERANCE;
     let Some(event) = event.filter(is_near) else { return "Nothing comparable happens.".to_owned() };
     let is_shared = other.filter(is_near).is_some_and(|other| other.sentence == event.sentence);
+
     match &event.violation {
         // The event is the same in both runs, and the only difference is whether it violates an invariant.
         None if is_shared => "No invariant is violated.".to_owned(),
@@ -294,14 +311,18 @@ pub fn comparison(figure: &dyn Figure, settings: &Settings, wanted: &str) -> Res
         message,
         hint: Some(hint.to_owned()),
     };
-    let (name, value) =
-        wanted.split_once('=').map_or((wanted, None), |(name, value)| (name.trim(), Some(value.trim())));
+
+    let (name, value) = match wanted.split_once('=') {
+        Some((name, value)) => (name.trim(), Some(value.trim())),
+        None => (wanted, None),
+    };
     let option = figure.options().iter().find(|spec| spec.name == name);
     let option = option.ok_or_else(|| SettingsError::no_option(name, figure.options()))?;
-    let own = figure.open(settings)?.values().get(name);
+
+    let first_value = figure.open(settings)?.values().get(name);
     let value = match (value, option.kind) {
         (Some(value), _) => parse_value(value),
-        (None, OptionKind::Flag { .. }) => Value::Flag(own == 0),
+        (None, OptionKind::Flag { .. }) => Value::Flag(first_value == 0),
         (None, _) => {
             return Err(error(
                 format!("`{name}` is not a flag"),
@@ -309,7 +330,8 @@ pub fn comparison(figure: &dyn Figure, settings: &Settings, wanted: &str) -> Res
             ));
         }
     };
-    if Comparison::open(figure, settings, option, value.clone())?.value() == own {
+
+    if Comparison::open(figure, settings, option, value.clone())?.value() == first_value {
         return Err(error(format!("both runs would have `{name} = {value}`"), "compare with another value"));
     }
     Ok(format!("{name}:{value}"))
@@ -368,13 +390,15 @@ impl Player {
         let mut next = Comparison::open(self.figure, &self.settings, option, value)?;
         next.look_ahead(&self.run);
         let is_free = self.is_free() && !self.panels.lab;
+
         // If the reader tries several values, Undo returns to the position before the first comparison.
         let previous = if self.can_undo_comparison() { self.comparison.take() } else { None };
         next.previous_place = previous.and_then(|comparison| comparison.previous_place).or_else(|| {
             let interventions = self.run.interventions().to_vec();
             Some(Place { interventions, position: self.run.position(), cursor: self.playback.cursor })
         });
-        if let Some(found) = next.difference.as_ref().filter(|_| !is_free) {
+
+        if !is_free && let Some(found) = &next.difference {
             self.seek(found.position);
         }
         self.comparison = Some(next);
@@ -382,28 +406,31 @@ impl Player {
         Ok(())
     }
 
-    /// Carries the previous run's comparison over to the current run. `was` holds the previous run's option values.
-    pub(super) fn carry_over_comparison(&mut self, compare: &Comparison, was: &Values) {
-        let (option, there) = (compare.option, compare.value());
+    /// Carries the previous run's comparison over to the current run. `previous` holds that run's option values.
+    pub(super) fn carry_over_comparison(&mut self, comparison: &Comparison, previous: &Values) {
+        let option = comparison.option;
+        let second_value = comparison.value();
+
         // If the first run now uses the second run's value, give the second run the first run's old value, so that the
         // runs still differ.
-        let is_taken = self.run.values().get(option.name) == there;
-        let value = option.kind.value(if is_taken { was.get(option.name) } else { there });
+        let is_taken = self.run.values().get(option.name) == second_value;
+        let value = option.kind.value(if is_taken { previous.get(option.name) } else { second_value });
+
         match Comparison::open(self.figure, &self.settings, option, value) {
-            Ok(compare) => self.comparison = Some(compare),
+            Ok(comparison) => self.comparison = Some(comparison),
             Err(problem) => self.refuse(&problem),
         }
     }
 
     /// Whether opening the comparison was the reader's last action.
     pub(super) fn can_undo_comparison(&self) -> bool {
-        let came_from = self.comparison.as_ref().and_then(|compare| compare.previous_place.as_ref());
+        let came_from = self.comparison.as_ref().and_then(|comparison| comparison.previous_place.as_ref());
         came_from.is_some_and(|place| place.interventions.starts_with(self.run.interventions()))
     }
 
     /// Closes the comparison, and returns to the position at which it was opened.
     pub(super) fn undo_comparison(&mut self) {
-        let place = self.comparison.take().and_then(|compare| compare.previous_place);
+        let place = self.comparison.take().and_then(|comparison| comparison.previous_place);
         // The reader may have switched to another branch after opening the comparison.
         if let Some(place) = place.filter(|place| place.interventions == self.run.interventions()) {
             self.seek(place.position);
@@ -414,8 +441,8 @@ impl Player {
     /// Returns the `;beside=option:value` field of a share link, whose value [`Comparison::read`] parses. Empty if
     /// there is no comparison.
     pub(super) fn comparison_field(&self) -> String {
-        self.comparison.as_ref().map_or(String::new(), |compare| {
-            format!(";beside={}:{}", compare.option.name, compare.option.kind.value(compare.value()))
+        self.comparison.as_ref().map_or(String::new(), |comparison| {
+            format!(";beside={}:{}", comparison.option.name, comparison.option.kind.value(comparison.value()))
         })
     }
 }

@@ -50,8 +50,10 @@ pub(super) struct EditorPlayer {
     is_skipped: bool,
     /// The steps of the solution that remain to be shown; see [`Opening::mission`].
     to_show: &'static str,
-    /// The number of solution steps shown so far, and the time since the last one appeared, in microseconds.
-    shown: (usize, u64),
+    /// The number of solution steps shown so far.
+    shown_steps: usize,
+    /// The time since the last solution step appeared, in microseconds.
+    since_step: u64,
     /// Whether the mission was completed by “Show solution”.
     is_shown: bool,
 }
@@ -71,12 +73,12 @@ impl EditorPlayer {
         // A saved drawing is opened later, by `restore`.
         remove_drawing(sheet, &mut settings);
 
-        let (place, opening, values) = prepare(sheet, &settings)?;
+        let (index, opening, values) = prepare(sheet, &settings)?;
         let mut player = Self {
             sheet,
             page: Embedding::new(element_id, opening.info.id, predict),
             panels: Panels::default(),
-            paper: sheet.open(place, settings.seed, &values),
+            paper: sheet.open(index, settings.seed, &values),
             settings,
             opening,
             authored: None,
@@ -85,7 +87,8 @@ impl EditorPlayer {
             outcome: None,
             is_skipped: false,
             to_show: "",
-            shown: (0, 0),
+            shown_steps: 0,
+            since_step: 0,
             is_shown: false,
         };
 
@@ -109,13 +112,15 @@ impl EditorPlayer {
 
     /// The possible answers. `None` for an author's question, which can't be judged automatically.
     fn choices(&self) -> Option<Choices> {
-        let question = self.opening.info.questions.first().filter(|_| self.has_own_lesson());
-        question.map(|question| question.choices)
+        if !self.has_own_lesson() {
+            return None;
+        }
+        self.opening.info.questions.first().map(|question| question.choices)
     }
 
     /// The text of an answer, or `None` if there is no such answer.
-    fn answer(&self, place: usize) -> Option<String> {
-        lesson::answer(self.choices()?, Choice::Answer(place))
+    fn answer(&self, index: usize) -> Option<String> {
+        lesson::answer(self.choices()?, Choice::Answer(index))
     }
 
     /// Reveals the whole drawing if there is no question to answer.
@@ -128,22 +133,33 @@ impl EditorPlayer {
     /// Opens the drawing that the settings specify, with the edits in a link's fields if there are any. Returns `false`,
     /// and shows a notice, if either is invalid.
     fn reopen(&mut self, settings: Settings, edits: Option<&str>) -> bool {
-        let prepared =
-            prepare(self.sheet, &settings).inspect_err(|problem| self.page.notice = problem.notice());
-        let Ok((place, opening, values)) = prepared else { return false };
+        let (index, opening, values) = match prepare(self.sheet, &settings) {
+            Ok(prepared) => prepared,
+            Err(problem) => {
+                self.page.notice = problem.notice();
+                return false;
+            }
+        };
 
-        let mut paper = self.sheet.open(place, settings.seed, &values);
-        if edits.is_some_and(|state| !paper.restore(&|name| field(state, name).map(str::to_owned))) {
+        let mut document = self.sheet.open(index, settings.seed, &values);
+        if let Some(state) = edits
+            && !document.restore(&|name| field(state, name).map(str::to_owned))
+        {
             self.page.say("The diagram in this link is damaged and can’t be opened.");
             return false;
         }
 
         if let Some(arrangement) = self.page.arrangement {
-            paper.set_arrangement(arrangement);
+            document.set_arrangement(arrangement);
         }
-        (self.paper, self.opening, self.settings) = (paper, opening, settings);
-        (self.choice, self.is_skipped, self.page.notice) = (None, false, self.paper.describe());
+        self.paper = document;
+        self.opening = opening;
+        self.settings = settings;
+        self.page.notice = self.paper.describe();
         self.is_authored = self.authored.is_some() && edits.is_some_and(|state| state.ends_with(LINK_FLAG));
+
+        self.choice = None;
+        self.is_skipped = false;
         self.outcome = None;
         self.reveal_if_no_question();
         self.record_outcome();
@@ -180,7 +196,8 @@ impl EditorPlayer {
             }
             Some(Command::Select(Select::Answer(answer))) => self.choose(answer),
             Some(Command::Transport(Transport::PlayOrPause)) if self.choices().is_some() => {
-                (self.choice, self.is_skipped) = (None, true);
+                self.choice = None;
+                self.is_skipped = true;
                 self.outcome = None;
                 self.paper.reveal();
                 self.paper.play(None);
@@ -203,7 +220,7 @@ impl EditorPlayer {
     }
 
     fn choose(&mut self, answer: Option<usize>) {
-        let answer = answer.filter(|place| self.answer(*place).is_some());
+        let answer = answer.filter(|index| self.answer(*index).is_some());
         if answer.is_some() {
             self.paper.reveal();
             self.paper.play(answer);
@@ -253,7 +270,9 @@ impl EditorPlayer {
         match self.opening.mission.map(|mission| mission.solution) {
             Some(Solution::Run(steps)) => {
                 self.reopen(self.settings.clone(), None);
-                (self.to_show, self.shown) = (steps, (0, 0));
+                self.to_show = steps;
+                self.shown_steps = 0;
+                self.since_step = 0;
             }
             Some(Solution::Nobody(why)) => self.page.say(why),
             None => {}
@@ -262,12 +281,16 @@ impl EditorPlayer {
 
     /// Shows the next step of the solution once the previous one has been visible long enough.
     fn advance_solution(&mut self, elapsed: u64) {
-        self.shown.1 += elapsed;
-        if self.shown.1 < STEP || self.to_show.is_empty() {
+        self.since_step += elapsed;
+        if self.since_step < STEP || self.to_show.is_empty() {
             return;
         }
+
         let (step, rest) = self.to_show.split_once(';').unwrap_or((self.to_show, ""));
-        (self.to_show, self.shown) = (rest, (self.shown.0 + 1, 0));
+        self.to_show = rest;
+        self.shown_steps += 1;
+        self.since_step = 0;
+
         let (command, value) = step.split_once(' ').unwrap_or((step, ""));
         self.execute(command, value);
         self.is_shown = true;
@@ -275,7 +298,8 @@ impl EditorPlayer {
 
     /// The status of the mission, if there is one.
     fn standing(&self) -> Option<MissionStatus> {
-        self.opening.mission.filter(|_| !self.is_authored).and(self.paper.standing())
+        let status = self.paper.standing();
+        if self.opening.mission.is_some() && !self.is_authored { status } else { None }
     }
 
     /// The state to store in a link, or `None` if the drawing is too large.
@@ -293,7 +317,7 @@ impl EditorPlayer {
         let mut settings = parse_settings(state);
         // A link without a drawing opens the unedited example.
         let has_drawing = remove_drawing(self.sheet, &mut settings);
-        self.reopen(settings, has_drawing.then_some(state))
+        self.reopen(settings, if has_drawing { Some(state) } else { None })
     }
 
     /// Renders the question or the mission's goal.
@@ -307,16 +331,19 @@ impl EditorPlayer {
         if !self.paper.is_opening() {
             return lesson::heading("Your version", &self.paper.describe(), html);
         }
+
         let opening = &self.opening;
         if let Some(mission) = opening.mission {
             lesson::heading("Mission", mission.title, html);
             return put!(html, "<p class=\"hint\">{}</p>", mission.task);
         }
+
         put!(html, "<p class=\"kicker\">");
-        match self.choice.and_then(|place| self.answer(place)) {
+        match self.choice.and_then(|index| self.answer(index)) {
             Some(answer) => put!(html, "Your prediction: {}", answer),
             None => put!(html, "Predict"),
         }
+
         let text = self.author_question().or(opening.info.questions.first().map(|question| question.text));
         put!(
             html,
@@ -331,6 +358,7 @@ impl EditorPlayer {
         if !self.paper.is_opening() || self.is_authored {
             return;
         }
+
         match (self.choices(), self.choice) {
             (Some(marks @ Choices::Marks(_)), chosen) if self.paper.awaits_change() => {
                 lesson::answers("Answers", marks, chosen, None, html);
@@ -340,6 +368,7 @@ impl EditorPlayer {
             }
             _ => {}
         }
+
         let mut is_over = self.author_question().is_some();
         put!(html, "<div class=\"told\" aria-live=\"polite\">");
         match self.standing() {
@@ -351,6 +380,7 @@ impl EditorPlayer {
             None => is_over |= self.verdict(html),
         }
         put!(html, "</div>");
+
         let missions = DemoEntry::Editor(self.sheet).missions();
         if is_over && !missions.is_empty() {
             lesson::missions(missions, &self.page.solved, html);
@@ -370,9 +400,10 @@ impl EditorPlayer {
         let is_changed = now != outcome.because;
         let because = match self.choice {
             _ if is_changed => format!("Before: {}.", first_clause(&outcome.because)),
-            Some(place) => self.paper.judge(place).because,
+            Some(index) => self.paper.judge(index).because,
             None => self.opening.answer.to_owned(),
         };
+
         match outcome.is_right {
             // A bare “Not quite” would seem to judge the edit.
             Some(is_right) if is_changed => {
@@ -398,7 +429,8 @@ impl EditorPlayer {
     /// Renders the toolbar, including the button for the Lab.
     fn bar(&self, html: &mut Html) {
         self.paper.write("bar", self.page.is_live, html);
-        Button::new(General::Undo, "Undo").enabled(self.paper.past().0).write(html);
+        let (can_undo, _) = self.paper.past();
+        Button::new(General::Undo, "Undo").enabled(can_undo).write(html);
         match self.standing() {
             Some(MissionStatus::Open(_)) => button(html, Open::Solution, "Show solution"),
             Some(MissionStatus::Done { .. }) => button(html, General::Share, "Share"),
@@ -421,7 +453,9 @@ impl EditorPlayer {
             choice(html, &info.id, info.id == self.opening.info.id && !self.is_authored, info.title);
         }
         put!(html, "</select></label>");
-        Button::new(General::Redo, "Redo").enabled(self.paper.past().1).write(html);
+
+        let (_, can_redo) = self.paper.past();
+        Button::new(General::Redo, "Redo").enabled(can_redo).write(html);
         button(html, Open::Reset, "Reset");
         button(html, General::Share, "Share");
         put!(html, "</div>");
@@ -431,6 +465,7 @@ impl EditorPlayer {
         put!(html, "<div class=\"help\">");
         let label = if self.panels.help { "Hide shortcuts" } else { "Keyboard shortcuts" };
         Button::new(Toggle::Help, label).expanded(self.panels.help).write(html);
+
         if self.panels.help {
             put!(html, "<dl>");
             for key in self.sheet.layout().keys {
@@ -451,7 +486,7 @@ fn first_clause(text: &str) -> &str {
 }
 
 impl Widget for EditorPlayer {
-    fn part(&self, place: usize) -> Option<Part> {
+    fn part(&self, index: usize) -> Option<Part> {
         let layout = self.sheet.layout();
         let groups: [(&[&'static str], Place); 8] = [
             (&["ask"], Place::Front),
@@ -463,16 +498,22 @@ impl Widget for EditorPlayer {
             (layout.lab, Place::Lab),
             (&["share", "help"], Place::Lab),
         ];
+
         let mut parts =
             groups.into_iter().flat_map(|(names, place)| names.iter().map(move |name| (*name, place)));
-        let (name, place) = parts.nth(place)?;
+        let (name, place) = parts.nth(index)?;
         Some(Part { name, moves: place == Place::Drawing && self.paper.is_playing(), place })
     }
 
     fn write(&self, name: &str, html: &mut Html) {
-        let part = (0..).map_while(|place| self.part(place)).find(|part| part.name == name);
+        let Some(part) = (0..).map_while(|index| self.part(index)).find(|part| part.name == name) else {
+            return;
+        };
+        if part.place == Place::Lab && !self.panels.lab {
+            return;
+        }
+
         match name {
-            _ if part.is_none_or(|part| part.place == Place::Lab && !self.panels.lab) => {}
             "ask" => self.ask(html),
             "story" => self.story(html),
             // A live region that announces the latest status message to screen readers.
@@ -498,16 +539,21 @@ impl Widget for EditorPlayer {
         if Command::parse(command) != Some(Toggle::Lab.into()) {
             self.to_show = "";
         }
+
         // The outcome is taken at the end of an animation, or before a command that interrupts it.
         self.record_outcome();
         let request = self.execute(command, value);
         if !self.paper.is_playing() {
             self.record_outcome();
         }
+
         // Watching the solution doesn't complete the mission.
         let is_done = matches!(self.standing(), Some(MissionStatus::Done { .. }));
         self.is_shown &= is_done;
-        if let Some(mission) = self.opening.mission.filter(|_| is_done && !self.is_shown) {
+        if is_done
+            && !self.is_shown
+            && let Some(mission) = self.opening.mission
+        {
             self.page.record_solved(mission.id);
         }
         request
@@ -535,8 +581,12 @@ impl Widget for EditorPlayer {
     }
 
     fn export(&self) -> String {
-        let heading = export_heading(self.sheet.info(), &self.fragment());
-        self.paper.story().iter().fold(heading, |text, sentence| text + sentence + "\n")
+        let mut text = export_heading(self.sheet.info(), &self.fragment());
+        for sentence in self.paper.story() {
+            text.push_str(&sentence);
+            text.push('\n');
+        }
+        text
     }
 
     fn set_home(&mut self, home: String) {
@@ -561,7 +611,7 @@ impl Widget for EditorPlayer {
     }
 
     fn position(&self) -> usize {
-        self.shown.0
+        self.shown_steps
     }
 
     fn is_busy(&self) -> bool {

@@ -34,16 +34,20 @@ pub(crate) fn inspect(
     if let Some(saved) = saved {
         player.restore(&format!("run::{saved}"));
     }
+
     let settings = &player.settings;
     let first = inspect_run(figure, settings, player.run.interventions())?;
-    let Some(comparison) = player.comparison.as_ref().filter(|_| first == Inspection::default()) else {
+    if first != Inspection::default() {
         return Ok(first);
-    };
+    }
+
+    let Some(comparison) = &player.comparison else { return Ok(first) };
     let option = comparison.option;
     let value = option.kind.value(comparison.second_run().values().get(option.name));
     let context = format!("with `{} = {value}`", option.name);
     let settings = settings.with_option(option.name, value);
     let Inspection { nondeterminism, layout } = inspect_run(figure, &settings, &[])?;
+
     let in_context = |problem: String| format!("{context}, {problem}");
     Ok(Inspection { nondeterminism: nondeterminism.map(in_context), layout: layout.map(in_context) })
 }
@@ -63,7 +67,9 @@ fn inspect_run(
         run.seek(run.position().max(run.opening().max(last_action) + STEPS_MIN));
         Ok(run)
     };
-    let (mut run, again) = (play()?, play()?);
+
+    let mut run = play()?;
+    let again = play()?;
     Ok(match difference(&run, &again) {
         Some(difference) => Inspection { nondeterminism: Some(difference), layout: None },
         None => Inspection { nondeterminism: None, layout: layout_problem(&mut run) },
@@ -102,8 +108,10 @@ fn difference(one: &DemoRun, other: &DemoRun) -> Option<String> {
         run.static_picture(Arrangement::Wide, run.now().0 * 1_000, &mut html);
         html
     };
-    (picture(one) != picture(other))
-        .then(|| "two runs with the same seed end with different pictures".to_owned())
+    if picture(one) != picture(other) {
+        return Some("two runs with the same seed end with different pictures".to_owned());
+    }
+    None
 }
 
 fn layout_problem(run: &mut DemoRun) -> Option<String> {
@@ -114,11 +122,14 @@ fn layout_problem(run: &mut DemoRun) -> Option<String> {
     let positions = [run.opening(), run.position()].into_iter().chain(pauses(run)).chain(samples);
     let mut positions = crate::order::in_order(positions, |position| *position);
     positions.dedup();
-    positions.into_iter().find_map(|position| {
+
+    for position in positions {
         run.seek(position);
         let problems = run.scene_problems(run.now().0 * 1_000);
-        let more =
-            if problems.len() > 1 { format!(", and {} more", problems.len() - 1) } else { String::new() };
-        problems.first().map(|problem| format!("at step {position}, {problem}{more}"))
-    })
+        if let Some((problem, others)) = problems.split_first() {
+            let more = if others.is_empty() { String::new() } else { format!(", and {} more", others.len()) };
+            return Some(format!("at step {position}, {problem}{more}"));
+        }
+    }
+    None
 }

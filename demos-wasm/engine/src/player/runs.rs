@@ -60,7 +60,8 @@ impl Player {
                 self.resume();
             }
             Open::FreePlay => {
-                self.page.suggestion = self.offered_suggestion().filter(|it| !it.names_setting());
+                self.page.suggestion =
+                    self.offered_suggestion().filter(|suggestion| !suggestion.names_setting());
                 self.enter_free_play_with(self.figure.free_play_options(self.run.values()));
             }
             Open::StartOver if self.run.mission().is_some() => self.restart(self.settings.clone()),
@@ -74,6 +75,7 @@ impl Player {
             Open::EarlierRun(index) if index < self.earlier_runs.len() => self.return_to(index),
             Open::EarlierRun(_) => {}
         }
+
         if matches!(open, Open::Mission(_) | Open::Solution) { PageRequest::Look } else { PageRequest::None }
     }
 
@@ -96,8 +98,10 @@ impl Player {
 
     /// The current settings, without manual elections.
     pub(super) fn automatic_settings(&self) -> Settings {
-        let ordinary = self.figure.free_play().filter(|_| self.run.has_manual_elections());
-        ordinary.map_or_else(|| self.settings.clone(), |id| self.settings.with_scenario(id))
+        match self.figure.free_play() {
+            Some(scenario) if self.run.has_manual_elections() => self.settings.with_scenario(scenario),
+            _ => self.settings.clone(),
+        }
     }
 
     /// Returns the current settings with the option `name` set to `value`, the text of its form field.
@@ -121,8 +125,9 @@ impl Player {
     fn enter_free_play_with(&mut self, kept: &[&str]) {
         let is_mission = self.run.mission().is_some();
         let guided = if is_mission { Settings::default() } else { self.settings.clone() };
-        let manual = self.figure.manual_scenario().filter(|_| self.run.has_manual_elections());
-        let own = manual.or(self.figure.free_play()).map(|scenario| {
+        let manual = if self.run.has_manual_elections() { self.figure.manual_scenario() } else { None };
+
+        let free_play = manual.or(self.figure.free_play()).map(|scenario| {
             let mut settings = guided.with_scenario(scenario);
             for spec in self.figure.options() {
                 let is_kept = Some(spec.name) == self.figure.main_option() || kept.contains(&spec.name);
@@ -134,8 +139,9 @@ impl Player {
             }
             settings
         });
-        if self.reopen(own.filter(|own| self.figure.validate(own).is_ok()).unwrap_or_else(|| guided.clone()))
-        {
+
+        let playable = free_play.filter(|settings| self.figure.validate(settings).is_ok());
+        if self.reopen(playable.unwrap_or_else(|| guided.clone())) {
             self.take_over(Box::new(FreePlay { guided: Some(guided) }), false);
         }
     }
@@ -155,7 +161,9 @@ impl Player {
         let others = others.map(|other| settings.with_scenario(other.id));
         let mut candidates = [settings.clone()].into_iter().chain(others);
         let playable = candidates.find(|candidate| self.figure.validate(candidate).is_ok());
-        let (guided, is_paused) = (Some(self.guided_settings()), self.playback.is_paused);
+
+        let guided = Some(self.guided_settings());
+        let is_paused = self.playback.is_paused;
         let is_open = self.reopen(playable.unwrap_or(settings));
         if is_open {
             self.take_over(Box::new(FreePlay { guided }), is_paused);
@@ -167,7 +175,8 @@ impl Player {
     fn take_over(&mut self, mode: Box<dyn Mode>, is_paused: bool) {
         self.run.intervene(Tick(self.playback.cursor / 1_000), Intervention::TakeOver);
         self.mode = mode;
-        (self.input.selection, self.playback.is_paused) = (Selection::None, is_paused);
+        self.input.selection = Selection::None;
+        self.playback.is_paused = is_paused;
         self.resume();
     }
 
@@ -183,22 +192,28 @@ impl Player {
                 && [self.figure.free_play(), self.figure.manual_scenario()]
                     .contains(&settings.scenario.as_deref())
         };
-        let own = &self.page.settings;
+
+        let page_settings = &self.page.settings;
         let latest = self.mode.guided_settings().unwrap_or(&self.settings);
-        if !is_free_play(latest) && (latest.scenario.is_some() || own.scenario.is_none()) {
+        if !is_free_play(latest) && (latest.scenario.is_some() || page_settings.scenario.is_none()) {
             return latest.clone();
         }
 
-        let is_mission =
-            self.figure.missions().iter().any(|mission| Some(mission.id) == own.scenario.as_deref());
-        if is_mission || is_free_play(own) { Settings::default() } else { own.clone() }
+        let is_mission = self
+            .figure
+            .missions()
+            .iter()
+            .any(|mission| Some(mission.id) == page_settings.scenario.as_deref());
+        if is_mission || is_free_play(page_settings) { Settings::default() } else { page_settings.clone() }
     }
 
     /// Restarts free play with another value of its main option. If the reader had acted, Undo returns to that run.
     fn vary(&mut self, settings: Settings) {
         let had_actions = has_actions(&self.run);
         if self.restart_free_play(settings) && had_actions {
-            self.earlier_runs.last_mut().into_iter().for_each(|earlier| earlier.is_undoable = true);
+            if let Some(earlier) = self.earlier_runs.last_mut() {
+                earlier.is_undoable = true;
+            }
             self.say("The new value restarted the run. Undo brings your run back.");
         }
     }
@@ -206,12 +221,14 @@ impl Player {
     /// The index of the earlier run that Undo returns to, once the current run has no actions left.
     pub(super) fn run_before_option_change(&self) -> Option<usize> {
         let index = self.earlier_runs.iter().rposition(|earlier| earlier.is_undoable)?;
-        (self.is_free() && !has_actions(&self.run)).then_some(index)
+        if self.is_free() && !has_actions(&self.run) { Some(index) } else { None }
     }
 
     pub(super) fn return_to(&mut self, index: usize) {
         let StoredRun { run, settings, mode, .. } = self.earlier_runs.remove(index);
-        self.page.suggestion.take_if(|it| it.names_setting() || run.scenario() != self.run.scenario());
+        self.page
+            .suggestion
+            .take_if(|suggestion| suggestion.names_setting() || run.scenario() != self.run.scenario());
         self.begin(run, settings);
         self.mode = mode;
     }
@@ -220,14 +237,18 @@ impl Player {
     fn show_solution(&mut self) {
         let Some(mission) = self.run.mission() else { return };
         let mode = Mission::of_link(&self.mode.link_fields(), true);
+
         if let Solution::Run(state) = mission.solution {
-            let (version, comparison) = (self.figure.version(), self.comparison_field());
+            let version = self.figure.version();
+            let comparison = self.comparison_field();
             if self.open_link(&format!("scenario={};v={version}{comparison};{state}", mission.id)).is_none() {
                 return;
             }
+
             self.run.seek(self.run.opening());
             self.playback.cursor = self.opening_cursor();
-            (self.input.selection, self.playback.is_playing) = (Selection::None, true);
+            self.input.selection = Selection::None;
+            self.playback.is_playing = true;
         }
         self.mode = mode;
     }
@@ -257,11 +278,14 @@ impl Player {
     /// method.
     pub(super) fn begin(&mut self, run: DemoRun, settings: Settings) {
         let comparison = self.comparison.take().map(|comparison| (comparison, self.run.values().clone()));
-        let mode = self.mode.restarted().filter(|_| self.run.scenario() == run.scenario());
-        let mode = mode.unwrap_or_else(|| mode::initial(&run));
+        let mode = match self.mode.restarted() {
+            Some(mode) if self.run.scenario() == run.scenario() => mode,
+            _ => mode::initial(&run),
+        };
         if self.run.roster() != run.roster() {
             self.input.groups = Partition::default();
         }
+
         let previous = StoredRun {
             run: replace(&mut self.run, run),
             settings: replace(&mut self.settings, settings),
@@ -269,14 +293,18 @@ impl Player {
             is_undoable: false,
         };
         self.store(previous);
+
         self.outline.take();
         self.page.notice.clear();
         if let Selection::Message(_) = self.input.selection {
             self.input.selection = Selection::None;
         }
-        (self.input.tool, self.input.event, self.input.menu) = (None, None, None);
+        self.input.tool = None;
+        self.input.event = None;
+        self.input.menu = None;
         self.input.undo_points.clear();
         self.playback = Playback { speed: self.playback.speed, ..Playback::new(self.figure, &self.run) };
+
         if let Some((comparison, values)) = comparison {
             self.carry_over_comparison(&comparison, &values);
         }
@@ -287,6 +315,7 @@ impl Player {
         if previous.run.is_showcase || previous.mode.example().is_some() {
             return;
         }
+
         let actions = previous.run.interventions();
         let is_continued =
             previous.settings == self.settings && self.run.interventions().starts_with(actions);

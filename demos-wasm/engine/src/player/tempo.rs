@@ -62,8 +62,10 @@ impl Rush {
 /// The state of the clock.
 #[derive(Default)]
 pub(super) struct Tempo {
-    /// The time that a typical message takes, in simulated and in real microseconds.
-    flight: (u64, u64),
+    /// The time that a typical message takes, in simulated microseconds.
+    simulated_flight: u64,
+    /// The same time in real microseconds.
+    real_flight: u64,
     /// The longest wait that is played at the constant speed, in real microseconds.
     wait_max: u64,
     /// The wait for the next notable step.
@@ -84,8 +86,10 @@ pub(super) struct Tempo {
 /// A wait, and the search for its end.
 #[derive(Clone, Copy, Default)]
 struct Wait {
-    /// The positions from which the wait has been searched, and up to which no step ends it.
-    searched: (usize, usize),
+    /// The position from which the wait has been searched.
+    searched_from: usize,
+    /// The position up to which no step ends the wait.
+    searched_to: usize,
     /// The number of interventions that the run had when it was searched.
     interventions: usize,
     /// The start and the end, in simulated microseconds. `None` until the end has been found.
@@ -101,12 +105,13 @@ struct Slice {
 
 impl Tempo {
     pub(super) fn new(pace: Pace, links: &Links) -> Self {
-        Self { flight: pace.typical_flight(links), wait_max: pace.wait_max, ..Self::default() }
+        let (simulated_flight, real_flight) = pace.typical_flight(links);
+        Self { simulated_flight, real_flight, wait_max: pace.wait_max, ..Self::default() }
     }
 
     /// The simulated time that passes in this much real time at the constant speed.
     fn steady(&self, real: u64) -> u64 {
-        real.saturating_mul(self.flight.0) / self.flight.1
+        real.saturating_mul(self.simulated_flight) / self.real_flight
     }
 
     /// The simulated time that passes in this much real time at the current speed.
@@ -130,9 +135,13 @@ impl Tempo {
     pub(super) fn lifetimes(&self, cursor: u64) -> (u64, u64) {
         // While the clock slows down, the last moments of real time cover more simulated time than the next will.
         let is_current = self.recent.last().is_some_and(|slice| slice.to == cursor);
-        let covered = self.recent.first().filter(|_| is_current).map_or(0, |slice| cursor - slice.from);
+        let covered = match self.recent.first() {
+            Some(oldest) if is_current => cursor - oldest.from,
+            _ => 0,
+        };
+
         let flight_min = self.simulated(FLIGHT_MIN).max(covered);
-        (flight_min, flight_min.max(self.flight.0) + self.steady(LOSS_MARK))
+        (flight_min, flight_min.max(self.simulated_flight) + self.steady(LOSS_MARK))
     }
 
     /// [`READING_TIME`] in simulated microseconds.
@@ -142,7 +151,8 @@ impl Tempo {
 
     /// Returns to the constant speed, and forgets what lies ahead.
     pub(super) fn reset(&mut self) {
-        *self = Self { flight: self.flight, wait_max: self.wait_max, ..Self::default() };
+        let Self { simulated_flight, real_flight, wait_max, .. } = *self;
+        *self = Self { simulated_flight, real_flight, wait_max, ..Self::default() };
     }
 
     fn record(&mut self, slice: Slice) {
@@ -167,13 +177,15 @@ fn is_change(run: &DemoRun, step: usize) -> bool {
 }
 
 fn is_notable_with(run: &DemoRun, step: usize, is_payload: fn(&MessageRecord) -> bool) -> bool {
-    let (record, flights) = (&run.records()[step], run.flights());
-    let mut sent =
-        flights[flights.partition_point(|it| it.sent_by < step)..].iter().take_while(|it| it.sent_by == step);
+    let record = &run.records()[step];
+    let flights = run.flights();
+    let first_sent = flights.partition_point(|flight| flight.sent_by < step);
+    let mut sent = flights[first_sent..].iter().take_while(|flight| flight.sent_by == step);
     let ends_payload = match record.happening {
         EventKind::Arrival(id) | EventKind::Loss(id) => flights.get(id.index()).is_some_and(is_payload),
         _ => false,
     };
+
     record.weight == Weight::Important
         || record.solves
         || run.has_beat(step)
@@ -219,15 +231,17 @@ impl Player {
             self.page.notice.clear();
         }
         self.input.refusal_left = self.input.refusal_left.saturating_sub(elapsed);
+
         let tempo = &mut self.playback.tempo;
         tempo.unplayed += elapsed;
         if is_discrete && tempo.unplayed < STILL {
             return;
         }
-        let mut left = std::mem::take(&mut tempo.unplayed);
-        while left > 0 && self.playback.is_playing {
-            let slice = left.min(SLICE);
-            left -= slice;
+
+        let mut remaining = std::mem::take(&mut tempo.unplayed);
+        while remaining > 0 && self.playback.is_playing {
+            let slice = remaining.min(SLICE);
+            remaining -= slice;
             self.playback.tempo.depth = self.depth_of_wait().max(self.depth_of_stall(slice));
             let from = self.playback.cursor;
             self.play_until(from + self.playback.tempo.simulated(slice).max(1));
@@ -238,17 +252,20 @@ impl Player {
     /// Takes the steps up to a time, in simulated microseconds, unless one of them stops playback.
     fn play_until(&mut self, end: u64) {
         let destination = self.playback.destination;
-        let end = destination.map_or(end, |it| end.min(it.cursor));
+        let end = destination.map_or(end, |point| end.min(point.cursor));
+
         while let Some(next) = self.run.next_at().map(|next| next.0 * 1_000).filter(|next| *next <= end)
-            && destination.is_none_or(|it| self.run.position() < it.position)
+            && destination.is_none_or(|point| self.run.position() < point.position)
         {
             self.playback.cursor = self.playback.cursor.max(next);
             if !self.forward_unless_intercepted() {
                 self.playback.is_playing = false;
                 return;
             }
+
             // An outcome may make the reason for a refusal untrue.
-            let has_ended = |it: &Episode| !it.is_open() && it.latest_beat + 1 == self.run.position();
+            let has_ended =
+                |episode: &Episode| !episode.is_open() && episode.latest_beat + 1 == self.run.position();
             if self.input.refusal_left > 0 && self.episode().is_some_and(has_ended) {
                 self.page.notice.clear();
             }
@@ -257,8 +274,12 @@ impl Player {
                 return self.settle();
             }
         }
+
         self.playback.cursor = end;
-        self.playback.is_playing = destination.map_or_else(|| self.has_motion(), |it| end < it.cursor);
+        self.playback.is_playing = match destination {
+            Some(point) => end < point.cursor,
+            None => self.has_motion(),
+        };
     }
 
     /// Lets the tokens of the last step leave their node, so that free play doesn't stop on a pile of them.
@@ -272,7 +293,8 @@ impl Player {
 
     /// Whether the run has another step, its last messages are still visible, or an episode is yet to be shown.
     pub(super) fn has_motion(&self) -> bool {
-        let settled = self.run.now().0 * 1_000 + self.playback.tempo.lifetimes(self.playback.cursor).1;
+        let (_, loss_lifetime) = self.playback.tempo.lifetimes(self.playback.cursor);
+        let settled = self.run.now().0 * 1_000 + loss_lifetime;
         self.run.next_at().is_some()
             || self.is_in_control()
                 && self.playback.cursor < settled.max(self.run.latest_episode_shown_from())
@@ -284,7 +306,7 @@ impl Player {
         let is_end = if is_example { is_change } else { is_notable };
         self.playback.tempo.quiet = self.search_wait(self.playback.tempo.quiet, is_end);
         let Playback { tempo, cursor, .. } = &self.playback;
-        let wait_max = if is_example { tempo.wait_max.min(2 * tempo.flight.1) } else { tempo.wait_max };
+        let wait_max = if is_example { tempo.wait_max.min(2 * tempo.real_flight) } else { tempo.wait_max };
 
         // If nothing notable is in sight, the gaps between periodic messages are the waits.
         let gap = || Some((self.run.now().0 * 1_000, self.run.next_at()?.0 * 1_000));
@@ -292,14 +314,16 @@ impl Player {
         let Some((start, end)) = span else { return 0 };
 
         // The clock doesn't speed up while the reader is given time for an outcome.
-        let start =
-            self.episode().filter(|_| !self.run.is_showcase).map_or(start, |it| it.read_by.max(start));
+        let start = match self.episode() {
+            Some(episode) if !self.run.is_showcase => episode.read_by.max(start),
+            _ => start,
+        };
         tempo.depth_in((start, end), *cursor)
     }
 
     /// The depth in a stall after `elapsed` more real microseconds, or zero if it ends soon enough or never.
     fn depth_of_stall(&mut self, elapsed: u64) -> u64 {
-        let line = self.episode().filter(|it| it.is_open()).map(|it| it.latest_status);
+        let line = self.episode().filter(|episode| episode.is_open()).map(|episode| episode.latest_status);
         let tempo = &mut self.playback.tempo;
         tempo.waited = if line.is_some() && line == tempo.waiting_line { tempo.waited + elapsed } else { 0 };
         tempo.waiting_line = line;
@@ -311,26 +335,29 @@ impl Player {
             run.changes_status(step) || run.records()[step].solves
         });
         let Playback { tempo, cursor, .. } = &self.playback;
-        let span = tempo.stall.span.filter(|it| tempo.exceeds(*it, STALL_MAX - STALL_AFTER));
-        span.map_or(0, |it| tempo.depth_in(it, *cursor))
+        let span = tempo.stall.span.filter(|span| tempo.exceeds(*span, STALL_MAX - STALL_AFTER));
+        span.map_or(0, |span| tempo.depth_in(span, *cursor))
     }
 
     /// Continues the search for the step that ends a wait. Starts over if the run has left that wait.
     fn search_wait(&mut self, mut wait: Wait, is_end: fn(&DemoRun, usize) -> bool) -> Wait {
         let position = self.run.position();
         let interventions = self.run.interventions().len();
-        if wait.interventions != interventions || !(wait.searched.0..=wait.searched.1).contains(&position) {
-            wait = Wait { searched: (position, position), interventions, span: None };
+        if wait.interventions != interventions || !(wait.searched_from..=wait.searched_to).contains(&position)
+        {
+            wait = Wait { searched_from: position, searched_to: position, interventions, span: None };
         }
         if wait.span.is_some() {
             return wait;
         }
 
         // An example is recorded already, and the end of its current step also ends a wait.
-        if let Some(end) = self.playback.destination.filter(|_| self.mode.example().is_some()) {
+        if let Some(end) = self.playback.destination
+            && self.mode.example().is_some()
+        {
             let step = (position..end.position).find(|step| is_end(&self.run, *step));
             let time = step.map_or(end.cursor, |step| self.run.records()[step].at.0 * 1_000);
-            wait.searched.1 = step.unwrap_or(end.position);
+            wait.searched_to = step.unwrap_or(end.position);
             wait.span = Some((self.playback.cursor, time));
             return wait;
         }
@@ -338,7 +365,7 @@ impl Player {
         let Some(scout) = self.playback.scout.follow(self.figure, &self.settings, &self.run) else {
             return wait;
         };
-        let first = wait.searched.1;
+        let first = wait.searched_to;
         for step in first..(position + AHEAD_MAX).min(first + AHEAD_PER_SLICE) {
             if scout.records().len() <= step {
                 scout.seek(step + 1);
@@ -348,7 +375,7 @@ impl Player {
                 wait.span = Some((self.playback.cursor, record.at.0 * 1_000));
                 break;
             }
-            wait.searched.1 = step + 1;
+            wait.searched_to = step + 1;
         }
         wait
     }
@@ -358,7 +385,9 @@ impl Player {
         const SECOND: u64 = 1_000_000;
         let simulated =
             self.playback.tempo.simulated(SECOND) * SPEEDS[self.playback.speed].0 / SPEEDS[NORMAL_SPEED].0;
-        let (longer, shorter) = (simulated.max(SECOND), simulated.clamp(1, SECOND));
+
+        let longer = simulated.max(SECOND);
+        let shorter = simulated.clamp(1, SECOND);
         match (longer + shorter / 2) / shorter {
             1 => "real time".to_owned(),
             factor => format!("{factor}× {}", if simulated < SECOND { "slower" } else { "faster" }),

@@ -82,7 +82,7 @@ impl FaultTool {
     /// The tool's effect on a node in its current state, and the label for that effect. There is no single intervention
     /// for a partition or for the tools that act on messages.
     pub(super) fn on_node(self, run: &DemoRun, id: NodeId) -> (Option<Intervention>, &'static str) {
-        let what = match self {
+        let intervention = match self {
             Self::Crash if !run.is_up(id) => return (Some(Intervention::Restart(id)), "Restart"),
             Self::Pause if run.is_paused(id) => return (Some(Intervention::Resume(id)), "Resume node"),
             Self::Crash => Some(Intervention::Crash(id)),
@@ -91,12 +91,12 @@ impl FaultTool {
             Self::Timeout => Some(Intervention::fire_timer(id, None)),
             Self::Partition | Self::Drop | Self::Duplicate | Self::Delay => None,
         };
-        (what, self.info().label)
+        (intervention, self.info().label)
     }
 
     /// The fault tool that causes an intervention, if there is one.
-    pub(super) fn causing(what: Intervention) -> Option<Self> {
-        match what {
+    pub(super) fn causing(intervention: Intervention) -> Option<Self> {
+        match intervention {
             Intervention::Crash(_) | Intervention::Restart(_) => Some(Self::Crash),
             Intervention::Partition(_) | Intervention::Cut(..) | Intervention::Heal => Some(Self::Partition),
             Intervention::Pause(_) | Intervention::Resume(_) => Some(Self::Pause),
@@ -120,19 +120,22 @@ impl Player {
     /// Applies a tool to the selection, or makes the tool wait for a target. Picking the current tool again deselects
     /// it.
     pub(super) fn pick_tool(&mut self, tool: Tool) {
-        let able =
+        let accepting =
             if let Tool::Request(request) = tool { nodes_accepting(&self.run, request) } else { Vec::new() };
+
         match self.input.selection {
             Selection::Message(id) if tool.targets_messages() && self.run.message(id).is_some() => {
                 self.apply_to_message(tool, id);
             }
-            Selection::Node(id) if !tool.targets_messages() && (able.is_empty() || able.contains(&id)) => {
+            Selection::Node(id)
+                if !tool.targets_messages() && (accepting.is_empty() || accepting.contains(&id)) =>
+            {
                 self.apply_to_node(tool, id);
             }
             Selection::Link(a, b) if tool == Tool::Fault(FaultTool::Partition) => self.cut_or_restore(a, b),
-            _ if able.len() == 1 => self.apply_to_node(tool, able[0]),
+            _ if accepting.len() == 1 => self.apply_to_node(tool, accepting[0]),
             _ => {
-                self.input.tool = Some(tool).filter(|_| self.input.tool != Some(tool));
+                self.input.tool = if self.input.tool == Some(tool) { None } else { Some(tool) };
                 if self.is_free() && !self.panels.lab {
                     self.resume();
                 } else {
@@ -150,6 +153,7 @@ impl Player {
         if let Some(tool) = self.input.tool.take() {
             return self.apply_to_node(tool, id);
         }
+
         if self.is_choosing() && !id.is_client() {
             self.mode.choose(&self.run, Some(Choice::Server(id)));
             let selection = Selection::Node(id);
@@ -160,6 +164,7 @@ impl Player {
                 return;
             }
         }
+
         self.input.has_selected_node = true;
         self.open_menu(Selection::Node(id));
     }
@@ -174,6 +179,7 @@ impl Player {
             self.cut_or_restore(a, b);
             return self.resume();
         }
+
         self.open_menu(Selection::Link(a, b));
     }
 
@@ -186,7 +192,8 @@ impl Player {
     }
 
     fn open_menu(&mut self, selection: Selection) {
-        (self.input.selection, self.input.menu) = (selection, Some(Menu::Selection));
+        self.input.selection = selection;
+        self.input.menu = Some(Menu::Selection);
     }
 
     /// Sends a client request directly to a node, as a button on that node does.
@@ -203,7 +210,7 @@ impl Player {
             }
             Tool::Fault(FaultTool::Partition) => self.isolate(id),
             Tool::Fault(fault) => match fault.on_node(&self.run, id).0 {
-                Some(what) => self.intervene(what),
+                Some(intervention) => self.intervene(intervention),
                 // Keep the tool selected until the reader picks a message.
                 None => self.input.tool = Some(tool),
             },
@@ -215,7 +222,8 @@ impl Player {
                 }
             }
             Tool::Request(request) => {
-                self.input.tool = Some(tool).filter(|_| !nodes_accepting(&self.run, request).is_empty());
+                let has_other_target = !nodes_accepting(&self.run, request).is_empty();
+                self.input.tool = if has_other_target { Some(tool) } else { None };
                 self.explain_refusal(&wrong_node(&self.run, id, request));
             }
         }
@@ -235,7 +243,9 @@ impl Player {
             Tool::Fault(FaultTool::Duplicate) => Intervention::Duplicate(id),
             _ => Intervention::Drop(id),
         });
-        (self.input.tool, self.input.selection) = (None, Selection::None);
+
+        self.input.tool = None;
+        self.input.selection = Selection::None;
     }
 
     /// Whether the current tool acts on messages, and there is a message to select.
@@ -246,8 +256,10 @@ impl Player {
 
     /// The messages in flight, except for those of a node whose state is hidden.
     pub(super) fn selectable_messages(&self) -> Vec<(MessageId, NodeId, NodeId)> {
-        let (mut flights, hidden) = (self.run.cluster().flights(), self.run.cluster().hidden());
-        flights.retain(|(_, from, to)| hidden.is_none_or(|hidden| ![*from, *to].contains(&hidden)));
+        let mut flights = self.run.cluster().flights();
+        if let Some(hidden) = self.run.cluster().hidden() {
+            flights.retain(|(_, from, to)| *from != hidden && *to != hidden);
+        }
         flights
     }
 

@@ -23,7 +23,9 @@ pub(super) fn caption(player: &Player, option: &OptionSpec, run: &DemoRun, html:
 
 pub(super) fn second_run(player: &Player, html: &mut Html) {
     let Some(comparison) = &player.comparison else { return };
-    let (option, run) = (comparison.option, comparison.second_run());
+    let option = comparison.option;
+    let run = comparison.second_run();
+
     put!(
         html,
         "<section class=\"other{}\" role=\"group\" aria-label=\"Second run. {}: {}\">",
@@ -32,12 +34,14 @@ pub(super) fn second_run(player: &Player, html: &mut Html) {
         value_label(player, option, run)
     );
     caption(player, option, run, html);
+
     // The second run's last event may be slightly later than the first run's time.
     let cursor = player.playback.cursor.max(run.now().0 * 1_000);
     match player.page.arrangement {
         Some(arrangement) => run.static_picture(arrangement, cursor, html),
         None => run.picture(cursor, None, false, html),
     }
+
     put!(html, "</section><div class=\"other-story\">");
     violations(run, player.panels.lab, html);
     // Showing the difference before the reader has answered would reveal the outcome.
@@ -59,9 +63,10 @@ fn difference(player: &Player, comparison: &Comparison, html: &mut Html) {
         }
         None => put!(html, "No significant difference was found between the two runs."),
         Some(found) if player.playback.cursor < found.at.0 * 1_000 => {
-            let so_far = match comparison.is_identical(&player.run) {
-                true => "The two runs match so far.",
-                false => "So far, the runs differ only in timers and routine messages.",
+            let so_far = if comparison.is_identical(&player.run) {
+                "The two runs match so far."
+            } else {
+                "So far, the runs differ only in timers and routine messages."
             };
             put!(html, "{} They diverge at {}.", so_far, found.at);
         }
@@ -93,6 +98,7 @@ pub(super) fn controls(player: &Player, comparison: &Comparison, html: &mut Html
         "<div class=\"sides\" role=\"group\" aria-label=\"Run to show\"><span>Two runs, with different “{}”</span>",
         player.label(option.name)
     );
+
     let is_second = comparison.is_second_shown;
     Button::new(Compare::ShowFirst, &value_label(player, option, &player.run))
         .pressed(!is_second)
@@ -101,11 +107,13 @@ pub(super) fn controls(player: &Player, comparison: &Comparison, html: &mut Html
         .pressed(is_second)
         .write(html);
     put!(html, "</div>");
+
     if player.page.is_live && !player.panels.lab && !matches!(option.kind, OptionKind::Flag { .. }) {
         put!(html, "<label class=\"option second\"><span>Compared with</span>");
         field(player, html, option, comparison.value(), Compare::Value(option.name));
         put!(html, "</label>");
     }
+
     Button { class: "versus", key: "compare", spoken: "comparison", ..Button::new(Compare::Chosen, "Close") }
         .write(html);
 }

@@ -16,13 +16,19 @@ use crate::view::{Flag, Html};
 const EVENTS_SHOWN: usize = 60;
 
 pub(super) fn timeline(player: &Player, html: &mut Html) {
-    let (run, is_live) = (&player.run, player.page.is_live);
-    let (records, flights, hidden) = (run.records(), run.flights(), run.cluster().hidden());
-    let (interventions, names) = (run.all_interventions(), player.figure.names());
+    let run = &player.run;
+    let is_live = player.page.is_live;
+    let records = run.records();
+    let flights = run.flights();
+    let hidden = run.cluster().hidden();
+    let interventions = run.all_interventions();
+    let names = player.figure.names();
+
     let recording = Recording { roster: run.roster(), records, flights, interventions, names, hidden };
     let concurrent = concurrent(&relations(records, flights, player.input.event));
     let marks = Marks { position: run.position(), concurrent: &concurrent, is_live };
     let omitted = player.timeline.draw(&recording, &marks, html);
+
     put!(
         html,
         "<p class=\"lab-timeline-tools\"><label><input type=\"checkbox\" data-do=\"{}\"{}> Show routine events",
@@ -33,6 +39,7 @@ pub(super) fn timeline(player: &Player, html: &mut Html) {
         put!(html, " <small>({} folded)</small>", omitted.folded);
     }
     put!(html, "</label>");
+
     for (step, label) in omitted.neighbors.into_iter().zip(["Earlier events", "Later events"]) {
         if let Some(step) = step {
             Button { key: label, ..Button::new(Transport::GoTo(step + 1), label) }.write(html);
@@ -52,7 +59,10 @@ pub(super) fn now(player: &Player, html: &mut Html) {
         if player.playback.is_playing { "off" } else { "polite" },
         last.map_or("Nothing has happened yet.", |record| &record.sentence)
     );
-    if let Some((step, record)) = player.input.event.and_then(|step| Some((step, records.get(step)?))) {
+
+    if let Some(step) = player.input.event
+        && let Some(record) = records.get(step)
+    {
         let related = relations(records, player.run.flights(), player.input.event);
         let count = |wanted: Relation| related.iter().filter(|relation| **relation == wanted).count();
         put!(
@@ -80,8 +90,11 @@ pub(super) fn invariants(player: &Player, html: &mut Html) {
             (None, Some(_)) => ("lamp undecided", "?", "is undecided"),
             (None, None) => ("lamp", "✓", "holds"),
         };
-        let why = verdict.undecided.filter(|_| verdict.broken.is_none());
-        let why = why.map(|why| format!(": undecided ({why})")).unwrap_or_default();
+        let why = match &verdict.undecided {
+            Some(reason) if verdict.broken.is_none() => format!(": undecided ({reason})"),
+            _ => String::new(),
+        };
+
         put!(
             html,
             "<li class=\"{}\" title=\"{} ({})\"><span class=\"verdict\" aria-hidden=\"true\">{}</span>\
@@ -103,24 +116,28 @@ pub(super) fn invariants(player: &Player, html: &mut Html) {
 pub(super) fn branches(player: &Player, html: &mut Html) {
     let branches = player.run.branches().iter().map(|branch| (branch.length, branch.deeds.len()));
     return_buttons(html, "Earlier branches", |index| Transport::Branch(index).into(), branches.collect());
-    let left =
-        player.earlier_runs.iter().map(|left| (left.run.records().len(), left.run.interventions().len()));
-    return_buttons(html, "Earlier runs", |index| Open::EarlierRun(index).into(), left.collect());
+
+    let runs = player
+        .earlier_runs
+        .iter()
+        .map(|earlier| (earlier.run.records().len(), earlier.run.interventions().len()));
+    return_buttons(html, "Earlier runs", |index| Open::EarlierRun(index).into(), runs.collect());
 }
 
 /// Writes a button for each earlier branch or run. `targets` holds the number of events and the number of actions of each.
 fn return_buttons(
     html: &mut Html,
-    what: &str,
+    heading: &str,
     command: fn(usize) -> Command<'static>,
     targets: Vec<(usize, usize)>,
 ) {
     if targets.is_empty() {
         return;
     }
-    put!(html, "<p class=\"branches\">{}: ", what);
-    for (place, (events, intervention_count)) in targets.into_iter().enumerate() {
-        button(html, command(place), &format!("{events} events, {intervention_count} caused by you"));
+
+    put!(html, "<p class=\"branches\">{}: ", heading);
+    for (index, (events, intervention_count)) in targets.into_iter().enumerate() {
+        button(html, command(index), &format!("{events} events, {intervention_count} caused by you"));
     }
     put!(html, "</p>");
 }
@@ -132,6 +149,7 @@ pub(super) fn scenario(player: &Player, html: &mut Html) {
              <label class=\"pick\"><span>Scenario</span><select data-do=\"{}\">",
         Command::from(Open::Scenario)
     );
+
     let is_listed = |id| id == player.run.scenario() || !player.figure.superseded_runs().contains(&id);
     for scenario in player.figure.scenarios().into_iter().filter(|scenario| is_listed(scenario.id)) {
         choice(html, &scenario.id, scenario.id == player.run.scenario(), scenario.title);
@@ -141,6 +159,7 @@ pub(super) fn scenario(player: &Player, html: &mut Html) {
     } else if player.run.has_manual_elections() {
         choice(html, &player.run.scenario(), true, "Manual elections");
     }
+
     put!(
         html,
         "</select></label><label class=\"pick seed\"><span>Seed</span>\
@@ -148,6 +167,7 @@ pub(super) fn scenario(player: &Player, html: &mut Html) {
         Command::from(Open::Seed),
         player.settings.seed
     );
+
     comparison_fields(player, html);
     button(html, Open::NewSeed, "New seed");
     button(html, Open::Reset, "Reset");
@@ -164,18 +184,17 @@ fn comparison_fields(player: &Player, html: &mut Html) {
     );
     choice(html, &"", chosen.is_none(), "None");
     for spec in player.figure.options() {
-        choice(
-            html,
-            &spec.name,
-            chosen.is_some_and(|it| it.option.name == spec.name),
-            &player.label(spec.name),
-        );
+        let is_selected = chosen.is_some_and(|comparison| comparison.option.name == spec.name);
+        choice(html, &spec.name, is_selected, &player.label(spec.name));
     }
     put!(html, "</select></label>");
+
     // A flag has only one other value, so it needs no field for the second run's value.
-    if let Some(compare) = chosen.filter(|it| !matches!(it.option.kind, OptionKind::Flag { .. })) {
+    if let Some(comparison) = chosen
+        && !matches!(comparison.option.kind, OptionKind::Flag { .. })
+    {
         put!(html, "<label class=\"pick seed\"><span>Second value</span>");
-        field(player, html, compare.option, compare.value(), Compare::Value(compare.option.name));
+        field(player, html, comparison.option, comparison.value(), Compare::Value(comparison.option.name));
         put!(html, "</label>");
     }
 }
@@ -218,6 +237,7 @@ fn liveness(player: &Player, html: &mut Html) {
     );
     button(html, General::Find(""), "Find a stall");
     put!(html, "</li>");
+
     for (condition, holds) in property.assumptions.conditions {
         let status = if holds { "The current settings meet" } else { "The current settings don’t meet" };
         put!(html, "<li>This assumes that {}. {} this assumption.</li>", condition, status);
@@ -229,11 +249,13 @@ fn rule_switches(player: &Player, html: &mut Html) {
     if !player.figure.options().iter().any(|spec| matches!(spec.kind, OptionKind::Flag { .. })) {
         return;
     }
+
     put!(html, "<details class=\"rules\"><summary>Protocol rules</summary><ul>");
     for spec in player.figure.options() {
         if !matches!(spec.kind, OptionKind::Flag { .. }) {
             continue;
         }
+
         put!(
             html,
             "<li data-key=\"{}\"><label><input type=\"checkbox\" data-do=\"{}\"{}> \
@@ -244,6 +266,7 @@ fn rule_switches(player: &Player, html: &mut Html) {
             player.label(spec.name),
             capital(spec.summary.to_owned())
         );
+
         button(html, Compare::Value(spec.name), "Side by side");
         if matches!(spec.kind, OptionKind::Flag { default: true }) {
             button(html, General::Find(spec.name), "Find a counterexample");
@@ -284,6 +307,7 @@ pub(super) fn help(player: &Player, html: &mut Html) {
         "Shortcuts and timeline symbols"
     };
     Button::new(Toggle::Help, label).expanded(player.panels.help).write(html);
+
     if player.panels.help {
         put!(html, "<dl>");
         shortcuts::entries(html);

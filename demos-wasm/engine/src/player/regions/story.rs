@@ -19,7 +19,9 @@ pub(super) fn story(player: &Player, html: &mut Html) {
     // This is no live region, because `page/src/speech.js` announces its paragraphs.
     put!(html, "<div class=\"told\"");
     // The development server sends this command after a reload.
-    if let Some(command) = player.return_command().filter(|_| player.page.is_live) {
+    if let Some(command) = player.return_command()
+        && player.page.is_live
+    {
         put!(html, " data-bookmark=\"{}\"", Command::from(command));
     }
     put!(html, ">");
@@ -28,17 +30,20 @@ pub(super) fn story(player: &Player, html: &mut Html) {
         search_report(player, html);
     }
     player.presenter().narrate(player, html);
+
     put!(html, "</div><div class=\"notices\" aria-live=\"polite\">");
     let can_act =
         player.phase() == Phase::Answered || player.is_in_control() && !player.is_mission_complete();
     if !player.page.notice.is_empty() {
         put!(html, "<p class=\"notice\" role=\"status\">{}</p>", player.page.notice);
-    } else if let Some(reason) =
-        blocked_request(&player.run).filter(|_| can_act && player.input.tool.is_none())
+    } else if let Some(reason) = blocked_request(&player.run)
+        && can_act
+        && player.input.tool.is_none()
     {
         put!(html, "<p class=\"blocked\">{}</p>", reason);
     }
     put!(html, "</div>");
+
     player.presenter().follow_up(player, html);
 }
 
@@ -49,22 +54,30 @@ pub(in crate::player) fn paragraph(player: &Player, class: &str, text: &str, htm
     put!(html, "</p>");
 }
 
+/// Writes text with each actor's name in that actor's color. Names match whole words, and the longest match wins.
 pub(super) fn with_actors(player: &Player, text: &str, html: &mut Html) {
-    let (names, text) = (player.figure.names(), player.figure.names().put(text.to_owned()));
+    let names = player.figure.names();
+    let text = names.put(text.to_owned());
     let mut actors = Vec::new();
     for &(id, color) in player.figure.colors() {
         actors.extend([(capital(names.of(id)), color), (names.of(id), color)]);
     }
-    let (mut written, mut is_in_word) = (0, false);
+
+    let mut written = 0;
+    let mut is_in_word = false;
     for (start, letter) in text.char_indices() {
-        let is_word_start =
-            !std::mem::replace(&mut is_in_word, letter.is_ascii_alphanumeric()) && start >= written;
+        let is_word_start = !is_in_word;
+        is_in_word = letter.is_ascii_alphanumeric();
+        if !is_word_start || start < written {
+            continue;
+        }
+
         let is_here = |name: &str| {
             let rest = text[start..].strip_prefix(name);
             rest.is_some_and(|rest| !rest.starts_with(|next: char| next.is_ascii_alphanumeric()))
         };
-        let here = actors.iter().filter(|(name, _)| is_word_start && is_here(name));
-        if let Some((name, color)) = here.max_by_key(|(name, _)| name.len()) {
+        let matching = actors.iter().filter(|(name, _)| is_here(name));
+        if let Some((name, color)) = matching.max_by_key(|(name, _)| name.len()) {
             put!(html, "{}<span class=\"actor {}\">{}</span>", text[written..start], color.class(), name);
             written = start + name.len();
         }
@@ -74,7 +87,8 @@ pub(super) fn with_actors(player: &Player, text: &str, html: &mut Html) {
 
 /// The step in focus, if it comes after the run's opening.
 pub(in crate::player) fn latest_event(run: &DemoRun) -> Option<&Record> {
-    let (records, (facts, interventions)) = (run.records().get(..run.position())?, run.logged());
+    let records = run.records().get(..run.position())?;
+    let (facts, interventions) = run.logged();
     let past = Past { records, flights: run.flights(), facts, interventions };
     records.get(past.focus(run.follows_script(), &run.view).filter(|step| *step >= run.opening())?)
 }
@@ -94,6 +108,7 @@ pub(in crate::player) fn narration(player: &Player, has_notes: bool, html: &mut 
     if !is_current && !player.playback.is_playing && !player.panels.lab && player.has_message_target() {
         return put!(html, "<p class=\"invitation\">Paused so that you can select a message.</p>");
     }
+
     let Some(record) = record else {
         if player.is_free() {
             let summary = player.figure.info().summary;
@@ -105,6 +120,7 @@ pub(in crate::player) fn narration(player: &Player, has_notes: bool, html: &mut 
         }
         return;
     };
+
     match &record.note {
         Some(note) if has_notes => paragraph(player, "note", note, html),
         _ => caption(player, &record.sentence, html),
@@ -143,6 +159,7 @@ pub(in crate::player) fn violations(run: &DemoRun, with_evidence: bool, html: &m
     if violations.is_empty() {
         return;
     }
+
     put!(html, "<p class=\"violation\" role=\"alert\">");
     if let [only] = violations {
         let is_stall = only.invariant == run.cluster().text().invariants.len();
@@ -150,7 +167,7 @@ pub(in crate::player) fn violations(run: &DemoRun, with_evidence: bool, html: &m
     } else {
         put!(html, "The invariants {} are violated.", violated_names(run));
         // Evidence for all of them would fill the narration's box on a phone. The Lab has the rest.
-        if let Some(latest) = violations.last().filter(|_| with_evidence) {
+        if with_evidence && let Some(latest) = violations.last() {
             put!(html, " {}.", capital(latest.evidence.clone()));
         }
     }
@@ -162,10 +179,13 @@ pub(in crate::player) fn violations(run: &DemoRun, with_evidence: bool, html: &m
 pub(in crate::player) fn violations_so_far(player: &Player, html: &mut Html) {
     let [.., latest] = player.run.cluster().violations() else { return };
     let is_stall = latest.invariant == player.run.cluster().text().invariants.len();
+
     // An episode that has resumed started before the latest action.
-    let acted_at = player.run.logged().1.last().map_or(0, |action| action.step);
+    let (_, interventions) = player.run.logged();
+    let acted_at = interventions.last().map_or(0, |action| action.step);
     let start = player.episode().map_or(0, Episode::start).max(acted_at).min(player.run.position());
-    if is_stall || player.run.records()[start..player.run.position()].iter().any(|it| it.violation.is_some())
+    if is_stall
+        || player.run.records()[start..player.run.position()].iter().any(|record| record.violation.is_some())
     {
         return violations(&player.run, true, html);
     }
@@ -182,12 +202,14 @@ fn violated_names(run: &DemoRun) -> String {
 fn search_report(player: &Player, html: &mut Html) {
     let Some((rule, search)) = &player.search else { return };
     let progress = search.progress();
+
     put!(html, "<p class=\"quest\" role=\"status\">");
     if rule.is_empty() {
         put!(html, "Liveness: ");
     } else {
         put!(html, "Without the rule “{}”: ", player.label(rule));
     }
+
     let states = counted(progress.states, "state");
     let schedules = counted(progress.schedules, "schedule");
     match progress.phase {
@@ -202,6 +224,7 @@ fn search_report(player: &Player, html: &mut Html) {
         SearchPhase::Nothing => put!(html, "found no violation in {}.", schedules),
         SearchPhase::Stopped => put!(html, "stopped after checking {}, with no violation found.", states),
     }
+
     if !search.is_over() {
         button(html, General::StopSearch, "Stop");
     }
@@ -209,8 +232,8 @@ fn search_report(player: &Player, html: &mut Html) {
 }
 
 /// Formats a count with its noun: `1 state`, `12,345 states`.
-fn counted(count: u64, what: &str) -> String {
-    format!("{} {what}{}", grouped(count), if count == 1 { "" } else { "s" })
+fn counted(count: u64, noun: &str) -> String {
+    format!("{} {noun}{}", grouped(count), if count == 1 { "" } else { "s" })
 }
 
 fn grouped(number: u64) -> String {

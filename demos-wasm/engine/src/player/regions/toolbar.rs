@@ -71,6 +71,7 @@ fn options(player: &Player, html: &mut Html) {
     if let Some(comparison) = &player.comparison {
         comparison::controls(player, comparison, &mut options);
     }
+
     if !options.as_str().is_empty() {
         put!(html, "<div class=\"options\">");
         html.add(&options);
@@ -113,24 +114,25 @@ fn hint(player: &Player) -> String {
 /// Teaches the first gesture that the reader hasn't used in this run or the earlier ones.
 fn unused_gesture(player: &Player) -> &'static str {
     use Intervention::{Crash, Drop, Duplicate, Hold, Pause, Request, Restart};
-    let is_new = |is_gesture: fn(Intervention) -> bool| {
+    let is_unused = |is_gesture: fn(Intervention) -> bool| {
         let runs = player.earlier_runs.iter().map(|earlier| &earlier.run).chain([&player.run]);
         !runs.flat_map(|run| run.interventions()).any(|action| is_gesture(action.what))
     };
+
     let outline = player.outline();
-    if has_crashed_node(player) && is_new(|it| matches!(it, Restart(_))) {
+    if has_crashed_node(player) && is_unused(|action| matches!(action, Restart(_))) {
         "Select a crashed node to restart it."
     } else if outline.has_drag_areas && !player.input.has_dragged {
         "Drag from one node to another to send a message."
-    } else if outline.has_text_boxes && is_new(|it| matches!(it, Request(..))) {
+    } else if outline.has_text_boxes && is_unused(|action| matches!(action, Request(..))) {
         "Type in a text box to make an edit."
-    } else if !outline.requests.is_empty() && is_new(|it| matches!(it, Request(..))) {
+    } else if !outline.requests.is_empty() && is_unused(|action| matches!(action, Request(..))) {
         "Select a button to send a request."
-    } else if !player.input.has_selected_node && is_new(|it| matches!(it, Crash(_) | Pause(_))) {
+    } else if !player.input.has_selected_node && is_unused(|action| matches!(action, Crash(_) | Pause(_))) {
         "Select a node to crash or disconnect it."
     } else if !outline.has_drag_areas && !player.input.has_dragged {
         "Drag across the links to cut them."
-    } else if is_new(|it| matches!(it, Drop(_) | Hold(_) | Duplicate(_))) {
+    } else if is_unused(|action| matches!(action, Drop(_) | Hold(_) | Duplicate(_))) {
         "Select a message to drop or delay it."
     } else {
         ""
@@ -143,27 +145,29 @@ fn has_crashed_node(player: &Player) -> bool {
 
 /// Says that a request is waiting for a node, and names the nodes that accept it.
 fn request_hint(player: &Player, request: CommandId) -> String {
-    let able = nodes_accepting(&player.run, request);
-    let Some(label) = able.first().and_then(|id| request_label(&player.run, *id, request)) else {
+    let accepting = nodes_accepting(&player.run, request);
+    let Some(label) = accepting.first().and_then(|id| request_label(&player.run, *id, request)) else {
         return NO_NODE_ACCEPTS.to_owned();
     };
-    let role = if able.iter().all(|id| id.is_client()) { "client" } else { "target" };
-    let nodes = if able.len() > NAMED_MAX && able.len() == player.run.roster().len() {
+
+    let role = if accepting.iter().all(|id| id.is_client()) { "client" } else { "target" };
+    let nodes = if accepting.len() > NAMED_MAX && accepting.len() == player.run.roster().len() {
         "any node".to_owned()
     } else {
-        listed(able.iter().map(NodeId::to_string).collect(), "or")
+        listed(accepting.iter().map(NodeId::to_string).collect(), "or")
     };
     format!("“{label}” needs a {role}: select {nodes} in the picture.")
 }
 
 fn request_button(player: &Player, request: CommandId, label: &str, html: &mut Html) {
-    let able = nodes_accepting(&player.run, request);
+    let accepting = nodes_accepting(&player.run, request);
     // Look up the label again, because it can depend on the node's state.
-    let current = able.first().and_then(|id| request_label(&player.run, *id, request));
+    let current = accepting.first().and_then(|id| request_label(&player.run, *id, request));
+
     Button {
         class: "request",
         ..Button::new(Action::PickRequest(request), current.as_deref().unwrap_or(label))
     }
-    .enabled(!able.is_empty())
+    .enabled(!accepting.is_empty())
     .write(html);
 }
