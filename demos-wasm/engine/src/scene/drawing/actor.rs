@@ -10,6 +10,11 @@ use crate::put;
 use crate::scene::{Stage, join};
 use crate::sim::NodeId;
 
+/// The size of a caption's status lines, in percent.
+const STATUS_SCALE: i64 = 94;
+/// The space around a disc that is reserved for its timer.
+const TIMER_MARGIN: i64 = 8;
+
 /// The position of a caption or a label.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
@@ -36,7 +41,11 @@ impl Side {
 
     /// The offset from the center of `extent` to the center of a caption of this size.
     fn offset(self, extent: Rect, (width, height): (i64, i64)) -> (i64, i64) {
-        let (dx, dy) = ((extent.width + width) / 2 + 6, (extent.height + height) / 2 + 4);
+        let horizontal_gap = 6;
+        let vertical_gap = 4;
+        let dx = (extent.width + width) / 2 + horizontal_gap;
+        let dy = (extent.height + height) / 2 + vertical_gap;
+
         match self {
             Self::Above => (0, -dy),
             Self::Below => (0, dy),
@@ -182,25 +191,30 @@ impl Actor {
 
     /// The body, and the space for a disc's timer.
     pub(super) fn extent(&self) -> Rect {
-        self.body().grown(if self.silhouette == Silhouette::Disc && self.placement != Placement::Grid {
-            8
-        } else {
-            0
-        })
+        let can_have_timer = self.silhouette == Silhouette::Disc && self.placement != Placement::Grid;
+        self.body().grown(if can_have_timer { TIMER_MARGIN } else { 0 })
     }
 
     /// The area that the caption can take, whether it shows the status or a fault. `None` if the engine places the caption.
     pub(super) fn caption_area(&self, metrics: Metrics) -> Option<Rect> {
+        let side = self.side?;
+        if self.placement != Placement::Manual {
+            return None;
+        }
+
         let size = |lines: &[Token]| {
             let name = self.name.clone().unwrap_or_else(|| self.node.to_string());
-            let name = (!self.has_name_inside).then(|| Token::text(name).bold());
-            let lines = name.into_iter().chain(lines.iter().map(|line| line.clone().scaled(94)));
+            let name = if self.has_name_inside { None } else { Some(Token::text(name).bold()) };
+            let lines = name.into_iter().chain(lines.iter().map(|line| line.clone().scaled(STATUS_SCALE)));
             metrics.size(&Token::column(lines).gap(0), 100)
         };
-        let (normal, faulty) = (size(&self.status), size(&[Token::text("crashed").bold()]));
-        let (width, height) = (normal.0.max(faulty.0), normal.1.max(faulty.1));
-        let (dx, dy) = self.side?.offset(self.extent(), (width, height));
-        (self.placement == Placement::Manual).then(|| Rect::around(self.center.offset(dx, dy), width, height))
+        let (status_width, status_height) = size(&self.status);
+        let (fault_width, fault_height) = size(&[Token::text("crashed").bold()]);
+        let width = status_width.max(fault_width);
+        let height = status_height.max(fault_height);
+
+        let (dx, dy) = side.offset(self.extent(), (width, height));
+        Some(Rect::around(self.center.offset(dx, dy), width, height))
     }
 
     /// The area of the silhouette and its caption.
@@ -218,7 +232,8 @@ impl Actor {
     }
 
     pub(super) fn paint(&self, stage: &Stage<'_>) -> Paint {
-        let (is_down, is_hidden) = (stage.outage(self.node) == "crashed", stage.hidden == Some(self.node));
+        let is_down = stage.outage(self.node) == "crashed";
+        let is_hidden = stage.hidden == Some(self.node);
         Paint {
             color: if is_down || is_hidden { Color::Gray } else { self.color.unwrap_or_default() },
             is_filled: self.is_filled && !is_down && !is_hidden,
@@ -234,37 +249,54 @@ impl Actor {
     /// The actor's name and status, as text for screen readers.
     pub(super) fn spoken(&self, stage: &Stage<'_>) -> String {
         let is_known = stage.hidden != Some(self.node) && stage.outage(self.node) != "crashed";
-        let status = self.status.iter().filter(|_| is_known).map(|line| stage.name(&line.spoken()));
-        // The visible name comes first, so that users of voice control can select the node by that name. The status is
-        // omitted for a crashed or hidden node.
+        let lines: &[Token] = if is_known { &self.status } else { &[] };
+        let status = lines.iter().map(|line| stage.name(&line.spoken()));
+
+        // The visible name comes first, so that users of voice control can select the node by that name.
         let title = stage.title(self.node);
         let name = self.name.as_ref().map_or(title.clone(), |name| stage.name(name));
-        let full_name = (!name.contains(&title) && !name.eq_ignore_ascii_case(&title)).then_some(title);
+        let includes_title = name.contains(&title) || name.eq_ignore_ascii_case(&title);
+        let full_name = if includes_title { None } else { Some(title) };
         join([name, stage.status(self.node)].into_iter().chain(status).chain(full_name), ", ")
     }
 }
 
 impl Painter<'_> {
     pub(super) fn actor(&mut self, actor: &Actor) {
-        let (stage, body) = (self.stage, actor.body());
-        let (outage, is_hidden) = (stage.outage(actor.node), stage.hidden == Some(actor.node));
+        let stage = self.stage;
+        let outage = stage.outage(actor.node);
         let is_down = outage == "crashed";
-        let (paint, is_small) = (actor.paint(stage), actor.placement == Placement::Grid);
-        let (has_ring, extent) = (actor.silhouette == Silhouette::Disc, actor.extent());
+        let is_hidden = stage.hidden == Some(actor.node);
+        let shows_state = !is_down && !is_hidden;
+
+        let body = actor.body();
+        let extent = actor.extent();
+        let paint = actor.paint(stage);
+        let is_small = actor.placement == Placement::Grid;
+        let has_ring = actor.silhouette == Silhouette::Disc;
+
         stage.open_node(&mut self.html, actor.node, "", &actor.spoken(stage));
         let halo = extent.grown(if has_ring { 1 } else { 4 });
-        self.rect("halo", Color::Ink, halo, if has_ring { halo.height / 2 } else { 14 });
+        let corner_radius = if has_ring { halo.height / 2 } else { 14 };
+        self.rect("halo", Color::Ink, halo, corner_radius);
         if let Some(target) = actor.target {
             self.rect("touch", Color::Ink, target, 6);
         }
+
         put!(self.html, "<g class=\"{}\">", if actor.is_faded || is_down { "faded" } else { "" });
         self.silhouette(actor.silhouette, body, paint);
         put!(self.html, "</g>");
-        if let Some(share) = actor.timer.filter(|_| !is_down && !is_hidden && !is_small) {
+
+        if shows_state
+            && !is_small
+            && let Some(share) = actor.timer
+        {
             self.gauge(paint.color, actor.center, body.width / 2 + 6, share);
         }
-        self.markings(actor, &actor.shown_name(stage), paint, actor.icon.filter(|_| !is_down && !is_hidden));
+        let icon = if shows_state { actor.icon } else { None };
+        self.markings(actor, &actor.shown_name(stage), paint, icon);
         self.fault(actor, outage, is_hidden);
+
         self.occupied.push(if actor.silhouette.is_round() { body.grown(-2) } else { body });
         if actor.placement == Placement::Manual {
             self.caption(actor, paint.color, extent);
@@ -288,12 +320,8 @@ impl Painter<'_> {
             }
             Some(icon) => {
                 let corner = Point { x: body.x + 2, y: body.y + 2 };
-                self.badge(
-                    icon,
-                    paint.color,
-                    corner,
-                    if is_small { body.width / 2 } else { self.metrics.pick(28, 22) },
-                );
+                let size = if is_small { body.width / 2 } else { self.metrics.pick(28, 22) };
+                self.badge(icon, paint.color, corner, size);
             }
             None => {}
         }
@@ -302,13 +330,14 @@ impl Painter<'_> {
         let has_initial = is_disc && !actor.has_name_inside && actor.placement != Placement::Manual;
         let name = if has_initial { &name[..name.chars().next().map_or(0, char::len_utf8)] } else { name };
         if actor.has_name_inside || has_initial {
-            let font = self.metrics.font(if is_small {
+            let scale = if is_small {
                 90
             } else if is_disc {
                 120
             } else {
                 100
-            });
+            };
+            let font = self.metrics.font(scale);
             self.text(name, at, TextStyle { font, color: paint.color, is_bold: true, class });
         }
     }
@@ -331,13 +360,16 @@ impl Painter<'_> {
             Silhouette::Store => corner.y -= 4,
             _ => {}
         }
+
         // Keep the badge off the caption.
-        match actor.side.unwrap_or(Side::Below) {
-            _ if actor.placement != Placement::Manual || actor.silhouette == Silhouette::Disc => {}
-            Side::Above => corner = Point { x: body.right() + 2, y: body.y + size / 2 - 3 },
-            Side::Right => corner.x = body.x + inset,
-            Side::Below | Side::Left => {}
+        if actor.placement == Placement::Manual && actor.silhouette != Silhouette::Disc {
+            match actor.side.unwrap_or(Side::Below) {
+                Side::Above => corner = Point { x: body.right() + 2, y: body.y + size / 2 - 3 },
+                Side::Right => corner.x = body.x + inset,
+                Side::Below | Side::Left => {}
+            }
         }
+
         match outage {
             "crashed" => self.badge(Icon::CROSS, Color::Ink, corner, size),
             "paused" => self.badge(Icon::PAUSE, Color::Ink, corner, size),
@@ -359,31 +391,41 @@ impl Painter<'_> {
         if !actor.has_name_inside {
             lines.push(Token::text(actor.shown_name(stage)).bold());
         }
+        if stage.hidden == Some(actor.node) {
+            return lines;
+        }
+
         // A fault takes the place of the status, so that the caption needs no more room than usual.
-        match stage.status(actor.node) {
-            _ if stage.hidden == Some(actor.node) => {}
-            fault if fault.is_empty() => {
-                lines.extend(actor.status.iter().map(|line| line.clone().scaled(94)))
-            }
-            fault => lines.push(Token::text(fault).bold().scaled(94).color(Color::Ink)),
+        let fault = stage.status(actor.node);
+        if fault.is_empty() {
+            lines.extend(actor.status.iter().map(|line| line.clone().scaled(STATUS_SCALE)));
+        } else {
+            lines.push(Token::text(fault).bold().scaled(STATUS_SCALE).color(Color::Ink));
         }
         lines
     }
 
     fn caption(&mut self, actor: &Actor, color: Color, extent: Rect) {
         let lines = self.caption_lines(actor);
-        let Some(side) = actor.side.filter(|_| !lines.is_empty()) else { return };
+        let Some(side) = actor.side else { return };
+        if lines.is_empty() {
+            return;
+        }
+
         let align = match side {
             Side::Left => Align::End,
             Side::Right => Align::Start,
             Side::Above | Side::Below => Align::Center,
         };
         let caption = Token::column(lines).gap(0).align_parts(align);
+
         let (width, height) = self.metrics.size(&caption, 100);
         let (dx, dy) = side.offset(extent, (width, height));
-        let center = actor.center.offset(dx, dy);
-        let center =
-            Point { x: center.x.min(self.bounds.width - width / 2 - 2).max(width / 2 + 2), ..center };
+        let mut center = actor.center.offset(dx, dy);
+        // Keep the caption between the drawing's left and right edges.
+        let margin = width / 2 + 2;
+        center.x = center.x.min(self.bounds.width - margin).max(margin);
+
         let rect = self.token(&caption, center, Inherited::new(color).with_halo());
         self.occupied.push(rect);
     }
