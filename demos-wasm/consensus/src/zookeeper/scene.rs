@@ -308,7 +308,8 @@ impl View<'_, '_> {
         if rise < LONG_ARC_RISE {
             // A client that watches its own orphaned znode has no arc with room for a label.
             let has_label = rise > 0 && column_width > 60 && target != Some(id);
-            Self::mark_watch(drawing, id, from.towards(to, 500), rise, has_fired, has_label);
+            let midpoint = from.towards(to, 500);
+            Self::mark_watch(drawing, id, midpoint, rise, has_fired, has_label);
         }
     }
 
@@ -474,6 +475,7 @@ impl View<'_, '_> {
         })
     }
 
+    /// The headline's text and color: the number of holders if there are several, or else the latest deletion's wakeups.
     fn outcome(&self) -> Option<(String, Color)> {
         let holders = holders(self.moment.world).len();
         if holders > 1 {

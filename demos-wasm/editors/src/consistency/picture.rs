@@ -55,11 +55,11 @@ impl Scale {
             min_step = min_step.max(10 * (label_width + label_padding) / duration);
         }
 
-        let names = names_width(history);
-        let available = 10 * (FIT_WIDTH - names - MARGIN);
-        let fits = min_step * end <= available && names <= FIT_WIDTH / 3;
+        let names_width = names_width(history);
+        let available = 10 * (FIT_WIDTH - names_width - MARGIN);
+        let fits = min_step * end <= available && names_width <= FIT_WIDTH / 3;
         let step = if fits { available / end.max(STEPS_MIN) } else { SCROLLING_STEP };
-        let left = if fits { names } else { MARGIN };
+        let left = if fits { names_width } else { MARGIN };
         Self { step: min_step.max(step), left, fits }
     }
 
@@ -157,8 +157,8 @@ impl HistoryDocument {
 
     pub(super) fn right_edge(&self) -> i64 {
         let scale = self.scale();
-        let end = self.history().operations.iter().map(|operation| scale.x(operation.to));
-        if scale.fits { FIT_WIDTH - MARGIN } else { end.fold(FIT_WIDTH, i64::max) }
+        let ends = self.history().operations.iter().map(|operation| scale.x(operation.to));
+        if scale.fits { FIT_WIDTH - MARGIN } else { ends.fold(FIT_WIDTH, i64::max) }
     }
 
     fn frame(&self, width: i64) -> Frame {

@@ -241,9 +241,9 @@ impl LatencyDocument {
             return Reply::Quiet;
         };
 
-        let now = self.now.values.iter();
-        let wanted = options::read(now.map(|(known, value)| if known == name { number } else { value }));
-        let Some(values) = wanted else { return Reply::Quiet };
+        let current = self.now.values.iter();
+        let updated = current.map(|(option, value)| if option == name { number } else { value });
+        let Some(values) = options::read(updated) else { return Reply::Quiet };
 
         // Treat consecutive moves of a slider as one edit.
         if moved == Some(name)

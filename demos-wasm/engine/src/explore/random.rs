@@ -101,6 +101,7 @@ impl RandomSearch {
         }
     }
 
+    /// Starts the next schedule. Ends the search if none remains or the demo rejects the settings.
     fn begin(&mut self) {
         match self.figure.open(&self.settings) {
             Ok(mut run) if self.remaining > 0 => {
@@ -220,7 +221,8 @@ impl RandomSchedule {
             }
         }
 
-        if is_between && self.since_fault >= self.interval && (!is_quiet || self.since_fault >= QUIET_MAX) {
+        let awaits_last_fault = is_quiet && self.since_fault < QUIET_MAX;
+        if is_between && self.since_fault >= self.interval && !awaits_last_fault {
             let intervention = self.injector.next(run);
             self.interval = self.injector.next_interval();
             if run.intervene(run.now(), intervention) {

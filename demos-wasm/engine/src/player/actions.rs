@@ -126,6 +126,7 @@ impl Player {
         }
 
         let reaches = |from, to| from == to || self.run.links().get(from, to).up;
+        // In a split, two nodes reach each other exactly if both or neither are reachable from `id`.
         let is_split =
             self.nodes().all(|a| self.nodes().all(|b| reaches(a, b) == (reaches(id, a) == reaches(id, b))));
         let is_revealed = self.run.cluster().hidden().is_none();

@@ -64,7 +64,7 @@ impl Rush {
 pub(super) struct Tempo {
     /// The time that a typical message takes, in simulated microseconds.
     simulated_flight: u64,
-    /// The same time in real microseconds.
+    /// The time for which such a message is shown at the constant speed, in real microseconds.
     real_flight: u64,
     /// The longest wait that is played at the constant speed, in real microseconds.
     wait_max: u64,
@@ -388,7 +388,8 @@ impl Player {
 
         let longer = simulated.max(SECOND);
         let shorter = simulated.clamp(1, SECOND);
-        match (longer + shorter / 2) / shorter {
+        let rounded_ratio = (longer + shorter / 2) / shorter;
+        match rounded_ratio {
             1 => "real time".to_owned(),
             factor => format!("{factor}× {}", if simulated < SECOND { "slower" } else { "faster" }),
         }

@@ -184,9 +184,9 @@ pub(in crate::player) fn violations_so_far(player: &Player, html: &mut Html) {
     let (_, interventions) = player.run.logged();
     let acted_at = interventions.last().map_or(0, |action| action.step);
     let start = player.episode().map_or(0, Episode::start).max(acted_at).min(player.run.position());
-    if is_stall
-        || player.run.records()[start..player.run.position()].iter().any(|record| record.violation.is_some())
-    {
+    let recent = start..player.run.position();
+
+    if is_stall || player.run.records()[recent].iter().any(|record| record.violation.is_some()) {
         return violations(&player.run, true, html);
     }
     put!(html, "<p class=\"violation\">Violated earlier: {}</p>", violated_names(&player.run));

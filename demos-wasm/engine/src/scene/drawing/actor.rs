@@ -273,11 +273,11 @@ impl Painter<'_> {
         let extent = actor.extent();
         let paint = actor.paint(stage);
         let is_small = actor.placement == Placement::Grid;
-        let has_ring = actor.silhouette == Silhouette::Disc;
+        let is_disc = actor.silhouette == Silhouette::Disc;
 
         stage.open_node(&mut self.html, actor.node, "", &actor.spoken(stage));
-        let halo = extent.grown(if has_ring { 1 } else { 4 });
-        let corner_radius = if has_ring { halo.height / 2 } else { 14 };
+        let halo = extent.grown(if is_disc { 1 } else { 4 });
+        let corner_radius = if is_disc { halo.height / 2 } else { 14 };
         self.rect("halo", Color::Ink, halo, corner_radius);
         if let Some(target) = actor.target {
             self.rect("touch", Color::Ink, target, 6);
@@ -309,11 +309,11 @@ impl Painter<'_> {
         let body = actor.body();
         let mut at = actor.silhouette.name_position(body, self.metrics);
         let is_small = actor.placement == Placement::Grid;
-        let is_disc = actor.silhouette == Silhouette::Disc && !is_small;
+        let is_large_disc = actor.silhouette == Silhouette::Disc && !is_small;
         let class = if paint.is_filled { "on" } else { "" };
 
         match icon {
-            Some(icon) if is_disc => {
+            Some(icon) if is_large_disc => {
                 let class = if paint.is_filled { "on" } else { "solid" };
                 self.icon(icon, class, paint.color, at.offset(0, -body.height / 5), body.height * 2 / 5);
                 at.y += body.height / 6;
@@ -327,12 +327,12 @@ impl Painter<'_> {
         }
 
         // A peer whose name doesn't fit inside its disc shows its initial.
-        let has_initial = is_disc && !actor.has_name_inside && actor.placement != Placement::Manual;
+        let has_initial = is_large_disc && !actor.has_name_inside && actor.placement != Placement::Manual;
         let name = if has_initial { &name[..name.chars().next().map_or(0, char::len_utf8)] } else { name };
         if actor.has_name_inside || has_initial {
             let scale = if is_small {
                 90
-            } else if is_disc {
+            } else if is_large_disc {
                 120
             } else {
                 100
