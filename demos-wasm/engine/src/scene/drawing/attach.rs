@@ -72,7 +72,8 @@ impl Drawing {
         let (width, height) = self.size_of(&label);
         let mut centers = Vec::new();
         for distance in [3, 14] {
-            let (dx, dy) = ((area.width + width) / 2 + distance + 3, (area.height + height) / 2 + distance);
+            let dx = (area.width + width) / 2 + distance + 3;
+            let dy = (area.height + height) / 2 + distance;
             for side in [side, side.opposite(), Side::Above, Side::Right, Side::Below, Side::Left] {
                 let offsets = [0, 1, -1].map(|shift| match side {
                     Side::Above => (shift * width / 3, -dy),
@@ -83,21 +84,26 @@ impl Drawing {
                 centers.extend(offsets.map(|(dx, dy)| area.center().offset(dx, dy)));
             }
         }
+
         self.label_at(label, &centers)
     }
 
     /// Adds a label at the first of `centers` where it covers nothing, and crosses no line if that is possible.
     pub(super) fn label_at(&mut self, label: Token, centers: &[Point]) -> Option<Rect> {
-        let ((width, height), bounds) = (self.size_of(&label), self.bounds().grown(-2));
-        let (occupied, strokes) = (self.occupied(), self.strokes());
-        let inside = |at: &Point| {
+        let (width, height) = self.size_of(&label);
+        let bounds = self.bounds().grown(-2);
+        let occupied = self.occupied();
+        let strokes = self.strokes();
+
+        let clamped_area = |at: &Point| {
             let x = (at.x - width / 2).min(bounds.right() - width).max(bounds.x);
             Rect::new(x, at.y - height / 2, width, height)
         };
         let is_free =
-            |rect: &Rect| bounds.encloses(*rect) && !occupied.iter().any(|it| it.overlaps(rect.grown(1)));
-        let mut free = centers.iter().map(inside).filter(is_free);
+            |rect: &Rect| bounds.encloses(*rect) && !occupied.iter().any(|area| area.overlaps(rect.grown(1)));
         let is_clear = |rect: &Rect| !strokes.iter().any(|stroke| stroke.crosses(*rect));
+
+        let mut free = centers.iter().map(clamped_area).filter(is_free);
         let rect = free.clone().find(is_clear).or_else(|| free.next())?;
         Some(self.token_in(rect, label, (Align::Center, Align::Center), Role::Annotation))
     }
@@ -107,32 +113,47 @@ impl Drawing {
     ///
     /// Use it for relations, such as “was copied from”. For messages, use [`traffic`](Self::traffic).
     pub fn connect(&mut self, from: impl Into<Anchor>, to: impl Into<Anchor>, line: Line) -> bool {
-        self.area(from).zip(self.area(to)).map(|(from, to)| self.connect_areas(from, to, line)).is_some()
+        let (Some(from), Some(to)) = (self.area(from), self.area(to)) else { return false };
+        self.connect_areas(from, to, line);
+        true
     }
 
     fn connect_areas(&mut self, from: Rect, to: Rect, mut line: Line) {
-        let mut obstacles = self.occupied();
-        obstacles.retain(|it| ![from, to].iter().any(|end| it.encloses(*end)));
-        // The space for the caption of an actor at either end is usually empty.
-        let at_ends = self.actors.iter().filter(|it| [from, to].iter().any(|end| end.encloses(it.body())));
-        let captions: Vec<Rect> = at_ends
-            .filter(|it| it.has_name_inside && it.status.is_empty())
-            .filter_map(|it| it.caption_area(self.metrics))
-            .collect();
-        obstacles.retain(|it| !captions.contains(it));
-        let obstacles: Vec<Obstacle> =
-            obstacles.into_iter().map(|area| Obstacle { area, is_round: false, is_solid: true }).collect();
+        let obstacles = self.obstacles_between([from, to]);
         let mut path = path_between([End::Area(from), End::Area(to)], 0, &obstacles, self.bounds());
+
+        // A line that ends in a token stops at the token's edge.
         if let Some(token) = line.ending.take() {
-            let ((width, height), color) = (self.size_of(&token), token.color.unwrap_or(line.color));
-            let Route { control, to, .. } = path.last();
-            let end = End::Area(self.put(token.color(color), to.step(control, width.max(height) / 2)));
+            let (width, height) = self.size_of(&token);
+            let color = token.color.unwrap_or(line.color);
+            let Route { control, to: tip, .. } = path.last();
+            let token_area = self.put(token.color(color), tip.step(control, width.max(height) / 2));
+
             let length = path.length();
-            path = path.until((length - to.distance(end.port(control))).max(0) * 1_000 / length);
+            let covered_length = tip.distance(End::Area(token_area).port(control));
+            path = path.until((length - covered_length).max(0) * 1_000 / length);
         }
-        line.is_above_actors |=
-            self.actors.iter().any(|it| [from, to].iter().any(|end| it.body().grown(-1).encloses(*end)));
+
+        let contains_an_end =
+            |actor: &Actor| [from, to].iter().any(|end| actor.body().grown(-1).encloses(*end));
+        line.is_above_actors |= self.actors.iter().any(contains_an_end);
         self.line(line.along(path));
+    }
+
+    /// The obstacles that a line between `ends` must avoid.
+    fn obstacles_between(&self, ends: [Rect; 2]) -> Vec<Obstacle> {
+        let mut areas = self.occupied();
+        areas.retain(|area| !ends.iter().any(|end| area.encloses(*end)));
+
+        // The space for the caption of an actor at either end is usually empty.
+        let at_ends = self.actors.iter().filter(|actor| ends.iter().any(|end| end.encloses(actor.body())));
+        let captions: Vec<Rect> = at_ends
+            .filter(|actor| actor.has_name_inside && actor.status.is_empty())
+            .filter_map(|actor| actor.caption_area(self.metrics))
+            .collect();
+        areas.retain(|area| !captions.contains(area));
+
+        areas.into_iter().map(|area| Obstacle { area, is_round: false, is_solid: true }).collect()
     }
 
     /// Outlines a group, such as the entries that form a majority. Members are outlined separately where one outline
@@ -146,6 +167,7 @@ impl Drawing {
         let mut others = self.occupied();
         others.extend(self.areas.iter().map(|(_, area)| *area));
         others.retain(|other| !members.iter().any(|member| member.overlaps(*other)));
+
         let mut outlines: Vec<Rect> = Vec::new();
         for member in members {
             match outlines.last_mut() {
@@ -155,6 +177,7 @@ impl Drawing {
                 _ => outlines.push(member),
             }
         }
+
         for outline in &mut outlines {
             *outline = outline.grown(self.pick(5, 3));
             self.region(*outline, color, Style::Outline);
@@ -180,8 +203,11 @@ impl Drawing {
 
     /// The areas of the actors, their captions, and the tokens.
     fn occupied(&self) -> Vec<Rect> {
-        let actors =
-            self.actors.iter().flat_map(|it| [Some(it.extent()), it.caption_area(self.metrics)]).flatten();
+        let actors = self
+            .actors
+            .iter()
+            .flat_map(|actor| [Some(actor.extent()), actor.caption_area(self.metrics)])
+            .flatten();
         let tokens = self.tokens.iter().map(|placed| {
             let (width, height) = self.size_of(&placed.token);
             Rect::around(placed.at, width, height)

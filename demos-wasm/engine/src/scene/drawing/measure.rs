@@ -17,28 +17,49 @@ pub(super) struct Demand {
 /// Divides `total` among `demands`, with `gap` between neighbors. Parts that grow share what the others leave. No part
 /// gets less than its smallest length, so the result may exceed `total`.
 pub(super) fn divide(total: i64, gap: i64, demands: &[Demand]) -> Vec<i64> {
-    let mut lengths: Vec<i64> =
-        demands.iter().map(|it| if it.grow > 0 { it.smallest } else { it.preferred }).collect();
-    let mut free = total - span(lengths.iter().copied(), gap);
+    let mut lengths: Vec<i64> = demands
+        .iter()
+        .map(|demand| if demand.grow > 0 { demand.smallest } else { demand.preferred })
+        .collect();
+    let free = total - span(lengths.iter().copied(), gap);
+
     if free < 0 {
-        let mut slack: i64 = lengths.iter().zip(demands).map(|(length, it)| length - it.smallest).sum();
-        for (length, demand) in lengths.iter_mut().zip(demands) {
-            let own = *length - demand.smallest;
-            let cut = (-free * own).checked_div(slack).unwrap_or(0).min(own);
-            (*length, free, slack) = (*length - cut, free + cut, slack - own);
-        }
-        return lengths;
+        shrink_lengths(&mut lengths, demands, -free);
+    } else {
+        grow_lengths(&mut lengths, demands, free);
     }
-    // A part whose share is below its smallest length keeps that length, and the others divide the rest again.
+    lengths
+}
+
+/// Takes up to `excess` from `lengths`, in proportion to how far each is above its smallest length.
+fn shrink_lengths(lengths: &mut [i64], demands: &[Demand], mut excess: i64) {
+    let mut total_slack: i64 =
+        lengths.iter().zip(demands).map(|(length, demand)| length - demand.smallest).sum();
+    for (length, demand) in lengths.iter_mut().zip(demands) {
+        let slack = *length - demand.smallest;
+        let reduction = (excess * slack).checked_div(total_slack).unwrap_or(0).min(slack);
+        *length -= reduction;
+        excess -= reduction;
+        total_slack -= slack;
+    }
+}
+
+/// Distributes `free` among the parts that grow.
+fn grow_lengths(lengths: &mut [i64], demands: &[Demand], free: i64) {
     let mut growing: Vec<usize> = (0..demands.len()).filter(|index| demands[*index].grow > 0).collect();
     loop {
         let room = free + growing.iter().map(|index| lengths[*index]).sum::<i64>();
-        let (shares, count) = (growing.iter().map(|index| demands[*index].grow).sum::<i64>(), growing.len());
+        let shares: i64 = growing.iter().map(|index| demands[*index].grow).sum();
         let share = |index: usize| room * demands[index].grow / shares;
+
+        // A part whose share is below its smallest length keeps that length, and the others divide the rest again.
+        let count = growing.len();
         growing.retain(|index| share(*index) >= lengths[*index]);
         if growing.len() == count {
-            growing.iter().for_each(|index| lengths[*index] = share(*index));
-            return lengths;
+            for &index in &growing {
+                lengths[index] = share(index);
+            }
+            return;
         }
     }
 }
@@ -61,27 +82,32 @@ impl Part {
     /// Resolves everything that depends on the arrangement, and sets the preferred and smallest sizes.
     pub(super) fn measure(&mut self, metrics: Metrics) {
         let shrink = |length: i64| metrics.pick(length, length * 3 / 4);
-        (self.gap, self.padding) = (shrink(self.gap), (shrink(self.padding.0), shrink(self.padding.1)));
-        self.children.iter_mut().for_each(|child| child.measure(metrics));
+        self.gap = shrink(self.gap);
+        self.padding = (shrink(self.padding.0), shrink(self.padding.1));
+        for child in &mut self.children {
+            child.measure(metrics);
+        }
+
         let PartData { kind, children, .. } = &mut **self;
         match kind {
-            Kind::Sequence(it @ Direction::Adaptive) => {
-                *it = metrics.pick(Direction::Across, Direction::Down)
+            Kind::Sequence(direction @ Direction::Adaptive) => {
+                *direction = metrics.pick(Direction::Across, Direction::Down)
             }
-            Kind::Sequence(it @ Direction::Crosswise) => {
-                *it = metrics.pick(Direction::Down, Direction::Across)
+            Kind::Sequence(direction @ Direction::Crosswise) => {
+                *direction = metrics.pick(Direction::Down, Direction::Across)
             }
             Kind::Actor(actor) => actor.enlarge(children.first(), metrics),
             _ => {}
         }
+
         let outer = |(width, height): Size| {
             let padded = (width + 2 * self.padding.0, height + 2 * self.padding.1);
             largest([padded, self.min_size].into_iter())
         };
         let preferred = outer(self.contents_size(metrics, |part| part.preferred));
         let smallest = outer(self.smallest_contents_size(metrics));
-        (self.preferred, self.smallest) =
-            (preferred, (smallest.0.min(preferred.0), smallest.1.min(preferred.1)));
+        self.preferred = preferred;
+        self.smallest = (smallest.0.min(preferred.0), smallest.1.min(preferred.1));
     }
 
     /// The size of the contents, if each child has the size `size_of(child)`.
@@ -103,7 +129,8 @@ impl Part {
                 largest([(width + padding, 0), self.sequence_size(Direction::Down, sizes)].into_iter())
             }
             Kind::Ring(_) => {
-                let ((width, height), count) = (largest(sizes), units(self.children.len()));
+                let (width, height) = largest(sizes);
+                let count = units(self.children.len());
                 (width + width * count / 3, height + height * count / 3)
             }
             Kind::Stack => largest(sizes),
@@ -118,7 +145,7 @@ impl Part {
             Kind::Recent(note) => {
                 let (shown, omitted) = self.recent_children(0, metrics);
                 let note = (omitted > 0).then(|| metrics.size(&note(omitted), 100));
-                let sizes = shown.iter().map(|it| it.preferred).chain(note);
+                let sizes = shown.iter().map(|child| child.preferred).chain(note);
                 (self.sequence_size(Direction::Across, sizes).0, size.1)
             }
             _ => size,
@@ -127,7 +154,9 @@ impl Part {
 
     fn sequence_size(&self, direction: Direction, sizes: impl Iterator<Item = Size> + Clone) -> Size {
         let sizes = sizes.map(|size| orient(direction, size));
-        orient(direction, (span(sizes.clone().map(|size| size.0), self.gap), largest(sizes).1))
+        let length = span(sizes.clone().map(|(length, _)| length), self.gap);
+        let (_, thickness) = largest(sizes);
+        orient(direction, (length, thickness))
     }
 
     /// The part's height when it is `width` wide, which is more than its preferred height if its contents wrap.
@@ -135,20 +164,22 @@ impl Part {
         if width >= self.preferred.0 && self.children.iter().all(|child| child.grow == 0) {
             return self.preferred.1;
         }
-        let inner = width - 2 * self.padding.0;
-        let heights = self.children.iter().map(|child| child.height_at(inner, metrics));
+
+        let inner_width = width - 2 * self.padding.0;
+        let heights = self.children.iter().map(|child| child.height_at(inner_width, metrics));
         let height = match &self.kind {
-            Kind::Paragraph(token) => metrics.size(&wrapped(token, inner, metrics), 100).1,
+            Kind::Paragraph(token) => metrics.size(&wrapped(token, inner_width, metrics), 100).1,
             Kind::Sequence(Direction::Down) | Kind::Grid => span(heights, self.gap),
             Kind::Sequence(_) => {
-                let widths = divide(inner, self.gap, &self.width_demands());
+                let widths = divide(inner_width, self.gap, &self.width_demands());
                 let cells = self.children.iter().zip(widths);
                 cells.map(|(child, width)| child.height_at(width, metrics)).max().unwrap_or(0)
             }
-            Kind::Wrap => span(self.lines(inner).into_iter().map(line_height), self.gap),
+            Kind::Wrap => span(self.lines(inner_width).into_iter().map(line_height), self.gap),
             Kind::Stack => heights.max().unwrap_or(0),
             _ => 0,
         };
+
         self.preferred.1.max(height + 2 * self.padding.1)
     }
 
@@ -180,8 +211,9 @@ impl Part {
 
     /// The demands of a grid's columns, if each cell prefers the size `size_of(cell)`.
     pub(super) fn column_demands(&self, size_of: fn(&Self) -> Size) -> Vec<Demand> {
-        let mut columns =
-            vec![Demand::default(); self.rows().map(|row| row.children.len()).max().unwrap_or(0)];
+        let column_count = self.rows().map(|row| row.children.len()).max().unwrap_or(0);
+        let mut columns = vec![Demand::default(); column_count];
+
         for row in self.rows() {
             for (column, cell) in columns.iter_mut().zip(&row.children) {
                 column.smallest = column.smallest.max(cell.smallest.0);
@@ -194,11 +226,14 @@ impl Part {
 
     /// Breaks the children into lines that are at most `width` wide.
     pub(super) fn lines(&self, width: i64) -> Vec<&[Self]> {
-        let (mut lines, mut rest) = (Vec::new(), &self.children[..]);
+        let mut lines = Vec::new();
+        let mut rest = &self.children[..];
         while !rest.is_empty() {
             let fits =
-                |count: &usize| span(rest[..*count].iter().map(|it| it.preferred.0), self.gap) <= width;
-            let (line, next) = rest.split_at((2..=rest.len()).take_while(fits).last().unwrap_or(1));
+                |count: &usize| span(rest[..*count].iter().map(|child| child.preferred.0), self.gap) <= width;
+            let count = (2..=rest.len()).take_while(fits).last().unwrap_or(1);
+
+            let (line, next) = rest.split_at(count);
             lines.push(line);
             rest = next;
         }
@@ -210,9 +245,11 @@ impl Part {
     pub(super) fn recent_children(&self, length: i64, metrics: Metrics) -> (Vec<&Self>, usize) {
         let mut shown: Vec<&Self> = self.children.iter().collect();
         let Kind::Recent(note) = self.kind else { return (shown, 0) };
+
         let length_of = |size: Size| size.0 + self.gap;
         let mut used: i64 = shown.iter().map(|child| length_of(child.preferred)).sum();
-        let (mut omitted, mut note_length) = (0, 0);
+        let mut omitted = 0;
+        let mut note_length = 0;
         while used + note_length - self.gap > length {
             let older = &shown[..shown.len().saturating_sub(1)];
             let Some(oldest) = older.iter().position(|child| !child.is_essential) else { break };
@@ -220,6 +257,7 @@ impl Part {
             omitted += 1;
             note_length = length_of(metrics.size(&note(omitted), 100));
         }
+
         (shown, omitted)
     }
 }
@@ -231,17 +269,22 @@ pub(super) fn line_height(line: &[Part]) -> i64 {
 /// Breaks a text token at spaces, so that its lines are at most `width` wide if its words allow.
 pub(super) fn wrapped(token: &Token, width: i64, metrics: Metrics) -> Token {
     let Shape::Text(text) = &token.shape else { return token.clone() };
+
     let mut lines: Vec<String> = Vec::new();
     for paragraph in metrics.named(text).lines() {
         let first = lines.len();
         for word in paragraph.split(' ') {
-            let longer = lines[first..].last().map(|line| format!("{line} {word}"));
-            match longer.filter(|line| metrics.width(line, token.is_bold, token.scale) <= width) {
-                Some(longer) => drop(lines.splice(lines.len() - 1.., [longer])),
-                None => lines.push(word.to_owned()),
+            if let Some(line) = lines[first..].last_mut() {
+                let longer = format!("{line} {word}");
+                if metrics.width(&longer, token.is_bold, token.scale) <= width {
+                    *line = longer;
+                    continue;
+                }
             }
+            lines.push(word.to_owned());
         }
     }
+
     let mut token = token.clone();
     token.shape = Shape::Text(lines.join("\n"));
     token
@@ -258,9 +301,11 @@ impl Actor {
             while inside(width).width < contents.smallest.0 {
                 width += contents.smallest.0 - inside(width).width;
             }
+
             let inside = inside(width);
             height += (contents.height_demand(inside.width, metrics).smallest - inside.height).max(0);
         }
+
         self.size = Some((width, height));
     }
 }

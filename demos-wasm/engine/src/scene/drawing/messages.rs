@@ -17,6 +17,8 @@ use crate::view::Html;
 const PAYLOADS_PER_WIRE_MAX: i64 = 3;
 /// The number of equal payloads in flight above which a narrow drawing shows only one. The others are dots.
 const COPIES_MAX: usize = 4;
+/// The diameter of a message that is drawn as a dot.
+const DOT_SIZE: i64 = 10;
 /// The diameter of the cross that marks a loss without a payload.
 pub(super) const CROSS_SIZE: i64 = 16;
 
@@ -72,7 +74,11 @@ impl Message {
 }
 
 /// A message whose payload or cross was drawn, with its color and area.
-type Shown<'a> = (&'a Message, Color, Rect);
+struct Shown<'a> {
+    message: &'a Message,
+    color: Color,
+    area: Rect,
+}
 
 /// The painted messages of a drawing.
 pub(super) struct Traffic<'a> {
@@ -87,11 +93,13 @@ pub(super) struct Traffic<'a> {
 impl<'a> Traffic<'a> {
     /// Paints payloads and their labels into the painter's current layer.
     pub(super) fn paint(drawing: &'a Drawing, journeys: &[&'a Journey], painter: &mut Painter<'_>) -> Self {
-        let (trails, payloads, dots) = Default::default();
-        let mut traffic = Self { drawing, trails, payloads, dots };
+        let mut traffic = Self { drawing, trails: Html::default(), payloads: Vec::new(), dots: Vec::new() };
+        let is_narrow = drawing.pick(false, true);
         for journey in journeys {
-            traffic.message(painter, journey, drawing.pick(false, true) && is_extra_copy(journey, journeys));
+            let is_dot = is_narrow && is_extra_copy(journey, journeys);
+            traffic.message(painter, journey, is_dot);
         }
+
         traffic.paint_labels(painter);
         traffic
     }
@@ -99,15 +107,18 @@ impl<'a> Traffic<'a> {
     /// Labels the payloads. The copies of a broadcast share one label, beside whichever has the most room.
     fn paint_labels(&self, painter: &mut Painter<'_>) {
         let mut written = vec![""];
-        for &(message, color, _) in &self.payloads {
-            let (text, color) = label(message, color);
-            if !written.contains(&text) {
-                written.push(text);
-                let copies = self.payloads.iter().filter(|it| label(it.0, it.1) == (text, color));
-                painter.floating_label(text, color, &|width, height| {
-                    copies.clone().flat_map(|it| label_centers(it.2, width, height)).collect()
-                });
+        for payload in &self.payloads {
+            let (text, color) = label(payload.message, payload.color);
+            if written.contains(&text) {
+                continue;
             }
+
+            written.push(text);
+            let copies =
+                self.payloads.iter().filter(|other| label(other.message, other.color) == (text, color));
+            painter.floating_label(text, color, &|width, height| {
+                copies.clone().flat_map(|copy| label_centers(copy.area, width, height)).collect()
+            });
         }
     }
 
@@ -117,8 +128,8 @@ impl<'a> Traffic<'a> {
         for &(Journey { message, path, .. }, color, progress) in &self.dots {
             let Some(at) = self.clear_spot(painter, path, progress, 1_000, 6) else { continue };
             let kind = AreaKind::Marker(message.id, Look::InFlight);
-            painter.geometry.area(kind, Rect::around(at, 10, 10), String::new);
-            self.group(painter, message, at, None, &|painter| painter.message_dot(message, color, 10));
+            painter.geometry.area(kind, Rect::around(at, DOT_SIZE, DOT_SIZE), String::new);
+            self.group(painter, message, at, None, &|painter| painter.message_dot(message, color, DOT_SIZE));
         }
     }
 
@@ -134,19 +145,27 @@ impl<'a> Traffic<'a> {
         let is_clear = |at: &Point| {
             painter.bounds.grown(-radius).contains(*at)
                 && !covers_text(painter, *at, radius)
-                && !self.payloads.iter().any(|it| it.2.grown(radius).contains(*at))
+                && !self.payloads.iter().any(|payload| payload.area.grown(radius).contains(*at))
         };
-        [0, 14, -14, 28, -28, 42, -42].into_iter().find_map(|offset| {
+
+        // Search along the path itself first, and then ever farther to its sides.
+        let side_offsets = [0, 14, -14, 28, -28, 42, -42];
+        side_offsets.into_iter().find_map(|offset| {
             let nearby = (0..20).flat_map(|step| [progress - step * 30, progress + step * 30]);
             nearby.filter(|at| (0..=end).contains(at)).map(|at| path.beside(at, offset)).find(is_clear)
         })
     }
 
+    /// Paints a message's trail, and its payload if there is room. Otherwise, a message in flight is queued as a dot, and
+    /// a lost one gets a cross.
     fn message(&mut self, painter: &mut Painter<'_>, journey: &'a Journey, is_dot: bool) {
         let Journey { message, path, wall_at } = journey;
         let token = message.style.token.as_ref();
         let color = message.color(self.drawing);
-        let track = Track::new(path, token.map_or((10, 10), |token| painter.metrics.size(token, 100)));
+        let track =
+            Track::new(path, token.map_or((DOT_SIZE, DOT_SIZE), |token| painter.metrics.size(token, 100)));
+
+        // Positions along the path are in thousandths.
         let wanted = match message.fate {
             Fate::InFlight(_) if message.is_delayed => 500,
             Fate::InFlight(progress) => track.first + (track.last - track.first) * progress / 1_000,
@@ -154,28 +173,34 @@ impl<'a> Traffic<'a> {
             Fate::Delivered | Fate::Lost => 500,
         };
 
-        let neighbors = self.payloads.iter().filter(|other| other.0.shares_wire(message)).count();
-        let room = token.filter(|_| !is_dot && units(neighbors) < PAYLOADS_PER_WIRE_MAX).and_then(|token| {
+        let neighbors = self.payloads.iter().filter(|other| other.message.shares_wire(message)).count();
+        let placement = if let Some(token) = token
+            && !is_dot
+            && units(neighbors) < PAYLOADS_PER_WIRE_MAX
+        {
             let has_badge = message.fate == Fate::Lost || has_badge(token);
             let fits = |rect: Rect| {
                 painter.is_free(rect.grown(1)) && (!has_badge || painter.is_free(badge_area(rect)))
             };
             // Only the first payload on a wire may go beside it, so that payloads don't pile up.
             let mut sides = [0, 1, -1, 2, -2].into_iter().take(if neighbors == 0 { 5 } else { 1 });
-            Some((
-                token,
-                sides.find_map(|side| track.find_room(wanted, *wall_at, side * track.aside(), &fits))?,
-            ))
-        });
+            let room = sides.find_map(|side| track.find_room(wanted, *wall_at, side * track.aside(), &fits));
+            room.map(|(progress, rect)| (token, progress, rect))
+        } else {
+            None
+        };
 
-        let progress = room.map_or(wall_at.unwrap_or(wanted), |(_, (progress, _))| progress);
+        let progress = match placement {
+            Some((_, progress, _)) => progress,
+            None => wall_at.unwrap_or(wanted),
+        };
         let trail = painter.layer(|painter| {
-            track.paint_trail(painter, message, color, wall_at.unwrap_or(progress), room.is_some());
+            track.paint_trail(painter, message, color, wall_at.unwrap_or(progress), placement.is_some());
         });
         self.trails.add(&trail);
 
-        match (room, message.fate) {
-            (Some((token, (_, rect))), _) => self.payload(painter, message, token, color, rect),
+        match (placement, message.fate) {
+            (Some((token, _, rect)), _) => self.payload(painter, message, token, color, rect),
             (None, Fate::InFlight(actual_progress)) => {
                 self.dots.push((journey, color, if token.is_some() { progress } else { actual_progress }));
             }
@@ -187,15 +212,17 @@ impl<'a> Traffic<'a> {
     /// Marks a lost message that has no payload, or no room for it.
     fn cross(&mut self, painter: &mut Painter<'_>, journey: &'a Journey, color: Color, progress: i64) {
         let Journey { message, path, wall_at, .. } = journey;
+        let clearance = CROSS_SIZE / 2 + 1;
         let at = self
-            .clear_spot(painter, path, progress, wall_at.unwrap_or(1_000), 9)
-            .or_else(|| self.clear_spot(painter, path, progress, 1_000, 9))
+            .clear_spot(painter, path, progress, wall_at.unwrap_or(1_000), clearance)
+            .or_else(|| self.clear_spot(painter, path, progress, 1_000, clearance))
             .unwrap_or(path.at(progress));
+
         let area = Rect::around(at, CROSS_SIZE, CROSS_SIZE);
         painter.geometry.area(AreaKind::Marker(message.id, Look::Lost), area, String::new);
         painter.badge(Icon::CROSS, Color::Red, at, CROSS_SIZE);
         painter.occupied.push(area);
-        self.payloads.push((message, color, area));
+        self.payloads.push(Shown { message, color, area });
     }
 
     fn payload(
@@ -212,14 +239,16 @@ impl<'a> Traffic<'a> {
         } else {
             token.clone()
         };
-        let from = matches!(message.fate, Fate::InFlight(_)).then(|| self.source(message, token)).flatten();
+        let from = if message.is_in_flight() { self.source(message, token) } else { None };
+
         painter.geometry.area(AreaKind::Payload(message.id, message.look()), rect, || token.spoken());
         self.group(painter, message, rect.center(), from, &|painter| {
             painter.message_token(&shown, color);
         });
-        painter.occupied.push(rect.grown(2));
 
-        self.payloads.push((message, color, rect.grown(if is_lost { 3 } else { 0 })));
+        painter.occupied.push(rect.grown(2));
+        let area = rect.grown(if is_lost { 3 } else { 0 });
+        self.payloads.push(Shown { message, color, area });
     }
 
     /// Returns the point from which a payload's animation starts: the sender's token with the same key, or else the
@@ -243,16 +272,20 @@ impl<'a> Traffic<'a> {
         from: Option<Point>,
         paint: &dyn Fn(&mut Painter<'_>),
     ) {
-        if !matches!(message.fate, Fate::InFlight(_)) {
+        if !message.is_in_flight() {
             put!(painter.html, "<g class=\"trace\"");
             return painter.movable(&format!("trace {}", message.id.0), at, None, &|painter| paint(painter));
         }
+
         let is_target = painter.stage.start_message(&mut painter.html, message.id);
         // A large target next to an actor would take the actor's clicks.
-        let is_near = self.drawing.actors.iter().any(|actor| actor.body().grown(21).contains(at));
+        let large_radius = 21;
+        let is_near = self.drawing.actors.iter().any(|actor| actor.body().grown(large_radius).contains(at));
+        let touch_radius = if is_near { 12 } else { large_radius };
+
         painter.movable(&message.id.0.to_string(), at, from, &|painter| {
             if is_target {
-                painter.circle("touch", Color::Ink, ORIGIN, if is_near { 12 } else { 21 });
+                painter.circle("touch", Color::Ink, ORIGIN, touch_radius);
             }
             paint(painter);
         });
@@ -263,12 +296,18 @@ impl<'a> Traffic<'a> {
 fn is_extra_copy(journey: &Journey, all: &[&Journey]) -> bool {
     let key = |Journey { message, .. }: &Journey| {
         let is_plain = message.look() == Look::InFlight && !message.is_delayed && !message.is_duplicate;
-        message.style.token.as_ref().filter(|_| is_plain).map(Token::identity)
+        if is_plain { message.style.token.as_ref().map(Token::identity) } else { None }
     };
-    let (own, rank) = (key(journey), |it: &Journey| (it.path.length(), it.message.id.0));
+    let own_key = key(journey);
+    if own_key.is_none() {
+        return false;
+    }
+
     let Message { from, to, .. } = journey.message;
-    let is_related = |it: &&&Journey| it.message.from == from || it.message.to == to;
-    let copies: Vec<_> = all.iter().filter(is_related).filter(|it| own.is_some() && key(it) == own).collect();
+    let related = all.iter().filter(|other| other.message.from == from || other.message.to == to);
+    let copies: Vec<_> = related.filter(|other| key(other) == own_key).collect();
+
+    let rank = |copy: &Journey| (copy.path.length(), copy.message.id.0);
     copies.len() > COPIES_MAX && copies.iter().any(|other| rank(other) > rank(journey))
 }
 
@@ -301,8 +340,12 @@ impl Painter<'_> {
 
 /// The positions for a label of this size around an area: at its sides, and then at its corners.
 fn label_centers(area: Rect, width: i64, height: i64) -> [Point; 8] {
-    let (dx, dy, x) = ((area.width + width) / 2 + 5, (area.height + height) / 2 + 4, width / 2 + 4);
-    let offsets = [(0, -dy), (0, dy), (dx, 0), (-dx, 0), (x, -dy), (-x, -dy), (x, dy), (-x, dy)];
+    let dx = (area.width + width) / 2 + 5;
+    let dy = (area.height + height) / 2 + 4;
+    let shift = width / 2 + 4;
+
+    let offsets =
+        [(0, -dy), (0, dy), (dx, 0), (-dx, 0), (shift, -dy), (-shift, -dy), (shift, dy), (-shift, dy)];
     offsets.map(|(dx, dy)| area.center().offset(dx, dy))
 }
 

@@ -28,25 +28,36 @@ pub(super) struct Journey {
 
 /// The offset at which the payloads in both directions of a link pass each other, if there is room for such lanes.
 fn wide_lanes(drawing: &Drawing, painter: &Painter<'_>, link: &Link, messages: &[Message]) -> Option<i64> {
-    let (a, b, [start, end]) = (link.wire.a, link.wire.b, link.path.ends());
-    let (dx, dy) = ((end.x - start.x).abs(), (end.y - start.y).abs());
+    let [start, end] = link.path.ends();
+    let dx = (end.x - start.x).abs();
+    let dy = (end.y - start.y).abs();
+    // The extent of a box at right angles to the link.
     let across = |(width, height): (i64, i64)| (width * dy + height * dx) / start.distance(end).max(1);
-    let widest = |from, to| {
-        let own = messages.iter().filter(|it| it.ends.is_none() && (it.from, it.to) == (from, to));
-        own.filter_map(|it| it.style.token.as_ref()).map(|token| across(drawing.size_of(token))).max()
+
+    let widest_payload = |from, to| {
+        let sent = messages
+            .iter()
+            .filter(|message| message.ends.is_none() && (message.from, message.to) == (from, to));
+        let tokens = sent.filter_map(|message| message.style.token.as_ref());
+        tokens.map(|token| across(drawing.size_of(token))).max()
     };
-    let offset = (widest(a, b)? + widest(b, a)?) / 4 + 8;
-    let bodies = [drawing.find(a)?.body(), drawing.find(b)?.body()];
+    let wire = &link.wire;
+    let offset = (widest_payload(wire.a, wire.b)? + widest_payload(wire.b, wire.a)?) / 4 + 8;
+
+    let bodies = [drawing.find(wire.a)?.body(), drawing.find(wire.b)?.body()];
     let is_clear = |path: Path| {
-        let mut others =
-            painter.obstacles.iter().filter(|it| !bodies.iter().any(|body| body.overlaps(it.area)));
+        let mut others = painter
+            .obstacles
+            .iter()
+            .filter(|obstacle| !bodies.iter().any(|body| body.overlaps(obstacle.area)));
         !others.any(|obstacle| path.segments().any(|segment| obstacle.is_near(segment, 2)))
     };
     let fits = bodies.iter().all(|body| 2 * offset + 12 <= across((body.width, body.height)))
         && link.path.parts().count() == 1
         && [link.path.clone(), link.path.reversed()].into_iter().all(|path| is_clear(path.lane(offset)));
+
     // On the left, a message from left to right is on top, so that the lanes are in reading order.
-    fits.then_some(-offset)
+    if fits { Some(-offset) } else { None }
 }
 
 impl Network {
@@ -64,14 +75,19 @@ impl Network {
     }
 
     pub(super) fn paint_wires(&self, painter: &mut Painter<'_>) {
-        self.links.iter().filter(|link| link.is_visible).for_each(|link| painter.wire(link));
+        for link in self.links.iter().filter(|link| link.is_visible) {
+            painter.wire(link);
+        }
     }
 
     pub(super) fn paint_walls(&self, painter: &mut Painter<'_>) {
         let wires = self.links.iter().filter(|link| link.is_visible && !link.is_cut).map(|link| &link.path);
         let journeys = self.journeys.iter().filter(|journey| journey.wall_at.is_none());
         let passing: Vec<&Path> = wires.chain(journeys.map(|journey| &journey.path)).collect();
-        self.walls.iter().for_each(|wall| painter.wall(wall, &passing));
+
+        for wall in &self.walls {
+            painter.wall(wall, &passing);
+        }
     }
 
     /// Labels the walls and the link faults, wherever there is room. Walls with the same label share it.
@@ -82,6 +98,7 @@ impl Network {
                 written.push(&wall.label);
             }
         }
+
         for link in self.links.iter().filter(|link| !link.is_cut && !link.faults.is_empty()) {
             let margins = |width, height| {
                 let beside = |part: Route| part.margins(width, height);
@@ -217,8 +234,12 @@ impl Planner<'_, '_> {
 /// Finds a detour for a path that works but meets a wall. If there is no short one, the wall gets a gap instead.
 fn avoid_walls(painter: &Painter<'_>, path: &Path, ends: Option<[End<'_>; 2]>, walls: &[Wall]) -> Path {
     let is_blocked = walls.iter().any(|wall| wall.crosses(path));
-    let detour = ends
-        .filter(|_| is_blocked)
-        .and_then(|ends| find_path(ends, 0, &painter.obstacles, walls, painter.bounds));
-    detour.filter(|detour| detour.length() < path.length() * 3 / 2 + 40).unwrap_or_else(|| path.clone())
+    if is_blocked
+        && let Some(ends) = ends
+        && let Some(detour) = find_path(ends, 0, &painter.obstacles, walls, painter.bounds)
+        && detour.length() < path.length() * 3 / 2 + 40
+    {
+        return detour;
+    }
+    path.clone()
 }

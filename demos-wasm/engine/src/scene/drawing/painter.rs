@@ -66,10 +66,13 @@ impl Painter<'_> {
         if text.is_empty() {
             return;
         }
+
         let text = self.metrics.named(text);
         let width = text_width(&text, style.is_bold, style.font);
-        let (separator, weight) =
-            (if style.class.is_empty() { "" } else { " " }, if style.is_bold { " bold" } else { "" });
+        let separator = if style.class.is_empty() { "" } else { " " };
+        let weight = if style.is_bold { " bold" } else { "" };
+        let baseline = center.y + style.font * 35 / 100;
+
         // `textLength` keeps the label inside its box in any font, even before the web font has loaded.
         put!(
             self.html,
@@ -79,11 +82,12 @@ impl Painter<'_> {
             style.class,
             weight,
             center.x,
-            center.y + style.font * 35 / 100,
+            baseline,
             style.font,
             width,
             text
         );
+
         let area = Rect::around(center.offset(self.origin.x, self.origin.y), width, style.font);
         self.geometry.area(AreaKind::Text, area, || text.clone());
         self.labels.push((area, text));
@@ -98,12 +102,15 @@ impl Painter<'_> {
         centers: &dyn Fn(i64, i64) -> Vec<Point>,
     ) {
         let font = self.metrics.font(90);
-        let (width, height) = (text_width(&self.metrics.named(text), true, font) + 4, font + 2);
+        let width = text_width(&self.metrics.named(text), true, font) + 4;
+        let height = font + 2;
+
         let rects = centers(width, height).into_iter().map(|center| Rect::around(center, width, height));
         let mut free = rects.filter(|rect| self.is_free(*rect));
         let is_clear = |rect: &Rect| {
             self.is_free(rect.grown(3)) && !self.strokes.iter().any(|stroke| stroke.crosses(rect.grown(1)))
         };
+
         if let Some(rect) = free.clone().find(is_clear).or_else(|| free.next()) {
             self.text(text, rect.center(), TextStyle { font, color, is_bold: true, class: "halo-text" });
             self.occupied.push(rect);
@@ -151,24 +158,25 @@ impl Painter<'_> {
     /// stroke.
     pub(super) fn icon(&mut self, icon: Icon, class: &str, color: Color, center: Point, size: i64) {
         let size = size.max(1);
-        let (class, stroke) = match (icon.is_stroked, class) {
+        let (class, stroke_tenths) = match (icon.is_stroked, class) {
             (true, "on") => ("on-line", 40),
             (true, _) => ("line", 28),
             // Compensate for the icon's scale, so that its border is about 2 units wide unless the icon is very small.
             (false, class) => (class, (480 / size).min(20)),
         };
-        let scale = size * 100 / 24;
+        let scale_percent = size * 100 / 24;
+
         put!(
             self.html,
             "<path class=\"icon {} {}\" stroke-width=\"{}\" transform=\"translate({} {})scale({}.{}{})\" d=\"{}\"/>",
             class,
             color.class(),
-            Tenths(stroke),
+            Tenths(stroke_tenths),
             Tenths(center.x * 10 - size * 5),
             Tenths(center.y * 10 - size * 5),
-            scale / 100,
-            scale / 10 % 10,
-            scale % 10,
+            scale_percent / 100,
+            scale_percent / 10 % 10,
+            scale_percent % 10,
             icon.path
         );
     }
@@ -197,6 +205,7 @@ impl Painter<'_> {
         let length = self.metrics.pick(9, 7);
         let base = tip.step(from, length);
         let [left, right] = [length * 2 / 3, -length * 2 / 3].map(|offset| base.beside(tip, from, offset));
+
         self.strokes.push(Route::straight(left, right));
         self.path(
             class,
@@ -219,6 +228,7 @@ impl Painter<'_> {
             }
         }
         put!(self.html, ">");
+
         self.origin = at;
         paint(self);
         self.origin = ORIGIN;

@@ -38,21 +38,25 @@ impl Drawing {
     /// Paints the drawing. `class` is appended to the classes of its `svg` element.
     pub(crate) fn layout(&self, stage: &Stage<'_>, class: &str, description: &str) -> Layout {
         let mut painter = self.painter(stage);
+
         // Paint fixed elements first, so that walls and messages can avoid them.
-        let shapes = |painter: &mut Painter<'_>, is_above: bool| {
-            let in_layer = |shape: &&Backdrop| self.is_above_actors(shape) == is_above;
-            self.backdrops.iter().filter(in_layer).for_each(|shape| painter.backdrop(shape));
-        };
-        let actors =
-            painter.layer(|painter| self.actors.iter().for_each(|actor| paint_actor(painter, actor)));
+        let actors = painter.layer(|painter| {
+            for actor in &self.actors {
+                paint_actor(painter, actor);
+            }
+        });
         let tokens = painter.layer(|painter| {
-            self.tokens.iter().for_each(|placed| self.paint_token(painter, placed));
+            for placed in &self.tokens {
+                self.paint_token(painter, placed);
+            }
             for actor in &self.actors {
                 note_caption(painter, actor, &|painter| painter.ring_caption(actor, &self.actors));
             }
         });
-        let backdrops = painter.layer(|painter| shapes(painter, false));
-        let inner_lines = painter.layer(|painter| shapes(painter, true));
+        let backdrops = painter.layer(|painter| self.paint_backdrops(painter, false));
+        let inner_lines = painter.layer(|painter| self.paint_backdrops(painter, true));
+
+        // Paint the wires, a grid's messages, and the walls.
         let (in_grid, messages): (Vec<_>, Vec<_>) =
             self.current_messages(stage).into_iter().partition(|message| self.is_dot(message));
         let network = Network::plan(self, &painter, messages);
@@ -60,15 +64,18 @@ impl Drawing {
         let borders = self.grid.as_ref().map(|grid| grid.walls(stage)).unwrap_or_default();
         let borders: Vec<Wall> =
             borders.iter().map(|ends| Wall::new(ends.to_vec(), self.pick(5, 4))).collect();
-        let dots = self
-            .grid
-            .as_ref()
-            .map(|grid| grid.paint(self, &mut painter, &in_grid, &[&borders[..], &network.walls].concat()));
-        let dots = dots.unwrap_or_default();
+        let dots = match &self.grid {
+            Some(grid) => grid.paint(self, &mut painter, &in_grid, &[&borders[..], &network.walls].concat()),
+            None => Default::default(),
+        };
         let barriers = painter.layer(|painter| {
-            borders.iter().for_each(|wall| painter.cell_wall(wall));
+            for wall in &borders {
+                painter.cell_wall(wall);
+            }
             network.paint_walls(painter);
         });
+
+        // Paint the front layer: predictions, the other messages, and floating labels.
         self.paint_predictions(&mut painter);
         let (moving, at_rest): (Vec<_>, Vec<_>) =
             network.journeys.iter().partition(|Journey { message, .. }| {
@@ -81,6 +88,7 @@ impl Drawing {
         traffic.paint_dots(&mut painter);
         traffic.trails.add(&self.paint_moving(&mut painter, &moving));
 
+        // Stack the layers from back to front.
         let mut svg = self.opening_tag(&painter, class, description);
         for layer in [&wires, &backdrops, &traffic.trails, &barriers] {
             hidden_layer(&mut svg, "back", layer);
@@ -103,6 +111,12 @@ impl Drawing {
         }
         hidden_layer(&mut svg, "front", &painter.html);
         put!(svg, "<line class=\"slash\"/></svg>");
+
+        self.finish_layout(svg, painter)
+    }
+
+    /// Combines the finished SVG with what the painter has recorded about it.
+    fn finish_layout(&self, svg: Html, painter: Painter<'_>) -> Layout {
         let anchors = self.actors.iter().map(|actor| (actor.node, actor.center)).collect();
         let faults = self.faults(&painter);
         Layout {
@@ -141,6 +155,15 @@ impl Drawing {
             captions: Vec::new(),
             regions: self.backdrops.iter().filter_map(region).collect(),
             geometry: Geometry { is_arranged: self.is_arranged, ..Geometry::default() },
+        }
+    }
+
+    /// Paints either the shapes above the actors or those behind them.
+    fn paint_backdrops(&self, painter: &mut Painter<'_>, is_above_actors: bool) {
+        for shape in &self.backdrops {
+            if self.is_above_actors(shape) == is_above_actors {
+                painter.backdrop(shape);
+            }
         }
     }
 
@@ -210,12 +233,16 @@ impl Drawing {
             };
             let token = Token::chip(pennant.text).color(color).scaled(90);
             let (width, height) = self.size_of(&token);
-            let (dx, dy) = ((body.width + width) / 2 + 8, (body.height + height) / 2 + 8);
+
+            // Try eight positions around the actor, and then the same at 1.5 times the distance.
+            let dx = (body.width + width) / 2 + 8;
+            let dy = (body.height + height) / 2 + 8;
             let nearby = [(0, -dy), (0, dy), (dx, 0), (-dx, 0), (dx, -dy), (-dx, -dy), (dx, dy), (-dx, dy)];
             let offsets =
                 [2, 3].into_iter().flat_map(|halves| nearby.map(|(x, y)| (x * halves / 2, y * halves / 2)));
             let mut centers = offsets.map(|(x, y)| body.center().offset(x, y));
             let center = centers.find(|center| painter.is_free(Rect::around(*center, width, height)));
+
             let rect = painter.token(&token, center.unwrap_or(body.center()), Inherited::new(color));
             painter.occupied.push(rect);
         }
@@ -226,17 +253,18 @@ impl Drawing {
         let stage = painter.stage;
         let mut faults: Vec<String> =
             self.missing().map(|name| format!("“{name}” is essential but not drawn")).collect();
+
         for (index, actor) in self.actors.iter().enumerate() {
             if !painter.bounds.encloses(actor.body()) {
                 faults.push(format!("{} is clipped", stage.title(actor.node)));
             }
-            for other in self.actors[..index]
-                .iter()
-                .filter(|other| other.body().grown(-4).overlaps(actor.body().grown(-4)))
-            {
-                faults.push(format!("{} overlaps {}", stage.title(actor.node), stage.title(other.node)));
+            for other in &self.actors[..index] {
+                if other.body().grown(-4).overlaps(actor.body().grown(-4)) {
+                    faults.push(format!("{} overlaps {}", stage.title(actor.node), stage.title(other.node)));
+                }
             }
         }
+
         let is_moving = |message: &&super::Message| {
             message.is_in_flight() && message.style.token.is_some() && message.ends.is_none()
         };
@@ -256,7 +284,10 @@ impl Drawing {
                 ", ",
             )
         };
-        sentences.extend(self.grid.as_ref().map(|grid| grid.summary(self, stage)));
+
+        if let Some(grid) = &self.grid {
+            sentences.push(grid.summary(self, stage));
+        }
         for actor in &self.actors {
             if self.sentences.is_empty() && actor.placement != Placement::Grid {
                 let held = if stage.hidden == Some(actor.node) {
@@ -269,6 +300,7 @@ impl Drawing {
                 sentences.push(format!("{}: {}", actor.node, stage.status(actor.node)));
             }
         }
+
         sentences.extend(self.sentences.iter().chain(&self.summaries).cloned());
         sentences.extend(super::partition::spoken_cuts(self, stage));
         sentences.push(words(Role::Headline));
@@ -282,7 +314,8 @@ fn hidden_layer(svg: &mut Html, class: &str, layer: &Html) {
 }
 
 fn paint_actor(painter: &mut Painter<'_>, actor: &Actor) {
-    let (area, is_round) = (actor.body(), actor.silhouette == Silhouette::Disc);
+    let area = actor.body();
+    let is_round = actor.silhouette == Silhouette::Disc;
     let kind = AreaKind::Actor { node: actor.node, is_round };
     painter.geometry.area(kind, area, || painter.stage.title(actor.node));
     painter.obstacles.push(Obstacle { area, is_round, is_solid: true });
@@ -301,18 +334,16 @@ fn note_caption(painter: &mut Painter<'_>, actor: &Actor, paint: &dyn Fn(&mut Pa
 }
 
 fn label_skipped_time(painter: &mut Painter<'_>) {
-    let stage = painter.stage;
-    if let Some(passing) = stage.view.overlay.passing {
-        let Rect { width: right, height: bottom, .. } = painter.bounds;
-        painter.floating_label(
-            &format!("fast-forwarding {}", duration(passing)),
-            Color::Gray,
-            &|width, height| {
-                let columns = [right - width / 2 - 6, width / 2 + 6, right / 2];
-                [bottom - height, height].into_iter().flat_map(|y| columns.map(|x| Point { x, y })).collect()
-            },
-        );
-    }
+    let Some(passing) = painter.stage.view.overlay.passing else { return };
+
+    let Rect { width: right, height: bottom, .. } = painter.bounds;
+    let margin = 6;
+    let text = format!("fast-forwarding {}", duration(passing));
+    painter.floating_label(&text, Color::Gray, &|width, height| {
+        let columns = [right - width / 2 - margin, width / 2 + margin, right / 2];
+        let rows = [bottom - height, height];
+        rows.into_iter().flat_map(|y| columns.map(|x| Point { x, y })).collect()
+    });
 }
 
 impl Painter<'_> {
@@ -327,6 +358,7 @@ impl Painter<'_> {
             ]
             .map(Point::from);
             let is_bar = matches!(style, Style::Solid | Style::Hatched);
+            // The four edges, and then the two diagonals.
             let lines =
                 [(a, b), (b, c), (c, d), (d, a), (a, c), (b, d)].map(|(from, to)| Route::straight(from, to));
             self.strokes.extend(&lines[..if is_bar { 6 } else { 4 }]);

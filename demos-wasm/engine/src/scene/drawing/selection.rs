@@ -28,8 +28,10 @@ impl GuidedSelection {
         Self { traces, losses: 0, repaired, occupied: Vec::new(), working: Vec::new() }
     }
 
+    /// Decides whether to show `message`, and records its effect on the messages that are considered after it.
     pub(super) fn admits(&mut self, message: &Message, ended_step: Option<usize>) -> bool {
-        let (link, has_token) = (message.link(), message.style.token.is_some());
+        let link = message.link();
+        let has_token = message.style.token.is_some();
         let is_wanted = match message.fate {
             Fate::InFlight(_) => true,
             Fate::Delivered => has_token && self.traces > 0,
@@ -38,15 +40,25 @@ impl GuidedSelection {
                 has_token && is_current && self.losses < LOSSES_MAX
             }
         };
-        self.working.extend((message.fate == Fate::Delivered).then_some(link));
+        if message.fate == Fate::Delivered {
+            self.working.push(link);
+        }
+
+        // The demo's own choice overrides the default.
         if let Some(is_in_focus) = message.style.is_in_focus {
-            self.occupied.extend((is_in_focus && has_token).then_some(link));
+            if is_in_focus && has_token {
+                self.occupied.push(link);
+            }
             return is_in_focus;
         }
+
         let has_room = message.is_in_flight() || !self.occupied.contains(&link);
         if is_wanted && has_token {
-            self.traces -= usize::from(message.fate == Fate::Delivered);
-            self.losses += usize::from(message.fate == Fate::Lost && has_room);
+            if message.fate == Fate::Delivered {
+                self.traces -= 1;
+            } else if message.fate == Fate::Lost && has_room {
+                self.losses += 1;
+            }
             self.occupied.push(link);
         }
         is_wanted && has_room
@@ -60,10 +72,12 @@ impl Drawing {
         if stage.view.overlay.passing.is_some() {
             return Vec::new();
         }
+
         let mut messages = self.messages.clone();
         if !stage.log.is_guided && !self.is_stacked {
             messages.extend(self.undescribed_messages(stage));
         }
+
         messages.retain(|message| match message.fate {
             // A hidden node's traffic would reveal its state. A guided run may show what its author has put in focus.
             fate if (fate == Fate::Lost || !stage.log.is_guided) && stage.hides(message.from, message.to) => {
@@ -77,6 +91,7 @@ impl Drawing {
             Fate::Delivered if message.ends.is_some() => is_prolonged(stage, message.id),
             _ => is_lingering(stage, message.id),
         });
+
         crate::order::in_order(messages, |message| match message.fate {
             Fate::InFlight(_) => 0,
             Fate::Lost => 1,
@@ -90,22 +105,26 @@ impl Drawing {
         let mut ids = log.recent_messages(log.scheduler.journeys().map(|(id, _)| id).collect());
         // A message that the reader delayed before dropping it may be older than the recent ones.
         for record in &log.records[log.first_recent_step()..] {
-            if let EventKind::Loss(id) = record.happening {
-                ids.extend((!ids.contains(&id)).then_some(id));
+            if let EventKind::Loss(id) = record.happening
+                && !ids.contains(&id)
+            {
+                ids.push(id);
             }
         }
         ids.retain(|id| is_lingering(stage, *id) && self.messages.iter().all(|message| message.id != *id));
+
         let message = |id| {
             let mark = &log.message(id)?.0.mark;
-            let chip = (!mark.is_routine()).then(|| Token::chip(&*mark.label).style(Style::Outline));
+            let chip =
+                if mark.is_routine() { None } else { Some(Token::chip(&*mark.label).style(Style::Outline)) };
             let transit = Transit::carrying(&log, id, &())?;
             Some(Message::of(&transit, MessageStyle::from(chip), None))
         };
         ids.into_iter().filter_map(message).collect()
     }
 
-    /// A guided run keeps a delivery until its link is cut, and a loss until a repair or until an important message takes
-    /// the same way.
+    /// A guided run keeps a delivery until its link is cut, and a loss until a repair or until an important message
+    /// arrives over the same link in the same direction.
     fn has_expired(&self, stage: &Stage<'_>, id: MessageId) -> bool {
         let log = stage.log;
         let Some((&MessageRecord { from, to, lost, ended_by: Some(step), .. }, _)) = log.message(id) else {
@@ -114,6 +133,7 @@ impl Drawing {
         if !lost {
             return stage.is_blocked(from, to);
         }
+
         let later = log.records.iter().skip(step + 1).take(STEPS_MAX);
         let is_superseded = later.filter(|record| record.weight == Weight::Important).any(|record| {
             let EventKind::Arrival(other) = record.happening else { return false };
@@ -131,12 +151,14 @@ fn is_lingering(stage: &Stage<'_>, id: MessageId) -> bool {
     let end = record.ended_by.and_then(|step| Some((step, log.records.get(step)?.at.0 * 1_000)));
     let Some((step, ended_at)) = end else { return true };
     let is_latest = step + 1 == log.records.len();
+
     if fate == Fate::Lost {
         let is_recent = log.cursor < ended_at + log.view.loss_lifetime;
         // After a repair, a mark would suggest that the fault remains. Without a clock that runs, only the latest step's
         // losses are marked.
         return is_recent && log.latest_repair() < Some(step) || is_latest && log.view.loss_lifetime == 0;
     }
+
     is_prolonged(stage, id) || is_latest && log.cursor == ended_at
 }
 

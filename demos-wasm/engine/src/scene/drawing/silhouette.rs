@@ -93,6 +93,7 @@ impl Painter<'_> {
         // Draw a dashed device as a hollow outline, because a solid bezel has no border that could be dashed.
         let bezel = if paint.is_dashed { border("hollow") } else { "solid".to_owned() };
         let inside = silhouette.inside(body, paint.has_name, self.metrics);
+
         match silhouette {
             Silhouette::Person => self.person(body, color, &bezel),
             Silhouette::Disc => {
@@ -116,18 +117,20 @@ impl Painter<'_> {
     }
 
     fn person(&mut self, body: Rect, color: Color, class: &str) {
-        let (head, half) = (body.height * 23 / 100, body.width / 2);
-        let shoulders = body.height - 2 * head - 3;
-        self.circle(class, color, Point { y: body.y + head, ..body.center() }, head);
-        self.path(
-            class,
-            color,
-            &format!("M{} {}a{half} {shoulders} 0 0 1 {} 0z", body.x, body.bottom(), 2 * half),
-        );
+        let head_radius = body.height * 23 / 100;
+        self.circle(class, color, Point { y: body.y + head_radius, ..body.center() }, head_radius);
+
+        // The shoulders are the upper half of an ellipse.
+        let neck_height = 3;
+        let rx = body.width / 2;
+        let ry = body.height - 2 * head_radius - neck_height;
+        self.path(class, color, &format!("M{} {}a{rx} {ry} 0 0 1 {} 0z", body.x, body.bottom(), 2 * rx));
     }
 
     fn server(&mut self, body: Rect, paint: Paint, class: &str) {
         self.rect(class, paint.color, body, 10);
+
+        // The name's background is a band inside the border. The band's upper corners have a radius of 9.
         if paint.has_name {
             let height = line_height(self.metrics.font(100)) + 9;
             let header = format!(
@@ -143,11 +146,23 @@ impl Painter<'_> {
     }
 
     fn store(&mut self, body: Rect, paint: Paint, class: &str) {
-        let (rx, ry) = (body.width / 2, lid(paint.has_name, self.metrics));
-        let (start, side) = (format!("M{} {}", body.x, body.y + ry), body.height - 2 * ry);
-        let half = |dx: i64| format!("a{rx} {ry} 0 0 0 {dx} 0");
-        self.path(class, paint.color, &format!("{start}v{side}{}v-{side}", half(2 * rx)));
-        let top = class.replace("hollow", if paint.is_filled { "solid edged" } else { "tint" });
-        self.path(&top, paint.color, &format!("{start}{}{}z", half(2 * rx), half(-2 * rx)));
+        let rx = body.width / 2;
+        let ry = lid(paint.has_name, self.metrics);
+        let start = format!("M{} {}", body.x, body.y + ry);
+        let half_ellipse = |dx: i64| format!("a{rx} {ry} 0 0 0 {dx} 0");
+
+        let side_height = body.height - 2 * ry;
+        self.path(
+            class,
+            paint.color,
+            &format!("{start}v{side_height}{}v-{side_height}", half_ellipse(2 * rx)),
+        );
+
+        let lid_class = class.replace("hollow", if paint.is_filled { "solid edged" } else { "tint" });
+        self.path(
+            &lid_class,
+            paint.color,
+            &format!("{start}{}{}z", half_ellipse(2 * rx), half_ellipse(-2 * rx)),
+        );
     }
 }

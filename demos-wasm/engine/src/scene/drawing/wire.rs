@@ -89,7 +89,12 @@ impl Drawing {
 
     /// The ends of a wire; `None` unless both actors are drawn.
     pub(super) fn ends_of(&self, wire: &Wire) -> Option<[End<'_>; 2]> {
-        let (a, b) = (self.find(wire.a)?, self.find(wire.b).filter(|_| wire.a != wire.b)?);
+        if wire.a == wire.b {
+            return None;
+        }
+
+        let a = self.find(wire.a)?;
+        let b = self.find(wire.b)?;
         Some(wire.ends.map_or([End::Actor(a), End::Actor(b)], |ends| ends.map(End::Point)))
     }
 
@@ -101,9 +106,13 @@ impl Drawing {
 
     /// A wire for each link without one that a script or the reader has cut, unless a partition's wall shows the cut.
     fn wires_for_cuts(&self, stage: &Stage<'_>) -> Vec<Wire> {
+        if stage.log.is_guided {
+            return Vec::new();
+        }
+
         let is_linked = |a, b| !stage.is_blocked(a, b) || !stage.is_blocked(b, a);
         let mut wires: Vec<Wire> = Vec::new();
-        for action in stage.log.interventions.iter().filter(|_| !stage.log.is_guided) {
+        for action in stage.log.interventions {
             if let Intervention::Cut(a, b) = action.what
                 && stage.is_blocked(a, b)
                 && self.actors.iter().any(|actor| is_linked(a, actor.node) && is_linked(actor.node, b))
@@ -113,7 +122,7 @@ impl Drawing {
             }
         }
 
-        // More would bury the picture, so keep the latest.
+        // More would clutter the drawing, so keep the latest.
         wires.split_off(wires.len().saturating_sub(CUT_WIRES_MAX))
     }
 
@@ -124,7 +133,9 @@ impl Drawing {
 
         let mut wires = self.all_wires(stage);
         if !stage.log.is_guided && !self.is_stacked && wires.len() <= PERMANENT_WIRES_MAX {
-            wires.iter_mut().for_each(|wire| wire.is_quiet = false);
+            for wire in &mut wires {
+                wire.is_quiet = false;
+            }
         }
         for &Message { from, to, .. } in on_wires() {
             if !wires.iter().any(|wire| wire.joins(from, to)) {
@@ -139,8 +150,11 @@ impl Drawing {
             let is_visible = !wire.is_quiet || !is_cut && !faults.is_empty();
             let is_used =
                 is_visible || is_cut || on_wires().any(|message| wire.joins(message.from, message.to));
+            if !is_used {
+                return None;
+            }
 
-            let ends = self.ends_of(&wire).filter(|_| is_used)?;
+            let ends = self.ends_of(&wire)?;
             let path = path_between(ends, wire.bend, &painter.obstacles, painter.bounds);
             Some(Link {
                 wire,
@@ -167,12 +181,14 @@ fn faults(stage: &Stage<'_>, wire: &Wire) -> String {
 
 impl Painter<'_> {
     pub(super) fn wire(&mut self, link: &Link) {
-        let (a, b) = (link.wire.a.min(link.wire.b), link.wire.a.max(link.wire.b));
+        let a = link.wire.a.min(link.wire.b);
+        let b = link.wire.a.max(link.wire.b);
         let class = match (link.is_cut, link.faults.is_empty()) {
             (true, _) => "wire cut",
             (false, false) => "wire faulty",
             (false, true) => "wire",
         };
+
         put!(self.html, "<g class=\"link\"");
         if self.stage.view.live {
             put!(
@@ -187,6 +203,7 @@ impl Painter<'_> {
         } else {
             put!(self.html, ">");
         }
+
         if !link.is_divided {
             self.trace(class, Color::Gray, &link.path, StrokeKind::Wire { a, b, looks_cut: link.is_cut });
         }
