@@ -24,6 +24,13 @@ pub struct Network {
     shows_messages: bool,
 }
 
+/// A link between two cards of the same tier.
+struct TierArc {
+    pair: (NodeId, NodeId),
+    /// How far the arc bends below the cards, or above them if it is negative.
+    depth: i64,
+}
+
 impl Default for Network {
     fn default() -> Self {
         Self {
@@ -113,14 +120,16 @@ impl Network {
             stage.log.messages().take(RECENT_MESSAGES).map(|(_, flight, _)| (flight.from, flight.to));
         let in_flight = stage.log.scheduler.journeys().filter_map(|(id, _)| stage.log.message(id));
         let in_flight = in_flight.map(|(flight, _)| (flight.from, flight.to));
+
         // All nodes on a ring are peers, so include every cut link between them. A partition is then visible before it
         // has blocked any message.
-        let peers = self.tiers.first().filter(|_| self.ring_radius.is_some());
+        let ring = if self.ring_radius.is_some() { self.tiers.first() } else { None };
         let peers =
-            || peers.into_iter().flatten().filter_map(|card| card.node).filter(|node| !node.is_client());
+            || ring.into_iter().flatten().filter_map(|card| card.node).filter(|node| !node.is_client());
         let all = peers().flat_map(|a| peers().map(move |b| (a, b)));
         let is_cut =
             |&(a, b): &(NodeId, NodeId)| a != b && !stage.hides(a, b) && !stage.log.is_connected(a, b);
+
         let mut pairs = Vec::new();
         for (a, b) in self.links.iter().copied().chain(recent).chain(in_flight).chain(all.filter(is_cut)) {
             let pair = (a.min(b), a.max(b));
@@ -134,78 +143,109 @@ impl Network {
 
     pub(super) fn draw(&self, sheet: &mut Sheet<'_>, top: i64) -> i64 {
         let pairs = self.pairs(sheet.stage);
-        let log = sheet.stage.log;
+        let (mut y, arcs) = self.draw_tiers(sheet, &pairs, top);
+        draw_wires(sheet, &pairs, &arcs);
+        self.draw_messages(sheet, &pairs);
 
+        for (nodes, label) in &self.brackets {
+            y = draw_bracket(nodes, label, sheet, y);
+        }
+        y
+    }
+
+    /// Draws the cards. Returns the bottom of the last tier, and the arcs for which it has left room.
+    fn draw_tiers(&self, sheet: &mut Sheet<'_>, pairs: &[(NodeId, NodeId)], top: i64) -> (i64, Vec<TierArc>) {
         let mut y = top;
         let mut arcs = Vec::new();
         for (tier, cards) in self.tiers.iter().enumerate() {
-            let mut below = 0;
-            if let Some(radius) = self.ring_radius.filter(|_| tier == 0) {
+            let mut room_below = 0;
+            if tier == 0
+                && let Some(radius) = self.ring_radius
+            {
                 let ring = Part::ring(cards.iter().map(|card| card.disc(sheet)), 0).padding(50, 64);
                 y = sheet.append(ring.min_size((0, scaled(2 * radius) + 160)), y);
             } else {
-                let slot = |node| cards.iter().position(|card| card.node == Some(node));
-                let depth = |&(a, b): &(NodeId, NodeId)| {
-                    Some((a, b, 14 + 18 * units(slot(a)?.abs_diff(slot(b)?).min(3))))
-                };
-                let within: Vec<_> = pairs.iter().filter_map(depth).collect();
-                let band = within.iter().map(|(.., depth)| depth + 14).max().unwrap_or(0);
+                let tier_arcs = arcs_within(cards, pairs);
+                let arcs_height = tier_arcs.iter().map(|arc| arc.depth + 14).max().unwrap_or(0);
 
                 // Arcs bend away from the other tiers and from the brackets.
                 let is_upward = tier == 0 && (self.tiers.len() > 1 || !self.brackets.is_empty());
-                below = if is_upward { 0 } else { band };
-                y = draw_tier(cards, sheet, y + (band - below).max(if tier == 0 { 8 } else { 0 }));
-                arcs.extend(
-                    within.into_iter().map(|(a, b, depth)| (a, b, if is_upward { -depth } else { depth })),
-                );
+                for TierArc { pair, depth } in tier_arcs {
+                    arcs.push(TierArc { pair, depth: if is_upward { -depth } else { depth } });
+                }
+
+                room_below = if is_upward { 0 } else { arcs_height };
+                let room_above = (arcs_height - room_below).max(if tier == 0 { 8 } else { 0 });
+                y = draw_tier(cards, sheet, y + room_above);
             }
 
             // A tier ends with a line for its captions, which messages can use too.
             let gap = if tier + 1 < self.tiers.len() { scaled(self.tier_gap) + 8 } else { 0 };
-            y += (gap.max(below) - LINE - 4).max(0);
+            y += (gap.max(room_below) - LINE - 4).max(0);
         }
 
-        for (a, b) in pairs.iter().copied() {
-            let depth = arcs.iter().find(|arc| (arc.0, arc.1) == (a, b)).map(|arc| arc.2);
-            let areas = sheet.drawing.area(a).zip(sheet.drawing.area(b));
-            sheet.drawing.wire(
-                depth.zip(areas).map_or(Wire::new(a, b), |(depth, areas)| arc(Wire::new(a, b), areas, depth)),
-            );
-        }
+        (y, arcs)
+    }
 
-        let messages = log.recent_messages(log.scheduler.journeys().map(|(id, _)| id).collect()).into_iter();
-        let messages = messages.filter_map(|id| Transit::carrying(&log, id, &log.message(id)?.0.mark));
+    /// Draws the recent messages on the links between `pairs`.
+    fn draw_messages(&self, sheet: &mut Sheet<'_>, pairs: &[(NodeId, NodeId)]) {
+        let log = sheet.stage.log;
+        let ids = log.recent_messages(log.scheduler.journeys().map(|(id, _)| id).collect());
+        let messages = ids.into_iter().filter_map(|id| Transit::carrying(&log, id, &log.message(id)?.0.mark));
         let messages = messages
             .filter(|transit| pairs.contains(&(transit.from.min(transit.to), transit.from.max(transit.to))));
-        sheet.drawing.messages(messages, self.kept_messages, |transit| {
-            transit.message.payload().filter(|_| !transit.message.label.is_empty()).into()
-        });
 
-        self.brackets.iter().fold(y, |y, (nodes, label)| draw_bracket(nodes, label, sheet, y))
+        sheet.drawing.messages(messages, self.kept_messages, |transit| {
+            let payload = if transit.message.label.is_empty() { None } else { transit.message.payload() };
+            payload.into()
+        });
     }
 
     pub(super) fn describe(&self, stage: &Stage<'_>, sentences: &mut Vec<String>) {
         sentences.extend(self.tiers.iter().flatten().map(|card| card.spoken(stage)));
+
         let pairs = self.pairs(stage).into_iter();
         let broken = pairs.filter(|&(a, b)| !stage.hides(a, b) && !stage.log.is_connected(a, b));
         let broken = join(broken.map(|(a, b)| format!("{a} and {b}")), "; ");
         if !broken.is_empty() {
             sentences.push(format!("Partitioned: {broken}"));
         }
-        let mut recent = stage.log.messages().take(RECENT_MESSAGES).filter(|_| self.shows_messages);
-        let lost = recent.find(|(_, flight, fate)| {
-            *fate == Fate::Lost && !flight.mark.label.is_empty() && !stage.hides(flight.from, flight.to)
-        });
-        sentences.extend(
-            lost.map(|(_, lost, _)| format!("Lost from {} to {}: {}", lost.from, lost.to, lost.mark.label)),
-        );
-        for (nodes, label) in self.brackets.iter().filter(|(nodes, _)| !nodes.is_empty()) {
-            sentences.push(format!(
-                "{}: {}",
-                label.spoken(),
-                join(nodes.iter().map(NodeId::to_string), ", ")
-            ));
+
+        if self.shows_messages {
+            let latest_loss = stage.log.messages().take(RECENT_MESSAGES).find(|(_, flight, fate)| {
+                *fate == Fate::Lost && !flight.mark.label.is_empty() && !stage.hides(flight.from, flight.to)
+            });
+            if let Some((_, lost, _)) = latest_loss {
+                sentences.push(format!("Lost from {} to {}: {}", lost.from, lost.to, lost.mark.label));
+            }
         }
+
+        for (nodes, label) in self.brackets.iter().filter(|(nodes, _)| !nodes.is_empty()) {
+            let members = join(nodes.iter().map(NodeId::to_string), ", ");
+            sentences.push(format!("{}: {members}", label.spoken()));
+        }
+    }
+}
+
+/// An arc for each of the `pairs` that has both nodes in this tier. Cards that are farther apart get a deeper arc.
+fn arcs_within(cards: &[Card], pairs: &[(NodeId, NodeId)]) -> Vec<TierArc> {
+    let slot = |node| cards.iter().position(|card| card.node == Some(node));
+    let arc_of = |&(a, b): &(NodeId, NodeId)| {
+        let distance = slot(a)?.abs_diff(slot(b)?);
+        Some(TierArc { pair: (a, b), depth: 14 + 18 * units(distance.min(3)) })
+    };
+    pairs.iter().filter_map(arc_of).collect()
+}
+
+fn draw_wires(sheet: &mut Sheet<'_>, pairs: &[(NodeId, NodeId)], arcs: &[TierArc]) {
+    for &(a, b) in pairs {
+        let mut wire = Wire::new(a, b);
+        if let Some(tier_arc) = arcs.iter().find(|tier_arc| tier_arc.pair == (a, b))
+            && let Some(areas) = sheet.drawing.area(a).zip(sheet.drawing.area(b))
+        {
+            wire = arc(wire, areas, tier_arc.depth);
+        }
+        sheet.drawing.wire(wire);
     }
 }
 
@@ -214,15 +254,21 @@ fn draw_tier(cards: &[Card], sheet: &mut Sheet<'_>, top: i64) -> i64 {
     // Two cards leave room for a wall between them.
     let gap = if cards.len() == 2 { 26 } else { 8 };
     let weights: i64 = cards.iter().map(|card| 1 + card.extra_weight).sum();
-    let (mut x, mut height, mut cells) = (MARGIN, 0, Vec::new());
+    let available_width = INNER - gap * (units(cards.len()) - 1);
+
+    // Measure all cards first, because the tallest sets the height.
+    let mut x = MARGIN;
+    let mut height = 0;
+    let mut cells = Vec::new();
     for card in cards {
-        let slot = (INNER - gap * (units(cards.len()) - 1)) * (1 + card.extra_weight) / weights;
+        let slot = available_width * (1 + card.extra_weight) / weights;
         let width = card.max_width.map_or(slot, |max| scaled(max).min(slot));
         let part = card.part(sheet, width);
         height = height.max(sheet.drawing.size_within(width, &part).1);
         cells.push((x + (slot - width) / 2, width, part));
         x += slot + gap;
     }
+
     for (x, width, part) in cells {
         sheet.drawing.arrange_in(Rect::new(x, top, width, height), part);
     }
@@ -233,7 +279,9 @@ fn draw_tier(cards: &[Card], sheet: &mut Sheet<'_>, top: i64) -> i64 {
 fn arc(wire: Wire, (a, b): (Rect, Rect), depth: i64) -> Wire {
     let direction = (b.x - a.x).signum();
     let end = |card: Rect, side: i64| {
-        (card.center().x + side * card.width / 4, if depth < 0 { card.y - 3 } else { card.bottom() + 3 })
+        let x = card.center().x + side * card.width / 4;
+        let y = if depth < 0 { card.y - 3 } else { card.bottom() + 3 };
+        (x, y)
     };
     wire.ends(end(a, direction), end(b, -direction)).bend(depth * direction)
 }
@@ -241,12 +289,16 @@ fn arc(wire: Wire, (a, b): (Rect, Rect), depth: i64) -> Wire {
 /// Draws a line below each member of a group, a dashed line that joins them, and the group's label.
 fn draw_bracket(nodes: &[NodeId], label: &Text, sheet: &mut Sheet<'_>, top: i64) -> i64 {
     let members: Vec<Rect> = nodes.iter().filter_map(|node| sheet.drawing.area(*node)).collect();
-    let line = |area: Rect| Line::new((area.x, top + 6), (area.right(), top + 6)).color(label.tone.color());
+    let line_y = top + 6;
+    let line = |area: Rect| Line::new((area.x, line_y), (area.right(), line_y)).color(label.tone.color());
     let token = sheet.text(label, INNER);
     let (_, height) = sheet.drawing.size_of(&token);
+
     if let Some(all) = members.iter().copied().reduce(Rect::union) {
         sheet.drawing.line(line(all).dashed());
-        members.into_iter().for_each(|member| sheet.drawing.line(line(member).thick()));
+        for member in members {
+            sheet.drawing.line(line(member).thick());
+        }
         sheet.centered(token, (all.center().x, top + 11 + height / 2));
     }
     top + 12 + height

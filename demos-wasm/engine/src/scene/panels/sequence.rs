@@ -7,8 +7,8 @@ use crate::scene::{Color, Stage, Text, Tone, units};
 use crate::sim::history::MessageRecord;
 use crate::sim::{Intervention, MessageId, MessageMark, NodeId};
 
-const ROW: i64 = 28;
-const HEADER: i64 = 30;
+const ROW_HEIGHT: i64 = 28;
+const HEADER_HEIGHT: i64 = 30;
 /// The maximum number of recent messages that the chart examines.
 const MESSAGES_MAX: usize = 500;
 
@@ -30,9 +30,12 @@ enum Row<'a> {
     Note(Option<NodeId>, Text),
 }
 
+/// Orders the rows: the step, and then 0 for a note, or the ID plus 1 for a message.
+type SortKey = (usize, u32);
+
 impl Sequence {
-    /// Creates a chart of two to four nodes, with room for `rows` rows that are each 24 units high. By default, it
-    /// shows every message that has a label.
+    /// Creates a chart of two to four nodes, with room for `rows` rows. By default, it shows every message that has a
+    /// label.
     pub fn new(nodes: impl IntoIterator<Item = NodeId>, rows: usize) -> Self {
         Self {
             nodes: nodes.into_iter().collect(),
@@ -88,8 +91,10 @@ impl Sequence {
         let messages = messages
             .take(self.rows)
             .map(|(id, flight, fate)| ((flight.sent_by, id.0 + 1), Row::Message(id, flight, fate)));
+
         let notes = self.notes.iter().rev().take(self.rows).rev();
         let notes = notes.map(|(step, node, text)| ((*step, 0), Row::Note(Some(*node), text.clone())));
+
         let rows = self
             .faults(stage)
             .into_iter()
@@ -101,10 +106,15 @@ impl Sequence {
         rows.into_iter().skip(hidden).map(|(_, row)| row).collect()
     }
 
-    fn faults<'a>(&self, stage: &Stage<'_>) -> Vec<((usize, u32), Row<'a>)> {
+    /// The latest faults and repairs, as notes. There are none while a node is hidden.
+    fn faults<'a>(&self, stage: &Stage<'_>) -> Vec<(SortKey, Row<'a>)> {
+        if stage.hidden.is_some() {
+            return Vec::new();
+        }
+
         let mut rows = Vec::new();
         let mut is_partitioned = false;
-        for event in stage.log.interventions.iter().filter(|_| stage.hidden.is_none()) {
+        for event in stage.log.interventions {
             let (node, words, tone) = match event.what {
                 Intervention::Crash(node) => (Some(node), "crashes", Tone::Bad),
                 Intervention::PowerFailure(node) => (Some(node), "loses power", Tone::Bad),
@@ -119,48 +129,60 @@ impl Sequence {
                 }
                 _ => continue,
             };
-            is_partitioned ^= node.is_none();
+
+            // A row without a node starts or ends a partition.
+            if node.is_none() {
+                is_partitioned = !is_partitioned;
+            }
             if node.is_none_or(|node| self.x(node).is_some()) {
                 rows.push(((event.step, 0), Row::Note(node, Text::new(words).tone(tone).bold())));
             }
         }
+
         rows.split_off(rows.len().saturating_sub(self.rows))
     }
 
     pub(super) fn draw(&self, sheet: &mut Sheet<'_>, top: i64) -> i64 {
-        let start = top + if self.has_header { HEADER } else { 0 };
-        let bottom = start + units(self.rows) * ROW;
+        let start = top + if self.has_header { HEADER_HEIGHT } else { 0 };
+        let bottom = start + units(self.rows) * ROW_HEIGHT;
         let width = INNER / units(self.nodes.len().max(1)) - 8;
 
-        for (&node, x) in self.nodes.iter().filter_map(|node| Some((node, self.x(*node)?))) {
+        // Draw each node's heading and lifeline.
+        for &node in &self.nodes {
+            let Some(x) = self.x(node) else { continue };
             if self.has_header {
                 let title = Text::new(sheet.stage.title(node)).bold();
                 let width = width.min(sheet.width(&title) + 24);
-                sheet.heading(Some(node), &title, Rect::new(x - width / 2, top + 2, width, HEADER - 4));
+                sheet.heading(
+                    Some(node),
+                    &title,
+                    Rect::new(x - width / 2, top + 2, width, HEADER_HEIGHT - 4),
+                );
             }
             let from = if self.has_header { start } else { top - PANEL_GAP };
             sheet.drawing.line(Line::new((x, from), (x, bottom)).faint());
         }
 
         for (index, row) in (0..).zip(self.visible(sheet.stage)) {
-            let y = start + index * ROW + ROW / 2;
+            let y = start + index * ROW_HEIGHT + ROW_HEIGHT / 2;
             match row {
                 Row::Message(id, flight, fate) => self.draw_message(sheet, y + 9, (id, flight, fate)),
-                Row::Note(node, text) => {
-                    if node.is_none() {
-                        sheet.drawing.region(
-                            Rect::new(MARGIN, y - 3, INNER, 6),
-                            text.tone.color(),
-                            Style::Hatched,
-                        );
-                    }
-                    let x = node.and_then(|node| self.x(node)).unwrap_or(MARGIN + INNER / 2);
-                    sheet.centered(text.style(Token::chip(&text.words)).style(Style::Outline), (x, y));
-                }
+                Row::Note(node, text) => self.draw_note(sheet, y, node, &text),
             }
         }
 
         bottom
+    }
+
+    /// Draws a note on a node's lifeline, or on a band across the chart if there is no node.
+    fn draw_note(&self, sheet: &mut Sheet<'_>, y: i64, node: Option<NodeId>, text: &Text) {
+        if node.is_none() {
+            let band = Rect::new(MARGIN, y - 3, INNER, 6);
+            sheet.drawing.region(band, text.tone.color(), Style::Hatched);
+        }
+
+        let x = node.and_then(|node| self.x(node)).unwrap_or(MARGIN + INNER / 2);
+        sheet.centered(text.style(Token::chip(&text.words)).style(Style::Outline), (x, y));
     }
 
     fn draw_message(
@@ -173,7 +195,9 @@ impl Sequence {
         let [from, to] = [from, to].map(|x| Point { x, y });
         let end = if fate == Fate::Lost { to.step(from, 16) } else { to };
         let color = draw_arrow(sheet, (id, flight, fate), [from, end]);
-        sheet.centered(Token::text(label(flight, fate)).bold().color(color), (from.x.midpoint(to.x), y - 11));
+
+        let label_center = (from.x.midpoint(to.x), y - 11);
+        sheet.centered(Token::text(label(flight, fate)).bold().color(color), label_center);
     }
 
     pub(super) fn describe(&self, stage: &Stage<'_>, sentences: &mut Vec<String>) {
@@ -210,10 +234,11 @@ pub(super) fn draw_arrow(
         Fate::InFlight(_) => line.faint().dashed(),
         Fate::Lost => line.dashed(),
     });
+
     if fate == Fate::Lost {
         sheet.drawing.put(Token::icon(Icon::CROSS).color(color).scaled(70), to);
-    } else if let Some(transit) =
-        Transit::carrying(&sheet.stage.log, id, &()).filter(|_| fate != Fate::Delivered)
+    } else if fate != Fate::Delivered
+        && let Some(transit) = Transit::carrying(&sheet.stage.log, id, &())
     {
         sheet.drawing.message_between(&transit, None, from, to);
     }

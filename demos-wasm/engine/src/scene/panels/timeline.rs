@@ -6,8 +6,14 @@ use crate::scene::drawing::{Fate, Icon, Line, Point, Rect, Style, Token};
 use crate::scene::{Color, OutageKind, Text, Tone, duration, join};
 use crate::sim::{MessageMark, NodeId};
 
-const BAR: i64 = 20;
-const PLOT: i64 = 64;
+const BAR_HEIGHT: i64 = 20;
+const PLOT_HEIGHT: i64 = 64;
+/// The space between a track's line and its bars or plot.
+const BAR_GAP: i64 = 9;
+/// The vertical distance between a label and its track's line, or between two rows of labels.
+const LABEL_OFFSET: i64 = 18;
+const HEADING_HEIGHT: i64 = 26;
+const HEADING_WIDTH_MAX: i64 = 84;
 /// The room below a track's line, for labels.
 const BELOW: i64 = 36;
 /// The maximum number of recent messages that the timeline examines.
@@ -70,10 +76,10 @@ impl Track {
 
     /// The distance from the top of the track to its horizontal line, which leaves room for bars or a plot.
     fn above(&self) -> i64 {
-        9 + match (&self.plot, self.has_bars) {
-            (Some(_), _) => PLOT,
-            (None, true) => BAR,
-            (None, false) => 0,
+        match (&self.plot, self.has_bars) {
+            (Some(_), _) => BAR_GAP + PLOT_HEIGHT,
+            (None, true) => BAR_GAP + BAR_HEIGHT,
+            (None, false) => BAR_GAP,
         }
     }
 }
@@ -112,15 +118,19 @@ impl Axis {
 
     /// Draws a label near a point, if there is room.
     fn label(self, sheet: &mut Sheet<'_>, text: &Text, (x, y): (i64, i64)) {
-        let half = sheet.width(text) / 2;
-        let near = |dy: i64| {
-            [0, -half - 7, half + 7].map(|dx| Point { x: (x + dx).max(self.left + half), y: y + dy })
-        };
-        let spots: Vec<Point> =
-            [0, 18, -18].into_iter().filter(|dy| y + dy >= self.top + 8).flat_map(near).collect();
-        if !text.is_empty() {
-            sheet.drawing.try_label(text.style(Token::text(&text.words)), &spots);
+        if text.is_empty() {
+            return;
         }
+
+        // Try the point and both of its sides, and then the same in the rows below and above.
+        let half_width = sheet.width(text) / 2;
+        let shift = half_width + 7;
+        let spots_in_row = |dy: i64| {
+            [0, -shift, shift].map(|dx| Point { x: (x + dx).max(self.left + half_width), y: y + dy })
+        };
+        let rows = [0, LABEL_OFFSET, -LABEL_OFFSET].into_iter().filter(|dy| y + dy >= self.top + 8);
+        let spots: Vec<Point> = rows.flat_map(spots_in_row).collect();
+        sheet.drawing.try_label(text.style(Token::text(&text.words)), &spots);
     }
 }
 
@@ -170,38 +180,50 @@ impl Timeline {
     }
 
     pub(super) fn draw(&self, sheet: &mut Sheet<'_>, top: i64) -> i64 {
-        let label_width =
-            self.tracks.iter().map(|track| sheet.width(&track.label) + 10).max().unwrap_or(0).min(84);
-        let (start, mut lines) = (top + LINE + 4, Vec::new());
-        let mut bottom = start;
+        // Stack the tracks below a row for the spans' labels.
+        let tracks_top = top + LINE + 4;
+        let mut baselines = Vec::new();
+        let mut bottom = tracks_top;
         for track in &self.tracks {
-            lines.push(bottom + track.above());
+            baselines.push(bottom + track.above());
             bottom += track.above() + BELOW;
         }
         sheet.drawing.extend_to(bottom + LINE + 6);
-        let axis = Axis { from: self.from, to: self.to, left: MARGIN + label_width + 8, top };
-        for (track, &y) in self.tracks.iter().zip(&lines) {
-            sheet.heading(track.node, &track.label, Rect::new(MARGIN, y - 13, label_width, 26));
+
+        let widest_heading = self.tracks.iter().map(|track| sheet.width(&track.label) + 10).max();
+        let heading_width = widest_heading.unwrap_or(0).min(HEADING_WIDTH_MAX);
+        for (track, &y) in self.tracks.iter().zip(&baselines) {
+            let area = Rect::new(MARGIN, y - HEADING_HEIGHT / 2, heading_width, HEADING_HEIGHT);
+            sheet.heading(track.node, &track.label, area);
         }
-        draw_axis(sheet, axis, (start, bottom));
-        for (from, to, label) in self.spans.iter().rev().filter(|(from, to, _)| axis.shows(*from, *to)) {
-            let (left, right, color) = (axis.x(*from), axis.x(*to), label.tone.color());
-            sheet.drawing.region(Rect::new(left, start, right - left, bottom - start), color, Style::Soft);
-            [left, right]
-                .into_iter()
-                .for_each(|x| sheet.drawing.line(Line::new((x, start), (x, bottom)).dashed().color(color)));
-            axis.label(sheet, label, (left.midpoint(right), top + 9));
-        }
-        for (track, &y) in self.tracks.iter().zip(&lines) {
+
+        let axis = Axis { from: self.from, to: self.to, left: MARGIN + heading_width + 8, top };
+        draw_axis(sheet, axis, (tracks_top, bottom));
+        self.draw_spans(sheet, axis, (tracks_top, bottom));
+        for (track, &y) in self.tracks.iter().zip(&baselines) {
             self.draw_track(sheet, axis, track, y);
         }
-        self.draw_messages(sheet, axis, &lines);
+        self.draw_messages(sheet, axis, &baselines);
+
         bottom + LINE + 4
     }
 
+    fn draw_spans(&self, sheet: &mut Sheet<'_>, axis: Axis, (top, bottom): (i64, i64)) {
+        for (from, to, label) in self.spans.iter().rev().filter(|(from, to, _)| axis.shows(*from, *to)) {
+            let left = axis.x(*from);
+            let right = axis.x(*to);
+            let color = label.tone.color();
+
+            sheet.drawing.region(Rect::new(left, top, right - left, bottom - top), color, Style::Soft);
+            for x in [left, right] {
+                sheet.drawing.line(Line::new((x, top), (x, bottom)).dashed().color(color));
+            }
+            axis.label(sheet, label, (left.midpoint(right), axis.top + 9));
+        }
+    }
+
     fn draw_track(&self, sheet: &mut Sheet<'_>, axis: Axis, track: &Track, y: i64) {
-        let stage = sheet.stage;
-        let now = stage.log.now();
+        let now = sheet.stage.log.now();
         sheet.drawing.line(Line::new((axis.left, y), (MARGIN + INNER, y)).faint());
 
         let marks = || track.marks.iter().rev().filter(|(at, _)| axis.shows(*at, *at));
@@ -215,25 +237,36 @@ impl Timeline {
         }
 
         for (from, to, label) in track.bars.iter().rev().filter(|(from, to, _)| axis.shows(*from, *to)) {
-            let whole = Rect::new(axis.x(*from), y - BAR - 9, axis.x(*to) - axis.x(*from), BAR);
+            let whole =
+                Rect::new(axis.x(*from), y - BAR_HEIGHT - BAR_GAP, axis.x(*to) - axis.x(*from), BAR_HEIGHT);
             let past = Rect { width: axis.x(now.clamp(*from, *to.max(from))) - whole.x, ..whole };
             sheet.drawing.region(whole, label.tone.color(), Style::Dashed);
             sheet.drawing.region(past, label.tone.color(), Style::Outline);
-            axis.label(
-                sheet,
-                label,
-                (whole.center().x.min(whole.x + sheet.width(label) / 2 + 6), whole.center().y),
-            );
+
+            let label_x = whole.center().x.min(whole.x + sheet.width(label) / 2 + 6);
+            axis.label(sheet, label, (label_x, whole.center().y));
         }
 
         if let Some(plot) = &track.plot {
-            plot.draw(sheet, axis, y - 9);
+            plot.draw(sheet, axis, y - BAR_GAP);
         }
-        marks().for_each(|(at, label)| axis.label(sheet, &label.clone().bold(), (axis.x(*at), y + 18)));
+        for (at, label) in marks() {
+            axis.label(sheet, &label.clone().bold(), (axis.x(*at), y + LABEL_OFFSET));
+        }
 
-        let outages =
-            track.node.filter(|node| stage.hidden != Some(*node)).map(|node| stage.log.outages(node));
-        for outage in outages.iter().flatten().rev() {
+        if let Some(node) = track.node
+            && sheet.stage.hidden != Some(node)
+        {
+            self.draw_outages(sheet, axis, node, y);
+        }
+    }
+
+    /// Draws a node's crashes and pauses as bands on its line.
+    fn draw_outages(&self, sheet: &mut Sheet<'_>, axis: Axis, node: NodeId, y: i64) {
+        let stage = sheet.stage;
+        let now = stage.log.now();
+
+        for outage in stage.log.outages(node).iter().rev() {
             let from = outage.from.0;
             let to = outage.to.map_or(now, |to| to.0);
             if axis.shows(from, to) {
@@ -245,42 +278,48 @@ impl Timeline {
         }
     }
 
-    fn draw_messages(&self, sheet: &mut Sheet<'_>, axis: Axis, lines: &[i64]) {
+    fn draw_messages(&self, sheet: &mut Sheet<'_>, axis: Axis, baselines: &[i64]) {
         let stage = sheet.stage;
-        let line =
-            |node| self.tracks.iter().position(|track| track.node == Some(node)).map(|index| lines[index]);
+        let baseline_of = |node| {
+            self.tracks.iter().position(|track| track.node == Some(node)).map(|index| baselines[index])
+        };
+
         for (id, flight, fate) in stage.log.messages().take(MESSAGES_MAX) {
-            let (Some(from), Some(to)) = (line(flight.from), line(flight.to)) else { continue };
+            let (Some(from_y), Some(to_y)) = (baseline_of(flight.from), baseline_of(flight.to)) else {
+                continue;
+            };
             let is_secret = fate != Fate::Delivered && stage.hides(flight.from, flight.to);
-            if from == to
+            if from_y == to_y
                 || is_secret
                 || !(self.filter)(&flight.mark)
                 || !axis.shows(flight.sent_at.0, flight.sent_at.0)
             {
                 continue;
             }
+
             // The record of a message in flight may already hold its later fate.
             let arrival = stage.log.scheduler.journey(id).map_or(flight.ends_at, |(_, at)| at);
-            let start = Point { x: axis.x(flight.sent_at.0), y: from };
-            let end = Point {
-                x: axis.x(arrival.0),
-                y: if fate == Fate::Lost { from + (to - from) * 6 / 10 } else { to },
-            };
+            let start = Point { x: axis.x(flight.sent_at.0), y: from_y };
+            // A lost message stops short of the receiver's line.
+            let end_y = if fate == Fate::Lost { from_y + (to_y - from_y) * 6 / 10 } else { to_y };
+            let end = Point { x: axis.x(arrival.0), y: end_y };
             draw_arrow(sheet, (id, flight, fate), [start, end]);
+
             let tone = if fate == Fate::Lost { Tone::Bad } else { Tone::of_message(flight.mark.class) };
-            axis.label(
-                sheet,
-                &Text::new(&flight.mark.label).tone(tone),
-                (start.x.midpoint(end.x), from.min(to) + 18),
-            );
+            let label_center = (start.x.midpoint(end.x), from_y.min(to_y) + LABEL_OFFSET);
+            axis.label(sheet, &Text::new(&flight.mark.label).tone(tone), label_center);
         }
     }
 
     pub(super) fn describe(&self, sentences: &mut Vec<String>) {
         let interval = |(from, to, label): &(u64, u64, Text)| {
             let is_shown = *to >= self.from && *from <= self.to && !label.is_empty();
-            is_shown.then(|| format!("{} from {} to {}", label.spoken(), duration(*from), duration(*to)))
+            if !is_shown {
+                return None;
+            }
+            Some(format!("{} from {} to {}", label.spoken(), duration(*from), duration(*to)))
         };
+
         for track in &self.tracks {
             let marks = track.marks.iter().filter(|(at, label)| *at >= self.from && !label.is_empty());
             let marks = marks.map(|(at, label)| format!("{} at {}", label.spoken(), duration(*at)));
@@ -296,17 +335,23 @@ impl Timeline {
 impl Plot {
     fn draw(&self, sheet: &mut Sheet<'_>, axis: Axis, baseline: i64) {
         let y = |value: u64| {
-            baseline - i64::try_from(value.min(self.max) * PLOT.unsigned_abs() / self.max).unwrap_or(0)
+            baseline - i64::try_from(value.min(self.max) * PLOT_HEIGHT.unsigned_abs() / self.max).unwrap_or(0)
         };
-        let (threshold, label) = (y(self.threshold.0), &self.threshold.1);
-        sheet.drawing.line(
-            Line::new((axis.left, threshold), (MARGIN + INNER, threshold)).dashed().color(label.tone.color()),
-        );
-        axis.label(sheet, label, (axis.left, threshold - 10));
+
+        let (threshold, label) = &self.threshold;
+        let threshold_y = y(*threshold);
+        let threshold_line = Line::new((axis.left, threshold_y), (MARGIN + INNER, threshold_y));
+        sheet.drawing.line(threshold_line.dashed().color(label.tone.color()));
+        axis.label(sheet, label, (axis.left, threshold_y - 10));
+
         let visible = self.points.iter().filter(|(time, _)| axis.shows(*time, *time));
         let mut points = visible.map(|(time, value)| (axis.x(*time), y(*value)));
         if let Some(first) = points.next() {
-            sheet.drawing.line(points.fold(Line::new(first, first), Line::then).color(Color::Blue));
+            let mut curve = Line::new(first, first);
+            for point in points {
+                curve = curve.then(point);
+            }
+            sheet.drawing.line(curve.color(Color::Blue));
         }
     }
 }
@@ -319,11 +364,14 @@ fn draw_axis(sheet: &mut Sheet<'_>, axis: Axis, (top, bottom): (i64, i64)) {
     ];
     let span = axis.to - axis.from;
     let step = STEPS.into_iter().find(|step| span / step < 5).unwrap_or(span);
+
     for time in (axis.from.div_ceil(step)..=axis.to / step).map(|count| count * step) {
-        let (x, words) = (axis.x(time), if step < 1_000 { format!("{time} ms") } else { duration(time) });
+        let x = axis.x(time);
+        let words = if step < 1_000 { format!("{time} ms") } else { duration(time) };
         sheet.drawing.line(Line::new((x, top), (x, bottom + 2)).faint().dashed());
         sheet.drawing.try_label(Token::note(words), &[Point { x, y: bottom + 11 }]);
     }
+
     let now = axis.x(sheet.stage.log.now());
     sheet.drawing.line(Line::new((now, top), (now, bottom)).faint().color(Color::Ink));
 }
