@@ -83,10 +83,9 @@ impl<C: Cluster + ?Sized> RunState<C> {
             self.is_own = true;
             self.pending.clear();
         }
-        Some(Taken {
-            step: self.scheduler.apply(&mut *self.cluster, at, input, narrate)?,
-            input: Some(input),
-        })
+
+        let step = self.scheduler.apply(&mut *self.cluster, at, input, narrate)?;
+        Some(Taken { step, input: Some(input) })
     }
 }
 
@@ -194,21 +193,25 @@ where
         self.disable_narration();
     }
 
+    /// Executes one step: the reader's intervention at this position, or else the scenario's first possible one, or else
+    /// the next scheduled event. Also returns the index of the cue whose note follows the step, if any.
     fn perform(&mut self, narrate: bool) -> Option<(Taken, Option<usize>)> {
-        let place = self.interventions.partition_point(|event| event.step < self.position);
-        if let Some(event) =
-            self.interventions.get(place).copied().filter(|event| event.step == self.position)
+        let next = self.interventions.partition_point(|event| event.step < self.position);
+        if let Some(&event) = self.interventions.get(next)
+            && event.step == self.position
         {
             return self.moment.intervene(event.at, event.what, narrate).map(|step| (step, None));
         }
-        for place in 0..self.moment.pending.len() {
-            let (what, note) = self.moment.pending[place];
+
+        for index in 0..self.moment.pending.len() {
+            let (what, note) = self.moment.pending[index];
             let at = self.due_at(&what);
             if let Some(step) = self.moment.intervene(at, what, narrate) {
-                self.moment.pending.drain(..=place);
+                self.moment.pending.drain(..=index);
                 return Some((step, note.or_else(|| self.take_pending_note(at))));
             }
         }
+
         let RunState { scheduler, cluster, pending, .. } = &mut self.moment;
         let step = scheduler.advance(&mut **cluster, narrate)?;
         // Drop the scenario's remaining interventions, none of which was possible. Do this only after a step succeeds,
@@ -222,27 +225,33 @@ where
         if self.position >= STEPS_MAX {
             return false;
         }
-        let fresh = self.position == self.records.len();
-        let broken = self.moment.cluster.violations().len();
-        let Some((step, mut note)) = self.perform(fresh && !self.is_narration_disabled) else { return false };
+
+        let is_new = self.position == self.records.len();
+        let violations_before = self.moment.cluster.violations().len();
+        let Some((step, mut note)) = self.perform(is_new && !self.is_narration_disabled) else {
+            return false;
+        };
+
         let has_episodes = (self.opened_at.is_some() || self.is_own()) && !self.is_narration_disabled;
         self.update_opened_at();
         if self.give_cue() && note.is_none() {
             note = Some(self.moment.cues_given - 1);
         }
-        if fresh {
+
+        if is_new {
             self.log(&step);
             let action = step.intervention();
-            self.record(step, note, broken);
+            self.record(step, note, violations_before);
             if has_episodes {
                 self.record_episode(action);
             }
             self.seeds.push(self.moment.scheduler.last_seed());
             self.digests.push(if self.is_narration_disabled { 0 } else { self.moment.cluster.digest() });
         }
+
         self.position += 1;
         self.effort += 1;
-        if fresh && self.position.is_multiple_of(self.checkpoint_every) {
+        if is_new && self.position.is_multiple_of(self.checkpoint_every) {
             self.save_checkpoint();
         }
         true
@@ -250,11 +259,12 @@ where
 
     fn save_checkpoint(&mut self) {
         self.checkpoints.push(self.moment.clone());
+
         if self.checkpoints.len() > CHECKPOINTS_MAX {
-            let mut place = 0;
+            let mut count = 0;
             self.checkpoints.retain(|_| {
-                place += 1;
-                place % 2 == 1
+                count += 1;
+                count % 2 == 1
             });
             self.checkpoint_every *= 2;
         }
@@ -288,6 +298,7 @@ where
         self.seeds.truncate(position);
         self.interventions.retain(|event| event.step < position);
         self.checkpoints.truncate(position / self.checkpoint_every + 1);
+
         self.flights.truncate(self.moment.cluster.messages_sent() as usize);
         self.contents.truncate(self.flights.len());
         for flight in &mut self.flights {
@@ -296,6 +307,7 @@ where
                 flight.lost = false;
             }
         }
+
         self.look_ahead();
     }
 
@@ -307,6 +319,7 @@ where
             self.moment = self.checkpoints[checkpoint].clone();
             self.position = nearest;
         }
+
         while self.position < position && self.forward() {}
     }
 
@@ -325,10 +338,11 @@ where
     pub(crate) fn ignored_request(&self, at: Tick, node: NodeId, request: CommandId) -> Option<String> {
         let mut after = self.moment.clone();
         let report = after.intervene(at, Intervention::Request(node, request), true)?.step.report;
+
         let is_unchanged = after.cluster.digest() == self.moment.cluster.digest()
             && after.cluster.ghost_digest() == self.moment.cluster.ghost_digest();
         let is_silent = report.sent.is_empty() && report.armed.is_empty() && after.cluster.facts().is_empty();
-        (is_unchanged && is_silent).then_some(report.sentence)
+        if is_unchanged && is_silent { Some(report.sentence) } else { None }
     }
 
     /// Applies an intervention at the current position, at time `at`, and saves any later steps as a branch. Returns false if the
@@ -354,15 +368,17 @@ where
     pub fn replay(&mut self, interventions: Vec<TimedIntervention>) {
         let common =
             self.interventions.iter().zip(&interventions).take_while(|(ours, theirs)| ours == theirs).count();
-        if let Some(differs) = self.interventions.get(common).map(|event| event.step) {
-            self.seek(differs.min(self.position));
+        if let Some(diverging_step) = self.interventions.get(common).map(|event| event.step) {
+            self.seek(diverging_step.min(self.position));
             self.truncate_future();
         }
+
         for event in interventions.into_iter().skip(common) {
             // Stop at an intervention that is out of order, which can happen because links are untrusted input.
             if self.interventions.last().is_some_and(|last| last.step >= event.step) {
                 break;
             }
+
             self.seek(event.step);
             if self.position != event.step
                 || !self.can(event.at, event.what)
@@ -406,6 +422,8 @@ where
         if let Some(record) = self.records.get(self.position) {
             return Some(record.at);
         }
+
+        // Try the scenario's pending interventions on a copy, because some may be impossible.
         let done_at = |(what, _): &(Intervention, _)| {
             let mut moment = self.moment.clone();
             moment.intervene(self.due_at(what), *what, false)?;

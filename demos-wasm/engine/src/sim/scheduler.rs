@@ -151,12 +151,12 @@ impl Scheduler {
 
     /// The time of the next step; `None` if no event is pending, other than those that are held or waiting for a paused node.
     pub fn next_at(&self) -> Option<Tick> {
-        self.soonest().map(|place| self.due[place].at.max(self.now))
+        self.soonest().map(|index| self.due[index].at.max(self.now))
     }
 
     /// The send time and the scheduled arrival time of a message in flight.
     pub fn journey(&self, message: MessageId) -> Option<(Tick, Tick)> {
-        self.arrival_of(message).map(|place| (self.due[place].since, self.due[place].at))
+        self.arrival_of(message).map(|index| (self.due[index].since, self.due[index].at))
     }
 
     /// The scheduled arrival time of each message in flight, in the order in which they were scheduled.
@@ -171,7 +171,7 @@ impl Scheduler {
 
     /// Whether a message is held until it is released.
     pub fn is_held(&self, message: MessageId) -> bool {
-        self.arrival_of(message).is_some_and(|place| self.due[place].is_held)
+        self.arrival_of(message).is_some_and(|index| self.due[index].is_held)
     }
 
     /// The messages in flight to a node, in order of arrival. Held messages appear at their scheduled position.
@@ -217,14 +217,14 @@ impl Scheduler {
     /// Returns the action of the next scheduled event, or `None` if there is none. An intervention may still be applied
     /// before it.
     pub fn next_action(&self, cluster: &(impl Cluster + ?Sized)) -> Option<Action> {
-        self.soonest().map(|place| action_of(self.due[place].event, cluster))
+        self.soonest().map(|index| action_of(self.due[index].event, cluster))
     }
 
     /// Executes the next event, or returns `None` if there is none. `narrate` enables narration in the report.
     pub fn advance(&mut self, cluster: &mut (impl Cluster + ?Sized), narrate: bool) -> Option<Step> {
         loop {
-            let place = self.soonest()?;
-            let due = self.due.remove(place);
+            let index = self.soonest()?;
+            let due = self.due.remove(index);
             // An event that waited for a paused node runs late; time never moves backward.
             self.now = due.at.max(self.now);
             let action = action_of(due.event, cluster);
@@ -258,6 +258,7 @@ impl Scheduler {
     ) -> Option<Step> {
         let latest = self.next_at().unwrap_or(at).max(Tick(self.now.0 + HELD_MAX));
         self.now = at.clamp(self.now, latest);
+
         let sentence = match input {
             Input::Intervene(what) if self.overtakes_a_deadline(cluster, what) => return None,
             Input::Intervene(what) => return self.apply_intervention(cluster, what, narrate),
@@ -288,8 +289,11 @@ impl Scheduler {
             Intervention::Deliver(message) => cluster.flight(message).map(|(_, to)| to),
             _ => None,
         };
-        self.due.iter().filter(|due| due.at < self.now).any(|due| {
-            matches!(due.event, ScheduledEvent::Ring(id, timer) if Some(id) == node && cluster.is_deadline(timer))
+
+        let mut overdue = self.due.iter().filter(|due| due.at < self.now);
+        overdue.any(|due| match due.event {
+            ScheduledEvent::Ring(id, timer) => Some(id) == node && cluster.is_deadline(timer),
+            _ => false,
         })
     }
 
@@ -324,7 +328,9 @@ impl Scheduler {
             Intervention::Wipe(id) => self.perform(cluster, Action::Wipe(id), narrate),
             Intervention::Flush(id) => self.perform(cluster, Action::Flush(id), narrate),
             Intervention::Request(id, _) | Intervention::Hurry(id, _) if self.is_paused(id) => None,
-            Intervention::Request(id, ask) => self.perform(cluster, Action::Request(id, ask), narrate),
+            Intervention::Request(id, request) => {
+                self.perform(cluster, Action::Request(id, request), narrate)
+            }
             Intervention::Hurry(id, timer) => {
                 let timer = timer.or_else(|| Self::forced_timer(cluster, id))?;
                 self.perform(cluster, Action::Fire(id, timer), narrate)
@@ -341,31 +347,22 @@ impl Scheduler {
                 self.forget_arrival(message);
                 self.perform(cluster, Action::Deliver(message), narrate)
             }
-            Intervention::Duplicate(message) => {
-                let (from, to) = cluster.flight(message)?;
-                let mut step = self.act(cluster, Action::Duplicate(message), narrate)?;
-                let copy = step.report.sent.first()?.id;
-                let at = self.links.get_mut(from, to).arrival(self.now, &mut self.generator);
-                self.plan(at, ScheduledEvent::Arrival(copy, to));
-                step.arrivals.push((copy, at));
-                Some(step)
-            }
+            Intervention::Duplicate(message) => self.duplicate(cluster, message, narrate),
             Intervention::Hold(message) => self.hold(message, true),
             Intervention::Release(message) => self.hold(message, false),
             Intervention::Swap(message, other) => self.swap(message, other),
-            Intervention::Pause(id) => {
-                let can_pause = cluster.is_up(id) && !self.is_paused(id);
-                can_pause.then(|| {
-                    self.set_paused(id, true);
-                    Step::default()
-                })
+            Intervention::Pause(id) if cluster.is_up(id) && !self.is_paused(id) => {
+                self.set_paused(id, true);
+                Some(Step::default())
             }
-            Intervention::Resume(id) => self.is_paused(id).then(|| {
+            Intervention::Resume(id) if self.is_paused(id) => {
                 self.set_paused(id, false);
-                Step::default()
-            }),
+                Some(Step::default())
+            }
+            Intervention::Pause(_) | Intervention::Resume(_) => None,
             Intervention::Rate(id, percent) => {
-                let (before, after) = (self.clock(id).rate(), percent.clamp(Clock::SLOWEST, Clock::FASTEST));
+                let before = self.clock(id).rate();
+                let after = percent.clamp(Clock::SLOWEST, Clock::FASTEST);
                 self.clocks[self.roster.position(id)].set_rate(self.now, after);
                 self.rescale(id, before, after);
                 Some(Step::default())
@@ -381,6 +378,23 @@ impl Scheduler {
             | Intervention::Partition(_)
             | Intervention::Heal => Some(self.apply_network_intervention(cluster, what)),
         }
+    }
+
+    /// Copies a message in flight, and schedules the copy's arrival.
+    fn duplicate(
+        &mut self,
+        cluster: &mut (impl Cluster + ?Sized),
+        message: MessageId,
+        narrate: bool,
+    ) -> Option<Step> {
+        let (from, to) = cluster.flight(message)?;
+        let mut step = self.act(cluster, Action::Duplicate(message), narrate)?;
+        let copy = step.report.sent.first()?.id;
+
+        let at = self.links.get_mut(from, to).arrival(self.now, &mut self.generator);
+        self.plan(at, ScheduledEvent::Arrival(copy, to));
+        step.arrivals.push((copy, at));
+        Some(step)
     }
 
     /// The timer that "Force timeout" fires when it names none.
@@ -404,24 +418,29 @@ impl Scheduler {
                 changed = true;
             }
         }
+
         if message.is_none() && self.is_manual != is_held {
             self.is_manual = is_held;
             changed = true;
         }
-        changed.then(Step::default)
+
+        if changed { Some(Step::default()) } else { None }
     }
 
     /// Swaps the arrival times of two messages in flight.
     fn swap(&mut self, message: MessageId, other: MessageId) -> Option<Step> {
-        let (left, right) = (self.arrival_of(message)?, self.arrival_of(other)?);
+        let left = self.arrival_of(message)?;
+        let right = self.arrival_of(other)?;
         if left == right {
             return None;
         }
+
         let now = self.now;
-        let place = |due: &Due| (due.at.max(now), due.order);
-        let (of_left, of_right) = (place(&self.due[left]), place(&self.due[right]));
-        (self.due[left].at, self.due[left].order) = of_right;
-        (self.due[right].at, self.due[right].order) = of_left;
+        let slot = |due: &Due| (due.at.max(now), due.order);
+        let left_slot = slot(&self.due[left]);
+        let right_slot = slot(&self.due[right]);
+        (self.due[left].at, self.due[left].order) = right_slot;
+        (self.due[right].at, self.due[right].order) = left_slot;
         Some(Step::default())
     }
 
@@ -460,8 +479,8 @@ impl Scheduler {
         let now = self.now;
         for due in &mut self.due {
             if matches!(due.event, ScheduledEvent::Ring(node, _) if node == id) {
-                let left = due.at.0.saturating_sub(now.0) * u64::from(before) / u64::from(after);
-                due.at = Tick(now.0 + left);
+                let remaining = due.at.0.saturating_sub(now.0) * u64::from(before) / u64::from(after);
+                due.at = Tick(now.0 + remaining);
             }
         }
     }
@@ -510,8 +529,8 @@ impl Scheduler {
         narrate: bool,
     ) -> Option<Step> {
         let mut step = self.act(cluster, action, narrate)?;
-        for place in 0..step.report.sent.len() {
-            let sent = step.report.sent[place].clone();
+        for index in 0..step.report.sent.len() {
+            let sent = step.report.sent[index].clone();
             self.dispatch(cluster, sent.id, (sent.from, sent.to), narrate, &mut step);
         }
         Some(step)
@@ -576,16 +595,18 @@ impl Scheduler {
             self.lose(cluster, message, &mut step.lost);
             return;
         }
-        let is_double = self.links.get(from, to).should_duplicate(&mut self.generator);
+
+        let is_duplicated = self.links.get(from, to).should_duplicate(&mut self.generator);
         let context = StepContext { is_heard: narrate, ..StepContext::default() };
-        let copies = if is_double { cluster.apply(Action::Duplicate(message), context) } else { None };
-        let twin = copies.and_then(|mut report| report.sent.pop());
-        for id in [Some(message), twin.as_ref().map(|twin| twin.id)].into_iter().flatten() {
+        let report = if is_duplicated { cluster.apply(Action::Duplicate(message), context) } else { None };
+        let copy = report.and_then(|mut report| report.sent.pop());
+
+        for id in [Some(message), copy.as_ref().map(|copy| copy.id)].into_iter().flatten() {
             let at = self.links.get_mut(from, to).arrival(self.now, &mut self.generator);
             self.plan(at, ScheduledEvent::Arrival(id, to));
             step.arrivals.push((id, at));
         }
-        step.report.sent.extend(twin);
+        step.report.sent.extend(copy);
     }
 
     fn plan(&mut self, at: Tick, event: ScheduledEvent) {
@@ -615,6 +636,7 @@ impl Scheduler {
         }
     }
 
+    /// The index in `due` of the next event that is neither held nor waiting for a paused node.
     fn soonest(&self) -> Option<usize> {
         let waits = |due: &Due| match due.event {
             ScheduledEvent::Start(id) | ScheduledEvent::Ring(id, _) | ScheduledEvent::Arrival(_, id) => {
@@ -631,9 +653,10 @@ impl Scheduler {
 
         let mut soonest = None;
         let mut best = (true, Tick(u64::MAX), u32::MAX);
-        for (place, due) in self.due.iter().enumerate().skip(self.backlog) {
+        for (index, due) in self.due.iter().enumerate().skip(self.backlog) {
             if !due.is_held && rank(due) < best && !waits(due) {
-                (soonest, best) = (Some(place), rank(due));
+                soonest = Some(index);
+                best = rank(due);
             }
         }
         soonest

@@ -211,11 +211,13 @@ impl<P: Process> World<P> {
     pub fn with_clients(servers: impl IntoIterator<Item = P>, clients: impl IntoIterator<Item = P>) -> Self {
         let node =
             |process: P| Node { disk: process.disk(), process, durable: None, up: true, timers: Vec::new() };
-        let mut nodes: Vec<Node<P>> = servers.into_iter().map(node).collect();
         let count = |nodes: &[Node<P>]| u8::try_from(nodes.len()).unwrap_or(u8::MAX);
+
+        let mut nodes: Vec<Node<P>> = servers.into_iter().map(node).collect();
         let servers = count(&nodes);
         nodes.extend(clients.into_iter().map(node));
         let roster = Roster { servers, clients: count(&nodes) - servers };
+
         let blank = nodes.iter().map(|node| node.process.blank()).collect();
         Self { nodes, roster, flights: Vec::new(), flights_digest: 0, next_message: 0, blank }
     }
@@ -309,7 +311,8 @@ impl<P: Process> World<P> {
         action: Action,
     ) -> Option<Change<P>> {
         match action {
-            Action::Start(id) => self.is_up(id).then(|| self.step(context, id, Event::Start)),
+            Action::Start(id) if !self.is_up(id) => None,
+            Action::Start(id) => Some(self.step(context, id, Event::Start)),
             Action::Deliver(message) => self.deliver(context, message),
             Action::Lose(message) => {
                 let envelope = Some(self.take_flight(message)?);
@@ -321,10 +324,10 @@ impl<P: Process> World<P> {
                 change.sent.push(self.post(original.from, original.to, original.message));
                 Some(change)
             }
+            Action::Fire(id, _) | Action::Flush(id) if !self.has(id) => None,
             Action::Fire(id, timer) => {
-                let armed =
-                    self.has(id).then(|| self.node(id).timers().position(|armed| armed == timer))??;
-                self.node_mut(id).timers.remove(armed);
+                let index = self.node(id).timers().position(|armed| armed == timer)?;
+                self.node_mut(id).timers.remove(index);
                 let timer = *P::TIMERS.get(usize::from(timer.0))?;
                 Some(self.step(context, id, Event::Timeout(timer)))
             }
@@ -339,12 +342,9 @@ impl<P: Process> World<P> {
             }
             Action::Restart(id) => self.restart(context, id),
             Action::Flush(id) => {
-                let node = self.has(id).then(|| self.node_mut(id))?;
-                node.durable.take().map(|_| Change {
-                    node: Some(id),
-                    disk: Disk::Synced,
-                    ..Change::default()
-                })
+                // A flush is possible only if there are unsynced writes.
+                self.node_mut(id).durable.take()?;
+                Some(Change { node: Some(id), disk: Disk::Synced, ..Change::default() })
             }
             Action::Wipe(id) => {
                 if !self.has(id) || self.is_up(id) {
@@ -380,6 +380,7 @@ impl<P: Process> World<P> {
         if !self.is_up(id) {
             return None;
         }
+
         let mut change = self.step(context, id, Event::Command(command.clone()));
         change.command = Some(command);
         Some(change)
@@ -402,6 +403,7 @@ impl<P: Process> World<P> {
         if !self.is_up(to) {
             return None;
         }
+
         let envelope = self.take_flight(message)?;
         let event = Event::Receive { from: envelope.from, message: envelope.message.clone() };
         let mut change = self.step(context, to, event);
@@ -413,6 +415,7 @@ impl<P: Process> World<P> {
         if !self.is_up(id) {
             return None;
         }
+
         let node = self.node_mut(id);
         let mut change = Change { node: Some(id), ..Change::default() };
         change.before = Some(node.process.clone());
@@ -425,10 +428,12 @@ impl<P: Process> World<P> {
         if !self.has(id) || self.is_up(id) {
             return None;
         }
+
         let node = self.node_mut(id);
         let before = node.process.clone();
         node.process = before.recover(&node.disk);
         node.up = true;
+
         let mut change = self.step(context, id, Event::Start);
         change.before = Some(before);
         Some(change)
@@ -454,6 +459,7 @@ impl<P: Process> World<P> {
         let context = tracked.context;
         let mut change = Change { node: Some(id), clock: context.clock, ..Change::default() };
         change.before = Some(self.node(id).process.clone());
+
         let mut out = Effects::new(NodeContext {
             id,
             roster: self.roster,
@@ -462,11 +468,14 @@ impl<P: Process> World<P> {
             is_heard: context.is_heard,
         });
         self.node_mut(id).process.step(event, &mut out);
+
+        // A node handles its messages to itself within the same step.
         let mut to_itself = self.apply_effects(id, &mut out, &mut change);
         while let Some(message) = to_itself.pop_front() {
             self.node_mut(id).process.step(Event::Receive { from: id, message }, &mut out);
             to_itself.extend(self.apply_effects(id, &mut out, &mut change));
         }
+
         tracked.inputs = out.inputs();
         (change.explanations, change.weight) = out.into_explanations();
         change
@@ -488,8 +497,8 @@ impl<P: Process> World<P> {
                     let timer = place_of::<P>(timer);
                     let timers = &mut self.node_mut(id).timers;
                     timers.retain(|(armed, _)| *armed != timer);
-                    let place = timers.partition_point(|(armed, _)| *armed < timer);
-                    timers.insert(place, (timer, range.clone()));
+                    let index = timers.partition_point(|(armed, _)| *armed < timer);
+                    timers.insert(index, (timer, range.clone()));
                     change.armed.push((id, timer, range));
                 }
                 Effect::CancelTimer(timer) => {
@@ -521,7 +530,7 @@ impl<P: Process> World<P> {
 /// # Panics
 /// If the timer isn't in that list.
 pub fn place_of<P: Process>(timer: P::Timer) -> TimerId {
-    let place = P::TIMERS.iter().position(|known| *known == timer);
-    assert!(place.is_some(), "a timer that is not in `TIMERS`; list every timer in `Process::TIMERS`");
-    TimerId(place.and_then(|place| u8::try_from(place).ok()).unwrap_or(u8::MAX))
+    let index = P::TIMERS.iter().position(|known| *known == timer);
+    assert!(index.is_some(), "a timer that is not in `TIMERS`; list every timer in `Process::TIMERS`");
+    TimerId(index.and_then(|index| u8::try_from(index).ok()).unwrap_or(u8::MAX))
 }

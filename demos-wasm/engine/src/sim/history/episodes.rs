@@ -65,7 +65,8 @@ where
 
     /// Updates the episode with the step that was just recorded, which `action` caused.
     pub(super) fn record_episode(&mut self, action: Option<Intervention>) {
-        let (step, now) = (self.position, self.now().0 * 1_000);
+        let step = self.position;
+        let now = self.now().0 * 1_000;
         let mut beats = self.beats_of_step(action.is_some());
         for beat in beats.iter().filter(|beat| beat.is_essential) {
             self.essential_beats.push((step, beat.words().to_owned()));
@@ -77,6 +78,7 @@ where
             None if beats.is_empty() && !latest.is_some_and(Episode::is_open) => return,
             None => latest.cloned().unwrap_or_else(|| Episode::new(step, None, now)),
         };
+
         for beat in beats {
             let ends_interrupted = episode.end_interrupted(&beat, step);
             let is_news = beat.is_notable && episode.is_resumed() && beat.topic != episode.topic();
@@ -97,33 +99,40 @@ where
             episode.set_status(status, step);
         }
 
-        // A status describes the current state, so an outcome is taken when it occurs, not when the episode resumes.
-        if let Some(earlier) = episode.interrupted.as_deref().filter(|it| it.is_open())
-            && let Some(mut status) = self.status(earlier)
-        {
-            status.topic = earlier.topic();
-            let is_told = episode.has_text(&status.text);
-            if episode.end_interrupted(&status, step) && is_told {
-                episode.interrupted = None;
-            }
-        }
-
-        let is_over = !episode.is_open();
-        let interrupted = episode.interrupted.take_if(|_| is_over);
+        self.update_interrupted(&mut episode);
+        let interrupted = if episode.is_open() { None } else { episode.interrupted.take() };
         self.save_episode(&mut episode);
         if let Some(earlier) = interrupted {
             self.resume_episode(*earlier, &episode);
         }
     }
 
+    /// Checks whether the episode that `episode` interrupted has ended, and drops it if `episode` reports its outcome.
+    fn update_interrupted(&self, episode: &mut Episode) {
+        // A status describes the current state, so an outcome is taken when it occurs, not when the episode resumes.
+        if let Some(earlier) = episode.interrupted.as_deref()
+            && earlier.is_open()
+            && let Some(mut status) = self.status(earlier)
+        {
+            status.topic = earlier.topic();
+            let is_reported = episode.has_text(&status.text);
+            if episode.end_interrupted(&status, self.position) && is_reported {
+                episode.interrupted = None;
+            }
+        }
+    }
+
     /// Shows an interrupted episode again after the one that has `ended`, unless it has nothing to add.
     fn resume_episode(&mut self, mut episode: Episode, ended: &Episode) {
         if episode.is_open() {
-            let Some(status) = self.status(&episode).filter(|it| !ended.has_text(&it.text)) else { return };
+            let Some(status) = self.status(&episode).filter(|status| !ended.has_text(&status.text)) else {
+                return;
+            };
             episode.set_status(status, self.position);
         } else if !episode.is_superseded() {
             self.refresh_outcome(&mut episode, ended);
         }
+
         episode.shown_from = ended.read_by;
         episode.latest_beat = self.position;
         episode.latest_status = self.position;
@@ -140,11 +149,16 @@ where
         }
     }
 
+    /// Records the episode if it has changed. One that has just ended first gets its reading time.
     fn save_episode(&mut self, episode: &mut Episode) {
         let longest = episode.beats.iter().map(|beat| beat.text.split(' ').count()).max();
-        if let Some(words) = longest.filter(|_| !episode.is_open() && episode.read_by == 0) {
+        if let Some(words) = longest
+            && !episode.is_open()
+            && episode.read_by == 0
+        {
             episode.read_by = episode.shown_from.max(self.now().0 * 1_000) + self.reading_time(words);
         }
+
         if self.episodes.last().is_none_or(|(_, latest)| latest != episode) {
             self.episodes.push((self.position, episode.clone()));
         }
@@ -169,15 +183,17 @@ where
 
     /// The demo's beats for the latest step. If the demo supplies none, the sentence of a step that matters is one.
     fn beats_of_step(&self, is_action: bool) -> Vec<Beat> {
-        let (step, record) = (self.position, &self.records[self.position]);
+        let step = self.position;
+        let record = &self.records[step];
         if record.happening == EventKind::Network {
             return Vec::new();
         }
         if !self.uses_sentences() {
             return self.cluster().beats().to_vec();
         }
+
         let is_unrelated = || {
-            let Some((_, episode)) = self.episodes.last().filter(|(_, it)| it.is_open()) else {
+            let Some((_, episode)) = self.episodes.last().filter(|(_, episode)| episode.is_open()) else {
                 return false;
             };
             let Some(Intervention::Request(node, _)) = episode.action() else { return false };
@@ -187,6 +203,7 @@ where
         if is_action || !self.recorded().is_latest_narrated() || is_unrelated() {
             return Vec::new();
         }
+
         vec![Beat::new(record.sentence.trim_end_matches('.')).notable()]
     }
 
@@ -198,11 +215,14 @@ where
     /// Opens the episode of an action. If the demo words the action, its beat is removed from `beats`.
     fn open_episode(&self, action: Intervention, beats: &mut Vec<Beat>) -> Episode {
         use Intervention::{Deliver, Hurry, Mend, Request, TakeOver};
-        let (step, now) = (self.position, self.now().0 * 1_000);
+        let step = self.position;
+        let now = self.now().0 * 1_000;
+
         // An online switch restores the links and then fires the timers, which is one action to the reader.
         let reconnection = self.episode(now).filter(|episode| {
             matches!((episode.action(), action), (Some(Mend(..)), Hurry(..))) && episode.shown_from == now
         });
+
         let mut episode = Episode::new(step, Some(action), now);
         match (reconnection, action) {
             (Some(earlier), _) => {
@@ -235,8 +255,11 @@ where
         let ends_episode = match (episode.topic(), beat.topic) {
             (Some(ours), Some(theirs)) if ours != theirs && !ends_interrupted => return,
             (Some(ours), theirs) => is_outcome && theirs == Some(ours),
-            (None, _) => is_outcome && self.status(episode).is_none_or(|it| it.kind == BeatKind::Outcome),
+            (None, _) => {
+                is_outcome && self.status(episode).is_none_or(|status| status.kind == BeatKind::Outcome)
+            }
         };
+
         if !ends_episode {
             beat.kind = BeatKind::Progress;
         }
@@ -244,7 +267,8 @@ where
     }
 
     fn status(&self, episode: &Episode) -> Option<Beat> {
-        let (past, scheduler) = (self.recorded(), self.scheduler());
+        let past = self.recorded();
+        let scheduler = self.scheduler();
         let query = StatusQuery { past, contents: &self.contents, scheduler, episode };
         let mut status = self.cluster().status(&query)?;
         status.is_status = true;
@@ -257,19 +281,25 @@ where
         let flights =
             self.scheduler().unordered_journeys().filter_map(|(id, _)| self.flights.get(id.index()));
         let in_flight = flights.filter(|flight| !flight.mark.is_routine()).count();
-        if let Some(wait) = self.wait_for_reply(episode).filter(|_| in_flight == 0) {
+        if in_flight == 0
+            && let Some(wait) = self.wait_for_reply(episode)
+        {
             return wait;
         }
-        if let Some(reply) =
-            episode.overflow.as_ref().or(episode.beats.last()).filter(|_| self.is_answered(episode))
+        if let Some(reply) = episode.overflow.as_ref().or(episode.beats.last())
+            && self.is_answered(episode)
         {
             return reply.to_outcome();
         }
+
+        // The first beat of an action's episode is the action itself.
         let consequence = episode.beats[usize::from(episode.action().is_some())..].last();
         let outcome = match &episode.overflow {
             Some(latest) if in_flight == 0 || !self.is_fresh(episode) => Some(latest),
-            _ => consequence.filter(|_| in_flight == 0),
+            _ if in_flight == 0 => consequence,
+            _ => None,
         };
+
         match (outcome, in_flight, self.scheduler().next_at()) {
             (Some(beat), ..) => beat.to_outcome(),
             (_, 0, None) => Beat::outcome("Nothing else happens"),
@@ -302,7 +332,11 @@ where
             && request.due != request.previous.and_then(|step| self.records[step].due)
             && later.iter().all(|record| record.node != Some(client))
             && self.flights.iter().rev().any(|flight| flight.sent_by == episode.start());
-        let timeout = request.due.filter(|_| is_waiting)?;
+        if !is_waiting {
+            return None;
+        }
+
+        let timeout = request.due?;
         Some(Beat::waiting(self.cluster().in_words(format!("{client} has no reply yet"))).until(timeout))
     }
 }
@@ -315,8 +349,9 @@ fn with_articles(phrase: &str) -> String {
         result.push_str(word);
 
         let starts_name = matches!(word, "off" | "and") || word.ends_with(',');
-        let mut endings = ROLES.iter().filter_map(|role| after.strip_prefix(role));
-        let is_role = endings.any(|end| end.is_empty() || end.starts_with(',') || end.starts_with(" and "));
+        let mut suffixes = ROLES.iter().filter_map(|role| after.strip_prefix(role));
+        let is_role = suffixes
+            .any(|suffix| suffix.is_empty() || suffix.starts_with(',') || suffix.starts_with(" and "));
         result.push_str(if starts_name && is_role { " the " } else { " " });
         rest = after;
     }
@@ -327,6 +362,7 @@ fn with_articles(phrase: &str) -> String {
 fn action_text(action: Intervention, sentence: &str) -> String {
     let sentence = sentence.trim_end_matches('.');
     let clause = sentence.split([';', ':']).next().unwrap_or_default();
+
     let (node, verb) = match action {
         Intervention::Crash(node) => (node, "crashes"),
         Intervention::PowerFailure(node) => (node, "loses power"),
@@ -334,6 +370,7 @@ fn action_text(action: Intervention, sentence: &str) -> String {
         Intervention::Pause(node) => (node, "pauses"),
         Intervention::Resume(node) => (node, "resumes"),
         Intervention::Request(..) | Intervention::Hurry(..) | Intervention::Deliver(_) => {
+            // Keep only the first sentence.
             let mut ends = sentence.match_indices(". ").map(|(at, _)| at);
             let end = ends.find(|at| sentence[at + 2..].starts_with(char::is_uppercase));
             return sentence[..end.unwrap_or(sentence.len())].to_owned();

@@ -19,11 +19,14 @@ impl Past<'_> {
         // A recorded run has no notes that would explain its requests.
         let is_guided = is_guided && !view.is_recorded;
         let skipped = if view.is_reading { self.unrelated_steps() } else { Vec::new() };
+
         let is_candidate = |(step, record): &(usize, &Record)| {
             let matters = record.weight == Weight::Important || !is_guided && self.is_request(*step);
             record.note.is_some() || matters && !record.sentence.is_empty() && !skipped.contains(step)
         };
         let latest = self.records.iter().enumerate().rfind(is_candidate).map(|(step, _)| step);
+
+        // Outside a guided run, a later narrated fact takes precedence.
         let mut later = self.facts.iter().rev().take_while(|fact| !is_guided && Some(fact.step) > latest);
         later.find(|fact| fact.is_narrated && !skipped.contains(&fact.step)).map(|fact| fact.step).or(latest)
     }
@@ -41,43 +44,47 @@ impl Past<'_> {
     /// Whether the latest step belongs to a chain of messages that another client began, and doesn't concern `node`.
     pub(super) fn serves_other_client(&self, node: NodeId) -> bool {
         let Some((latest, earlier)) = self.records.split_last() else { return false };
-        let sender = |record: &&Record| {
+        let cause = |record: &&Record| {
             let EventKind::Arrival(id) = record.happening else { return None };
             earlier.get(self.flights.get(id.index())?.sent_by)
         };
-        let origin = std::iter::successors(Some(latest), sender).last().and_then(|record| record.node);
-        let mut sent = self.flights.iter().rev().take_while(|it| it.sent_by == earlier.len());
+        let origin = std::iter::successors(Some(latest), cause).last().and_then(|record| record.node);
+
+        let mut sent = self.flights.iter().rev().take_while(|flight| flight.sent_by == earlier.len());
         origin.is_some_and(|origin| origin.is_client() && origin != node)
             && latest.violation.is_none()
             && latest.node != Some(node)
-            && sent.all(|it| it.to != node)
+            && sent.all(|flight| flight.to != node)
     }
 
     /// Whether a step is a request, or a client's next attempt at one.
     fn is_request(&self, step: usize) -> bool {
         let record = &self.records[step];
         let sends_payload = || {
-            let later = &self.flights[self.flights.partition_point(|it| it.sent_by < step)..];
-            later.iter().take_while(|it| it.sent_by == step).any(|it| !it.mark.is_routine())
+            let later = &self.flights[self.flights.partition_point(|flight| flight.sent_by < step)..];
+            later.iter().take_while(|flight| flight.sent_by == step).any(|flight| !flight.mark.is_routine())
         };
         record.happening == EventKind::Request
             || record.node.is_some_and(NodeId::is_client) && sends_payload()
     }
 
-    /// The steps after the latest action on nodes that no chain of messages connects to it, except for violations and
-    /// completed goals.
+    /// The steps after the latest action that occur on nodes that it hasn't affected, directly or through a chain of
+    /// messages. Violations and completed goals never count as unrelated.
     pub(super) fn unrelated_steps(&self) -> Vec<usize> {
         let Some(last) = self.interventions.last() else { return Vec::new() };
-        let actions = self.interventions.iter().rev().take_while(|it| it.at == last.at);
+        let actions = self.interventions.iter().rev().take_while(|action| action.at == last.at);
+
         // Each node that the action has reached, with the step at which it did.
-        let mut reached: Vec<_> = actions
-            .filter_map(
-                |it| if let (Some(node), None) = it.what.nodes() { Some((node, it.step)) } else { None },
-            )
-            .collect();
+        let mut reached = Vec::new();
+        for action in actions {
+            if let (Some(node), None) = action.what.nodes() {
+                reached.push((node, action.step));
+            }
+        }
         if reached.is_empty() {
             return Vec::new();
         }
+
         let mut unrelated = Vec::new();
         for step in last.step + 1..self.records.len() {
             let record = &self.records[step];
@@ -86,10 +93,14 @@ impl Past<'_> {
                 _ => None,
             };
             let follows = |&(id, since): &(NodeId, usize)| {
-                record.node == Some(id) || cause.is_some_and(|it| it.from == id && it.sent_by >= since)
+                record.node == Some(id)
+                    || cause.is_some_and(|flight| flight.from == id && flight.sent_by >= since)
             };
+
             if reached.iter().any(follows) {
-                reached.extend(record.node.map(|id| (id, step)));
+                if let Some(node) = record.node {
+                    reached.push((node, step));
+                }
             } else if record.violation.is_none() && !record.solves {
                 unrelated.push(step);
             }
