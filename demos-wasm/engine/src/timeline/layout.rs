@@ -49,6 +49,7 @@ impl Layout {
         let mut gaps = initial_gaps(plan);
         let rounds = (PLACEMENTS_MAX / plan.labels.len().max(1)).clamp(STRICT_ROUNDS, ROUNDS_MAX);
         let (rounds, growth) = if plan.is_compact { (COMPACT_ROUNDS, 10) } else { (rounds, 2) };
+
         for round in 0..rounds {
             layout.place_columns(&gaps);
             layout.curves = plan.wires.iter().map(|wire| layout.route(plan, wire)).collect();
@@ -56,6 +57,7 @@ impl Layout {
             if !crowded.contains(&true) {
                 break;
             }
+
             for (gap, _) in gaps.iter_mut().zip(crowded).filter(|(_, is_crowded)| *is_crowded) {
                 *gap += 8 + growth * signed(round);
             }
@@ -99,6 +101,7 @@ impl Layout {
         }
     }
 
+    /// Sets the columns' positions and the total length, from the space before each column and after the last.
     fn place_columns(&mut self, gaps: &[i64]) {
         self.times.clear();
         self.size.time = self.header;
@@ -106,6 +109,8 @@ impl Layout {
             self.size.time += gap;
             self.times.push(self.size.time);
         }
+
+        // The last gap leads to the edge, not to a column.
         self.times.pop();
     }
 
@@ -126,31 +131,33 @@ impl Layout {
     fn route(&self, plan: &Plan, Wire { message, rank, siblings, .. }: &Wire) -> Curve {
         let from = self.point(plan.columns[message.sent], message.from);
         let Fate::Delivered(ended) = message.fate else {
+            // A message that isn't delivered is a stub that points toward its receiver.
             let side = if message.to > message.from { 1 } else { -1 };
             let reach = (self.lane_gap / 2).min(32);
             let room = self.times.get(plan.columns[message.sent] + 1).unwrap_or(&self.size.time) - from.time;
             let spacing = (room * 2 / (2 * siblings + 1)).max(STUB_SPACING);
             return Curve::bent(from, from.offset(spacing * (rank + 1), side * reach), 0);
         };
+
         let to = self.point(plan.columns[ended], message.to);
         if message.from == message.to {
             return Curve { from, control: from.offset((to.time - from.time) / 2, -44), to };
         }
+
         // An arrow that touched an event on its way would seem to end there. Very long arrows are checked only near their start.
         let passed = (message.sent + 1..ended).take(24).filter_map(|step| self.event(plan, step));
         let passed: Vec<Rect> = passed.map(|event| Rect::around(event, EVENT_RADIUS, EVENT_RADIUS)).collect();
         let touched = |curve: &Curve| {
             passed.iter().filter(|event| curve.segments().any(|segment| event.is_crossed_by(segment))).count()
         };
+
         let straight = Curve::bent(from, to, 0);
         if touched(&straight) == 0 {
             return straight;
         }
-        [15, -15, 30, -30, 45, -45]
-            .map(|bend| Curve::bent(from, to, bend))
-            .into_iter()
-            .min_by_key(touched)
-            .unwrap_or(straight)
+
+        let detours = [15, -15, 30, -30, 45, -45].map(|bend| Curve::bent(from, to, bend));
+        detours.into_iter().min_by_key(touched).unwrap_or(straight)
     }
 
     fn obstacles(&self, plan: &Plan) -> Obstacles {
@@ -158,11 +165,14 @@ impl Layout {
         for event in (0..plan.columns.len()).filter_map(|step| self.event(plan, step)) {
             obstacles.add_solid(Rect::around(event, EVENT_RADIUS, EVENT_RADIUS));
         }
+
         for (index, (wire, curve)) in plan.wires.iter().zip(&self.curves).enumerate() {
             let is_arrow = matches!(wire.message.fate, Fate::Delivered(_));
             let tip = if is_arrow { curve.to.toward(curve.control, EVENT_RADIUS + 2) } else { curve.to };
             obstacles.add_solid(Rect::around(tip, 5, 5));
-            curve.segments().for_each(|segment| obstacles.add_segment(index, segment));
+            for segment in curve.segments() {
+                obstacles.add_segment(index, segment);
+            }
         }
         obstacles
     }
@@ -172,13 +182,17 @@ impl Layout {
         let mut obstacles = self.obstacles(plan);
         let mut crowded = vec![false; self.times.len() + 1];
         self.places.clear();
+
         for label in &plan.labels {
             let best = self.best_place(plan, label, &obstacles);
             let is_clear = best.is_some_and(|(_, crossings)| crossings == 0);
             if !label.is_optional && (best.is_none() || is_strict && !is_clear) {
-                gaps_around(plan, label.anchor).into_iter().for_each(|gap| crowded[gap] = true);
+                for gap in gaps_around(plan, label.anchor) {
+                    crowded[gap] = true;
+                }
             }
-            let place = best.filter(|_| is_clear || !label.is_optional).map(|(area, _)| area);
+
+            let place = if is_clear || !label.is_optional { best.map(|(area, _)| area) } else { None };
             if let Some(area) = place {
                 obstacles.add_solid(area);
             }
@@ -189,16 +203,17 @@ impl Layout {
 
     /// The free place that hides the least, and the number of wires that it covers.
     fn best_place(&self, plan: &Plan, label: &Label, obstacles: &Obstacles) -> Option<(Rect, usize)> {
-        let x = label.block.width / 2 + 3;
-        let y = signed(label.block.lines.len()) * LINE_HEIGHT / 2 + 1;
+        let half_width = label.block.width / 2 + 3;
+        let half_height = signed(label.block.lines.len()) * LINE_HEIGHT / 2 + 1;
         let half = match plan.arrangement {
-            Arrangement::Wide => Point { time: x, across: y },
-            Arrangement::Narrow => Point { time: y, across: x },
+            Arrangement::Wide => Point { time: half_width, across: half_height },
+            Arrangement::Narrow => Point { time: half_height, across: half_width },
         };
         let own_wire = if let Anchor::Wire(index) = label.anchor { Some(index) } else { None };
 
         let mut best: Option<(usize, Rect, usize)> = None;
         for (rank, center) in self.candidates(plan, label.anchor, half).into_iter().enumerate() {
+            // A candidate costs at least its rank, so no later one can be better.
             if best.is_some_and(|(cost, ..)| cost <= rank) {
                 break;
             }
@@ -228,45 +243,56 @@ impl Layout {
     /// The possible centers of a label that extends `half` from its center, best first.
     fn candidates(&self, plan: &Plan, anchor: Anchor, half: Point) -> Vec<Point> {
         match anchor {
-            Anchor::Step(step) => self.event(plan, step).map_or_else(
-                || {
-                    let time = self.times[plan.columns[step]];
-                    (NUMBERS..self.size.across).step_by(12).map(|across| Point { time, across }).collect()
-                },
-                |event| beside(event, half, EVENT_RADIUS),
-            ),
-            Anchor::Period(index) => {
-                let [start, end] = self.ends(&plan.periods[index]);
-                let later = (start.time + half.time - EVENT_RADIUS..end.time - half.time).step_by(16).take(6);
-                let sides = |time| {
-                    [-1, 1].map(|side| Point {
-                        time,
-                        across: start.across + side * (EVENT_RADIUS + half.across),
-                    })
-                };
-                // A label before its band would suggest that the role began earlier.
-                let near = beside(start, half, EVENT_RADIUS).into_iter();
-                later.flat_map(sides).chain(near).filter(|center| center.time >= start.time).collect()
-            }
-            Anchor::Wire(index) => {
-                let curve = self.curves[index];
-                if !matches!(plan.wires[index].message.fate, Fate::Delivered(_)) {
-                    let after = curve.to.offset(half.time + 6, 0);
-                    let on = [65, 50, 35].map(|percent| curve.at(percent));
-                    return [after].into_iter().chain(beside(curve.to, half, 6)).chain(on).collect();
-                }
-                let on = [50, 42, 58, 34, 66, 26, 74, 18, 82, 10, 90].map(|percent| curve.at(percent));
-                let shifted = |point: &Point| [1, -1].map(|side| point.offset(side * (half.time - 4), 0));
-                let aside = [1, -1].map(|side| on[0].offset(0, side * half.across));
-                on.into_iter().chain(on[..5].iter().flat_map(shifted)).chain(aside).collect()
-            }
+            Anchor::Step(step) => self.step_candidates(plan, step, half),
+            Anchor::Period(index) => self.period_candidates(&plan.periods[index], half),
+            Anchor::Wire(index) => self.wire_candidates(plan, index, half),
         }
+    }
+
+    fn step_candidates(&self, plan: &Plan, step: usize, half: Point) -> Vec<Point> {
+        if let Some(event) = self.event(plan, step) {
+            return beside(event, half, EVENT_RADIUS);
+        }
+
+        // A step of the network has no lane, so its label can go anywhere in its column.
+        let time = self.times[plan.columns[step]];
+        (NUMBERS..self.size.across).step_by(12).map(|across| Point { time, across }).collect()
+    }
+
+    fn period_candidates(&self, period: &Period, half: Point) -> Vec<Point> {
+        let [start, end] = self.ends(period);
+        let later = (start.time + half.time - EVENT_RADIUS..end.time - half.time).step_by(16).take(6);
+        let sides = |time| {
+            [-1, 1].map(|side| Point { time, across: start.across + side * (EVENT_RADIUS + half.across) })
+        };
+
+        // A label before its band would suggest that the role began earlier.
+        let near = beside(start, half, EVENT_RADIUS).into_iter();
+        later.flat_map(sides).chain(near).filter(|center| center.time >= start.time).collect()
+    }
+
+    fn wire_candidates(&self, plan: &Plan, index: usize, half: Point) -> Vec<Point> {
+        let curve = self.curves[index];
+        if !matches!(plan.wires[index].message.fate, Fate::Delivered(_)) {
+            let after = curve.to.offset(half.time + 6, 0);
+            let on_wire = [65, 50, 35].map(|percent| curve.at(percent));
+            return [after].into_iter().chain(beside(curve.to, half, 6)).chain(on_wire).collect();
+        }
+
+        // Try the arrow from its middle outward, then shifts along the time axis, and then both sides of its middle.
+        let on_wire = [50, 42, 58, 34, 66, 26, 74, 18, 82, 10, 90].map(|percent| curve.at(percent));
+        let shifted = |point: &Point| [1, -1].map(|side| point.offset(side * (half.time - 4), 0));
+        let aside = [1, -1].map(|side| on_wire[0].offset(0, side * half.across));
+        on_wire.into_iter().chain(on_wire[..5].iter().flat_map(shifted)).chain(aside).collect()
     }
 }
 
 /// The centers at which a label is `distance` away from a point.
 fn beside(point: Point, half: Point, distance: i64) -> Vec<Point> {
-    let (inside, outside) = (half.time - 6, half.time + distance);
+    // The shifts along the time axis at which the label still spans the point, and at which it clears the point.
+    let inside = half.time - 6;
+    let outside = half.time + distance;
+
     let sides = |time| [-1, 1].map(|side| point.offset(time, side * (distance + half.across)));
     let in_line = [outside, -outside].map(|time| point.offset(time, 0));
     let near = [0, inside / 2, -inside / 2, inside, -inside, outside, -outside];
@@ -283,11 +309,14 @@ fn initial_gaps(plan: &Plan) -> Vec<i64> {
         Arrangement::Wide => (WIDE_WIDTH / (signed(count) + 1)).clamp(30, 72),
         Arrangement::Narrow => 30,
     };
+
     let mut gaps = vec![gap; count + 1];
     gaps[0] = 24;
     if plan.is_compact {
         gaps[count] = gap.max(WIDE_WIDTH - gap * signed(count));
     }
+
+    // Leave room for the stubs after their sender's column.
     for wire in plan.wires.iter().filter(|wire| !matches!(wire.message.fate, Fate::Delivered(_))) {
         let gap = &mut gaps[plan.columns[wire.message.sent] + 1];
         *gap = (*gap).max(STUB_SPACING * (wire.rank + 1) + 12);

@@ -89,9 +89,11 @@ impl<'a> Plan<'a> {
         let wires = wires(timeline);
         let mut plan =
             Self { timeline, arrangement, is_compact, columns, periods, wires, labels: Vec::new() };
+
         plan.label_steps();
         plan.label_bands();
         plan.label_wires();
+
         let labels = plan.labels.into_iter().filter(|label| !label.block.lines.is_empty());
         plan.labels = in_order(labels, |label| (label.is_optional, label.style));
         plan
@@ -109,6 +111,7 @@ impl<'a> Plan<'a> {
             (_, Style::Band | Style::Message | Style::Event) => (110, 2),
         };
         let is_bold = !matches!(style, Style::Message | Style::Event);
+
         let mut block = Block::new(text, is_bold, width, lines);
         // The Lab's timeline can be saved as an image, which has no tooltip with the full text.
         if self.is_compact && block.lines.last().is_some_and(|(line, _)| line.ends_with('…')) {
@@ -124,6 +127,7 @@ impl<'a> Plan<'a> {
                 has_arrow[step] = true;
             }
         }
+
         for (index, step) in self.timeline.steps.iter().enumerate() {
             let anchor = Anchor::Step(index);
             let style = if step.is_violation { Style::Violation } else { Style::Note };
@@ -151,7 +155,9 @@ impl<'a> Plan<'a> {
             let mut is_optional = false;
             if let Fate::Delivered(ended) = message.fate {
                 let is_repeated = labeled[message.sent].contains(&(&message.label, message.is_copy));
-                labeled[message.sent].extend((!is_repeated).then_some((&message.label, message.is_copy)));
+                if !is_repeated {
+                    labeled[message.sent].push((&message.label, message.is_copy));
+                }
                 is_optional = is_repeated && ended - message.sent <= BROADCAST_COLUMNS_MAX;
             } else {
                 let names: Vec<String> =
@@ -161,16 +167,15 @@ impl<'a> Plan<'a> {
             if message.is_copy {
                 text += " (copy)";
             }
+
             let label = self.label(&text, Style::Message, Anchor::Wire(index));
-            self.labels.push(Label {
-                color: message.color.filter(|_| message.fate != Fate::Lost),
-                is_optional,
-                ..label
-            });
+            let color = if message.fate == Fate::Lost { None } else { message.color };
+            self.labels.push(Label { color, is_optional, ..label });
         }
     }
 }
 
+/// The column of each step. The nodes' starts at the beginning of the run share the first one.
 fn columns(steps: &[Step]) -> Vec<usize> {
     let is_first_start = |(index, step): &(usize, &Step)| {
         step.kind == StepKind::Start
@@ -185,6 +190,7 @@ fn periods<'a>(timeline: &'a Timeline, columns: &[usize]) -> Vec<Period<'a>> {
     let mut periods: Vec<Period> = Vec::new();
     // A paused node keeps its role, so each lane has up to two open periods.
     let mut open: Vec<[Option<usize>; 2]> = vec![[None; 2]; timeline.lanes.len()];
+
     for (step, &column) in timeline.steps.iter().zip(columns) {
         let Some(lane) = step.lane else { continue };
         let (outage, role) = match step.kind {
@@ -192,6 +198,8 @@ fn periods<'a>(timeline: &'a Timeline, columns: &[usize]) -> Vec<Period<'a>> {
             _ if !step.is_up => (Some(Condition::Crashed), None),
             _ => (None, step.band.as_ref()),
         };
+
+        // A change of condition ends the open period, and may start another.
         for (slot, condition) in open[lane].iter_mut().zip([outage, role.map(Condition::Role)]) {
             if slot.map(|index| periods[index].condition) == condition {
                 continue;
@@ -212,6 +220,7 @@ fn wires(Timeline { steps, messages, .. }: &Timeline) -> Vec<Wire<'_>> {
     let mut wires: Vec<Wire> = Vec::new();
     // For each step, the stubs toward the earlier and the later lanes.
     let mut stubs: Vec<[Vec<usize>; 2]> = vec![Default::default(); steps.len()];
+
     for message in messages {
         let mut wire = Wire { message, recipients: vec![message.to], rank: 0, siblings: 0 };
         if !matches!(message.fate, Fate::Delivered(_)) {
@@ -228,11 +237,13 @@ fn wires(Timeline { steps, messages, .. }: &Timeline) -> Vec<Wire<'_>> {
                 }
                 continue;
             }
+
             wire.rank = signed(side.len());
             side.push(wires.len());
         }
         wires.push(wire);
     }
+
     for Wire { message, siblings, .. } in &mut wires {
         *siblings = signed(stubs[message.sent][usize::from(message.to > message.from)].len());
     }
