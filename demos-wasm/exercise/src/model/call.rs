@@ -77,8 +77,10 @@ impl Call {
         values: &str,
     ) -> Rc<Self> {
         let perform = || {
-            let (state, values) = (state.clone(), values.to_owned());
+            let state = state.clone();
+            let values = values.to_owned();
             let mut call = Self { node, handler, seed, state, values, result: Err(CodeError::default()) };
+
             let response = call.evaluate("step");
             let size = call.values.len() + response.as_ref().map_or(0, String::len);
             call.result = response.and_then(|text| {
@@ -87,6 +89,7 @@ impl Call {
             });
             (call, size)
         };
+
         // Most calls draw no random number, so their result holds for every seed.
         let key = ("step", model().index, node, handler, state, values);
         let call = program::cached(&key, perform);
@@ -95,7 +98,8 @@ impl Call {
     }
 
     fn evaluate(&self, operation: &str) -> Result<String, CodeError> {
-        let (name, seed) = (model().name(self.node), self.seed.to_string());
+        let name = model().name(self.node);
+        let seed = self.seed.to_string();
         program::evaluate(
             operation,
             model().index,
@@ -114,18 +118,16 @@ impl Call {
 }
 
 impl Response {
+    /// Parses a line with the new state, a line that says whether a random number was drawn, and a line for each effect.
     fn parse(text: &str, call: &Call) -> Option<Self> {
         let mut lines = text.split('\n');
         let state = Json::new(lines.next()?);
-        Some(Self {
-            // Sharing an unchanged state saves memory.
-            state: if state == call.state { call.state.clone() } else { state },
-            has_drawn: lines.next()? == "true",
-            effects: lines
-                .filter(|line| !line.is_empty())
-                .map(|line| Effect::parse(line, call.node))
-                .collect::<Option<_>>()?,
-        })
+        // Sharing an unchanged state saves memory.
+        let state = if state == call.state { call.state.clone() } else { state };
+
+        let has_drawn = lines.next()? == "true";
+        let effects = lines.filter(|line| !line.is_empty()).map(|line| Effect::parse(line, call.node));
+        Some(Self { state, has_drawn, effects: effects.collect::<Option<_>>()? })
     }
 }
 

@@ -33,23 +33,35 @@ impl Timed {
         let model = model();
         let mut agenda: Vec<_> = plan.items.iter().flat_map(|item| item.interventions()).collect();
         agenda.sort_by_key(|(at, _)| *at);
+
         // All faults are repaired by `duration`, so the time limit for liveness can start right afterward.
         agenda.extend(settle::beginning().into_iter().map(|what| (model.duration + 1, what)));
         if !model.liveness.is_empty() {
             agenda.push((model.deadline() + 1, Directive::Deadline.into()));
         }
+
         let fault =
             |item: &Item| if let Item::Message(key, fault) = *item { Some((key, fault)) } else { None };
         let message_faults = plan.items.iter().filter_map(fault).collect();
-        let (sent, late_copies) = (BTreeMap::new(), BTreeMap::new());
-        let probe = model.untimed.then(|| Probe::new(model.duration + 1));
-        Self { plan, adversary, agenda: agenda.into(), message_faults, sent, late_copies, probe }
+        let probe = if model.untimed { Some(Probe::new(model.duration + 1)) } else { None };
+
+        Self {
+            plan,
+            adversary,
+            agenda: agenda.into(),
+            message_faults,
+            sent: BTreeMap::new(),
+            late_copies: BTreeMap::new(),
+            probe,
+        }
     }
 
     /// Takes one step. Returns false once the schedule is over.
     pub(super) fn step(&mut self, run: &mut Simulation) -> bool {
         let next = run.next_at().filter(|at| *at <= model().deadline());
-        let has_stepped = match self.agenda.pop_front_if(|(at, _)| next.is_none_or(|next| *at <= next)) {
+        let due_intervention = self.agenda.pop_front_if(|(at, _)| next.is_none_or(|next| *at <= next));
+
+        let has_stepped = match due_intervention {
             Some((at, intervention)) => {
                 if at > model().duration {
                     run.settled_from.get_or_insert(run.log.len());
@@ -65,20 +77,24 @@ impl Timed {
                 true
             }
         };
+
         if has_stepped && run.failure().is_none() {
             self.examine_messages(run);
-            self.aim(run);
+            self.inject_targeted_faults(run);
         }
         true
     }
 
-    fn aim(&mut self, run: &Simulation) {
+    /// Lets the adversary add a fault for each event that the last step marked.
+    fn inject_targeted_faults(&mut self, run: &Simulation) {
         for (node, kind) in run.marks() {
-            let Some(item) = self.adversary.as_mut().and_then(|it| it.aim(node, kind, run.now())) else {
-                continue;
-            };
+            let Some(adversary) = &mut self.adversary else { continue };
+            let Some(item) = adversary.aim(node, kind, run.now()) else { continue };
+
             self.plan.items.push(item);
-            item.interventions().into_iter().for_each(|(at, what)| self.schedule(at, what));
+            for (at, intervention) in item.interventions() {
+                self.schedule(at, intervention);
+            }
         }
     }
 
@@ -93,16 +109,21 @@ impl Timed {
                 }
                 continue;
             }
+
             let count = self.sent.entry((message.from, message.to)).or_default();
             let key = MessageKey { from: message.from, to: message.to, index: *count };
             *count += 1;
+
             let at = run.now() + TAMPER_AFTER;
             if entry.lost.contains(&id) || at >= model().duration {
                 continue;
             }
+
             let drawn = self.adversary.as_mut().and_then(|adversary| adversary.message_fault(&message.body));
-            self.plan.items.extend(drawn.map(|fault| Item::Message(key, fault)));
-            if let Some(fault) = drawn.or_else(|| self.message_faults.get(&key).copied()) {
+            if let Some(fault) = drawn {
+                self.plan.items.push(Item::Message(key, fault));
+                self.tamper(id, at, fault);
+            } else if let Some(&fault) = self.message_faults.get(&key) {
                 self.tamper(id, at, fault);
             }
         }

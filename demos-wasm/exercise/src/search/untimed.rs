@@ -46,9 +46,10 @@ impl Walk {
     /// Prepares about `length` more steps of a run.
     pub(super) fn new(mut dice: Dice, run: &Simulation, length: u64, sides: Sides) -> Self {
         let model = model();
-        let requests_max = dice
-            .within(model.min_requests.max(run.requests() + 1).min(model.max_requests), model.max_requests);
+        let requests_min = model.min_requests.max(run.requests() + 1).min(model.max_requests);
+        let requests_max = dice.within(requests_min, model.max_requests);
         let requests = requests_max.saturating_sub(run.requests());
+
         // Long schedules get fewer faults per step, so that they still make progress.
         let scale = (length / 300).max(1);
         let (oldest, newest) = dice.one_of(&[(0, 0), (0, 50), (0, 90), (60, 0), (95, 0)]);
@@ -61,6 +62,7 @@ impl Walk {
             is_by_kind: dice.percent(40),
             workload: dice.workload(),
         };
+
         Self { dice, swarm, length, taken: 0, requests_max, sides, delayed: BTreeMap::new() }
     }
 
@@ -68,15 +70,16 @@ impl Walk {
     pub(super) fn step(&mut self, run: &mut Simulation) -> bool {
         let lacks_requests =
             model().script.is_empty() && run.requests() < model().min_requests.min(self.requests_max);
-        if self.taken >= self.length * if lacks_requests { 3 } else { 1 } {
+        let steps_max = if lacks_requests { 3 * self.length } else { self.length };
+        if self.taken >= steps_max {
             return false;
         }
         self.taken += 1;
+
         if self.dice.per_mille(self.swarm.partition_rate) {
-            let servers: Vec<NodeId> = model().ids().filter(|id| !model().is_client(*id)).collect();
-            let node = self.dice.pick(&servers).filter(|_| self.dice.percent(75));
-            self.sides = node.map(|node| self.dice.sides(node)).unwrap_or_default();
+            self.repartition();
         }
+
         let has_stepped = (self.dice.per_mille(self.swarm.crash_rate) && self.crash_any(run))
             || (self.dice.percent(5) && self.restart_any(run))
             || (self.dice.per_mille(self.swarm.request_rate) && self.request(run))
@@ -84,18 +87,32 @@ impl Walk {
             || self.request(run)
             || self.restart_any(run);
         if has_stepped {
-            self.aim(run);
+            self.inject_targeted_faults(run);
             return true;
         }
+
         // Nothing else can happen, so release the held messages.
         let has_waiting = !self.delayed.is_empty() || self.sides != Sides::default();
-        (self.sides, self.delayed) = Default::default();
+        self.sides = Sides::default();
+        self.delayed = BTreeMap::new();
         has_waiting
     }
 
+    /// Replaces the partition with a random one, or sometimes with none.
+    fn repartition(&mut self) {
+        let servers: Vec<NodeId> = model().ids().filter(|id| !model().is_client(*id)).collect();
+        if let Some(node) = self.dice.pick(&servers)
+            && self.dice.percent(75)
+        {
+            self.sides = self.dice.sides(node);
+        } else {
+            self.sides = Sides::default();
+        }
+    }
+
     fn request(&mut self, run: &mut Simulation) -> bool {
-        let request = self.dice.weighted(&self.swarm.workload).filter(|_| run.requests() < self.requests_max);
-        request.is_some_and(|(node, request)| run.act(Intervention::Request(node, request)))
+        let Some((node, request)) = self.dice.weighted(&self.swarm.workload) else { return false };
+        run.requests() < self.requests_max && run.act(Intervention::Request(node, request))
     }
 
     fn crash_any(&mut self, run: &mut Simulation) -> bool {
@@ -116,13 +133,15 @@ impl Walk {
         self.dice.pick(&down).is_some_and(|node| run.act(Intervention::Restart(node)))
     }
 
-    fn aim(&mut self, run: &mut Simulation) {
+    /// May follow each event that the last step marked with a crash of its node, or with a partition.
+    fn inject_targeted_faults(&mut self, run: &mut Simulation) {
         for (node, kind) in run.marks() {
             if !self.dice.aims_at(kind) {
                 continue;
             }
-            let crashes = self.dice.for_key(&("crash", kind)).one_of(&[10, 30, 90]);
-            if model().find_all(&model().faults.crash).contains(&node) && self.dice.percent(crashes) {
+
+            let crash_percent = self.dice.for_key(&("crash", kind)).one_of(&[10, 30, 90]);
+            if model().find_all(&model().faults.crash).contains(&node) && self.dice.percent(crash_percent) {
                 self.crash(run, node);
             } else {
                 self.sides = self.dice.sides(node);
@@ -133,30 +152,36 @@ impl Walk {
     fn deliver_or_fire(&mut self, run: &mut Simulation) -> bool {
         self.delayed.retain(|_, from| *from > self.taken);
         self.limit_backlog(run);
+
         let world = run.world();
-        let open = world.flights().iter().filter(|flight| {
+        let deliverable = world.flights().iter().filter(|flight| {
             world.is_up(flight.to)
                 && !self.sides.separates(flight.from, flight.to)
                 && !self.delayed.contains_key(&flight.id)
         });
-        let open: Vec<MessageId> = open.map(|flight| flight.id).collect();
+        let deliverable: Vec<MessageId> = deliverable.map(|flight| flight.id).collect();
+
         let mut timers = Vec::new();
-        for id in model().ids().filter(|_| open.len() <= BACKLOG_MAX) {
-            for timer in world.node(id).timers() {
-                let weight = self.dice.for_key(&run.process(id).timer_name(timer)).one_of(&[5, 15, 50]);
-                timers.push((Intervention::fire_timer(id, Some(timer)), weight));
+        if deliverable.len() <= BACKLOG_MAX {
+            for id in model().ids() {
+                for timer in world.node(id).timers() {
+                    let weight = self.dice.for_key(&run.process(id).timer_name(timer)).one_of(&[5, 15, 50]);
+                    timers.push((Intervention::fire_timer(id, Some(timer)), weight));
+                }
             }
         }
+
         let timer_weight = timers.iter().map(|(_, weight)| weight).sum::<u64>().min(TIMER_WEIGHT_MAX);
-        if open.is_empty() || self.dice.within(1, DELIVERY_WEIGHT + timer_weight) > DELIVERY_WEIGHT {
+        if deliverable.is_empty() || self.dice.within(1, DELIVERY_WEIGHT + timer_weight) > DELIVERY_WEIGHT {
             return self.dice.weighted(&timers).is_some_and(|timer| run.act(timer));
         }
+
         let candidates = if self.dice.percent(self.swarm.oldest) {
-            &open[..1]
+            &deliverable[..1]
         } else if self.dice.percent(self.swarm.newest) {
-            &open[open.len().saturating_sub(2)..]
+            &deliverable[deliverable.len().saturating_sub(2)..]
         } else {
-            &open
+            &deliverable
         };
         self.dice.pick(candidates).is_some_and(|message| self.deliver(run, message))
     }
@@ -167,12 +192,14 @@ impl Walk {
         if flights.len() <= self.delayed.len() + BACKLOG_MAX {
             return;
         }
+
         let is_blocked = |from, to| self.sides.separates(from, to) || !run.world().is_up(to);
         let blocked = flights.iter().filter(|flight| is_blocked(flight.from, flight.to));
         let mut blocked: Vec<MessageId> = blocked.map(|flight| flight.id).collect();
         if blocked.len() <= BACKLOG_MAX {
             return;
         }
+
         if !model().allows_loss() {
             self.sides = Sides::default();
             self.restart_any(run);
@@ -188,7 +215,11 @@ impl Walk {
     fn deliver(&mut self, run: &mut Simulation, message: MessageId) -> bool {
         let kind = if self.swarm.is_by_kind { run.messages[message.index()].body.kind() } else { 0 };
         let mut rates = self.dice.for_key(&("message", kind));
-        let [loss, duplication, delay] = [(); 3].map(|()| rates.one_of(&[0, 0, 0, 5, 10, 30]));
+        let mut draw_percent = || rates.one_of(&[0, 0, 0, 5, 10, 30]);
+        let loss = draw_percent();
+        let duplication = draw_percent();
+        let delay = draw_percent();
+
         let faults = &model().faults;
         if faults.loss && self.dice.percent(loss) {
             return run.act(Intervention::Drop(message));
@@ -201,6 +232,7 @@ impl Walk {
         } else if self.dice.percent(delay) && self.delay(message) {
             return true;
         }
+
         run.act(Intervention::Deliver(message))
     }
 

@@ -34,6 +34,7 @@ impl Operations {
         let data = record.value();
         let id = Fingerprint::of(&(data["client"].to_string(), data["seq"].to_string()));
         let invalid = |problem| CodeError::invalid_model(&format!("the record {record} {problem}"));
+
         match data["type"].as_str().unwrap_or_default() {
             "call" => {
                 let kind = match data["op"].as_str().unwrap_or_default() {
@@ -44,6 +45,7 @@ impl Operations {
                     }
                     _ => return Err(invalid(r#"needs the op "get", "put" or "cas""#)),
                 };
+
                 self.history.invoke(value(&data["client"]).0, Key(value(&data["key"]).0), kind);
                 self.records.push((record.clone(), None));
                 self.calls.push(index);
@@ -53,7 +55,9 @@ impl Operations {
             "return" => {
                 let number = self.ids.iter().rposition(|known| *known == id);
                 let number = number.ok_or_else(|| invalid("has no call with the same client and seq"))?;
-                self.records[number].1.get_or_insert((index, record.clone()));
+
+                let (_, returned) = &mut self.records[number];
+                returned.get_or_insert((index, record.clone()));
                 self.complete(number, &data["value"]);
                 Ok(self.culprit.map(|culprit| self.explain(culprit)))
             }
@@ -70,14 +74,16 @@ impl Operations {
             Kind::Write(_) | Kind::CompareAndSwap { .. } => Outcome::Done,
         };
         self.history.complete(number, outcome);
+
         // A write can always be ordered last.
         if !matches!(kind, Kind::Write(_)) {
             let (verdict, _) = linearizability::check_within(&self.history, CONFIGURATIONS_MAX, &mut |_| {});
             self.is_undecided = matches!(verdict, Verdict::Undecided { .. });
-            self.culprit = matches!(verdict, Verdict::Not { .. }).then_some(number);
+            self.culprit = if matches!(verdict, Verdict::Not { .. }) { Some(number) } else { None };
         }
     }
 
+    /// Describes a violation: the operation, and the last one on its key that returned before it began.
     fn explain(&self, number: usize) -> String {
         let operations = self.history.operations();
         let operation = &operations[number];
@@ -85,6 +91,7 @@ impl Operations {
             let other = &operations[*other];
             other.key == operation.key && other.returned.is_some_and(|event| event < operation.invoked)
         });
+
         let result = self.describe(number);
         match earlier.max_by_key(|other| operations[*other].returned) {
             Some(earlier) => format!(
@@ -98,9 +105,11 @@ impl Operations {
     /// Describes a finished operation, such as “Ann reads x=1”.
     fn describe(&self, number: usize) -> String {
         let (call, Some((index, returned))) = &self.records[number] else { return String::new() };
-        let (call, result) = (call.value(), returned.value()["value"].take());
+        let call = call.value();
+        let result = returned.value()["value"].take();
         let [client, key, written, expected] =
             ["client", "key", "value", "expected"].map(|name| plain(&call[name]));
+
         let action = match self.history.operations()[number].kind {
             Kind::Read if result.is_null() => format!("finds {key} unset"),
             Kind::Read => format!("reads {key}={}", plain(&result)),
@@ -128,6 +137,7 @@ fn value(data: &Data) -> Value {
     if data.is_null() {
         return Value::INITIAL;
     }
+
     let mut data = data.clone();
     data.sort_all_objects();
     Value(u32::try_from(Fingerprint::of(&data.to_string()) >> 32).unwrap_or(0) | 1)

@@ -81,6 +81,7 @@ impl ScriptNode {
         let call = Call::new(self.id, handler, seed, &self.state, values);
         self.last_call = Some(Rc::clone(&call));
         let response = call.result.as_ref().map_err(Clone::clone)?;
+
         if response.has_drawn {
             // A linear congruential step (Knuth and Lewis) visits every seed, so no node repeats one.
             self.seed = Some(seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223));
@@ -90,14 +91,19 @@ impl ScriptNode {
             self.state = response.state.clone();
             out.persist(self.state.clone());
         }
-        response.effects.iter().try_for_each(|effect| self.perform(effect, out).map_err(CodeError::new))
+
+        for effect in &response.effects {
+            self.perform(effect, out).map_err(CodeError::new)?;
+        }
+        Ok(())
     }
 
     fn handle(&mut self, event: &Event<Self>, out: &mut Effects<Self>) -> Result<(), CodeError> {
         let (handler, values) = match event {
             Event::Start => {
                 if model().has_random_init {
-                    self.call("init", &format!("[{}]", self.seed.is_some()), out)?;
+                    let is_restart = self.seed.is_some();
+                    self.call("init", &format!("[{is_restart}]"), out)?;
                 }
                 ("onStart", "[]".to_owned())
             }
@@ -105,12 +111,15 @@ impl ScriptNode {
                 ("onMessage", ["[\"", model().name(*from), "\",", message.as_str(), "]"].concat())
             }
             Event::Timeout(slot) => {
-                ("onTimer", format!("[{}]", Value::from(self.set_slot(*slot, None).as_deref())))
+                // A timer that fires frees its slot.
+                let name = self.set_slot(*slot, None);
+                ("onTimer", format!("[{}]", Value::from(name.as_deref())))
             }
             Event::Command(Request { name, number }) => {
                 ("onRequest", format!(r#"[{{"name":"{name}","number":{number}}}]"#))
             }
         };
+
         self.call(handler, &values, out)
     }
 
@@ -140,6 +149,7 @@ impl ScriptNode {
     fn fail(&mut self, event: &Event<Self>, error: CodeError, out: &mut Effects<Self>) {
         self.has_failed = true;
         explain!(out, "stops because of the error");
+
         // Describe the event instead of naming its handler, which may be defined in `model.js` and unknown to the
         // reader.
         let place = match (&error.function, event) {
@@ -167,7 +177,8 @@ impl Process for ScriptNode {
     type Disk = Json;
 
     const TIMERS: &'static [u8] = &{
-        let (mut slots, mut slot) = ([0; TIMERS_MAX], 0_u8);
+        let mut slots = [0; TIMERS_MAX];
+        let mut slot = 0_u8;
         while (slot as usize) < TIMERS_MAX {
             slots[slot as usize] = slot;
             slot += 1;
@@ -182,6 +193,8 @@ impl Process for ScriptNode {
     fn recover(&self, saved: &Json) -> Self {
         let node = Self::new(self.id);
         let mut state = node.state.value();
+
+        // Of the saved state, only the field `disk` survives.
         let disk = saved.value().get_mut("disk").map(Value::take).filter(|disk| !disk.is_null());
         if let (Value::Object(fields), Some(disk)) = (&mut state, disk) {
             fields.insert("disk".to_owned(), disk);

@@ -70,15 +70,26 @@ impl Simulation {
         let values = Values::resolve(&[], &[], &[]).expect("an exercise has no options");
         let cluster = DemoCluster::new(Exercise, values, &Exercise::scenarios()[0], None);
         let scheduler = Scheduler::new(cluster.roster(), Exercise.links(), seed);
-        let (log, messages) = (Vec::new(), Vec::new());
-        Self { test, seed, scheduler, cluster, log, messages, settled_from: None, failure: None }
+
+        Self {
+            test,
+            seed,
+            scheduler,
+            cluster,
+            log: Vec::new(),
+            messages: Vec::new(),
+            settled_from: None,
+            failure: None,
+        }
     }
 
     /// Like [`Self::new`], and starts every node.
     pub(crate) fn started(test: &'static Model, seed: u64) -> Self {
         let mut simulation = Self::new(test, seed);
-        while simulation.log.len() < test.nodes.len() && simulation.failure.is_none() && simulation.advance()
-        {
+        while simulation.log.len() < test.nodes.len() && simulation.failure.is_none() {
+            if !simulation.advance() {
+                break;
+            }
         }
         simulation
     }
@@ -116,8 +127,12 @@ impl Simulation {
 
     /// Returns a property that a run without a failure is not known to satisfy.
     pub(crate) fn undecided(&self) -> Option<Undecided> {
+        if self.failure.is_some() {
+            return None;
+        }
+
         let liveness = || self.recovered_at().and_then(|_| self.observer().undecided_liveness(self.world()));
-        self.failure.is_none().then(|| self.observer().undecided_safety().or_else(liveness))?
+        self.observer().undecided_safety().or_else(liveness)
     }
 
     /// The index of the entry at which the time limit for liveness began.
@@ -172,8 +187,10 @@ impl Simulation {
             Some(Action::Fire(id, timer)) => self.process(id).timer_name(timer).cloned(),
             _ => None,
         };
-        let step = self.scheduler.advance(&mut self.cluster, false);
-        step.map(|step| self.record(step, None, timer)).is_some()
+
+        let Some(step) = self.scheduler.advance(&mut self.cluster, false) else { return false };
+        self.record(step, None, timer);
+        true
     }
 
     /// Applies an intervention at a time in milliseconds. Returns false, and changes nothing, if it is impossible.
@@ -185,15 +202,18 @@ impl Simulation {
             }
             _ => None,
         };
+
         // A refused intervention would still advance the clock.
-        let saved = (at > self.now() && !self.is_surely_possible(what)).then(|| self.scheduler.clone());
-        match self.scheduler.intervene(&mut self.cluster, Tick(at), what, false) {
-            Some(step) => self.record(step, Some((Tick(at), what)), timer),
-            None => {
-                saved.into_iter().for_each(|saved| self.scheduler = saved);
-                return false;
+        let may_need_rollback = at > self.now() && !self.is_surely_possible(what);
+        let saved = if may_need_rollback { Some(self.scheduler.clone()) } else { None };
+        let Some(step) = self.scheduler.intervene(&mut self.cluster, Tick(at), what, false) else {
+            if let Some(saved) = saved {
+                self.scheduler = saved;
             }
-        }
+            return false;
+        };
+
+        self.record(step, Some((Tick(at), what)), timer);
         true
     }
 
@@ -216,10 +236,21 @@ impl Simulation {
     }
 
     fn record(&mut self, step: Step, by: Option<(Tick, Intervention)>, timer: Option<Rc<str>>) {
-        let (first, sent_by) = (self.messages.len(), self.log.len());
-        let (action, node, records) = (step.action, step.report.node, self.observer().records);
-        let sent = first..first + step.report.sent.len();
-        self.log.push(Entry { by, action, node, timer, sent, lost: step.lost, records });
+        let sent_by = self.log.len();
+        let first_message = self.messages.len();
+        let sent = first_message..first_message + step.report.sent.len();
+        let records = self.observer().records;
+        self.log.push(Entry {
+            by,
+            action: step.action,
+            node: step.report.node,
+            timer,
+            sent,
+            lost: step.lost,
+            records,
+        });
+
+        // A new message's body comes from the handler's effects, and a duplicate's from its original.
         let body =
             |effect: &Effect| if let Effect::Send(_, body) = effect { Some(body.clone()) } else { None };
         let mut bodies = self.effects().iter().filter_map(body).collect::<Vec<_>>().into_iter();
@@ -236,6 +267,7 @@ impl Simulation {
                 copy_of: sent.copy_of,
             });
         }
+
         if self.failure.is_none()
             && let Some(violation) = self.cluster.violations().first()
         {

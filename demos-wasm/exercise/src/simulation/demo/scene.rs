@@ -25,6 +25,10 @@ const WIRED_NODES_MAX: usize = 5;
 /// The height that a column of panels has in a wide drawing.
 const COLUMN_HEIGHT: i64 = 380;
 const TABLE_COLUMNS: usize = 3;
+/// The width that a row of panels has in a narrow drawing.
+const ROW_WIDTH: i64 = 342;
+/// The space between panels, and between the elements of a field.
+const GAP: i64 = 4;
 /// The name of the space for the ring.
 const RING: &str = "ring";
 
@@ -32,14 +36,18 @@ pub(crate) fn draw(moment: &Moment<'_, Exercise>) -> Scene {
     let ids: Vec<NodeId> = model().ids().collect();
     let mut drawing =
         if ids.len() <= COMPACT_NODES_MAX { compact(moment, &ids) } else { table(moment, &ids) };
+
     for &a in &ids {
         for &b in ids.iter().filter(|b| a < **b) {
             drawing.wire(Wire::new(a, b).quiet(ids.len() > WIRED_NODES_MAX));
         }
     }
+
     let colors: Vec<Color> = ids.iter().map(|id| drawing.color_of(*id)).collect();
     let labeled = Vec::from_iter(moment.messages().take(PAYLOADS_MAX).map(|transit| transit.id));
-    drawing.traffic(moment.messages(), 1, |it| labeled.contains(&it.id).then(|| payload(it, &colors)));
+    drawing.traffic(moment.messages(), 1, |transit| {
+        if labeled.contains(&transit.id) { Some(payload(transit, &colors)) } else { None }
+    });
     drawing.into()
 }
 
@@ -51,45 +59,53 @@ fn count<T>(items: &[T]) -> i64 {
 fn compact(moment: &Moment<'_, Exercise>, ids: &[NodeId]) -> Drawing {
     let (first, second) = ids.split_at((ids.len() / 2).max(1).min(ids.len()));
     let drawing = moment.drawing();
-    let rooms = [first, second].map(|group| room_for_buttons(&drawing, group));
-    let mut drawing = drawing.with_room_for_buttons(rooms[0].max(rooms[1]), rooms[0] + rooms[1]);
+    let first_room = room_for_buttons(&drawing, first);
+    let second_room = room_for_buttons(&drawing, second);
+    let mut drawing = drawing.with_room_for_buttons(first_room.max(second_room), first_room + second_room);
+
     let panels = |group: &[NodeId]| {
         let width = panel_width(&drawing, group);
         let with_buttons = |id: &NodeId| {
             let buttons = Buttons::new(&drawing, *id, width).rows(moment);
             let panel = panel(&drawing, moment, *id, width, None);
-            if buttons.is_empty() { panel } else { Part::column([panel].into_iter().chain(buttons)).gap(4) }
+            if buttons.is_empty() { panel } else { Part::column([panel].into_iter().chain(buttons)).gap(GAP) }
         };
-        Part::cross_flow(group.iter().map(with_buttons)).gap(4).evenly().grow(1)
+        Part::cross_flow(group.iter().map(with_buttons)).gap(GAP).evenly().grow(1)
     };
+    let layout = Part::flow([panels(first), Part::space().named(RING).grow(2), panels(second)]).gap(GAP);
+    drawing.arrange(layout);
+
     // The ring runs clockwise, so it passes one of the groups in reverse.
     let clockwise: Vec<NodeId> = drawing.pick(
         first.iter().rev().chain(second).copied().collect(),
         first.iter().chain(second.iter().rev()).copied().collect(),
     );
-    let degrees = drawing.pick(270, 0) - (count(first) - 1) * 180 / count(ids).max(1);
-    let layout = Part::flow([panels(first), Part::space().named(RING).grow(2), panels(second)]).gap(4);
-    drawing.arrange(layout);
+    // Turn the ring so that the first group's nodes are centered on the side that has their panels.
+    let half_arc = (count(first) - 1) * 180 / count(ids).max(1);
+    let degrees = drawing.pick(270, 0) - half_arc;
     let padding = drawing.pick((16, 44), (60, 10));
     ring(&mut drawing, &clockwise, degrees, padding);
     drawing
 }
 
 fn panel_width(drawing: &Drawing, group: &[NodeId]) -> i64 {
-    drawing.pick(208, (342 / count(group).max(1) - 4).min(240))
+    drawing.pick(208, (ROW_WIDTH / count(group).max(1) - GAP).min(240))
 }
 
 /// The additional height that the buttons of a group need. It depends only on the initial states, so it is constant during a run.
 fn room_for_buttons(drawing: &Drawing, group: &[NodeId]) -> i64 {
     let height = |rows: usize| i64::try_from(rows).unwrap_or(0) * (row_height(drawing) + 2) + 12;
-    let panel = |id: &NodeId| height(fields(*id, &model().node(*id).state).len().min(ROWS_MAX + 1));
-    let whole = |id: &NodeId| panel(id) + Buttons::new(drawing, *id, panel_width(drawing, group)).height();
+    let panel_height = |id: &NodeId| height(fields(*id, &model().node(*id).state).len().min(ROWS_MAX + 1));
+    let height_with_buttons =
+        |id: &NodeId| panel_height(id) + Buttons::new(drawing, *id, panel_width(drawing, group)).height();
     let tallest = |height: &dyn Fn(&NodeId) -> i64| group.iter().map(height).max().unwrap_or(0);
 
     // A narrow drawing has room for full panels. Buttons can use what is left of it, unless the reader's code can add fields.
     let has_show = |id: &NodeId| model().node(*id).functions.iter().any(|name| name == "show");
-    let available = if group.iter().all(has_show) { height(ROWS_MAX + 1) } else { tallest(&panel) };
-    drawing.pick(group.iter().map(whole).sum::<i64>() - COLUMN_HEIGHT, tallest(&whole) - available).max(0)
+    let available = if group.iter().all(has_show) { height(ROWS_MAX + 1) } else { tallest(&panel_height) };
+    let wide_excess = group.iter().map(height_with_buttons).sum::<i64>() - COLUMN_HEIGHT;
+    let narrow_excess = tallest(&height_with_buttons) - available;
+    drawing.pick(wide_excess, narrow_excess).max(0)
 }
 
 fn row_height(drawing: &Drawing) -> i64 {
@@ -100,14 +116,19 @@ fn row_height(drawing: &Drawing) -> i64 {
 /// the requests.
 fn table(moment: &Moment<'_, Exercise>, ids: &[NodeId]) -> Drawing {
     let rows: Vec<&[NodeId]> = ids.chunks(TABLE_COLUMNS).collect();
-    let mut drawing = moment.drawing().with_height(count(&rows) * 154, 220 + count(&rows) * 116);
+    let ring_height = 220;
+    let wide_height = count(&rows) * 154;
+    let narrow_height = ring_height + count(&rows) * 116;
+    let mut drawing = moment.drawing().with_height(wide_height, narrow_height);
+
     let (width, height) = drawing.pick((164, 148), (110, 112));
     let cell = |id: &NodeId| {
         let title = fitted(&drawing, &model().node(*id).name, width - 16, |name| Token::text(name).bold());
         panel(&drawing, moment, *id, width, Some(title)).min_size((width, height))
     };
-    let panels = Part::grid(rows.iter().map(|row| Part::row(row.iter().map(cell)).gap(4))).gap(4);
+    let panels = Part::grid(rows.iter().map(|row| Part::row(row.iter().map(cell)).gap(GAP))).gap(GAP);
     drawing.arrange(Part::flow([Part::space().named(RING).grow(1), panels]));
+
     let padding = drawing.pick((8, 28), (32, 20));
     ring(&mut drawing, ids, 0, padding);
     drawing
@@ -132,6 +153,7 @@ fn actor(id: NodeId, is_small: bool) -> Actor {
         Shape::Phone => (Silhouette::Phone, (42, 70), (30, 50)),
         Shape::Laptop => (Silhouette::Laptop, (84, 60), (58, 44)),
     };
+
     let actor = Actor::of(id, silhouette).size(if is_small { small } else { large }).short_name(&node.name);
     if silhouette == Silhouette::Disc { actor } else { actor.name_outside() }
 }
@@ -146,6 +168,7 @@ fn fields(id: NodeId, state: &Json) -> Vec<Field> {
     fields
 }
 
+/// A node's first few fields in a frame. If the run's latest change was at this node, new elements are highlighted.
 fn panel(
     drawing: &Drawing,
     moment: &Moment<'_, Exercise>,
@@ -156,18 +179,24 @@ fn panel(
     let change = moment.ghost.last_change.as_ref().filter(|(changed, _)| *changed == id);
     let before = change.map(|(_, state)| fields(id, state));
     let fields = fields(id, &moment.world.node(id).process.state);
+
     // A panel in a table has a fixed height, so the note about further fields takes the place of one.
-    let count = ROWS_MAX - usize::from(fields.len() > ROWS_MAX && title.is_some());
-    let row = |field: &Field| {
-        let earlier = before.as_ref().map(|before| before.iter().find(|earlier| earlier.name == field.name));
-        let earlier =
-            earlier.map(|earlier| earlier.map(|field| summary::parts(&field.value)).unwrap_or_default());
-        field_row(drawing, field, earlier.as_deref(), width - drawing.pick(16, 12))
-    };
-    let more = (fields.len() > count).then(|| Token::note(format!("+{} in the Lab", fields.len() - count)));
-    let listed = fields.iter().take(count).map(row);
-    let rows = title.map(Part::from).into_iter().chain(listed).chain(more.map(Part::from));
-    let rows: Vec<Part> = rows.map(|row| row.align(Align::Start, Align::Center)).collect();
+    let count = if fields.len() > ROWS_MAX && title.is_some() { ROWS_MAX - 1 } else { ROWS_MAX };
+    let row_width = width - drawing.pick(16, 12);
+
+    let mut rows: Vec<Part> = Vec::new();
+    let mut add_row = |row: Part| rows.push(row.align(Align::Start, Align::Center));
+    if let Some(title) = title {
+        add_row(title.into());
+    }
+    for field in fields.iter().take(count) {
+        let earlier = before.as_ref().map(|before| elements_of(before, &field.name));
+        add_row(field_row(drawing, field, earlier.as_deref(), row_width));
+    }
+    if fields.len() > count {
+        add_row(Token::note(format!("+{} in the Lab", fields.len() - count)).into());
+    }
+
     if rows.is_empty() {
         return Part::space();
     }
@@ -175,30 +204,44 @@ fn panel(
     panel.framed(drawing.color_of(id), Style::Soft).held_by(id)
 }
 
+/// The elements of the field with this name, or none if there is no such field.
+fn elements_of(fields: &[Field], name: &str) -> Vec<String> {
+    let field = fields.iter().find(|field| field.name == name);
+    field.map(|field| summary::parts(&field.value)).unwrap_or_default()
+}
+
 /// A field's name and as many of its elements as fit in `width`. If the latest state change was at this node, `earlier`
 /// lists the previous elements, so that new ones can be highlighted.
 fn field_row(drawing: &Drawing, field: &Field, earlier: Option<&[String]>, width: i64) -> Part {
     let name = fitted(drawing, &field.name, width / 2, Token::note).key(format!("{}:", field.name));
-    let mut room = width - drawing.size_of(&name).0 - 4;
-    let (mut row, parts) = (vec![name], summary::parts(&field.value));
+    let mut room = width - drawing.size_of(&name).0 - GAP;
+    let mut row = vec![name];
+
+    let parts = summary::parts(&field.value);
     if parts.is_empty() {
         row.push(Token::note("–").key(format!("{} is empty", field.name)));
     }
+
     let style = if field.is_durable { Style::Solid } else { Style::Outline };
     let more = |count: usize| Token::note(format!("+{count}")).key(format!("{} has more", field.name));
     for (index, part) in parts.iter().enumerate() {
+        // Leave room for the count of the following elements, in case the next one doesn't fit.
         let following = parts.len() - index - 1;
-        let reserved = if following == 0 { 0 } else { drawing.size_of(&more(following)).0 + 4 };
+        let reserved = if following == 0 { 0 } else { drawing.size_of(&more(following)).0 + GAP };
+
+        // The first element is shortened until it fits. A later one that doesn't fit ends the row.
         let chip = fitted(drawing, part, if index == 0 { room - reserved } else { width }, Token::chip);
         if index > 0 && drawing.size_of(&chip).0 > room - reserved {
             row.push(more(following + 1));
             break;
         }
-        room -= drawing.size_of(&chip).0 + 4;
+
+        room -= drawing.size_of(&chip).0 + GAP;
         let is_new = earlier.is_some_and(|earlier| !earlier.contains(part));
         row.push(chip.style(style).highlighted(is_new).key(format!("{} {part}", field.name)));
     }
-    Part::row(row).gap(4).min_size((0, row_height(drawing)))
+
+    Part::row(row).gap(GAP).min_size((0, row_height(drawing)))
 }
 
 /// Creates a token for `text`, truncating the text until the token fits into `width`.
@@ -213,10 +256,12 @@ fn payload(transit: &Transit<'_, Json>, colors: &[Color]) -> Token {
     if let Some(label) = summary::label(transit.from, transit.to, transit.message) {
         return Token::chip(summary::shortened(&label, 16)).color(color);
     }
+
     let (kind, values) = summary::message(summary::shown_message(transit.from, transit.message));
     if values.is_empty() {
         return Token::chip(if kind.is_empty() { "empty".to_owned() } else { kind }).color(color);
     }
+
     let length = match values.len() {
         1 => 14,
         ..=summary::NAMED_VALUES_MAX => summary::NAMED_NUMBER_LENGTH,
@@ -224,6 +269,6 @@ fn payload(transit: &Transit<'_, Json>, colors: &[Color]) -> Token {
     };
     let chips =
         values.iter().take(PAYLOAD_CHIPS_MAX).map(|value| Token::chip(summary::shortened(value, length)));
-    let more = (values.len() > PAYLOAD_CHIPS_MAX).then(|| Token::note("…"));
+    let more = if values.len() > PAYLOAD_CHIPS_MAX { Some(Token::note("…")) } else { None };
     Token::row(chips.chain(more)).gap(2).color(color).message_label(kind)
 }
