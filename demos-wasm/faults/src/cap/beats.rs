@@ -7,10 +7,13 @@ use crate::outage::{can_talk, stopped};
 use demos_engine::prelude::{Beat, Moment};
 use demos_engine::sim::{Change, TimerId};
 
+/// Describes a step by the last message that it sent, and by the message that caused it, if any.
 pub(super) fn beat(demo: &Cap, change: &Change<Node>) -> Option<Beat> {
-    let (id, sent) = (change.node?, change.sent.last()?);
+    let id = change.node?;
+    let sent = change.sent.last()?;
     let cause = change.envelope.as_ref().map(|envelope| envelope.message);
     let majority = format!("{} of {}", demo.servers / 2 + 1, demo.servers);
+
     let (client, text) = match (sent.message, cause) {
         (Message::Ask(_, Ask::Price), _) => (id, format!("{id} asks {} for the price", sent.to)),
         (Message::Ask(_, Ask::Set(price)), _) => (id, format!("{id} asks to set the price to €{price}")),
@@ -18,7 +21,11 @@ pub(super) fn beat(demo: &Cap, change: &Change<Node>) -> Option<Beat> {
             (client, format!("{id} asks every server for its copy"))
         }
         (Message::Which((client, _)) | Message::Store((client, _), _), None) => {
-            change.before.as_ref()?.pending.as_ref().filter(|pending| pending.tries == 0)?;
+            // No message caused this step, so it is a retry after a timeout. Only the first one gets a beat.
+            let pending = change.before.as_ref()?.pending.as_ref()?;
+            if pending.tries > 0 {
+                return None;
+            }
             (client, format!("{id} times out without a majority"))
         }
         (Message::Store((client, _), version), _) => {
@@ -56,25 +63,32 @@ fn abandoned_write(change: &Change<Node>) -> Option<String> {
     })
 }
 
+/// The episode's status: what a request is waiting for, or else its result, or else which clients can reach a majority.
 pub(super) fn status(demo: &Cap, moment: &Moment<'_, Cap>) -> Option<Beat> {
-    let (episode, all) = (moment.log.episode()?, Request::all(&moment.log));
+    let episode = moment.log.episode()?;
+    let requests = Request::all(&moment.log);
     let clients =
         [ANN, BEN].into_iter().filter(|id| episode.topic().is_none_or(|topic| topic == u64::from(id.0)));
-    let latest = clients.filter_map(|id| all.iter().rfind(|request| request.client == id));
+    let latest = clients.filter_map(|id| requests.iter().rfind(|request| request.client == id));
     if let Some(wait) = latest.clone().find_map(|request| wait(demo, moment, request)) {
         return Some(wait);
     }
+
     // A request without a reply belongs to the episode if one of its messages has ended since then.
     let is_recent = |request: &&Request| {
-        let mut own = moment.messages().filter(|it| it.message.client(it.from, it.to) == request.client);
-        request.ended.or_else(|| own.find_map(|it| it.ended_step)) >= Some(episode.start())
+        let mut messages = moment
+            .messages()
+            .filter(|transit| transit.message.client(transit.from, transit.to) == request.client);
+        let ended_step = request.ended.or_else(|| messages.find_map(|transit| transit.ended_step));
+        ended_step >= Some(episode.start())
     };
     let Some(request) = latest.filter(is_recent).max_by_key(|request| request.ended) else {
         return Some(Beat::outcome(availability(demo, moment)));
     };
+
     let client = request.client;
     Some(Beat::outcome(match request.answer {
-        Some(Answer::Price(price)) if request.is_stale(&all) => {
+        Some(Answer::Price(price)) if request.is_stale(&requests) => {
             format!("{client} reads €{price}, which is stale")
         }
         Some(Answer::Price(price)) => format!("{client} reads €{price}"),
@@ -89,12 +103,16 @@ pub(super) fn status(demo: &Cap, moment: &Moment<'_, Cap>) -> Option<Beat> {
 
 /// What a request is waiting for, unless it has ended or was lost.
 fn wait(demo: &Cap, moment: &Moment<'_, Cap>, request: &Request) -> Option<Beat> {
-    let (client, home) = (request.client, beside(request.client, demo.servers));
+    let client = request.client;
+    let home = beside(client, demo.servers);
     if request.answer.is_some() || !moment.world.is_up(client) || is_lost(moment.world, client, home) {
         return None;
     }
-    let pending = moment.world.node(home).process.pending.as_ref().filter(|it| it.ticket.0 == client);
-    Some(match (stopped(moment, home).or_else(|| stopped(moment, client)), pending) {
+
+    let server = &moment.world.node(home).process;
+    let pending = server.pending.as_ref().filter(|pending| pending.ticket.0 == client);
+    let outage = stopped(moment, home).or_else(|| stopped(moment, client));
+    Some(match (outage, pending) {
         (Some(outage), _) => Beat::waiting(format!("{client}’s request waits while {outage}")),
         (None, Some(pending)) => {
             let count = pending.responders().len().max(1);
@@ -112,6 +130,7 @@ fn availability(demo: &Cap, moment: &Moment<'_, Cap>) -> String {
         let peers = moment.world.servers().filter(|id| can_talk(moment, home, *id));
         can_talk(moment, client, home) && peers.count() > usize::from(demo.servers / 2)
     });
+
     match has_majority {
         [true, true] => format!("{ANN} and {BEN} can both reach a majority"),
         [true, false] => format!("{ANN} can reach a majority, but {BEN} can’t"),

@@ -191,7 +191,9 @@ impl Node {
         *number += 1;
         let message = Message::Ask(*number, ask);
         out.persist(self.disk.clone());
-        (self.asked, self.told) = (Some(ask), None);
+        self.asked = Some(ask);
+        self.told = None;
+
         let server = beside(out.id(), out.roster().servers);
         match ask {
             Ask::Price => explain!(routine, out, "asks {server} for the price"),
@@ -200,15 +202,24 @@ impl Node {
         out.send(server, message);
     }
 
+    /// Starts to process a client's request, unless it is a duplicate or outdated.
     fn begin(&mut self, ticket: Ticket, ask: Ask, out: &mut Effects<Self>) {
-        let latest = self.disk.numbers.entry(ticket.0).or_default();
-        if ticket.1 <= *latest {
+        let (client, number) = ticket;
+        let latest = self.disk.numbers.entry(client).or_default();
+        if number <= *latest {
             return;
         }
-        *latest = ticket.1;
+        *latest = number;
         out.persist(self.disk.clone());
-        let (found, stored) = (BTreeMap::new(), BTreeSet::new());
-        self.pending = Some(Pending { ticket, ask, found, version: None, stored, tries: 0 });
+
+        self.pending = Some(Pending {
+            ticket,
+            ask,
+            found: BTreeMap::new(),
+            version: None,
+            stored: BTreeSet::new(),
+            tries: 0,
+        });
         if self.rules.majority { self.query_peers(out) } else { self.answer_alone(out) }
     }
 
@@ -225,10 +236,11 @@ impl Node {
         if !is_new || pending.found.len() != out.majority() {
             return;
         }
+
         let newest = pending.found.values().copied().max().unwrap_or(version);
-        let is_known = pending.found.values().all(|&found| found == newest);
+        let is_unanimous = pending.found.values().all(|&found| found == newest);
         let version = match pending.ask {
-            Ask::Price if is_known => {
+            Ask::Price if is_unanimous => {
                 explain!(out, "finds that a majority agrees on €{}", newest.price);
                 return self.answer(Answer::Price(newest.price), out);
             }
@@ -236,6 +248,7 @@ impl Node {
             Ask::Price => newest,
             Ask::Set(price) => Version { round: newest.round + 1, by: pending.ticket, price },
         };
+
         pending.version = Some(version);
         explain!(out, "now needs a majority again, this time to store €{}", version.price);
         self.query_peers(out);
@@ -263,6 +276,7 @@ impl Node {
         let Some(pending) = &mut self.pending else { return };
         let client = pending.ticket.0;
         pending.tries = pending.tries.saturating_add(1);
+
         match self.rules.alone {
             Alone::Waits => {
                 if pending.tries == 1 {
@@ -291,6 +305,7 @@ impl Node {
         let Ask::Set(price) = ask else {
             return self.answer(Answer::Price(self.disk.version.price), out);
         };
+
         if self.disk.version.by != ticket {
             self.store(Version { round: self.disk.version.round + 1, by: ticket, price }, out);
         }
@@ -305,6 +320,21 @@ impl Node {
             out.cancel_timer(());
             out.send(client, Message::Answer(number, answer));
         }
+    }
+
+    /// Handles a response on a client, which accepts only the first response to its latest request.
+    fn handle_response(&mut self, number: u32, response: Answer, out: &mut Effects<Self>) {
+        if self.told.is_some() || self.disk.numbers.get(&out.id()) != Some(&number) {
+            return;
+        }
+
+        match response {
+            Answer::Price(price) => explain!(out, "reads €{price}"),
+            Answer::Done => explain!(out, "receives the acknowledgment for the write"),
+            Answer::Refused => explain!(out, "receives an error"),
+        }
+        self.told = Some(response);
+        out.reply(response);
     }
 }
 
@@ -337,17 +367,7 @@ impl Process for Node {
             Event::Timeout(()) => self.time_out(out),
             Event::Receive { from, message } => match message {
                 Message::Ask(number, ask) => self.begin((from, number), ask, out),
-                Message::Answer(number, answer) => {
-                    if self.told.is_none() && self.disk.numbers.get(&out.id()) == Some(&number) {
-                        match answer {
-                            Answer::Price(price) => explain!(out, "reads €{price}"),
-                            Answer::Done => explain!(out, "receives the acknowledgment for the write"),
-                            Answer::Refused => explain!(out, "receives an error"),
-                        }
-                        self.told = Some(answer);
-                        out.reply(answer);
-                    }
-                }
+                Message::Answer(number, response) => self.handle_response(number, response, out),
                 Message::Which(ticket) => out.send(from, Message::Have(ticket, self.disk.version)),
                 Message::Store(ticket, version) => {
                     self.store(version, out);

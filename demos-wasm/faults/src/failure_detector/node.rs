@@ -162,7 +162,10 @@ impl Node {
         let clock = out.clock();
         let Some(peer) = self.peers.get_mut(&id) else { return };
         let delay = clock - peer.deadline;
-        (peer.heard_at, peer.is_asked_for, self.resumed_at) = (clock, false, Some(clock));
+        peer.heard_at = clock;
+        peer.is_asked_for = false;
+        self.resumed_at = Some(clock);
+
         explain!(
             out,
             "notices that its timer for {id} fired {delay} ms late, concludes that it was itself paused, and restarts the timer"
@@ -170,9 +173,12 @@ impl Node {
         self.wait_for(id, out);
     }
 
+    /// Records that a peer is alive, and restarts its timeout.
     fn hear(&mut self, id: NodeId, out: &mut Effects<Self>) {
-        let (clock, forgive, timeout) = (out.clock(), self.rules.forgive, self.timeout_for(id));
+        let clock = out.clock();
+        let timeout = self.timeout_for(id);
         let Some(peer) = self.peers.get_mut(&id) else { return };
+
         let silence = clock.saturating_sub(peer.heard_at);
         peer.last_silence = Some(silence);
         // Skip intervals caused by an outage or a local pause, because they would distort the estimate of the normal
@@ -183,8 +189,10 @@ impl Node {
         if peer.silences.len() > WINDOW {
             peer.silences.pop_front();
         }
-        (peer.heard_at, peer.is_asked_for) = (clock, false);
-        if peer.is_suspected && forgive {
+
+        peer.heard_at = clock;
+        peer.is_asked_for = false;
+        if peer.is_suspected && self.rules.forgive {
             peer.is_suspected = false;
             explain!(routine, out, "hears from {id} again and stops suspecting it");
         }
@@ -197,13 +205,17 @@ impl Node {
         if clock > peer.deadline {
             return self.restart_after_pause(id, out);
         }
+
         let silence = clock.saturating_sub(peer.heard_at);
         if self.rules.detector == Detector::Ask && !peer.is_asked_for {
             peer.is_asked_for = true;
             explain!(out, "has not heard from {id} for {silence} ms and requests an indirect probe");
-            out.peers().filter(|&peer| peer != id).for_each(|peer| out.send(peer, Message::Ask(id)));
+            for relay in out.peers().filter(|&other| other != id) {
+                out.send(relay, Message::Ask(id));
+            }
             return self.set_deadline(id, PROBE_TIMEOUT, out);
         }
+
         if !peer.is_suspected {
             peer.is_suspected = true;
             explain!(out, "has not heard from {id} for {silence} ms and suspects that it has crashed");
@@ -251,7 +263,9 @@ impl Process for Node {
             }
             Event::Timeout(Timer::Beat) => {
                 explain!(routine, out, "sends a heartbeat");
-                out.peers().for_each(|peer| out.send(peer, Message::Beat));
+                for peer in out.peers() {
+                    out.send(peer, Message::Beat);
+                }
                 out.set_timer(Timer::Beat, BEAT..=BEAT);
             }
             Event::Timeout(Timer::Silence(id)) => self.handle_timeout(id, out),

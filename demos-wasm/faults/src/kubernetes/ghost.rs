@@ -63,25 +63,39 @@ pub fn doubled(world: &World<Node>) -> Option<PodName> {
 
 /// Describes the violation if the controller is up to date but idle while there are too many or too few pods.
 pub fn idle(world: &World<Node>) -> Option<String> {
-    let (api, controller) = (&world.node(API).process, &world.node(CONTROLLER).process);
-    let knows_all = controller.has_read && controller.objects.revision == api.objects.revision;
-    let is_idle = world.is_up(CONTROLLER) && knows_all && controller.asked.is_empty();
+    let api = &world.node(API).process;
+    let controller = &world.node(CONTROLLER).process;
+    let is_up_to_date = controller.has_read && controller.objects.revision == api.objects.revision;
+    let is_idle = world.is_up(CONTROLLER) && is_up_to_date && controller.asked.is_empty();
+
     // The controller has to wait if no node is schedulable, or if a pod of a StatefulSet is not ready.
     let has_machine = MACHINES.iter().any(|id| controller.is_schedulable(*id));
-    let has_names = !api.rules.is_named || api.objects.pods.values().all(|pod| api.objects.is_ready(pod));
-    let (wanted, live) = (api.objects.wanted, api.objects.live().len());
-    (is_idle && has_machine && has_names && live != wanted).then(|| {
-        format!("the controller is idle although its pod counts differ (desired: {wanted}, observed: {live})")
-    })
+    let pods_allow_progress =
+        !api.rules.is_named || api.objects.pods.values().all(|pod| api.objects.is_ready(pod));
+    let can_act = has_machine && pods_allow_progress;
+
+    let wanted = api.objects.wanted;
+    let live = api.objects.live().len();
+    if !is_idle || !can_act || live == wanted {
+        return None;
+    }
+    Some(format!(
+        "the controller is idle although its pod counts differ (desired: {wanted}, observed: {live})"
+    ))
 }
 
 /// Describes how the cluster differs from its desired state; `None` once it has converged.
 pub(super) fn divergence(world: &World<Node>) -> Option<String> {
     let objects = &world.node(API).process.objects;
-    let (desired, running, ready) = (objects.wanted, running(world).len(), objects.endpoints().len());
-    (running != desired || ready != desired || objects.pods.len() != desired).then(|| {
-        format!("desired: {desired}, running: {running}, ready: {ready}, pod objects: {}", objects.pods.len())
-    })
+    let desired = objects.wanted;
+    let running = running(world).len();
+    let ready = objects.endpoints().len();
+    let stored = objects.pods.len();
+
+    if running == desired && ready == desired && stored == desired {
+        return None;
+    }
+    Some(format!("desired: {desired}, running: {running}, ready: {ready}, pod objects: {stored}"))
 }
 
 impl Truth {
@@ -89,29 +103,42 @@ impl Truth {
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         self.now = self.now.max(change.clock);
         self.observe_force(world, change);
-        let mut running = running(world);
-        for shift in self.shifts.iter_mut().filter(|shift| shift.to.is_none()) {
-            match running.iter().position(|pod| *pod == (shift.machine, shift.name)) {
-                Some(place) => {
-                    running.remove(place);
-                }
-                None => shift.to = Some(self.now),
-            }
-        }
-        let started = running.into_iter();
-        self.shifts.extend(started.map(|(machine, name)| Shift { machine, name, from: self.now, to: None }));
+        self.observe_running_pods(world);
+
         let is_unforced = |name: &PodName| self.forced.iter().all(|(forced, ..)| forced != name);
         self.doubled = self.doubled.or(doubled(world).filter(is_unforced));
+
         self.observe_write(world, change);
         self.observe_loss(world, change);
     }
 
+    /// Ends the intervals of the pods that have stopped, and begins one for each pod that has started.
+    fn observe_running_pods(&mut self, world: &World<Node>) {
+        let mut running = running(world);
+        for shift in self.shifts.iter_mut().filter(|shift| shift.to.is_none()) {
+            match running.iter().position(|pod| *pod == (shift.machine, shift.name)) {
+                Some(index) => {
+                    running.remove(index);
+                }
+                None => shift.to = Some(self.now),
+            }
+        }
+
+        // The remaining pods have no open interval.
+        for (machine, name) in running {
+            self.shifts.push(Shift { machine, name, from: self.now, to: None });
+        }
+    }
+
     fn observe_force(&mut self, world: &World<Node>, change: &Change<Node>) {
         let revision = |id: NodeId| world.node(id).process.objects.revision;
-        if let (Some(Command::Force), Some(before)) = (change.command, &change.before) {
-            let first = before.objects.pods.first_key_value();
-            self.forced.extend(first.map(|(name, pod)| (*name, pod.machine, revision(API))));
+        if change.command == Some(Command::Force)
+            && let Some(before) = &change.before
+            && let Some((name, pod)) = before.objects.pods.first_key_value()
+        {
+            self.forced.push((*name, pod.machine, revision(API)));
         }
+
         self.forced.retain(|(_, machine, since)| revision(*machine) < *since);
     }
 
@@ -127,12 +154,15 @@ impl Truth {
     fn observe_write(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(envelope), Some(before)) = (&change.envelope, &change.before) else { return };
         let Message::Write { name, read, .. } = envelope.message else { return };
-        let (before, after) = (&before.objects, &world.node(API).process.objects);
+        let before = &before.objects;
+        let after = &world.node(API).process.objects;
         if before.revision == after.revision {
             return;
         }
+
         let state = |pod: &Pod| (pod.machine, pod.is_running, pod.is_ending);
-        let (old, new) = (before.pods.get(&name).map(state), after.pods.get(&name).map(state));
+        let old = before.pods.get(&name).map(state);
+        let new = after.pods.get(&name).map(state);
         if before.version(name) != read && old != new {
             self.lost.get_or_insert((envelope.from, name));
         }
@@ -170,6 +200,10 @@ pub(super) const INVARIANTS: [Invariant<Node, Truth>; 3] = [
 pub(super) fn liveness(rules: Rules) -> Option<Liveness<Node, Truth>> {
     // Liveness is checked only if the `compare` rule is on, because the controller is expected to stall without
     // periodic reconciliation.
+    if !rules.compare {
+        return None;
+    }
+
     let claim = "exactly the desired number of pods is running and ready";
-    rules.compare.then(|| Liveness::new(claim, 30_000, |world, _, _| divergence(world)))
+    Some(Liveness::new(claim, 30_000, |world, _, _| divergence(world)))
 }

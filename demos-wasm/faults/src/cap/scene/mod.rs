@@ -31,14 +31,22 @@ pub(super) fn draw(demo: &Cap, moment: &Moment<'_, Cap>) -> Scene {
         drawing.describe(format!("{id} stores €{}", moment.world.node(id).disk.version.price));
     }
     view.layout(&mut drawing);
+
     let homes = [ANN, BEN].map(|client| beside(client, demo.servers));
-    [ANN, BEN].into_iter().zip(homes).for_each(|link| drawing.wire(link));
+    for link in [ANN, BEN].into_iter().zip(homes) {
+        drawing.wire(link);
+    }
+
+    // A wire between servers is quiet unless it works and starts at a server that a client uses.
     for a in moment.world.servers() {
         for b in moment.world.servers().filter(|b| a < *b) {
             drawing.wire(Wire::new(a, b).quiet(!homes.contains(&a) || !moment.log.is_connected(a, b)));
         }
     }
-    [ANN, BEN].into_iter().zip(homes).for_each(|(client, home)| view.quorum(&mut drawing, client, home));
+
+    for (client, home) in [ANN, BEN].into_iter().zip(homes) {
+        view.quorum(&mut drawing, client, home);
+    }
     view.messages(&mut drawing);
     drawing.into()
 }
@@ -70,11 +78,40 @@ impl View<'_, '_> {
         Token::chip(format!("€{price}")).color(write.map_or(Color::Gray, |write| color(write.client)))
     }
 
+    /// A client's requests, latest first.
     fn latest(&self, client: NodeId) -> impl Iterator<Item = &Request> {
         self.requests.iter().rev().filter(move |request| request.client == client)
     }
 
+    /// Puts the servers between the clients in a wide drawing, and below them in a narrow one.
     fn layout(&self, drawing: &mut Drawing) {
+        let ring = self.server_ring(drawing);
+        let ann_buttons = self.buttons(drawing, ANN);
+        let ben_buttons = self.buttons(drawing, BEN);
+        let [ann, ben] = [ANN, BEN].map(|id| {
+            let actor = Actor::of(id, Silhouette::Person).caption(Side::Above);
+            let card = Part::column(self.request(drawing, id)).gap(4).align(Align::Center, Align::Start);
+            parts![actor, card.grow(1)]
+        });
+
+        let is_wide = drawing.pick(true, false);
+        let layout = if is_wide {
+            let [ann, ben] = [(ann, ann_buttons), (ben, ben_buttons)].map(|(client, buttons)| {
+                let client = Part::column(client).gap(16).padding(0, 36).min_size((136, 0));
+                Part::stack([client, buttons.align(Align::Center, Align::End)])
+            });
+            Part::row([ann, ring, ben]).gap(56)
+        } else {
+            // Ben's half mirrors Ann's, with both requests in the middle.
+            let clients = Part::row(ann.into_iter().chain(ben.into_iter().rev())).gap(0).min_size((0, 100));
+            let buttons = Part::row([ann_buttons, Part::space().grow(1), ben_buttons]);
+            let header = Part::column([buttons, clients]).gap(0);
+            Part::column([header, ring])
+        };
+        drawing.arrange(layout);
+    }
+
+    fn server_ring(&self, drawing: &Drawing) -> Part {
         // Clockwise from Ben's server, so that each side of the guided runs' partition is together.
         let (order, degrees): (&[u8], _) = match self.servers {
             1 => (&[0], 0),
@@ -82,37 +119,23 @@ impl View<'_, '_> {
             _ => (&[1, 2, 4, 3, 0], 54),
         };
         let servers: Vec<Part> = order.iter().map(|id| self.server(drawing, NodeId(*id))).collect();
-        let ring = Part::ring(servers, degrees)
-            .padding(drawing.pick(0, 12), drawing.pick(if self.servers == 3 { 60 } else { 44 }, 40))
-            .grow(1);
 
-        let [ann_buttons, ben_buttons] = [ANN, BEN].map(|id| {
-            let labels = [
-                (PRICE, "Read"),
-                (SET_12, drawing.pick("Set €12", "Set\n€12")),
-                (SET_15, drawing.pick("Set €15", "Set\n€15")),
-            ];
-            let buttons =
-                labels.into_iter().filter_map(|(request, label)| self.moment.button(id, request, label));
-            Part::cross_flow(buttons.map(|button| button.min_size(drawing.pick((100, 0), (0, 0))))).gap(0)
-        });
-        let [ann, ben] = [ANN, BEN].map(|id| {
-            let actor = Actor::of(id, Silhouette::Person).caption(Side::Above);
-            let card = Part::column(self.request(drawing, id)).gap(4).align(Align::Center, Align::Start);
-            parts![actor, card.grow(1)]
-        });
+        let horizontal_padding = drawing.pick(0, 12);
+        let vertical_padding = drawing.pick(if self.servers == 3 { 60 } else { 44 }, 40);
+        Part::ring(servers, degrees).padding(horizontal_padding, vertical_padding).grow(1)
+    }
 
-        drawing.arrange(if drawing.pick(true, false) {
-            let [ann, ben] = [(ann, ann_buttons), (ben, ben_buttons)].map(|(client, buttons)| {
-                let client = Part::column(client).gap(16).padding(0, 36).min_size((136, 0));
-                Part::stack([client, buttons.align(Align::Center, Align::End)])
-            });
-            Part::row([ann, ring, ben]).gap(56)
-        } else {
-            let clients = Part::row(ann.into_iter().chain(ben.into_iter().rev())).gap(0);
-            let buttons = Part::row([ann_buttons, Part::space().grow(1), ben_buttons]);
-            Part::column([Part::column([buttons, clients.min_size((0, 100))]).gap(0), ring])
-        });
+    fn buttons(&self, drawing: &Drawing, id: NodeId) -> Part {
+        let labels = [
+            (PRICE, "Read"),
+            (SET_12, drawing.pick("Set €12", "Set\n€12")),
+            (SET_15, drawing.pick("Set €15", "Set\n€15")),
+        ];
+        let buttons =
+            labels.into_iter().filter_map(|(request, label)| self.moment.button(id, request, label));
+
+        let min_width = drawing.pick(100, 0);
+        Part::cross_flow(buttons.map(|button| button.min_size((min_width, 0)))).gap(0)
     }
 
     fn server(&self, drawing: &Drawing, id: NodeId) -> Part {
@@ -130,7 +153,15 @@ impl View<'_, '_> {
         let is_stale = request.is_stale(&self.requests);
         let is_lost = is_lost(self.moment.world, id, beside(id, self.servers));
 
-        let result = match request.answer {
+        let violation = if is_stale {
+            Some("stale")
+        } else if self.is_unavailable(request) {
+            Some("unavailable")
+        } else {
+            None
+        };
+
+        let mut result = match request.answer {
             None if is_lost => Token::chip("no reply").color(Color::Red).style(Style::Dashed),
             None => Token::icon(Icon::CLOCK).scaled(drawing.pick(170, 150)),
             Some(Answer::Price(price)) if is_stale => {
@@ -140,13 +171,13 @@ impl View<'_, '_> {
             Some(Answer::Done) => Token::chip("OK").color(Color::Green).scaled(115),
             Some(Answer::Refused) => Token::chip("error").color(Color::Red).scaled(115),
         };
+        if violation.is_some() && request.answer.is_none() {
+            result = result.color(Color::Red);
+        }
 
-        let violation =
-            if is_stale { Some("stale") } else { self.is_unavailable(request).then_some("unavailable") };
+        // A client's initial read has the number 0, which isn't shown.
         let number = if request.number > 0 { format!("{}. ", request.number) } else { String::new() };
         let title = Token::text(format!("{number}{}", request_label(request.ask))).bold();
-        let result =
-            if violation.is_some() && request.answer.is_none() { result.color(Color::Red) } else { result };
         let token = Token::column([title, result.highlighted(violation.is_some())]).gap(drawing.pick(10, 6));
 
         let outcome = if request.answer.is_none() && is_lost {
@@ -157,9 +188,17 @@ impl View<'_, '_> {
         drawing.describe(format!("{id}’s {}: {outcome}", request_label(request.ask)));
 
         let mut parts = vec![Part::from(token.faded(self.is_background(request)).key("request")).held_by(id)];
-        parts.extend(violation.map(|violation| Part::headline(Token::text(violation).color(Color::Red))));
-        let earlier = self.latest(id).nth(1).filter(|earlier| earlier.number > 0 && earlier.answer.is_some());
-        if let Some(earlier) = earlier.filter(|_| violation.is_none() || drawing.pick(true, false)) {
+        if let Some(violation) = violation {
+            parts.push(Part::headline(Token::text(violation).color(Color::Red)));
+        }
+
+        // In a narrow drawing, a violation takes the place of the previous request.
+        let shows_earlier = drawing.pick(true, violation.is_none());
+        if shows_earlier
+            && let Some(earlier) = self.latest(id).nth(1)
+            && earlier.number > 0
+            && earlier.answer.is_some()
+        {
             let text = format!("earlier\n{}: {}", request_label(earlier.ask), result_label(earlier.answer));
             parts.push(Part::from(Token::note(text)).padding(0, 8));
         }
@@ -171,13 +210,16 @@ impl View<'_, '_> {
     fn is_current(&self, request: &Request) -> bool {
         let log = &self.moment.log;
         let mut later = log.interventions().iter().rev().take_while(|event| event.at.0 > request.end());
+        if !later.all(|event| matches!(event.what, Intervention::Request(..))) {
+            return false;
+        }
+
+        let is_recent = request.end() + OUTLINE_TIME > log.now();
         let is_waiting = |client| {
-            self.latest(client)
-                .next()
-                .is_some_and(|it| it.answer.is_none() && it.number == request.number + 1)
+            let latest = self.latest(client).next();
+            latest.is_some_and(|latest| latest.answer.is_none() && latest.number == request.number + 1)
         };
-        later.all(|event| matches!(event.what, Intervention::Request(..)))
-            && (request.end() + OUTLINE_TIME > log.now() || is_waiting(ANN) || is_waiting(BEN))
+        is_recent || is_waiting(ANN) || is_waiting(BEN)
     }
 
     /// Whether a request is a client's completed initial read, and a later request has been made.
@@ -197,33 +239,36 @@ impl View<'_, '_> {
     /// Outlines the servers that a client's latest request has reached, and labels the outline with their count and
     /// whether they form a majority.
     fn quorum(&self, drawing: &mut Drawing, client: NodeId, home: NodeId) {
-        let Some(request) = self.latest(client).next().filter(|it| it.number > 0 && self.servers > 1) else {
+        let Some(request) = self.latest(client).next() else { return };
+        if request.number == 0 || self.servers <= 1 {
             return;
-        };
+        }
+
         let Some((mut members, is_late)) = request.progress(self.moment, home) else { return };
         if members.is_empty() {
             members.push(home);
         }
-        let (count, needed) = (members.len(), usize::from(self.servers / 2 + 1));
-        let (verdict, color) = match is_late {
-            _ if count >= needed => ("majority".to_owned(), drawing.color_of(client)),
-            true => ("no majority".to_owned(), Color::Red),
-            false if self.moment.world.node(home).process.rules.majority => {
-                (format!("needs {needed}"), drawing.color_of(client))
-            }
-            false => ("local copy".to_owned(), drawing.color_of(client)),
+
+        let count = members.len();
+        let needed = usize::from(self.servers / 2 + 1);
+        let (verdict, color) = if count >= needed {
+            ("majority".to_owned(), drawing.color_of(client))
+        } else if is_late {
+            ("no majority".to_owned(), Color::Red)
+        } else if self.moment.world.node(home).process.rules.majority {
+            (format!("needs {needed}"), drawing.color_of(client))
+        } else {
+            ("local copy".to_owned(), drawing.color_of(client))
         };
         let text = format!("{count} of {}: {verdict}", self.servers);
         drawing.describe(format!("{client}’s request reached {text}"));
+
         let padding = if client == ANN { drawing.pick(12, 6) } else { drawing.pick(18, 11) };
-        if let Some(outline) =
-            self.is_current(request).then(|| drawing.outline(&members, color, padding)).flatten()
+        if self.is_current(request)
+            && let Some(outline) = drawing.outline(&members, color, padding)
         {
-            drawing.label(
-                Token::text(text).bold().color(color),
-                outline.grown(drawing.pick(3, 0)),
-                Side::Below,
-            );
+            let label = Token::text(text).bold().color(color);
+            drawing.label(label, outline.grown(drawing.pick(3, 0)), Side::Below);
         }
     }
 
@@ -251,14 +296,12 @@ impl View<'_, '_> {
     /// Whether a message that has ended explains the result of a client's latest request.
     fn explains(&self, transit: &Transit<'_, Message>, client: NodeId) -> bool {
         let Some(request) = self.latest(client).next() else { return false };
+        if transit.sent_step < request.began || self.is_background(request) || !self.is_current(request) {
+            return false;
+        }
+
         let is_cut = !self.moment.log.is_connected(transit.from, transit.to);
         match (transit.fate, transit.message) {
-            _ if transit.sent_step < request.began
-                || self.is_background(request)
-                || !self.is_current(request) =>
-            {
-                false
-            }
             (_, Message::Stored(_)) => false,
             (Fate::Lost, _) => is_cut || request.answer.is_none(),
             (_, Message::Have(..)) => !is_cut && request.number > 0 && request.ask == Ask::Price,
@@ -268,18 +311,21 @@ impl View<'_, '_> {
 
     /// Describes the messages. On each idle link, the past message that explains the current state is in focus.
     fn messages(&self, drawing: &mut Drawing) {
-        let mut links = Vec::new();
+        let mut focused = Vec::new();
         drawing.messages(self.moment.messages(), 0, |transit| {
             let client = transit.message.client(transit.from, transit.to);
             let link = (transit.from.min(transit.to), transit.from.max(transit.to));
-            let is_taken = links
-                .iter()
-                .any(|&(other, it)| it == link && (other == client || transit.fate == Fate::Lost));
+            let is_taken = focused.iter().any(|&(other_client, other_link)| {
+                other_link == link && (other_client == client || transit.fate == Fate::Lost)
+            });
+
             let is_in_focus = match transit.ended_step {
                 None => !matches!(transit.message, Message::Stored(_)),
                 Some(_) => !is_taken && self.explains(transit, client),
             };
-            links.extend(is_in_focus.then_some((client, link)));
+            if is_in_focus {
+                focused.push((client, link));
+            }
             self.style(transit).in_focus(is_in_focus)
         });
     }

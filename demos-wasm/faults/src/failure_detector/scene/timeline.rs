@@ -12,6 +12,9 @@ use demos_engine::sim::{Change, Logged, MessageId, NodeId, World};
 /// The time span of the timeline, in milliseconds.
 const SPAN: u64 = 1_700;
 
+/// The maximum number of recent events that are searched for suspicions.
+const EVENTS_MAX: usize = 200;
+
 /// Something that a server did about one of its peers.
 #[derive(PartialEq, Eq)]
 struct Event {
@@ -33,8 +36,10 @@ pub(crate) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let after = &world.node(id).process;
     let fact = |peer, kind| Fact::event(id, Event { peer, kind });
+
     let beats = change.sent.iter().filter(|sent| sent.message == Message::Beat);
     let mut facts: Vec<Fact> = beats.map(|sent| fact(sent.to, Kind::Sent(sent.id))).collect();
+
     for peer in world.servers() {
         if before.heard_at(peer) != after.heard_at(peer) {
             facts.push(fact(peer, Kind::Heard(change.envelope.as_ref().map(|envelope| envelope.id))));
@@ -66,8 +71,8 @@ pub(crate) fn draw(
     is_hidden: bool,
 ) {
     // A lane is low in its band, so move the bands up. That leaves room for the timeout below them.
-    let area =
-        Rect::new(area.x, area.y - area.height / 6, area.width, area.height * 7 / 6 - drawing.pick(30, 16));
+    let timeout_height = drawing.pick(30, 16);
+    let area = Rect::new(area.x, area.y - area.height / 6, area.width, area.height * 7 / 6 - timeout_height);
     let lanes = drawing.lanes(area, &[peer, watcher], &moment.log, (0, SPAN));
     let heart = Token::icon(Icon::HEART).color(drawing.color_of(peer)).scaled(drawing.pick(95, 76));
     let timeline = Timeline { moment, lanes, watcher, peer, is_hidden, heart };
@@ -86,13 +91,9 @@ pub(crate) fn draw(
         timeline.sent(drawing);
     }
 
-    let timeout = moment.world.is_up(watcher).then(|| timeline.silence(drawing)).flatten();
+    let timeout_label = if moment.world.is_up(watcher) { timeline.silence(drawing) } else { None };
     if let Some((bar, color)) = suspicion {
-        let timeout = timeout.unwrap_or(Rect::new(bar.x, bar.bottom() + 3, 0, 0));
-        let x = (bar.x + 14).max(timeout.right() + 8);
-        let label = Token::text("suspected").bold().color(color);
-        let width = drawing.size_of(&label).0;
-        drawing.label(label, Rect::new(x, bar.y, width, timeout.y - 3 - bar.y), Side::Below);
+        label_suspicion(drawing, bar, color, timeout_label);
     }
 
     if !is_hidden {
@@ -101,15 +102,32 @@ pub(crate) fn draw(
     }
 }
 
+/// Writes “suspected” below a suspicion's bar, to the right of the timeout's label and level with it.
+fn label_suspicion(drawing: &mut Drawing, bar: Rect, color: Color, timeout_label: Option<Rect>) {
+    let label = Token::text("suspected").bold().color(color);
+    let (width, _) = drawing.size_of(&label);
+
+    // `Drawing::label` leaves this gap below its anchor.
+    let gap = 3;
+    let timeout_label = timeout_label.unwrap_or(Rect::new(bar.x, bar.bottom() + gap, 0, 0));
+    let x = (bar.x + 14).max(timeout_label.right() + 8);
+    let anchor = Rect::new(x, bar.y, width, timeout_label.y - gap - bar.y);
+    drawing.label(label, anchor, Side::Below);
+}
+
 impl<'a> Timeline<'a, '_> {
     /// What `node` did about `peer`, latest first.
     fn events(&self, node: NodeId, peer: NodeId) -> impl Iterator<Item = Logged<'a, Event>> + use<'a> {
-        self.moment.log.events::<Event>().rev().filter(move |it| it.node == node && it.event.peer == peer)
+        self.moment
+            .log
+            .events::<Event>()
+            .rev()
+            .filter(move |logged| logged.node == node && logged.event.peer == peer)
     }
 
     /// The events that haven't scrolled out of view, with their positions.
     fn visible(&self, node: NodeId, peer: NodeId) -> impl Iterator<Item = (Logged<'a, Event>, Point)> {
-        self.events(node, peer).map_while(move |it| Some((it, self.lanes.point(node, it.at.0)?)))
+        self.events(node, peer).map_while(move |logged| Some((logged, self.lanes.point(node, logged.at.0)?)))
     }
 
     fn is_suspected(&self) -> bool {
@@ -117,7 +135,7 @@ impl<'a> Timeline<'a, '_> {
         world.is_up(self.watcher) && world.node(self.watcher).process.suspects().any(|id| id == self.peer)
     }
 
-    /// Draws a thin bar on the watcher's lane, and returns its area.
+    /// Draws a thin bar on the watcher's lane, and returns the area of its interval, which is twice as high.
     fn bar(&self, drawing: &mut Drawing, from: u64, to: u64, color: Color) -> Option<Rect> {
         let interval = self.lanes.interval(self.watcher, from, Some(to))?;
         let bar = Rect::around(interval.center(), interval.width, interval.height / 2);
@@ -130,6 +148,7 @@ impl<'a> Timeline<'a, '_> {
         let Some(lane) = self.lanes.interval(self.peer, 0, None) else { return };
         let curtain = Rect::new(lane.x, lane.y - 5, area.right() + 2 - lane.x, lane.height + 10);
         drawing.region(curtain, Color::Gray, Style::Hatched);
+
         let guesses: &[&str] =
             if self.is_suspected() { &["crashed?", "paused?", "cut off?"] } else { &["hidden"] };
         let chips = guesses.iter().map(|guess| Token::chip(*guess).style(Style::Dashed));
@@ -142,10 +161,12 @@ impl<'a> Timeline<'a, '_> {
         for (sent, at) in self.visible(self.peer, self.watcher) {
             let Kind::Sent(id) = sent.event.kind else { continue };
             self.lanes.mark(drawing, (self.peer, sent.at.0), self.heart.clone().style(Style::Outline), "");
+
             let start = at.offset(0, 10);
             let end = match self.moment.message(id).map(|transit| transit.fate) {
-                Some(Fate::InFlight(share)) => {
-                    Point { x: present.x, ..start.towards(present, share * 8 / 10) }
+                Some(Fate::InFlight(progress)) => {
+                    // The line ends at the current time, at most 80% of the way to the watcher's lane.
+                    Point { x: present.x, ..start.towards(present, progress * 8 / 10) }
                 }
                 Some(Fate::Lost) => {
                     let cross = Token::text("×").bold().color(Color::Red).scaled(drawing.pick(135, 100));
@@ -160,23 +181,25 @@ impl<'a> Timeline<'a, '_> {
 
     /// Draws the messages that the watcher received: the peer's heartbeats, and the replies that another server relayed.
     fn received(&self, drawing: &mut Drawing) {
-        for (index, (heard, at)) in
-            self.visible(self.watcher, self.peer).filter(|(it, _)| is_heard(it)).enumerate()
-        {
+        let arrivals = self.visible(self.watcher, self.peer).filter(|(event, _)| is_heard(event));
+        for (index, (heard, at)) in arrivals.enumerate() {
             let Kind::Heard(Some(id)) = heard.event.kind else { continue };
             let Some(transit) = self.moment.message(id) else { continue };
             let place = (self.watcher, heard.at.0);
-            if transit.from != self.peer {
+
+            let is_relayed = transit.from != self.peer;
+            if is_relayed {
                 let reply = Token::badge(Icon::CHECK).color(drawing.color_of(transit.from)).scaled(115);
                 let label = if index == 0 { format!("via {}", transit.from) } else { String::new() };
                 self.lanes.mark(drawing, place, reply, &label);
                 continue;
             }
+
             self.lanes.mark(drawing, place, self.heart.clone(), "");
             if let Some(from) = self.lanes.point(self.peer, transit.sent_at.0) {
-                drawing.line(
-                    Line::new(from.offset(0, 14), at.offset(0, drawing.pick(-18, -13))).faint().arrow(),
-                );
+                let start = from.offset(0, 14);
+                let tip = at.offset(0, drawing.pick(-18, -13));
+                drawing.line(Line::new(start, tip).faint().arrow());
             }
         }
     }
@@ -188,19 +211,25 @@ impl<'a> Timeline<'a, '_> {
         if self.moment.world.is_up(self.watcher) {
             self.bar(drawing, self.last_heard(), now, Color::Gray);
         }
-        // The walk goes back in time, so a suspicion ends at the message that was seen last.
-        let (mut end, mut is_current, mut current) = (None, self.is_suspected(), None);
-        for event in self.events(self.watcher, self.peer).take(200) {
+
+        // The loop goes back in time, so it reaches the message that ended a suspicion before the suspicion itself.
+        let mut next_heard_at = None;
+        let mut is_current = self.is_suspected();
+        let mut current = None;
+        for event in self.events(self.watcher, self.peer).take(EVENTS_MAX) {
             match event.event.kind {
-                Kind::Heard(_) => end = Some(event.at.0),
+                Kind::Heard(_) => next_heard_at = Some(event.at.0),
                 Kind::Suspected { is_running } => {
+                    // Red marks a false suspicion, unless that would reveal the hidden peer's state.
                     let color = if is_running && !self.is_hidden { Color::Red } else { Color::Gold };
-                    let end = if is_current { Some(now) } else { end };
+                    let end = if is_current { Some(now) } else { next_heard_at };
                     let bar = end.and_then(|end| self.bar(drawing, event.at.0, end, color));
-                    if std::mem::take(&mut is_current) {
+
+                    if is_current {
                         let badge = Token::badge(Icon::QUESTION).color(color).scaled(125);
                         self.lanes.mark(drawing, (self.watcher, event.at.0), badge, "");
-                        current = bar.zip(Some(color));
+                        current = bar.map(|bar| (bar, color));
+                        is_current = false;
                     }
                 }
                 Kind::Sent(_) => {}
@@ -217,26 +246,40 @@ impl<'a> Timeline<'a, '_> {
     /// the timeout's label.
     fn silence(&self, drawing: &mut Drawing) -> Option<Rect> {
         let Self { moment, watcher, peer, .. } = *self;
-        let (last, clock) = (self.last_heard(), moment.log.scheduler().clock(watcher));
+        let last_heard = self.last_heard();
+        let clock = moment.log.scheduler().clock(watcher);
         let timeout = clock.real(moment.world.node(watcher).process.timeout_for(peer));
-        let silence = moment.log.now().saturating_sub(last);
+        let silence = moment.log.now().saturating_sub(last_heard);
         drawing.describe(format!(
             "{watcher} last heard from {peer} {} ago, and its timeout is {timeout} ms",
             duration(silence)
         ));
-        if let Some(bar) = self.lanes.interval(watcher, last, None).filter(|_| silence > BEAT * 3 / 2) {
+
+        let is_overdue = silence > BEAT * 3 / 2;
+        if is_overdue && let Some(bar) = self.lanes.interval(watcher, last_heard, None) {
             let label = Token::note(format!("silent for {}", duration(silence)));
             let width = bar.width.max(drawing.size_of(&label).0 + 16);
             drawing.label(label, Rect::new(bar.x, bar.y - 3, width, bar.height), Side::Above);
         }
-        let span = self.lanes.interval(watcher, last, Some(last + timeout))?;
-        let (top, y) = (span.bottom() + 2, span.bottom() + drawing.pick(10, 6));
-        let bracket = Line::new((span.x, top), (span.x, y)).then((span.right(), y)).then((span.right(), top));
+
+        self.timeout_bracket(drawing, last_heard, timeout)
+    }
+
+    /// Draws a bracket below the watcher's lane that spans the timeout, and returns the area of its label.
+    fn timeout_bracket(&self, drawing: &mut Drawing, last_heard: u64, timeout: u64) -> Option<Rect> {
+        let span = self.lanes.interval(self.watcher, last_heard, Some(last_heard + timeout))?;
+        let top = span.bottom() + 2;
+        let bottom = span.bottom() + drawing.pick(10, 6);
+        let bracket =
+            Line::new((span.x, top), (span.x, bottom)).then((span.right(), bottom)).then((span.right(), top));
         drawing.line(bracket.color(Color::Ink));
+
+        // A label that is wider than the bracket extends to the left, but not past the start of the lane.
         let label = Token::text(format!("timeout {timeout} ms"));
         let width = span.width.max(drawing.size_of(&label).0);
-        let x = (span.right() - width).max(self.lanes.interval(watcher, 0, None)?.x);
-        drawing.label(label, Rect::new(x, span.y, width, y + 2 - span.y), Side::Below)
+        let lane = self.lanes.interval(self.watcher, 0, None)?;
+        let x = (span.right() - width).max(lane.x);
+        drawing.label(label, Rect::new(x, span.y, width, bottom + 2 - span.y), Side::Below)
     }
 }
 

@@ -239,13 +239,16 @@ impl Node {
                 return self.publish(out);
             }
         }
+
         explain!(out, "sets the desired number of replicas to {wanted}");
         self.publish(out);
     }
 
     fn publish(&self, out: &mut Effects<Self>) {
         out.persist(self.objects.clone());
-        out.peers().for_each(|peer| out.send(peer, Message::News(self.objects.clone())));
+        for peer in out.peers() {
+            out.send(peer, Message::News(self.objects.clone()));
+        }
     }
 
     /// Handles a request on the API server.
@@ -294,7 +297,7 @@ impl Node {
 
     /// Sends a heartbeat, which also requests any missed changes.
     fn report(&self, out: &mut Effects<Self>) {
-        let known = if self.has_read { self.objects.revision } else { 0 };
+        // The explanation also covers a request that was sent earlier in this step.
         let request = out.as_slice().iter().rfind(|effect| matches!(effect, Effect::Send { .. }));
         let purpose = match request {
             Some(Effect::Send { message: Message::Taint { .. }, .. }) => {
@@ -305,6 +308,8 @@ impl Node {
             None => "sends a heartbeat",
         };
         explain!(routine, out, "{purpose}");
+
+        let known = if self.has_read { self.objects.revision } else { 0 };
         out.send(API, Message::Alive(known));
         let period = if self.id == CONTROLLER { MONITOR_PERIOD } else { LEASE_RENEWAL };
         out.set_timer(Timer::Report, period..=period);
@@ -317,10 +322,13 @@ impl Node {
         if objects.revision < self.objects.revision || is_same && self.has_read {
             return;
         }
-        let is_first = !std::mem::replace(&mut self.has_read, true);
+
+        let is_first = !self.has_read;
+        self.has_read = true;
         let before = std::mem::replace(&mut self.objects, objects);
         out.persist(Objects { revision: self.objects.revision, ..Objects::default() });
         self.asked.retain(|name, read| self.objects.version(*name) == *read);
+
         if self.id == CONTROLLER {
             if is_first {
                 self.adopt_taints(out);
@@ -343,7 +351,7 @@ impl Node {
         }
     }
 
-    /// Taints the Node objects of silent nodes that aren't yet marked as unreachable.
+    /// Asks the API server to taint the first silent node that isn't yet marked as unreachable.
     fn taint_silent_nodes(&self, out: &mut Effects<Self>) {
         let Objects { revision, unreachable, .. } = &self.objects;
         let is_silent = |id: &NodeId| self.machine(*id).health > Health::Ready;
@@ -370,17 +378,21 @@ impl Node {
     /// Starts and stops this machine's pods to match its assignment, and reports any pod status that the API server
     /// hasn't recorded yet.
     fn run_pods(&mut self, before: &Objects, out: &mut Effects<Self>) {
-        let (old, new) = (before.on(self.id), self.objects.on(self.id));
+        let old = before.on(self.id);
+        let new = self.objects.on(self.id);
         for name in old.iter().filter(|name| !new.contains(name)) {
             explain!(out, "stops {name}");
         }
         for name in new.iter().filter(|name| !old.contains(name)) {
             explain!(out, "starts {name}");
         }
+
         let mut pods = self.objects.pods.clone();
         pods.retain(|_, pod| pod.machine == self.id && (pod.is_ending || !pod.is_running));
         for (name, pod) in pods {
-            self.write(name, (!pod.is_ending).then_some(Pod { is_running: true, ..pod }), out);
+            // Delete a terminating pod's object, and mark any other pod as running.
+            let update = if pod.is_ending { None } else { Some(Pod { is_running: true, ..pod }) };
+            self.write(name, update, out);
         }
     }
 
@@ -394,12 +406,14 @@ impl Node {
 
     /// Runs one round of reconciliation, which evicts a pod or takes one step toward the desired number of replicas.
     fn take_next_step(&mut self, out: &mut Effects<Self>) {
-        let (wanted, live) = (self.objects.wanted, self.objects.live());
+        let live = self.objects.live();
         let evicted = live.iter().find(|(_, pod)| self.machine(pod.machine).health == Health::GivenUp);
         if let Some(&(name, pod)) = evicted {
             explain!(out, "evicts {name} from {}", pod.machine);
             return self.delete(name, out);
         }
+
+        let wanted = self.objects.wanted;
         let plan = if self.rules.is_named { plan::stateful_set } else { plan::replica_set };
         match (plan(&self.objects), self.least_loaded_node()) {
             (Some(Step::Delete(name)), _) => {
@@ -425,7 +439,8 @@ impl Node {
     /// Marks a pod as terminating, or removes it at once if the rule `proof` is off.
     fn delete(&mut self, name: PodName, out: &mut Effects<Self>) {
         let terminating = self.objects.pods.get(&name).map(|pod| Pod { is_ending: true, ..*pod });
-        self.write(name, terminating.filter(|_| self.rules.proof), out);
+        let update = if self.rules.proof { terminating } else { None };
+        self.write(name, update, out);
     }
 
     /// Returns the schedulable node with the fewest pods, which is where the scheduler places a new pod.
@@ -441,7 +456,7 @@ impl Node {
 
     /// Handles the controller's timeout for a silent machine.
     fn handle_timeout(&mut self, id: NodeId, out: &mut Effects<Self>) {
-        let (now, toleration) = (out.clock(), self.rules.toleration);
+        let now = out.clock();
         if self.all_leases_expired(now) {
             explain!(
                 out,
@@ -453,7 +468,9 @@ impl Node {
             }
             return self.taint_silent_nodes(out);
         }
+
         let Some(machine) = self.machines.get_mut(&id) else { return };
+        let toleration = self.rules.toleration;
         let silence = now.saturating_sub(machine.heard_at) / 1_000;
         if machine.health == Health::Ready && toleration > 0 {
             machine.health = Health::Unknown;
@@ -466,6 +483,7 @@ impl Node {
             machine.health = Health::GivenUp;
             explain!(out, "finds that {id} has been NotReady for longer than its pods tolerate");
         }
+
         self.taint_silent_nodes(out);
         self.react(true, out);
     }
@@ -484,8 +502,10 @@ impl Node {
                 out.set_timer(Timer::Silence(*other), timeout..=timeout);
             }
         }
+
         let before = self.machines.insert(id, Machine { heard_at: now, health: Health::Ready });
         out.set_timer(Timer::Silence(id), GRACE..=GRACE + MONITOR_PERIOD);
+
         let is_back = before.is_some_and(|before| before.health > Health::Ready);
         if is_back {
             explain!(out, "sees heartbeats from {id} again");
@@ -508,8 +528,14 @@ impl Process for Node {
     }
 
     fn recover(&self, disk: &Objects) -> Self {
-        let (asked, machines) = (BTreeMap::new(), BTreeMap::new());
-        Self { id: self.id, rules: self.rules, objects: disk.clone(), has_read: false, asked, machines }
+        Self {
+            id: self.id,
+            rules: self.rules,
+            objects: disk.clone(),
+            has_read: false,
+            asked: BTreeMap::new(),
+            machines: BTreeMap::new(),
+        }
     }
 
     fn step(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
@@ -518,7 +544,9 @@ impl Process for Node {
             Event::Command(command) if self.id == API => self.execute_command(command, out),
             Event::Start if self.id != API => {
                 if self.id == CONTROLLER {
-                    MACHINES.into_iter().for_each(|machine| self.handle_heartbeat(machine, out));
+                    for machine in MACHINES {
+                        self.handle_heartbeat(machine, out);
+                    }
                 }
                 self.report(out);
             }

@@ -17,22 +17,26 @@ pub(super) enum Event {
 }
 
 pub(crate) fn facts(world: &World<Node>, truth: &Truth, action: Action, change: &Change<Node>) -> Vec<Fact> {
-    let events = change.sent.iter().filter(|sent| matches!(sent.message, Message::News(_)));
-    let mut facts: Vec<Fact> = events.map(|sent| Fact::event(sent.to, Event::Notified(sent.id))).collect();
-    let mut event = label(world, truth, action, change);
+    let notifications = change.sent.iter().filter(|sent| matches!(sent.message, Message::News(_)));
+    let mut facts: Vec<Fact> =
+        notifications.map(|sent| Fact::event(sent.to, Event::Notified(sent.id))).collect();
+
+    let mut listed = label(world, truth, action, change);
     if let Some(envelope) = &change.envelope {
+        // A message was delivered if a node took the step, and lost otherwise.
         match (&envelope.message, change.node) {
             (Message::Heard(node), Some(_)) => facts.push(Fact::event(*node, Event::Heartbeat)),
             (Message::News(objects), None)
                 if envelope.to == CONTROLLER
                     && objects.wanted != world.node(CONTROLLER).process.objects.wanted =>
             {
-                event = Some((CONTROLLER, "event lost".to_owned()));
+                listed = Some((CONTROLLER, "event lost".to_owned()));
             }
             _ => {}
         }
     }
-    if let Some((node, text)) = event {
+
+    if let Some((node, text)) = listed {
         facts.push(Fact::event(node, Event::Listed(text)));
     }
     facts
@@ -49,23 +53,26 @@ fn label(
     if let Action::Crash(id) | Action::PowerFailure(id) = action {
         return Some((id, "crash".to_owned()));
     }
+
     let id = change.node?;
-    let (before, after) = (&change.before.as_ref()?.objects, &world.node(id).process.objects);
+    let before = &change.before.as_ref()?.objects;
+    let after = &world.node(id).process.objects;
     match (id, change.command) {
         (API, Some(Command::Force)) => Some((API, "force-delete".to_owned())),
         (API, Some(_)) => Some((API, format!("wants {}", after.wanted))),
         (API, None) => {
             let is_from_controller = change.envelope.as_ref()?.from == CONTROLLER;
-            is_from_controller.then(|| controller_update(before, after))?
+            if is_from_controller { controller_update(before, after) } else { None }
         }
-        // The start of the first pod gets an empty label below, because it happens before the scenario opens.
         _ if id == CONTROLLER || change.envelope.is_none() || before.on(id) == after.on(id) => None,
         _ if after.on(id).len() < before.on(id).len() => Some((id, "pod stops".to_owned())),
+        // The start of the first pod gets an empty label, because it happens before the scenario opens.
         _ if truth.shifts.len() <= 1 && after.revision == 1 => Some((id, String::new())),
         _ => Some((id, "pod starts".to_owned())),
     }
 }
 
+/// Labels a change that the API server made at the controller's request.
 fn controller_update(before: &Objects, after: &Objects) -> Option<(NodeId, String)> {
     let deleted = before.live().into_iter().find(|(name, pod)| !after.on(pod.machine).contains(name));
     let text = match deleted {
@@ -81,11 +88,13 @@ fn controller_update(before: &Objects, after: &Objects) -> Option<(NodeId, Strin
 /// Lists the latest events for screen readers, oldest first.
 pub(super) fn describe(drawing: &mut Drawing, log: &EventLog<'_>) {
     let count = drawing.pick(6, 4);
-    let listed = log.events().rev().filter_map(|it| match it.event {
-        Event::Listed(label) if !label.is_empty() => Some((it.step, label.as_str())),
+    let listed = log.events().rev().filter_map(|logged| match logged.event {
+        Event::Listed(label) if !label.is_empty() => Some((logged.step, label.as_str())),
         _ => None,
     });
     let mut events: Vec<(usize, &str)> = listed.take(count).collect();
+
+    // Merge in the latest faults and repairs, keeping the latest step first.
     let faults = log.interventions().iter().rev().filter_map(|event| {
         let label = match event.what {
             Intervention::Partition(_) | Intervention::Cut(..) => "partition",
@@ -97,9 +106,11 @@ pub(super) fn describe(drawing: &mut Drawing, log: &EventLog<'_>) {
         };
         Some((event.step, label))
     });
-    for fault in faults.take(count) {
-        events.insert(events.partition_point(|(step, _)| *step > fault.0), fault);
+    for (step, label) in faults.take(count) {
+        let index = events.partition_point(|(other_step, _)| *other_step > step);
+        events.insert(index, (step, label));
     }
+
     let labels: Vec<&str> = events.iter().take(count).rev().map(|(_, label)| *label).collect();
     if !labels.is_empty() {
         drawing.describe(format!("Recent events: {}", labels.join(", ")));
