@@ -216,6 +216,7 @@ fn periods<'a>(timeline: &'a Timeline, columns: &[usize]) -> Vec<Period<'a>> {
     periods
 }
 
+/// A wire for each message, except that similar undelivered messages on the same side of an event share one stub.
 fn wires(Timeline { steps, messages, .. }: &Timeline) -> Vec<Wire<'_>> {
     let mut wires: Vec<Wire> = Vec::new();
     // For each step, the stubs toward the earlier and the later lanes.

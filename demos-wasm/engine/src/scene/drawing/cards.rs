@@ -54,7 +54,8 @@ impl Drawing {
     /// Draws rows of nodes, and sets the drawing's height.
     pub(crate) fn cards(&mut self, rows: &[Vec<NodeCard>]) {
         let (mut height, mut cells) = self.in_rows(rows);
-        if self.pick(rows.len() <= COLUMNS_MAX, false) {
+        let is_wide = self.pick(true, false);
+        if is_wide && rows.len() <= COLUMNS_MAX {
             let (columns_height, column_cells) = self.in_columns(rows);
             if rows.iter().all(|row| row.len() == 1) || height > HEIGHT_MAX.max(columns_height) {
                 height = columns_height;
@@ -307,8 +308,8 @@ impl Drawing {
     /// As many of a log's last entries as fit, after the number of earlier ones.
     fn latest_entries(&self, entries: &[Token], width: i64) -> Token {
         let row_from = |first: usize| {
-            let count = (first > 0).then(|| Token::note(format!("{first} +")));
-            Token::row(count.into_iter().chain(entries[first..].iter().cloned())).gap(2)
+            let omitted = if first > 0 { Some(Token::note(format!("{first} +"))) } else { None };
+            Token::row(omitted.into_iter().chain(entries[first..].iter().cloned())).gap(2)
         };
 
         let fitting =

@@ -61,8 +61,9 @@ fn add_link_walls(painter: &Painter<'_>, groups: &[Group<'_>], links: &mut [Link
     let boundaries = walls.len();
     for index in 0..links.len() {
         let link = &links[index];
-        let is_covered = !link.is_visible || walls[..boundaries].iter().any(|wall| wall.crosses(&link.path));
-        if !link.is_cut || is_covered && are_apart(groups, link) {
+        let looks_open = link.is_visible && !walls[..boundaries].iter().any(|wall| wall.crosses(&link.path));
+        let needs_wall = link.is_cut && (looks_open || !are_apart(groups, link));
+        if !needs_wall {
             continue;
         }
 
@@ -218,8 +219,8 @@ pub(super) fn spoken_cuts(drawing: &Drawing, stage: &Stage<'_>) -> Vec<String> {
 /// Whether a link is cut in both directions and joins two different groups.
 fn are_apart(groups: &[Group<'_>], link: &Link) -> bool {
     let group = |node| groups.iter().position(|group| group.iter().any(|actor| actor.node == node));
-    let is_both_ways = link.is_cut_both_ways;
-    matches!((group(link.wire.a), group(link.wire.b)), (Some(a), Some(b)) if a != b && is_both_ways)
+    let (Some(a), Some(b)) = (group(link.wire.a), group(link.wire.b)) else { return false };
+    a != b && link.is_cut_both_ways
 }
 
 struct Plan<'a> {
@@ -431,9 +432,8 @@ impl Plan<'_> {
         let candidates = self.enclosure_shapes(members).filter_map(|shape| self.closed_wall(members, shape));
         let wall = cheapest(candidates, cost)?;
 
-        let is_spread = members.iter().any(|a| {
-            members.len() > 1 && !members.iter().any(|b| a.node != b.node && self.are_neighbors(a, b))
-        });
+        let has_neighbor = |a: &Actor| members.iter().any(|b| a.node != b.node && self.are_neighbors(a, b));
+        let is_spread = members.len() > 1 && members.iter().any(|member| !has_neighbor(member));
         if is_spread && (self.blocks_a_working_link(&wall) || wall.collisions(painter) > 0) {
             return None;
         }

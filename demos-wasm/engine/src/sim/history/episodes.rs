@@ -99,6 +99,7 @@ where
             episode.set_status(status, step);
         }
 
+        // An interrupted episode resumes once this one has ended.
         self.update_interrupted(&mut episode);
         let interrupted = if episode.is_open() { None } else { episode.interrupted.take() };
         self.save_episode(&mut episode);
@@ -327,6 +328,7 @@ where
     fn wait_for_reply(&self, episode: &Episode) -> Option<Beat> {
         let Intervention::Request(client, _) = episode.action()? else { return None };
         let (request, later) = self.records[episode.start()..].split_first()?;
+
         let is_waiting = self.uses_sentences()
             && client.is_client()
             && request.due != request.previous.and_then(|step| self.records[step].due)
