@@ -35,9 +35,9 @@ impl fmt::Display for Buyer {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         const NAMES: [&str; 12] =
             ["Ann", "Ben", "Cara", "Dan", "Eve", "Finn", "Gina", "Hugo", "Ida", "Jan", "Kim", "Leo"];
-        let place = usize::from(self.0);
-        formatter.write_str(NAMES[place % NAMES.len()])?;
-        match place / NAMES.len() {
+        let index = usize::from(self.0);
+        formatter.write_str(NAMES[index % NAMES.len()])?;
+        match index / NAMES.len() {
             0 => Ok(()),
             round => write!(formatter, " {}", round + 1),
         }
@@ -170,23 +170,27 @@ impl Shop {
     fn send_charge(&mut self, mut sale: Sale, out: &mut Effects<Node>) {
         let timeout = match self.rules.retry {
             Retry::Backoff => {
-                out.random((RESPONSE_TIMEOUT << sale.tries)..=(RESPONSE_TIMEOUT << sale.tries) * 3 / 2)
+                let backoff = RESPONSE_TIMEOUT << sale.tries;
+                out.random(backoff..=backoff * 3 / 2)
             }
             Retry::Steady | Retry::Never => RESPONSE_TIMEOUT,
         };
         sale.tries += 1;
         sale.until = out.clock() + timeout;
+
         let copy = if self.rules.same_id { 1 } else { sale.tries };
         out.send(PAYMENT, Message::Charge(RequestId { buyer: sale.buyer, copy }));
-        let place = self.open.partition_point(|other| other.until <= sale.until);
-        self.open.insert(place, sale);
-        self.wait(out);
+
+        let index = self.open.partition_point(|other| other.until <= sale.until);
+        self.open.insert(index, sale);
+        self.reset_timeout(out);
     }
 
-    fn wait(&self, out: &mut Effects<Node>) {
+    /// Sets the timer to the earliest deadline, or cancels it if no payment is pending.
+    fn reset_timeout(&self, out: &mut Effects<Node>) {
         let Some(first) = self.open.first() else { return out.cancel_timer(Timer::Patience) };
-        let left = first.until.saturating_sub(out.clock());
-        out.set_timer(Timer::Patience, left..=left);
+        let remaining = first.until.saturating_sub(out.clock());
+        out.set_timer(Timer::Patience, remaining..=remaining);
     }
 
     fn step(&mut self, event: Event<Node>, out: &mut Effects<Node>) {
@@ -208,7 +212,7 @@ impl Shop {
                 explain!(@weight, out, "times out waiting for {buyer}’s payment and reports a failure");
                 self.given_up.push(buyer);
                 out.send(BUYER, Message::Sorry(buyer));
-                self.wait(out);
+                self.reset_timeout(out);
             }
             Event::Receive { message: Message::Paid(buyer), .. } => {
                 let Some(index) = self.waits_for().position(|other| other == buyer) else {
@@ -222,7 +226,7 @@ impl Shop {
                 explain!(routine, out, "learns that {buyer} has paid and confirms the order");
                 self.open.remove(index);
                 out.send(BUYER, Message::Thanks(buyer));
-                self.wait(out);
+                self.reset_timeout(out);
             }
             Event::Start => self.expect_buyers(out),
             Event::Timeout(_) | Event::Receive { .. } => {}
@@ -290,7 +294,10 @@ impl Payment {
     /// Charges the customer unless the request's idempotency key has already been used. Always responds, because an
     /// earlier response may have been lost.
     fn charge(&mut self, request: RequestId, out: &mut Effects<Node>) {
-        let (weight, buyer, clock) = (self.rules.weight(), request.buyer, out.clock());
+        let weight = self.rules.weight();
+        let buyer = request.buyer;
+        let clock = out.clock();
+
         if self.rules.forgets {
             self.ledger.done.retain(|(_, at)| *at + KEY_RETENTION > clock);
         }
@@ -298,17 +305,20 @@ impl Payment {
             explain!(@weight, out, "recognizes the idempotency key and repeats its response without charging again");
             return out.send(SHOP, Message::Paid(buyer));
         }
+
         explain!(@weight, out, "charges {buyer} €{PRICE}");
         *self.ledger.paid.entry(buyer).or_default() += 1;
         if self.rules.ids {
             self.ledger.done.push((request, clock));
         }
+
         let disk = Disk::Payment(self.ledger.clone());
         if self.rules.durable {
             out.persist(disk)
         } else {
             out.write(disk)
         }
+
         out.send(BUYER, Message::Taken(buyer));
         out.send(SHOP, Message::Paid(buyer));
     }

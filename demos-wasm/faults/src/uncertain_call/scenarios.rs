@@ -42,6 +42,7 @@ fn is_finished(now: &NowOf<'_, UncertainCall>) -> bool {
     now.world.messages_sent() > 0 && !is_waiting && backlog(now.world) == 0 && now.world.flights().is_empty()
 }
 
+/// Creates a cue that only narrates, without intervening.
 const fn wait(
     when: fn(&NowOf<'_, UncertainCall>) -> bool,
     describe: fn(&NowOf<'_, UncertainCall>) -> String,
@@ -59,6 +60,7 @@ pub(super) const ALL: &[ScenarioOf<UncertainCall>] = &[TWICE, SILENCE, DEDUPLICA
 
 const PRICES: Choices = Choices::Answers(&["€30", "€60", "Nothing"]);
 
+/// Judges a prediction of how much Ann pays. The correct answer is given as an index into [`PRICES`].
 fn how_much(now: &NowOf<'_, UncertainCall>, _: &[Record], _: Choice) -> Judgement {
     match lamps(now, ANN) {
         0 => Judgement::answer(2, "No request to charge Ann reached Payment."),
@@ -72,11 +74,11 @@ fn how_much(now: &NowOf<'_, UncertainCall>, _: &[Record], _: Choice) -> Judgemen
             Judgement::answer(0, format!("Ann paid €{PRICE}, but got no lamp, because the shop gave up."))
         }
         1 => Judgement::answer(0, "Payment received the request only once."),
-        more => Judgement::answer(
+        charges => Judgement::answer(
             1,
             format!(
                 "Ann paid €{}. Payment treated the retry as a new order. The first response was lost, so the shop missed that charge.",
-                more * PRICE
+                charges * PRICE
             ),
         ),
     }
@@ -162,13 +164,13 @@ const SILENCE: ScenarioOf<UncertainCall> = Scenario {
         choices: Choices::Answers(&["None", "Some of them", "All five"]),
         judge: |now, _, _| {
             let buyers = || paid(now.world).map(|(buyer, _)| buyer);
-            let right = match buyers().count() {
+            let correct_choice = match buyers().count() {
                 0 => 0,
                 NAMED_CUSTOMERS_MAX.. => 2,
                 _ => 1,
             };
             Judgement::answer(
-                right,
+                correct_choice,
                 format!(
                     "All five timeouts looked the same. Payment charged {}. By the time it resumed, Dan and Eve had been told that their payments had failed.",
                     people(buyers())
@@ -297,9 +299,10 @@ const STORM: ScenarioOf<UncertainCall> = Scenario {
                 if now.ghost.in_vain < STORM_THRESHOLD {
                     return "Payment has cleared its backlog, and orders succeed again.".to_owned();
                 }
-                let cheated = charged_for_failures(now);
+
+                let charged = charged_for_failures(now);
                 format!(
-                    "Payment is working nonstop, yet every response comes too late. So far, {cheated} \
+                    "Payment is working nonstop, yet every response comes too late. So far, {charged} \
                         customers have been charged for orders that the shop reported as failed."
                 )
             },
@@ -334,7 +337,9 @@ fn paid_twice(now: &NowOf<'_, UncertainCall>, _: &Links, _: &[Record]) -> Missio
 /// Returns the status of the retry storm mission, which is complete when retries alone keep the payment service
 /// overloaded.
 fn retry_storm_status(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record]) -> MissionStatus {
-    let (wasted, queued) = (now.ghost.in_vain, queue(now.world).len());
+    let wasted = now.ghost.in_vain;
+    let queued = queue(now.world).len();
+
     if !now.world.is_up(SHOP) || !now.world.is_up(PAYMENT) || links.any_broken() {
         return MissionStatus::Open(
             "The overload must outlast the fault. Restart crashed nodes and heal the network.".to_owned(),
@@ -345,6 +350,7 @@ fn retry_storm_status(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record
             "Without retries, the backlog clears by itself. Turn retries back on.".to_owned(),
         );
     }
+
     if wasted >= MISSION_STORM_THRESHOLD && queued >= OVERLOAD_THRESHOLD {
         let because = format!(
             "The fault is over, but the last {wasted} responses all came too late. With retries, the shop sends requests faster \
@@ -352,6 +358,7 @@ fn retry_storm_status(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record
         );
         return MissionStatus::Done { because, evidence: vec![PAYMENT] };
     }
+
     MissionStatus::Open(match wasted {
         0 => format!(
             "Queue length: {queued}. Build up a backlog so long that the shop times out before Payment responds."

@@ -25,20 +25,38 @@ const EXCLAMATION: Icon = Icon::stroked("warning", "M12 4v10M12 20v.01");
 
 pub(super) fn draw(moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(420, 440);
-    let controller = controller(&mut drawing, moment);
-    let api = api_server(&mut drawing, moment);
-    let [first, second] = MACHINES.map(|id| worker(&mut drawing, moment, id));
+    layout(&mut drawing, moment);
+    if let Some((area, headline)) = drawing.area("outcome").zip(headline(&drawing, moment)) {
+        drawing.arrange_in(area, headline);
+    }
+
+    for id in [CONTROLLER].into_iter().chain(MACHINES) {
+        drawing.wire((id, API));
+    }
+    suggest_walls(&mut drawing);
+
+    messages(&mut drawing, moment);
+    history::describe(&mut drawing, &moment.log);
+    drawing.into()
+}
+
+/// Places the actors and the buttons, and reserves the area named `outcome` for the headline.
+fn layout(drawing: &mut Drawing, moment: &View<'_>) {
+    let controller = controller(drawing, moment);
+    let api = api_server(drawing, moment);
+    let [first_worker, second_worker] = MACHINES.map(|id| worker(drawing, moment, id));
+
     let outcome = Part::space().named("outcome").min_size((0, 32));
     let gap = || Part::space().grow(1);
     let labels = [(MORE, "Scale\nup"), (LESS, "Scale\ndown"), (FORCE, "Force-\ndelete")];
-    let buttons =
-        Part::row(labels.into_iter().filter_map(|(request, label)| moment.button(API, request, label)))
-            .gap(0);
+    let buttons = labels.into_iter().filter_map(|(request, label)| moment.button(API, request, label));
+    let buttons = Part::row(buttons).gap(0);
 
-    drawing.arrange(if drawing.pick(true, false) {
+    let is_wide = drawing.pick(true, false);
+    drawing.arrange(if is_wide {
         let api = Part::column([gap(), api, Part::column([buttons]).grow(1)]).gap(0);
         let outcome = outcome.min_size((0, 40));
-        let workers = Part::column([first.grow(1), outcome, second.grow(1)]).gap(0);
+        let workers = Part::column([first_worker.grow(1), outcome, second_worker.grow(1)]).gap(0);
         Part::row([controller, Part::space().grow(4), api, Part::space().grow(5), workers.padding(8, 0)])
     } else {
         // The outcome shares the row of the buttons, if there are any.
@@ -50,44 +68,43 @@ pub(super) fn draw(moment: &View<'_>) -> Scene {
             top,
             Part::row([controller, gap(), api]),
             gap(),
-            Part::row([first, gap(), second]),
+            Part::row([first_worker, gap(), second_worker]),
             bottom,
         ])
         .gap(0)
     });
-    if let Some((area, headline)) = drawing.area("outcome").zip(headline(&drawing, moment)) {
-        drawing.arrange_in(area, headline);
-    }
+}
 
-    [CONTROLLER].into_iter().chain(MACHINES).for_each(|id| drawing.wire((id, API)));
+/// Suggests where to draw a network partition that isolates a worker or the controller.
+fn suggest_walls(drawing: &mut Drawing) {
     // A wall beside a node leaves room on its wire for a lost message.
-    for area in MACHINES.map(|id| drawing.area(id)).into_iter().flatten().take(drawing.pick(2, 1)) {
+    let worker_count = drawing.pick(2, 1);
+    for area in MACHINES.map(|id| drawing.area(id)).into_iter().flatten().take(worker_count) {
         let x = area.x - 24;
         let y = area.y - 22;
-        let [from, to] =
-            drawing.pick([(x, area.y), (x, area.bottom())], [(area.x, y), (area.right() + 12, y)]);
+        let wall_at_left = [(x, area.y), (x, area.bottom())];
+        let wall_above = [(area.x, y), (area.right() + 12, y)];
+        let [from, to] = drawing.pick(wall_at_left, wall_above);
         drawing.suggest_wall(from, to);
     }
+
     if let Some(area) = drawing.area(CONTROLLER) {
         let x = area.right() + drawing.pick(40, 24);
         drawing.suggest_wall((x, area.y), (x, area.bottom()));
     }
-
-    messages(&mut drawing, moment);
-    history::describe(&mut drawing, &moment.log);
-    drawing.into()
 }
 
+/// The objects that the API server stores.
 fn stored<'a>(moment: &View<'a>) -> &'a Objects {
     &moment.world.node(API).process.objects
 }
 
 /// A hexagon of this scale, or without one, a chip for a list.
 fn shape(label: &str, scale: Option<i64>) -> Token {
-    scale.map_or_else(
-        || Token::chip(label).scaled(90),
-        |scale| Token::emblem(Icon::HEXAGON, label).scaled(scale),
-    )
+    match scale {
+        Some(scale) => Token::emblem(Icon::HEXAGON, label).scaled(scale),
+        None => Token::chip(label).scaled(90),
+    }
 }
 
 /// A pod, in the color of its node.
@@ -102,6 +119,7 @@ fn pod_list(mut pods: Vec<Token>, scale: Option<i64>, rows: usize) -> Part {
         let omitted = pods.drain(..=pods.len() - rows).count();
         pods.insert(0, Token::note(format!("{omitted} more")));
     }
+
     if scale.is_some() { Part::row(pods).gap(10) } else { Part::column(pods).gap(4) }
 }
 
@@ -113,14 +131,18 @@ fn fitted(
     rows: usize,
     contents: &dyn Fn(Option<i64>, usize) -> Part,
 ) -> Part {
-    let size = |part: &Part| drawing.size_within(drawing.bounds().width, part);
+    // Try ever smaller hexagons, and then ever shorter lists.
     let hexagons = [100, 85, 70].into_iter().filter_map(|percent| Some((Some(scale? * percent / 100), rows)));
-    let forms = hexagons.chain((3..=rows).rev().map(|rows| (None, rows)));
+    let lists = (3..=rows).rev().map(|rows| (None, rows));
+    let forms = hexagons.chain(lists);
+
     // A caption's position is rounded, which can hide a growth of one unit in its direction.
     let probes = [Side::Below, Side::Right].map(|side| actor.clone().caption(side));
+    let size = |part: &Part| drawing.size_within(drawing.bounds().width, part);
     let fits = |part: &Part| {
-        probes.iter().all(|it| size(&it.clone().holding(part.clone())) == size(&it.clone().into()))
+        probes.iter().all(|probe| size(&probe.clone().holding(part.clone())) == size(&probe.clone().into()))
     };
+
     let form = forms.map(|(scale, rows)| contents(scale, rows)).find(fits);
     actor.clone().holding(form.unwrap_or_else(|| contents(None, 2)))
 }
@@ -128,14 +150,19 @@ fn fitted(
 /// Returns the nodes whose heartbeats are overdue, each with the length of its silence in milliseconds.
 fn silences(moment: &View<'_>) -> Vec<(NodeId, u64)> {
     let controller = &moment.world.node(CONTROLLER).process;
-    let silent = |id: NodeId| {
-        let last = moment.log.events::<Event>().rfind(|it| it.node == id && *it.event == Event::Heartbeat);
-        let last = last.map_or(0, |it| it.at.0).max(controller.machine(id).heard_at.min(moment.log.now()));
-        (id, moment.log.now().saturating_sub(last))
+    let silence = |id: NodeId| {
+        let heartbeat = moment
+            .log
+            .events::<Event>()
+            .rfind(|logged| logged.node == id && *logged.event == Event::Heartbeat);
+        let heartbeat_at = heartbeat.map_or(0, |logged| logged.at.0);
+        let heard_at = controller.machine(id).heard_at.min(moment.log.now());
+        (id, moment.log.now().saturating_sub(heartbeat_at.max(heard_at)))
     };
+
     let is_overdue =
         |(id, time): &(NodeId, u64)| *time >= OVERDUE || controller.machine(*id).health > Health::Ready;
-    MACHINES.into_iter().map(silent).filter(is_overdue).collect()
+    MACHINES.into_iter().map(silence).filter(is_overdue).collect()
 }
 
 /// Formats milliseconds as minutes and seconds, or as hours if the minutes don't fit.
@@ -150,16 +177,16 @@ fn clock(time: u64) -> String {
 /// Otherwise, it shows the observed and desired pod counts.
 fn controller(drawing: &mut Drawing, moment: &View<'_>) -> Part {
     let node = &moment.world.node(CONTROLLER).process;
-    let is_informed = node.has_read && moment.world.is_up(CONTROLLER);
+    let has_cache = node.has_read && moment.world.is_up(CONTROLLER);
     let summary =
         |objects: &Objects| (objects.wanted, Vec::from_iter(objects.live().iter().map(|(name, _)| *name)));
-    let is_stale = is_informed && summary(&node.objects) != summary(stored(moment));
+    let is_stale = has_cache && summary(&node.objects) != summary(stored(moment));
 
     let silences = silences(moment);
     let actor = Actor::of(CONTROLLER, Silhouette::Server).size(drawing.pick((136, 172), (100, 124)));
     let wanted = node.objects.wanted;
     let seen = node.objects.live();
-    let content = if !is_informed {
+    let content = if !has_cache {
         Token::note("no cache")
     } else if silences.len() > 1 {
         drawing.describe("The controller has had no heartbeat from either node");
@@ -176,10 +203,12 @@ fn controller(drawing: &mut Drawing, moment: &View<'_>) -> Part {
         .key("timer")
     } else {
         drawing.describe(format!("The controller’s cache has {wanted} desired and {} observed", seen.len()));
+
         let scale = if seen.len() > 2 { drawing.pick(135, 100) } else { drawing.pick(210, 170) };
         let hexagon = || Token::icon(Icon::HEXAGON).scaled(scale);
         let pods = seen.iter().take(3).map(|(_, pod)| hexagon().color(drawing.color_of(pod.machine)));
         let goal = (is_stale || wanted != seen.len()).then(|| Token::text(format!("wants {wanted}")).bold());
+
         let count = Token::text(format!("sees {}", seen.len())).bold();
         let pods = Token::row(pods).min_size(0, drawing.size_of(&hexagon()).1);
         Token::column(goal.into_iter().chain([pods, count])).key("cache")
@@ -209,51 +238,61 @@ fn records(drawing: &Drawing, moment: &View<'_>, scale: Option<i64>) -> Vec<Toke
 
     let mut records = Vec::new();
     for (name, record) in &objects.pods {
+        let status = status(moment, record);
         let token = pod(drawing, *name, record.machine, scale);
-        let token = match status(moment, record) {
+        let token = match status {
             "Running" => token,
             "not ready" if scale.is_none() => token.style(Style::Outline),
             "not ready" => token.style(Style::Outline).with_badge(Icon::QUESTION, Color::Ink),
             _ => token.style(Style::Dashed),
         };
 
-        let word = Some(status(moment, record)).filter(|word| *word != "Running" || scale.is_none());
-        // The API server still lists a crashed node's pods as ready until the controller notices the silence.
-        let is_stale = status(moment, record) == "Running" && !moment.world.is_up(record.machine);
-        let word = if is_stale { Some("stale") } else { word };
-        let label = Token::note(word.map_or(record.machine.to_string(), str::to_owned))
-            .color(drawing.color_of(record.machine));
+        let label = match status {
+            // The API server still lists a crashed node's pods as ready until the controller notices the silence.
+            "Running" if !moment.world.is_up(record.machine) => "stale".to_owned(),
+            "Running" if scale.is_some() => record.machine.to_string(),
+            _ => status.to_owned(),
+        };
+        let label = Token::note(label).color(drawing.color_of(record.machine));
         records.push(labeled(token, label).key(name.to_string()));
     }
 
     // A list has one row for all missing pods.
-    records.extend((0..if scale.is_some() { missing } else { missing.min(1) }).map(|index| {
+    let slot_count = if scale.is_some() { missing } else { missing.min(1) };
+    for index in 0..slot_count {
         let name = if scale.is_none() && missing > 1 { format!("{missing} pods") } else { "pod".to_owned() };
         let slot = shape(&name, scale).style(Style::Dashed).color(Color::Gray);
-        labeled(slot, Token::note("missing")).key(format!("missing {index}"))
-    }));
+        records.push(labeled(slot, Token::note("missing")).key(format!("missing {index}")));
+    }
+
     records
 }
 
+/// Draws the API server with the desired number of pods and its record of each pod.
 fn api_server(drawing: &mut Drawing, moment: &View<'_>) -> Part {
     let objects = stored(moment);
     let wanted = format!("wants {}", objects.wanted);
     let title = Token::text(format!("{wanted} pod{}", if objects.wanted == 1 { "" } else { "s" }));
+
     let scale = match objects.pods.len().max(objects.wanted) {
         ..=2 => Some(drawing.pick(140, 115)),
         3 => drawing.pick(Some(90), None),
         _ => None,
     };
+
     let pods =
         objects.pods.iter().map(|(name, pod)| format!("{name} {} on {}", status(moment, pod), pod.machine));
     drawing.describe(format!("The API server {}", listed([wanted].into_iter().chain(pods))));
-    let mark = remark(drawing, moment);
-    let title = title.bold().scaled(drawing.pick(180, if mark.is_some() { 110 } else { 150 }));
-    let heading = Token::column([title].into_iter().chain(mark)).gap(0);
+
+    let remark = remark(drawing, moment);
+    let title = title.bold().scaled(drawing.pick(180, if remark.is_some() { 110 } else { 150 }));
+    let heading = Token::column([title].into_iter().chain(remark)).gap(0);
+
     // A reader can scale up, so a phone needs room for three pods and an evicted one.
     let height = if moment.button(API, MORE, "").is_some() { 182 } else { 156 };
     let actor = Actor::of(API, Silhouette::Store).size(drawing.pick((240, 256), (176, height)));
-    fitted(drawing, &actor, scale, drawing.pick(6, 5), &|scale, rows| {
+    let rows_max = drawing.pick(6, 5);
+    fitted(drawing, &actor, scale, rows_max, &|scale, rows| {
         let pods = pod_list(records(drawing, moment, scale), scale, rows);
         Part::column(parts![heading.clone(), pods]).gap(drawing.pick(16, 6))
     })
@@ -261,10 +300,12 @@ fn api_server(drawing: &mut Drawing, moment: &View<'_>) -> Part {
 
 /// A note below the API server's title: why it doesn't act, or else why the pods' numbers have gaps.
 fn remark(drawing: &Drawing, moment: &View<'_>) -> Option<Token> {
-    let (objects, is_named) = (stored(moment), moment.world.node(API).process.rules.is_named);
+    let objects = stored(moment);
+    let is_named = moment.world.node(API).process.rules.is_named;
     let is_blocked = is_named
         && objects.pods.values().any(|pod| pod.is_ending && objects.unreachable.contains(&pod.machine));
     let has_gap = objects.pods.keys().zip(1..).any(|(name, number)| name.0 != number);
+
     match objects.unreachable.iter().collect::<Vec<_>>()[..] {
         [id] if is_blocked => {
             let text = drawing
@@ -273,7 +314,8 @@ fn remark(drawing: &Drawing, moment: &View<'_>) -> Option<Token> {
         }
         [id] => Some(Token::note(format!("{id} NotReady")).color(drawing.color_of(*id))),
         [_, _] => Some(Token::note("nodes NotReady")),
-        _ => (has_gap && !is_named && objects.wanted > 1).then(|| Token::note("numbered by revision")),
+        _ if has_gap && !is_named && objects.wanted > 1 => Some(Token::note("numbered by revision")),
+        _ => None,
     }
 }
 
@@ -308,21 +350,23 @@ fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Part {
         }
     };
 
-    let side = if id == MACHINES[0] { drawing.pick(Side::Above, Side::Below) } else { Side::Below };
     // A node that is back still counts as silent until its next heartbeat.
     let is_back = moment.log.is_connected(id, API) && moment.world.is_up(API);
-    let wait = moment.log.countdown(id, TimerId(0)).filter(|(left, _)| {
-        is_back && (1..9_900).contains(left) && silences(moment).iter().any(|(silent, _)| *silent == id)
+    let next_heartbeat = moment.log.countdown(id, TimerId(0)).filter(|(remaining, _)| {
+        is_back && (1..9_900).contains(remaining) && silences(moment).iter().any(|(silent, _)| *silent == id)
     });
-    let actor = is_unwanted
-        .then(|| Token::note("runs a deleted pod").color(Color::Red))
-        .or(wait.map(|(left, _)| Token::note(format!("heartbeat in {} s", left.div_ceil(1_000)))))
-        .into_iter()
-        .fold(Actor::of(id, Silhouette::Server), Actor::status)
-        .size(drawing.pick((200, 144), (146, 110)))
-        .caption(side);
 
-    fitted(drawing, &actor, scale, 3, &|scale, rows| {
+    let mut actor = Actor::of(id, Silhouette::Server);
+    if is_unwanted {
+        actor = actor.status(Token::note("runs a deleted pod").color(Color::Red));
+    } else if let Some((remaining, _)) = next_heartbeat {
+        actor = actor.status(Token::note(format!("heartbeat in {} s", remaining.div_ceil(1_000))));
+    }
+    let side = if id == MACHINES[0] { drawing.pick(Side::Above, Side::Below) } else { Side::Below };
+    let actor = actor.size(drawing.pick((200, 144), (146, 110))).caption(side);
+
+    let rows_max = 3;
+    fitted(drawing, &actor, scale, rows_max, &|scale, rows| {
         pod_list(names.iter().map(|name| token(name, scale)).collect(), scale, rows)
     })
 }
@@ -359,8 +403,11 @@ fn style(moment: &View<'_>, transit: &Transit<'_, Message>, scale: i64) -> Messa
             if pods.clone().any(|(_, pod)| pod.is_ending) || is_removed && update.revision > cache.revision {
                 return command("stop");
             }
-            let new = pods.find(|(_, pod)| !pod.is_running);
-            new.map_or_else(|| minor(Icon::DOCUMENT, "update"), |(name, _)| pod(*name, transit.to, "start"))
+
+            match pods.find(|(_, pod)| !pod.is_running) {
+                Some((name, _)) => pod(*name, transit.to, "start"),
+                None => minor(Icon::DOCUMENT, "update"),
+            }
         }
         Message::Write { name, pod: Some(new), .. } if transit.from == CONTROLLER && !new.is_ending => {
             pod(*name, new.machine, "create")
@@ -381,22 +428,23 @@ fn messages(drawing: &mut Drawing, moment: &View<'_>) {
         let cached = moment.world.node(transit.to).process.objects.revision;
         transit.fate == Fate::Lost && matches!(transit.message, Message::News(news) if news.revision > cached)
     };
+
     let latest_event = |id| {
-        moment.log.events().rev().find_map(|it| match *it.event {
-            Event::Notified(message) if it.node == id => moment.message(message),
+        moment.log.events().rev().find_map(|logged| match *logged.event {
+            Event::Notified(message) if logged.node == id => moment.message(message),
             _ => None,
         })
     };
     let lacking =
         || [CONTROLLER, MACHINES[0], MACHINES[1]].into_iter().filter_map(latest_event).filter(is_lacking);
-    let (ids, scale): (Vec<_>, _) = (lacking().map(|it| it.id).collect(), drawing.pick(100, 88));
+    let lacking_ids: Vec<_> = lacking().map(|transit| transit.id).collect();
+
+    let scale = drawing.pick(100, 88);
     drawing.messages(lacking().chain(moment.messages()), 3, |transit| {
-        let (style, are_up) = (
-            style(moment, transit, scale),
-            moment.world.is_up(transit.from) && moment.world.is_up(transit.to),
-        );
+        let style = style(moment, transit, scale);
+        let are_up = moment.world.is_up(transit.from) && moment.world.is_up(transit.to);
         match transit.fate {
-            Fate::Lost if ids.contains(&transit.id) => style.in_focus(true),
+            Fate::Lost if lacking_ids.contains(&transit.id) => style.in_focus(true),
             Fate::Lost if transit.to != API => style.in_focus(false),
             Fate::Delivered if !are_up => style.in_focus(false),
             _ => style,
@@ -406,15 +454,18 @@ fn messages(drawing: &mut Drawing, moment: &View<'_>) {
 
 /// A headline, if the number of running pods is wrong or no pod receives traffic.
 fn headline(drawing: &Drawing, moment: &View<'_>) -> Option<Part> {
-    let (objects, pods) = (stored(moment), running(moment.world));
+    let objects = stored(moment);
+    let pods = running(moment.world);
     // A pod that is about to stop doesn't count toward the desired number.
     let live = pods.iter().filter(|(id, name)| objects.on(*id).contains(name)).count();
+
     let (text, color) = match doubled(moment.world) {
         Some(name) => (format!("{name} twice"), Color::Red),
         None if pods.len() > objects.wanted => (format!("{} running", pods.len()), Color::Red),
         None if objects.wanted > 0 && objects.endpoints().is_empty() => {
             let is_reachable = |(id, _): &(NodeId, PodName)| !objects.unreachable.contains(id);
-            (if !pods.iter().any(is_reachable) { "outage" } else { "no pod is ready" }.to_owned(), Color::Red)
+            let text = if pods.iter().any(is_reachable) { "no pod is ready" } else { "outage" };
+            (text.to_owned(), Color::Red)
         }
         None if live < objects.wanted && live < pods.len() => {
             (format!("needs {} more", objects.wanted - live), Color::Ink)
@@ -422,5 +473,6 @@ fn headline(drawing: &Drawing, moment: &View<'_>) -> Option<Part> {
         None if live < objects.wanted => (format!("{live} of {} running", objects.wanted), Color::Ink),
         None => return None,
     };
+
     Some(Part::headline(Token::text(text).color(color).scaled(drawing.pick(125, 110))))
 }

@@ -18,27 +18,27 @@ const STACK_MAX: usize = 11;
 pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>) {
     let customers = Actor::of(BUYER, Silhouette::Person).color(Color::Gray).short_name("Customers");
     let customers = Part::from(customers.caption(drawing.pick(Side::Below, Side::Above)));
-    let waiting =
-        shop(moment.world).filter(|_| moment.world.is_up(SHOP)).map_or(0, |shop| shop.waits_for().len());
+
+    let running_shop = shop(moment.world).filter(|_| moment.world.is_up(SHOP));
+    let waiting = running_shop.map_or(0, |shop| shop.waits_for().len());
     let shop = Actor::of(SHOP, Silhouette::Server).size(drawing.pick((130, 96), (92, 54)));
     let shop = shop.holding(Token::text(format!("{waiting} waiting")).key("waiting"));
+
     let payment = Actor::of(PAYMENT, Silhouette::Server).size(drawing.pick((384, 140), (176, 150)));
     let payment = payment.holding(Part::space().named("backlog"));
+
     let callers = Part::flow([customers, Part::space().grow(1), shop]).gap(0).grow(drawing.pick(3, 0));
     let actors = Part::row([callers, Part::space().grow(1), payment]).padding(drawing.pick(12, 4), 8);
-    drawing.arrange(
-        Part::column(
-            order_button(moment)
-                .map(|it| it.align(Align::Start, Align::Center))
-                .into_iter()
-                .chain([actors.min_size((0, drawing.pick(170, 206))), Part::space().named("chart").grow(1)]),
-        )
-        .gap(0),
-    );
+    let actors = actors.min_size((0, drawing.pick(170, 206)));
+    let button = order_button(moment).map(|button| button.align(Align::Start, Align::Center));
+    let chart_area = Part::space().named("chart").grow(1);
+    drawing.arrange(Part::column(button.into_iter().chain([actors, chart_area])).gap(0));
+
     backlog(drawing, moment);
     drawing.wire((BUYER, SHOP));
     drawing.wire((SHOP, PAYMENT));
     messages(drawing, moment, 0, &|_| MessageStyle::routine());
+
     chart(drawing, moment);
     if let Some(summary) = violation_summary(moment) {
         drawing.describe(summary);
@@ -49,23 +49,32 @@ pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>) {
 /// has given up on are hollow and red.
 fn backlog(drawing: &mut Drawing, moment: &View<'_>) {
     let Some(inside) = drawing.area("backlog") else { return };
+
     let unread = moment.world.flights().iter().filter_map(|flight| match flight.message {
         Message::Charge(request) => Some(request),
         _ => None,
     });
     let queued = queue(moment.world).iter().copied().filter(|_| moment.world.is_up(PAYMENT));
     let awaited: Vec<bool> = queued.chain(unread).map(|request| is_awaited(moment, request.buyer)).collect();
-    let dots = awaited.iter().take(drawing.pick(45, 36)).enumerate().map(|(index, is_awaited)| {
+
+    let dots_max = drawing.pick(45, 36);
+    let dots = awaited.iter().take(dots_max).enumerate().map(|(index, is_awaited)| {
         let dot = Token::icon(Icon::DOT).scaled(82).key(format!("request {index}"));
         if *is_awaited { dot.color(Color::Gray) } else { dot.color(Color::Red).style(Style::Outline) }
     });
-    let (count, late) = (awaited.len(), awaited.iter().filter(|is_awaited| !**is_awaited).count());
-    let mut words = vec![Token::text(format!("backlog {count}")).bold()];
-    words.extend((late > 0).then(|| Token::text(format!("{late} too late")).bold().color(Color::Red)));
-    let words =
-        if drawing.pick(true, false) { Token::row(words).gap(12) } else { Token::column(words).gap(0) };
+
+    let count = awaited.len();
+    let late = awaited.iter().filter(|is_awaited| !**is_awaited).count();
+    let mut labels = vec![Token::text(format!("backlog {count}")).bold()];
+    if late > 0 {
+        labels.push(Token::text(format!("{late} too late")).bold().color(Color::Red));
+    }
+    let is_wide = drawing.pick(true, false);
+    let caption = if is_wide { Token::row(labels).gap(12) } else { Token::column(labels).gap(0) };
+
     let dots = Part::wrap(dots).gap(drawing.pick(5, 4)).align(Align::Start, Align::Start).grow(1);
-    drawing.arrange_in(inside, Part::column(parts![dots, words.key("backlog")]).gap(0).held_by(PAYMENT));
+    drawing.arrange_in(inside, Part::column(parts![dots, caption.key("backlog")]).gap(0).held_by(PAYMENT));
+
     drawing.describe(format!(
         "Payment has a backlog of {count} requests, and the shop no longer waits for {late} of them"
     ));
@@ -74,49 +83,56 @@ fn backlog(drawing: &mut Drawing, moment: &View<'_>) {
 /// Counts the orders that reached `stage` within the time span of one chart column.
 fn count(moment: &View<'_>, stage: Stage, column: u64) -> usize {
     let recent = stages(moment).take_while(|(at, ..)| at / COLUMN >= column);
-    recent.filter(|it| it.0 / COLUMN == column && it.2 == stage).count()
+    recent.filter(|(at, _, reached)| at / COLUMN == column && *reached == stage).count()
 }
 
+/// Draws the load over time. Each column is a stack with one block per order or retry, above a badge that shows whether
+/// most of the orders that ended in that time succeeded.
 fn chart(drawing: &mut Drawing, moment: &View<'_>) {
     let now = moment.log.now();
-    let first = (now / COLUMN).saturating_sub(COLUMNS - 1);
+    let first_column = (now / COLUMN).saturating_sub(COLUMNS - 1);
     let Some(area) = drawing.area("chart") else { return };
 
-    let (left, pitch) = drawing.pick((104, 42), (62, 16));
+    let left = drawing.pick(104, 62);
+    let column_width = drawing.pick(42, 16);
     // The results and the time axis are below the stacks, and a label is above them.
     let base = area.bottom() - 42;
-    let unit = (area.height - 64) / i64::try_from(STACK_MAX).unwrap_or(1);
-    let right = left + pitch * i64::try_from(COLUMNS).unwrap_or(0);
+    let block_height = (area.height - 64) / i64::try_from(STACK_MAX).unwrap_or(1);
+    let right = left + column_width * i64::try_from(COLUMNS).unwrap_or(0);
     let x = |at: u64| {
-        left + i64::try_from(at.saturating_sub(first * COLUMN) * pitch.unsigned_abs() / COLUMN).unwrap_or(0)
+        let elapsed = at.saturating_sub(first_column * COLUMN);
+        left + i64::try_from(elapsed * column_width.unsigned_abs() / COLUMN).unwrap_or(0)
     };
-    let top = base - unit * i64::try_from(STACK_MAX).unwrap_or(0);
+    let top = base - block_height * i64::try_from(STACK_MAX).unwrap_or(0);
 
+    // Hatch each outage, and label the latest one.
     let outages = moment.log.outages(PAYMENT);
     for (index, outage) in outages.iter().rev().enumerate() {
         let from = x(outage.from.0);
         let to = x(outage.to.map_or(now, |to| to.0));
-        if to > from {
-            drawing.region(Rect::new(from, top, to - from, base - top), Color::Gray, Style::Hatched);
+        if to <= from {
+            continue;
         }
-        if to > from && index == 0 {
+
+        drawing.region(Rect::new(from, top, to - from, base - top), Color::Gray, Style::Hatched);
+        if index == 0 {
             let label = if outage.kind == OutageKind::Paused { "Payment paused" } else { "Payment down" };
-            drawing.put(Token::note(label), (((from + to) / 2).min(right - 56), top - 11));
+            let label_x = ((from + to) / 2).min(right - 56);
+            drawing.put(Token::note(label), (label_x, top - 11));
         }
     }
 
-    for column in first..=now / COLUMN {
+    for column in first_column..=now / COLUMN {
         let orders = count(moment, Stage::Ordered, column);
         let from = x(column * COLUMN);
         let stack = (0..orders + count(moment, Stage::Retried, column)).take(STACK_MAX);
         for (level, index) in (1..).zip(stack) {
             let (color, style) =
                 if index < orders { (Color::Gold, Style::Solid) } else { (Color::Purple, Style::Outline) };
-            drawing.region(
-                Rect::new(from + pitch / 10, base - unit * level, pitch * 8 / 10, unit - 2),
-                color,
-                style,
-            );
+            let block_top = base - block_height * level;
+            let block =
+                Rect::new(from + column_width / 10, block_top, column_width * 8 / 10, block_height - 2);
+            drawing.region(block, color, style);
         }
 
         let result = match (count(moment, Stage::Confirmed, column), count(moment, Stage::Failed, column)) {
@@ -124,16 +140,19 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
             (confirmed, failed) if confirmed > failed => Token::badge(Icon::CHECK).color(Color::Green),
             _ => Token::badge(Icon::CROSS).color(Color::Red),
         };
-        drawing.put(result.scaled(drawing.pick(90, 70)), (from + pitch / 2, base + 16));
+        drawing.put(result.scaled(drawing.pick(90, 70)), (from + column_width / 2, base + 16));
     }
 
-    let capacity = base - unit * i64::try_from(2 * COLUMN / PROCESSING_TIME).unwrap_or(0) / 2;
-    drawing.line(Line::new((left, capacity), (right, capacity)).color(Color::Ink));
-    drawing.line(Line::new((left, base + 32), (right, base + 32)).arrow());
+    // The capacity is rounded down to half a block.
+    let capacity_y = base - block_height * i64::try_from(2 * COLUMN / PROCESSING_TIME).unwrap_or(0) / 2;
+    let axis_y = base + 32;
+    drawing.line(Line::new((left, capacity_y), (right, capacity_y)).color(Color::Ink));
+    drawing.line(Line::new((left, axis_y), (right, axis_y)).arrow());
+
     let labels = [
-        ("capacity", Color::Ink, capacity),
-        ("retries", Color::Purple, base - unit * 5),
-        ("orders", Color::Gold, base - unit * 3 / 2),
+        ("capacity", Color::Ink, capacity_y),
+        ("retries", Color::Purple, base - block_height * 5),
+        ("orders", Color::Gold, base - block_height * 3 / 2),
         ("result", Color::Gray, base + 14),
         ("time", Color::Gray, base + 34),
     ];
@@ -141,7 +160,12 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
         drawing.put(Token::text(label).color(color).bold().align(Align::End), (left - 5, y));
     }
 
-    if let Some(column) = (now / COLUMN).checked_sub(1) {
+    describe_rates(drawing, moment);
+}
+
+/// Describes the request rates in the chart's latest complete column.
+fn describe_rates(drawing: &mut Drawing, moment: &View<'_>) {
+    if let Some(column) = (moment.log.now() / COLUMN).checked_sub(1) {
         let [orders, retries] =
             [Stage::Ordered, Stage::Retried].map(|kind| count(moment, kind, column) as u64 * 1_000 / COLUMN);
         drawing.describe(format!(
