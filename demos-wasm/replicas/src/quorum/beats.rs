@@ -10,16 +10,22 @@ use demos_engine::figure::Moment;
 use demos_engine::prelude::Beat;
 use demos_engine::sim::{Change, NodeId, World};
 
+/// The beat for a step in which a client's request advances or a replica stores an entry.
 pub(super) fn of(world: &World<Node>, change: &Change<Node>) -> Option<Beat> {
-    let (id, before) = (change.node?, change.before.as_ref()?);
+    let id = change.node?;
+    let before = change.before.as_ref()?;
     let after = &world.node(id).process;
     if id.is_client() {
         return client(id, before, change)
             .filter(|_| world.is_up(id))
             .map(|text| Beat::new(text).topic(id.0.into()));
     }
+
     let envelope = change.envelope.as_ref()?;
-    let entry = after.disk.entries.iter().find(|(order, entry)| before.entry(**order) != **entry)?.1.label();
+    let (_, changed) = after.disk.entries.iter().find(|(order, entry)| before.entry(**order) != **entry)?;
+    let entry = changed.label();
+
+    // Request number 0 marks a background repair.
     let repair = |cause| Beat::new(format!("{cause} copies {entry} to {id}")).notable();
     let write = |text| Beat::new(text).topic(envelope.from.0.into());
     Some(match envelope.message {
@@ -31,9 +37,11 @@ pub(super) fn of(world: &World<Node>, change: &Change<Node>) -> Option<Beat> {
     })
 }
 
+/// The text for a client's step, which starts a request or handles a response in the read phase.
 fn client(id: NodeId, before: &Node, change: &Change<Node>) -> Option<String> {
     if let Some(Command { order, change }) = change.command {
-        let is_writing = before.operation.as_ref().is_some_and(|it| it.command.change.is_some());
+        let is_writing =
+            before.operation.as_ref().is_some_and(|operation| operation.command.change.is_some());
         return Some(match change {
             Some(address) if is_writing => format!("{id} abandons a write, and writes “{}”", address.word()),
             None if is_writing => format!("{id} abandons a write, and reads instead"),
@@ -41,9 +49,11 @@ fn client(id: NodeId, before: &Node, change: &Change<Node>) -> Option<String> {
             None => format!("{id} asks all 3 replicas for the address"),
         });
     }
-    let is_write = before.operation.as_ref().filter(|it| it.is_reading())?.command.change.is_some();
+
+    let operation = before.operation.as_ref().filter(|operation| operation.is_reading())?;
+    let is_write = operation.command.change.is_some();
     let envelope = change.envelope.as_ref()?;
-    match (&envelope.message, change.sent.first().map(|it| &it.message)) {
+    match (&envelope.message, change.sent.first().map(|sent| &sent.message)) {
         (_, Some(Message::Put(_, _, entry, _))) if is_write => {
             Some(format!("{id} looks up the version, and sends {}", entry.label()))
         }
@@ -54,11 +64,16 @@ fn client(id: NodeId, before: &Node, change: &Change<Node>) -> Option<String> {
     }
 }
 
+/// What the episode is waiting for, or else its outcome. The episode of a request considers only its own client.
 pub(super) fn status(rules: Rules, moment: &Moment<'_, Quorum>) -> Beat {
-    let (network, requester) = (Network::of(moment), waiting::request(&moment.log).map(|it| it.0));
-    let mut clients =
-        [ANN, BEN].into_iter().filter(|id| moment.world.is_up(*id) && requester.is_none_or(|it| it == *id));
-    (clients.clone().find_map(|id| pending(moment, &network, id)))
+    let network = Network::of(moment);
+    let requester = waiting::request(&moment.log).map(|(client, _)| client);
+    let mut clients = [ANN, BEN]
+        .into_iter()
+        .filter(|id| moment.world.is_up(*id) && requester.is_none_or(|client| client == *id));
+
+    let quorum_wait = clients.clone().find_map(|id| pending(moment, &network, id));
+    quorum_wait
         .or_else(|| clients.find_map(|id| result(rules, moment, id)))
         .or_else(|| repair(moment, &network))
         .unwrap_or_else(|| Beat::outcome(availability(rules, moment, &network)))
@@ -68,27 +83,33 @@ pub(super) fn status(rules: Rules, moment: &Moment<'_, Quorum>) -> Beat {
 fn pending(moment: &Moment<'_, Quorum>, network: &Network<'_>, id: NodeId) -> Option<Beat> {
     let (phase, count, needed) = progress(&moment.world.node(id).process)?;
     let text = format!("{id}’s {phase} has {count} of {needed} responses");
+
     Some(match network.outage(id) {
         Some(repair) => wait_for(&repair),
-        None if moment.world.flights().iter().any(|it| it.from == id || it.to == id) => Beat::waiting(text),
+        None if moment.world.flights().iter().any(|flight| flight.from == id || flight.to == id) => {
+            Beat::waiting(text)
+        }
         None => Beat::waiting(text + ", and will retry").with_timer(id, TIMER),
     })
 }
 
 /// The result of a client's operation, if it completed in this episode.
 fn result(rules: Rules, moment: &Moment<'_, Quorum>, id: NodeId) -> Option<Beat> {
-    let (reply, start) = (moment.world.node(id).process.told.as_ref()?, moment.log.episode()?.start());
+    let reply = moment.world.node(id).process.told.as_ref()?;
+    let start = moment.log.episode()?.start();
     let operation = Completed::latest_first(&moment.log, rules, reply.command.order)
-        .take_while(|it| it.end.step >= start)
-        .find(|it| it.end.node == id)?;
-    let (entry, count) = (operation.result.label(), reply.servers.len());
+        .take_while(|operation| operation.end.step >= start)
+        .find(|operation| operation.end.node == id)?;
+
+    let entry = operation.result.label();
+    let count = reply.servers.len();
     Some(Beat::outcome(match operation {
         Completed { is_write: true, .. } if reply.servers.contains(&HELPER) => {
             format!("{id}’s write succeeds, with {HELPER} in its quorum")
         }
         Completed { is_write: true, .. } => format!("{id}’s write succeeds: {count} of 3 acknowledged it"),
         Completed { is_stale: true, .. } => format!("{id} reads {entry}, which is stale"),
-        _ if operation.quorum.iter().any(|it| it.1 != operation.result) => {
+        _ if operation.quorum.iter().any(|(_, response)| *response != operation.result) => {
             format!("{id} reads the newest response, {entry}")
         }
         _ => format!("{id} reads {entry}, with a quorum of {count}"),
@@ -99,13 +120,18 @@ fn result(rules: Rules, moment: &Moment<'_, Quorum>, id: NodeId) -> Option<Beat>
 fn repair(moment: &Moment<'_, Quorum>, network: &Network<'_>) -> Option<Beat> {
     let disk = |id| &moment.world.node(id).disk;
     let neighbors = [0, 1, 2].map(|index| (OWNERS[index], OWNERS[(index + 1) % OWNERS.len()]));
-    let stale = neighbors.into_iter().filter(|&(a, b)| disk(a).entries != disk(b).entries);
+    let comparisons = neighbors.into_iter().filter(|&(a, b)| disk(a).entries != disk(b).entries);
+    let handoffs = disk(HELPER).hints.iter().map(|&(owner, _)| (HELPER, owner));
+
+    // Prefer a pair that is already exchanging messages, and then the sender whose timer fires first.
     let is_active = |a, b| network.is_sending(a, b) || network.is_sending(b, a);
-    let (from, to) = (disk(HELPER).hints.iter().map(|it| (HELPER, it.0)).chain(stale))
+    let (from, to) = handoffs
+        .chain(comparisons)
         .filter(|&(a, b)| network.obstacle_between(a, b).is_none())
         .min_by_key(|&(a, b)| (!is_active(a, b), moment.log.countdown(a, TIMER)))?;
-    let wait =
-        wait_for(&format!("{from} to {} {to}", if from == HELPER { "hand off to" } else { "compare with" }));
+
+    let verb = if from == HELPER { "hand off to" } else { "compare with" };
+    let wait = wait_for(&format!("{from} to {verb} {to}"));
     Some(if is_active(from, to) { wait } else { wait.with_timer(from, TIMER) })
 }
 
@@ -114,26 +140,32 @@ fn availability(rules: Rules, moment: &Moment<'_, Quorum>, network: &Network<'_>
     if !moment.ghost.lost(moment.world).is_empty() {
         return "An acknowledged write is on no disk".to_owned();
     }
+
     let reaches = |client, server| network.obstacle_between(client, server).is_none();
     let clients = [ANN, BEN].into_iter().filter(|id| network.outage(*id).is_none());
-    let reach = clients.map(|id| (OWNERS.into_iter().filter(|it| reaches(id, *it)).count(), id)).min();
-    let Some((count, id)) = reach else { return "No client is running".to_owned() };
+    let fewest = clients.map(|id| (OWNERS.into_iter().filter(|owner| reaches(id, *owner)).count(), id)).min();
+    let Some((count, id)) = fewest else { return "No client is running".to_owned() };
+    let count_with_fallback = count + usize::from(!rules.strict && reaches(id, HELPER));
+
+    if count == OWNERS.len() {
+        let entries = OWNERS.map(|id| &moment.world.node(id).disk.entries);
+        let text = if entries.iter().all(|stored| *stored == entries[0]) {
+            "All 3 replicas are reachable and agree"
+        } else {
+            "The replicas differ, and can’t compare their data"
+        };
+        return text.to_owned();
+    }
+
     let needed = rules.read.max(rules.write);
-    let verdict = match count + usize::from(!rules.strict && reaches(id, HELPER)) {
-        _ if count == OWNERS.len() => {
-            let entries = OWNERS.map(|id| &moment.world.node(id).disk.entries);
-            let is_equal = entries.iter().all(|it| *it == entries[0]);
-            return if is_equal {
-                "All 3 replicas are reachable and agree"
-            } else {
-                "The replicas differ, and can’t compare their data"
-            }
-            .to_owned();
-        }
-        _ if count >= needed => "still a quorum",
-        nodes if nodes >= needed => "only a sloppy quorum",
-        nodes if nodes >= rules.read && !rules.repair_first => "too few to write",
-        _ => "no quorum",
+    let verdict = if count >= needed {
+        "still a quorum"
+    } else if count_with_fallback >= needed {
+        "only a sloppy quorum"
+    } else if count_with_fallback >= rules.read && !rules.repair_first {
+        "too few to write"
+    } else {
+        "no quorum"
     };
     format!("{id} reaches {count} of 3 replicas: {verdict}")
 }

@@ -218,11 +218,18 @@ impl Node {
     fn begin(&mut self, command: Command, out: &mut Effects<Self>) {
         self.disk.asked += 1;
         out.persist(self.disk.clone());
-        let (found, stored) = (BTreeMap::new(), BTreeSet::new());
-        let unfinished = self.operation.take().is_some_and(|open| open.command.change.is_some());
-        self.operation = Some(Operation { command, found, entry: None, stored, is_answered: false });
+
+        let abandons_write = self.operation.take().is_some_and(|previous| previous.command.change.is_some());
+        self.operation = Some(Operation {
+            command,
+            found: BTreeMap::new(),
+            entry: None,
+            stored: BTreeSet::new(),
+            is_answered: false,
+        });
         self.told = None;
-        if unfinished {
+
+        if abandons_write {
             explain!(out, "abandons an unfinished write");
         }
         match command.change {
@@ -233,50 +240,60 @@ impl Node {
                 explain!(routine, out, "looks up the current version, to write “{}”", address.word())
             }
         }
+
         self.send_requests(false, out);
     }
 
     /// Sends the request to the replicas that haven't responded. After a timeout, a sloppy quorum also includes the
     /// fallback node.
-    fn send_requests(&self, is_missed: bool, out: &mut Effects<Self>) {
+    fn send_requests(&self, is_retry: bool, out: &mut Effects<Self>) {
         let Some(Operation { command: Command { order, .. }, found, entry, stored, .. }) = &self.operation
         else {
             return;
         };
+
         let number = self.disk.asked;
         let message = |hint| match entry {
             None => Message::Get(number, *order),
             Some(entry) => Message::Put(number, *order, *entry, hint),
         };
-        let has_answered =
+
+        let has_responded =
             |id: &NodeId| if entry.is_none() { found.contains_key(id) } else { stored.contains(id) };
-        let mut missing = OWNERS.into_iter().filter(|id| !has_answered(id));
+        let mut missing = OWNERS.into_iter().filter(|id| !has_responded(id));
         for owner in missing.clone() {
             out.send(owner, message(None));
         }
-        if is_missed && !self.rules.strict && !has_answered(&HELPER) {
+
+        if is_retry && !self.rules.strict && !has_responded(&HELPER) {
             explain!(out, "times out without a quorum and tries the fallback node");
             out.send(HELPER, message(missing.next_back()));
-        } else if is_missed {
+        } else if is_retry {
             explain!(out, "still has no quorum, and retries the replicas that haven’t responded");
         }
+
         out.set_timer((), RETRY_AFTER);
     }
 
-    fn count_found(&mut self, from: NodeId, entry: Entry, out: &mut Effects<Self>) {
-        let (Rules { read, repair_first, .. }, asked) = (self.rules, self.disk.asked);
+    /// Records a replica's entry. The response that completes the read quorum starts the write phase, or completes an
+    /// operation that needs none.
+    fn handle_read_response(&mut self, from: NodeId, entry: Entry, out: &mut Effects<Self>) {
+        let Rules { read, repair_first, .. } = self.rules;
+        let request_number = self.disk.asked;
         let Some(operation) = &mut self.operation else { return };
+
         operation.found.insert(from, entry);
         if operation.found.len() != read || operation.is_answered || operation.entry.is_some() {
             let remark =
                 if operation.is_reading() { "and needs more responses" } else { "too late to count" };
             return explain!(routine, out, "receives {} from {from}, {remark}", entry.label());
         }
+
         let newest = operation.found.values().copied().max().unwrap_or(entry);
         operation.entry = match operation.command.change {
             Some(address) => {
                 explain!(out, "knows the current version, and sends the write to all three replicas");
-                Some(Entry { change: (newest.change.0 + 1, out.id(), asked), address })
+                Some(Entry { change: (newest.change.0 + 1, out.id(), request_number), address })
             }
             None if repair_first => {
                 explain!(out, "has a read quorum and writes the newest version back before returning it");
@@ -288,13 +305,16 @@ impl Node {
                 return out.set_timer((), REPAIR_AFTER);
             }
         };
+
         self.send_requests(false, out);
     }
 
-    fn count_stored(&mut self, from: NodeId, out: &mut Effects<Self>) {
+    /// Records a replica's acknowledgment, and completes the operation once it has a write quorum.
+    fn handle_acknowledgment(&mut self, from: NodeId, out: &mut Effects<Self>) {
         let Some(Operation { command, found, entry: Some(entry), stored, .. }) = &mut self.operation else {
             return;
         };
+
         if stored.insert(from) && stored.len() == self.rules.write {
             let servers =
                 if command.change.is_some() { stored.clone() } else { found.keys().copied().collect() };
@@ -308,6 +328,7 @@ impl Node {
     fn complete_operation(&mut self, entry: Entry, servers: BTreeSet<NodeId>, out: &mut Effects<Self>) {
         let Some(operation) = &mut self.operation else { return };
         operation.is_answered = true;
+
         let command = operation.command;
         match command.change {
             None => {
@@ -315,6 +336,7 @@ impl Node {
             }
             Some(_) => explain!(out, "has a write quorum, so the write of {} succeeds", entry.label()),
         }
+
         let reply = Reply { command, entry, servers };
         self.told = Some(reply.clone());
         out.reply(reply);
@@ -332,6 +354,7 @@ impl Node {
 
     // ---------------------------------------------------------------- servers
 
+    /// Stores `entry` if it is newer than the local one, and returns whether it was.
     fn store(&mut self, order: u16, entry: Entry, out: &mut Effects<Self>) -> bool {
         let is_newer = entry > self.entry(order);
         if is_newer {
@@ -343,17 +366,19 @@ impl Node {
 
     /// Sends any hinted writes to the replicas that they were meant for, and starts a Merkle tree comparison with the
     /// next replica. The fallback node skips the comparison.
-    fn spread(&self, out: &mut Effects<Self>) {
+    fn start_anti_entropy(&self, out: &mut Effects<Self>) {
         out.set_timer((), COMPARE_EVERY);
+
         for &(owner, order) in &self.disk.hints {
             explain!(out, "hands off order {order} to {owner}");
             out.send(owner, Message::Put(0, order, self.entry(order), None));
         }
+
         if out.id() != HELPER {
             explain!(routine, out, "sends its root hash to the next replica");
             let next = OWNERS[(out.id().index() + 1) % OWNERS.len()];
-            let all = (0, ORDERS);
-            out.send(next, Message::Compare(0, vec![(all, self.checksum(all))]));
+            let all_keys = (0, ORDERS);
+            out.send(next, Message::Compare(0, vec![(all_keys, self.checksum(all_keys))]));
         }
     }
 
@@ -361,16 +386,19 @@ impl Node {
     /// subranges, or with the entry itself if the range is a single key.
     fn compare(&self, from: NodeId, compared: usize, theirs: Vec<(Part, u64)>, out: &mut Effects<Self>) {
         let compared = compared + theirs.len();
-        let (mut parts, mut entries) = (Vec::new(), Vec::new());
-        for ((first, count), _) in theirs.into_iter().filter(|(part, sum)| self.checksum(*part) != *sum) {
+        let mut parts = Vec::new();
+        let mut entries = Vec::new();
+        for ((first, count), _) in theirs.into_iter().filter(|(part, hash)| self.checksum(*part) != *hash) {
             if count == 1 {
                 entries.push((first, self.entry(first)));
                 continue;
             }
+
             let size = count / BRANCHES;
-            let smaller = (0..BRANCHES).map(|place| (first + place * size, size));
-            parts.extend(smaller.map(|part| (part, self.checksum(part))));
+            let subranges = (0..BRANCHES).map(|index| (first + index * size, size));
+            parts.extend(subranges.map(|part| (part, self.checksum(part))));
         }
+
         if !parts.is_empty() {
             explain!(routine, out, "finds a mismatch and sends {} hashes from the next level", parts.len());
             out.send(from, Message::Compare(compared, parts));
@@ -389,6 +417,7 @@ impl Node {
         out: &mut Effects<Self>,
     ) {
         self.compared = Some((compared, theirs.len()));
+
         let mut newer = Vec::new();
         for (order, entry) in theirs {
             if self.store(order, entry, out) {
@@ -397,6 +426,7 @@ impl Node {
                 newer.push((order, self.entry(order)));
             }
         }
+
         if !newer.is_empty() {
             out.send(from, Message::Differ(compared, newer));
         }
@@ -425,7 +455,7 @@ impl Process for Node {
             Event::Start if self.is_customer => self.begin(Command { order: 1, change: None }, out),
             Event::Start => out.set_timer((), COMPARE_EVERY),
             Event::Command(command) => self.begin(command, out),
-            Event::Timeout(()) if !self.is_customer => self.spread(out),
+            Event::Timeout(()) if !self.is_customer => self.start_anti_entropy(out),
             Event::Timeout(()) => match &self.operation {
                 Some(operation) if operation.is_answered => self.repair(out),
                 _ => self.send_requests(true, out),
@@ -441,12 +471,15 @@ impl Process for Node {
                         self.disk.hints.insert((owner, order));
                         out.persist(self.disk.clone());
                     }
-                    match (self.store(order, entry, out), self.entry(order).label()) {
-                        (true, stored) if number == 0 => explain!(out, "is repaired and now stores {stored}"),
-                        (true, stored) => explain!(routine, out, "stores {stored} and acknowledges it"),
-                        (false, stored) => {
-                            explain!(routine, out, "acknowledges {from}’s write but keeps {stored}")
-                        }
+
+                    let is_newer = self.store(order, entry, out);
+                    let stored = self.entry(order).label();
+                    if !is_newer {
+                        explain!(routine, out, "acknowledges {from}’s write but keeps {stored}");
+                    } else if number == 0 {
+                        explain!(out, "is repaired and now stores {stored}");
+                    } else {
+                        explain!(routine, out, "stores {stored} and acknowledges it");
                     }
                     out.send(from, Message::Stored(number, order, entry));
                 }
@@ -456,9 +489,11 @@ impl Process for Node {
                     }
                 }
                 Message::Got(number, entry) if number == self.disk.asked => {
-                    self.count_found(from, entry, out)
+                    self.handle_read_response(from, entry, out)
                 }
-                Message::Stored(number, ..) if number == self.disk.asked => self.count_stored(from, out),
+                Message::Stored(number, ..) if number == self.disk.asked => {
+                    self.handle_acknowledgment(from, out)
+                }
                 Message::Compare(compared, theirs) => self.compare(from, compared, theirs, out),
                 Message::Differ(compared, theirs) => self.reconcile(from, compared, theirs, out),
                 Message::Got(..) | Message::Stored(..) => {

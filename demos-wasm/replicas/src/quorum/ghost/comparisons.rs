@@ -42,22 +42,27 @@ pub struct Comparisons {
 impl Comparisons {
     /// Updates the comparisons after a simulation step. `world` is the state after the step.
     pub fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
-        if let Some(place) = self.rounds.iter().position(|round| action == Action::Deliver(round.message)) {
-            let round = self.rounds.remove(place);
-            self.follow(round, world, change);
+        if let Some(index) = self.rounds.iter().position(|round| action == Action::Deliver(round.message)) {
+            let round = self.rounds.remove(index);
+            self.advance(round, world, change);
         }
+
         self.rounds.retain(|round| {
             world.flight(round.message).is_some() && !round.trees.servers.map(Action::Wipe).contains(&action)
         });
+
         // Ignore a message that no node sent, because it is only a duplicate made by the network.
         let first = change.sent.iter().find(|sent| matches!(sent.message, Message::Compare(0, _)));
         let Some(first) = first.filter(|_| change.node.is_some()) else { return };
-        let (servers, mut owed) = ([first.from, first.to], BTreeMap::new());
+
+        let servers = [first.from, first.to];
+        let mut owed = BTreeMap::new();
         for (&order, &entry) in servers.iter().flat_map(|id| &world.node(*id).disk.entries) {
             if owed.get(&order) < Some(&entry) {
                 owed.insert(order, entry);
             }
         }
+
         self.is_past = !self.is_drawing();
         self.rounds.push(Round {
             message: first.id,
@@ -71,33 +76,47 @@ impl Comparisons {
         self.rounds.iter().any(|round| round.is_drawn)
     }
 
-    fn follow(&mut self, mut round: Round, world: &World<Node>, change: &Change<Node>) {
+    /// Advances a comparison whose message was just delivered. If that ends it, checks that both replicas are up to date.
+    fn advance(&mut self, mut round: Round, world: &World<Node>, change: &Change<Node>) {
         let Some(envelope) = &change.envelope else { return };
         let servers = round.trees.servers;
-        if let Message::Compare(_, sums) = &envelope.message {
+
+        if let Message::Compare(_, hashes) = &envelope.message {
             let receiver = &world.node(envelope.to).process;
-            let both =
-                |part, sum| servers.map(|id| if id == envelope.from { sum } else { receiver.checksum(part) });
-            round.trees.levels.push(sums.iter().map(|&(part, sum)| (part, both(part, sum))).collect());
-            round.is_drawn |= round.trees.levels.len() == 1 && !change.sent.is_empty() && !self.is_drawing();
+            let both_hashes = |part, hash| {
+                servers.map(|id| if id == envelope.from { hash } else { receiver.checksum(part) })
+            };
+            round
+                .trees
+                .levels
+                .push(hashes.iter().map(|&(part, hash)| (part, both_hashes(part, hash))).collect());
+
+            let roots_differ = round.trees.levels.len() == 1 && !change.sent.is_empty();
+            round.is_drawn |= roots_differ && !self.is_drawing();
         } else {
             // If two comparisons are concurrent, draw the comparison that reaches the leaves.
-            self.rounds.iter_mut().for_each(|other| other.is_drawn = false);
+            for other in &mut self.rounds {
+                other.is_drawn = false;
+            }
             round.is_drawn = true;
         }
+
         if round.is_drawn {
-            (self.drawn, self.is_past) = (Some(round.trees.clone()), false);
+            self.drawn = Some(round.trees.clone());
+            self.is_past = false;
         }
+
         if let Some(next) = change.sent.first() {
             return self.rounds.push(Round { message: next.id, ..round });
         }
+
         for (order, entry) in &round.owed {
             if let Some(behind) =
                 servers.iter().find(|id| world.node(**id).disk.entries.get(order) < Some(entry))
             {
-                let why =
+                let violation =
                     format!("{behind} still lacks a write to order {order} after a complete comparison");
-                self.unequal.get_or_insert(why);
+                self.unequal.get_or_insert(violation);
             }
         }
     }

@@ -13,7 +13,7 @@ use demos_engine::figure::{Invariant, Liveness};
 use demos_engine::sim::{Change, Intervention, NodeId, World};
 
 /// An acknowledged write and its quorum.
-type Done = (Entry, BTreeSet<NodeId>);
+type AcknowledgedWrite = (Entry, BTreeSet<NodeId>);
 
 /// The history of all operations, and the first violation of each invariant.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
@@ -21,9 +21,9 @@ pub struct Seen {
     history: History,
     /// For each client, its latest operation in the history, and the latest write to the same order that was
     /// acknowledged before the operation began.
-    latest: BTreeMap<NodeId, (usize, Option<Done>)>,
+    latest: BTreeMap<NodeId, (usize, Option<AcknowledgedWrite>)>,
     /// The latest acknowledged write to each order.
-    done: BTreeMap<u16, Done>,
+    done: BTreeMap<u16, AcknowledgedWrite>,
     /// The newest version of each order that each client has read.
     newest: BTreeMap<(NodeId, u16), Entry>,
     /// The violation message if a read quorum did not overlap an earlier write quorum.
@@ -68,15 +68,22 @@ impl Seen {
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         let node = &world.node(id).process;
-        if let Some(operation) = node.operation.as_ref().filter(|_| node.disk.asked != before.disk.asked) {
+
+        // A new request number means that the client has just started an operation.
+        if let Some(operation) = &node.operation
+            && node.disk.asked != before.disk.asked
+        {
             let command = operation.command;
             let kind = command.change.map_or(Kind::Read, |address| Kind::Write(value(address)));
             let number = self.history.invoke(id.0.into(), Key(command.order.into()), kind);
             self.latest.insert(id, (number, self.done.get(&command.order).cloned()));
         }
+
         for reply in &change.replies {
-            let Some((operation, owed)) = self.latest.get(&id).cloned() else { continue };
-            let (order, entry) = (reply.command.order, reply.entry);
+            let Some((operation, prior_write)) = self.latest.get(&id).cloned() else { continue };
+            let order = reply.command.order;
+            let entry = reply.entry;
+
             if reply.command.change.is_some() {
                 self.history.complete(operation, Outcome::Done);
                 if self.done.get(&order).is_none_or(|(known, _)| *known < entry) {
@@ -84,57 +91,57 @@ impl Seen {
                 }
             } else {
                 self.history.complete(operation, Outcome::Saw(value(entry.address)));
-                self.note_read(
-                    id,
-                    order,
-                    entry,
-                    owed.filter(|(_, servers)| servers.is_disjoint(&reply.servers)),
-                    &reply.servers,
-                );
+                let missed = prior_write.filter(|(_, servers)| servers.is_disjoint(&reply.servers));
+                self.check_read(id, order, entry, missed, &reply.servers);
             }
-            self.judge(id, order);
+
+            self.check_linearizability(id, order);
         }
     }
 
-    fn note_read(
+    /// Checks a completed read for quorum overlap and monotonicity. `missed` is an earlier write whose quorum is disjoint
+    /// from the read quorum, `servers`.
+    fn check_read(
         &mut self,
         id: NodeId,
         order: u16,
         entry: Entry,
-        missed: Option<Done>,
+        missed: Option<AcknowledgedWrite>,
         servers: &BTreeSet<NodeId>,
     ) {
         if let Some((_, stored)) = missed {
-            let why = || {
+            let violation = || {
                 format!(
                     "{id} read from {}, but the write was acknowledged by {}",
                     names(servers),
                     names(&stored)
                 )
             };
-            self.apart.get_or_insert_with(why);
+            self.apart.get_or_insert_with(violation);
         }
+
         let newest = self.newest.entry((id, order)).or_insert(entry);
         if entry < *newest {
-            let why = format!(
+            let violation = format!(
                 "{id} read “{}” for order {order}, and then the older value “{}”",
                 newest.address.word(),
                 entry.address.word()
             );
-            self.older.get_or_insert(why);
+            self.older.get_or_insert(violation);
         }
         *newest = entry.max(*newest);
     }
 
-    fn judge(&mut self, id: NodeId, order: u16) {
+    fn check_linearizability(&mut self, id: NodeId, order: u16) {
         if self.wrong.is_some() {
             return;
         }
+
         let verdict = verdict_on(&self.history, Key(order.into()));
         self.is_undecided = verdict == Verdict::Undecided;
         if verdict == Verdict::NotLinearizable {
-            let why = || format!("{id} read a stale address for order {order}");
-            self.wrong = Some(self.older.clone().unwrap_or_else(why));
+            let violation = || format!("{id} read a stale address for order {order}");
+            self.wrong = Some(self.older.clone().unwrap_or_else(violation));
         }
     }
 }
@@ -176,6 +183,7 @@ fn unmet(world: &World<Node>, _: &Seen, _: u64) -> Option<String> {
     if !node(HELPER).disk.hints.is_empty() {
         return Some(format!("{HELPER} still holds a hinted write"));
     }
+
     let diverged = OWNERS.into_iter().find(|&id| node(id).disk.entries != node(OWNERS[0]).disk.entries);
     diverged.map(|id| format!("{id} and {} have different data", OWNERS[0]))
 }

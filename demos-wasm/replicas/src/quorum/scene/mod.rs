@@ -46,22 +46,26 @@ struct Picture<'a> {
 }
 
 pub(super) fn draw(demo: &Quorum, moment: &Moment<'_, Quorum>) -> Scene {
-    let room = match demo.trees {
+    let (wide_room, narrow_room) = match demo.trees {
         TreesShown::Hidden => (20, 0),
         _ if demo.rules.strict => (52, 0),
         _ => (52, 100),
     };
-    let drawing = moment.drawing().with_height(400, 440).with_room_for_buttons(room.0, room.1);
+    let drawing = moment.drawing().with_height(400, 440).with_room_for_buttons(wide_room, narrow_room);
     let order = current_order(&moment.log);
     let mut picture = Picture { drawing, moment, rules: demo.rules, order, cards: Vec::new() };
+
     if demo.trees == TreesShown::Hidden {
         picture.cards = picture.cards();
         picture.layout();
     } else {
         picture.layout_with_trees(demo.trees);
     }
+
     picture.describe();
-    (0..picture.cards.len()).for_each(|index| picture.quorum(index));
+    for index in 0..picture.cards.len() {
+        picture.quorum(index);
+    }
     picture.wires();
     picture.labels();
     picture.messages(demo.trees != TreesShown::Hidden);
@@ -70,7 +74,8 @@ pub(super) fn draw(demo: &Quorum, moment: &Moment<'_, Quorum>) -> Scene {
 
 /// An entry's address and version, in the color of the client that wrote it.
 fn value(entry: Entry) -> Token {
-    Token::chip(entry.label()).color(match entry.change.1 {
+    let (_, writer, _) = entry.change;
+    Token::chip(entry.label()).color(match writer {
         ANN => Color::Gold,
         BEN => Color::Blue,
         _ => Color::Gray,
@@ -82,6 +87,7 @@ fn style(message: &Message, shown: u16) -> MessageStyle {
     let carried = |order: u16, entry: Entry| {
         if order == shown { value(entry) } else { Token::chip(format!("order {order}")) }
     };
+
     match *message {
         Message::Get(..) => MessageStyle::payload(Token::badge(Icon::QUESTION)),
         Message::Got(_, entry) => MessageStyle::payload(value(entry)),
@@ -95,6 +101,7 @@ fn style(message: &Message, shown: u16) -> MessageStyle {
             MessageStyle::payload(Token::chip("#").style(Style::Outline).message_label("hashes"))
         }
         Message::Differ(_, ref entries) => {
+            // Prefer the entry of the order that is shown.
             let entry = entries.iter().min_by_key(|(order, _)| *order != shown);
             entry.map(|&(order, entry)| carried(order, entry).message_label("repair")).into()
         }
@@ -102,17 +109,24 @@ fn style(message: &Message, shown: u16) -> MessageStyle {
 }
 
 /// A client's side on a phone. The client is at the edge of the drawing, between its buttons, and its two slots face the replicas.
-fn between_buttons(id: NodeId, [first, client, last]: [Part; 3], [left, right]: [Part; 2]) -> Part {
+fn between_buttons(
+    id: NodeId,
+    [first_slot, client, last_slot]: [Part; 3],
+    [left_buttons, right_buttons]: [Part; 2],
+) -> Part {
     let flank = |buttons: Part, slot: Part, inward, outward| {
         let mut parts = [buttons.align(inward, Align::Center), slot.align(outward, Align::Center).grow(1)];
-        parts.rotate_left(usize::from(id == BEN));
+        if id == BEN {
+            parts.swap(0, 1);
+        }
         Part::column(parts).gap(0).grow(4)
     };
+
     let edge = if id == ANN { Align::Start } else { Align::End };
     Part::row([
-        flank(left, first, Align::End, Align::Start),
+        flank(left_buttons, first_slot, Align::End, Align::Start),
         client.align(Align::Center, edge).grow(3),
-        flank(right, last, Align::Start, Align::End),
+        flank(right_buttons, last_slot, Align::Start, Align::End),
     ])
     .gap(0)
     .min_size((0, 134))
@@ -145,22 +159,36 @@ impl<'a> Picture<'a> {
         let latest: Vec<Completed<'a>> =
             Completed::latest_first(log, self.rules, self.order).take(2).collect();
         let Some(&Completed { end, is_write, is_stale, .. }) = latest.first() else { return Vec::new() };
-        let has_moved_on = log.interventions().iter().any(|it| it.step > end.step && it.at.0 < log.now());
-        let is_recent = |it: &Completed<'_>| log.now() < it.end.at.0 + OUTLINE_LIFETIME;
-        let is_current = !has_moved_on && is_recent(&latest[0]);
-        let cards = latest.into_iter().rev().filter_map(|operation| {
-            let (is_latest, client) = (operation.end.step == end.step, operation.end.node);
+
+        let has_moved_on =
+            log.interventions().iter().any(|action| action.step > end.step && action.at.0 < log.now());
+        let is_recent = |operation: &Completed<'_>| log.now() < operation.end.at.0 + OUTLINE_LIFETIME;
+        let is_latest_current = !has_moved_on && is_recent(&latest[0]);
+
+        let mut cards = Vec::new();
+        for operation in latest.into_iter().rev() {
+            let is_latest = operation.end.step == end.step;
+            let client = operation.end.node;
+
+            // With sloppy quorums, the fallback node takes one of Ann's two slots.
             let has_slot = is_latest || self.rules.strict || client != ANN || end.node != ANN;
             let is_compared = has_slot && !is_write && (is_stale || is_recent(&operation));
-            let is_current = is_current && (is_latest || is_compared) && self.is_intact(&operation);
+            let is_current = is_latest_current && (is_latest || is_compared) && self.is_intact(&operation);
+
             let reply = self.moment.world.node(client).process.told.as_ref();
-            let is_last =
-                (is_latest || client != end.node) && reply.is_some_and(|it| it.command.order == self.order);
-            let is_new = log.interventions().iter().all(|it| it.step <= operation.end.step);
-            let is_relevant = is_latest || is_new || operation.is_stale || !self.is_outdated(&operation);
-            (is_current || is_last && is_relevant).then_some(Card { operation, is_current })
-        });
-        cards.collect()
+            let is_last_of_client = (is_latest || client != end.node)
+                && reply.is_some_and(|reply| reply.command.order == self.order);
+            let follows_last_action =
+                log.interventions().iter().all(|action| action.step <= operation.end.step);
+            let is_relevant =
+                is_latest || follows_last_action || operation.is_stale || !self.is_outdated(&operation);
+
+            if is_current || (is_last_of_client && is_relevant) {
+                cards.push(Card { operation, is_current });
+            }
+        }
+
+        cards
     }
 
     /// Whether the replicas in an operation's quorum are still reachable, and still store what the operation found or left.
@@ -178,52 +206,61 @@ impl<'a> Picture<'a> {
 
     /// Places the replicas between the clients. Each client has a slot for a result on either side.
     fn layout(&mut self) {
-        let side = |id: NodeId, caption: Side| {
-            let mut own: Vec<&Card<'_>> = self.cards.iter().filter(|card| card.client() == id).collect();
-            if matches!(own[..], [a, b] if a.operation.members() > b.operation.members()) {
-                own.reverse();
-            }
-            let mut slots =
-                own.iter().map(|card| self.card(card, own.len() > 1)).chain(self.pending_write(id));
-            let client = self.client(id, self.drawing.pick(Side::Below, caption));
-            let buttons = self.buttons(id, &BUTTONS);
-            let is_beside = self.drawing.pick(!buttons.is_empty(), false);
-
-            let parts = if id == ANN && !self.rules.strict {
-                let fallback = self.replica(HELPER);
-                let card = slots.next();
-                let top = Part::row(parts![card.clone(), fallback.clone(), client.clone()]).evenly();
-                let buttons = self.named_buttons(&BUTTONS);
-                self.drawing.pick([top, buttons, Part::space()], parts![fallback, client, card])
-            } else {
-                let is_first =
-                    own.len() > 1 || own.iter().any(|card| card.operation.members().contains(&OWNERS[0]));
-                let [first, last] = parts![is_first.then(|| slots.next()).flatten(), slots.next()];
-                let mut middle =
-                    [Part::column(buttons.clone()).gap(0), client.min_size((self.drawing.pick(116, 0), 0))];
-                middle.rotate_left(usize::from(id == BEN));
-                let client =
-                    if is_beside { Part::row(middle).gap(0) } else { middle[usize::from(id == ANN)].clone() };
-                [first, client, last]
-            };
-
-            let width = if id == ANN && !self.rules.strict { 410 } else { 170 };
-            if let [read, writes @ ..] = self.drawing.pick(&[][..], &buttons) {
-                return between_buttons(id, parts, [read.clone(), Part::row(writes.to_vec()).gap(0)]);
-            }
-            let [first, middle, last] = parts;
-            Part::cross_flow([first.grow(4), middle.grow(self.drawing.pick(5, 3)), last.grow(4)])
-                .gap(0)
-                .min_size(self.drawing.pick((width, 0), (0, 104)))
-        };
-
         let replicas = Part::cross_flow(OWNERS.map(|id| self.replica(id))).evenly().grow(1);
-        let sides = [side(ANN, Side::Above), replicas, side(BEN, Side::Below)];
+        let sides = [self.client_side(ANN, Side::Above), replicas, self.client_side(BEN, Side::Below)];
         self.drawing.arrange(Part::flow(sides));
     }
 
+    /// A client with its results and buttons. With sloppy quorums, Ann's side also has the fallback node.
+    fn client_side(&self, id: NodeId, narrow_caption: Side) -> Part {
+        // Order the results like the replicas in their quorums.
+        let mut cards: Vec<&Card<'_>> = self.cards.iter().filter(|card| card.client() == id).collect();
+        if matches!(cards[..], [a, b] if a.operation.members() > b.operation.members()) {
+            cards.reverse();
+        }
+        let mut slots =
+            cards.iter().map(|card| self.card(card, cards.len() > 1)).chain(self.pending_write(id));
+
+        let client = self.client(id, self.drawing.pick(Side::Below, narrow_caption));
+        let buttons = self.buttons(id, &BUTTONS);
+        let is_wide = self.drawing.pick(true, false);
+        let has_fallback = id == ANN && !self.rules.strict;
+
+        let parts = if has_fallback {
+            let fallback = self.replica(HELPER);
+            let card = slots.next();
+            let top = Part::row(parts![card.clone(), fallback.clone(), client.clone()]).evenly();
+            let buttons = self.named_buttons(&BUTTONS);
+            self.drawing.pick([top, buttons, Part::space()], parts![fallback, client, card])
+        } else {
+            let uses_first_slot =
+                cards.len() > 1 || cards.iter().any(|card| card.operation.members().contains(&OWNERS[0]));
+            let first = if uses_first_slot { slots.next() } else { None };
+            let [first, last] = parts![first, slots.next()];
+
+            let mut middle = client.min_size((self.drawing.pick(116, 0), 0));
+            if is_wide && !buttons.is_empty() {
+                let buttons = Part::column(buttons.clone()).gap(0);
+                middle = Part::row(if id == BEN { [middle, buttons] } else { [buttons, middle] }).gap(0);
+            }
+            [first, middle, last]
+        };
+
+        if !is_wide && let [read, writes @ ..] = &buttons[..] {
+            return between_buttons(id, parts, [read.clone(), Part::row(writes.to_vec()).gap(0)]);
+        }
+
+        let width = if has_fallback { 410 } else { 170 };
+        let [first, middle, last] = parts;
+        Part::cross_flow([first.grow(4), middle.grow(self.drawing.pick(5, 3)), last.grow(4)])
+            .gap(0)
+            .min_size(self.drawing.pick((width, 0), (0, 104)))
+    }
+
+    /// Places the clients, the replicas and the Merkle trees, in this order, and draws the trees.
     fn layout_with_trees(&mut self, shown: TreesShown) {
-        let clients = if self.drawing.pick(false, self.rules.strict) {
+        let is_wide = self.drawing.pick(true, false);
+        let clients = if !is_wide && self.rules.strict {
             // Captions at the sides leave the height to the wires.
             let ben = self.client(BEN, Side::Left).align(Align::End, Align::Center);
             let ann = self.client(ANN, Side::Right).align(Align::Start, Align::Center);
@@ -236,15 +273,19 @@ impl<'a> Picture<'a> {
                 .evenly()
                 .min_size(self.drawing.pick((130, 0), (0, 84)))
         };
+
         let replicas = Part::cross_flow(OWNERS.map(|id| self.replica(id))).evenly();
         let trees = Part::space().named("trees").min_size(self.drawing.pick((418, 0), (0, 194)));
         let network =
             Part::flow([clients, Part::space().grow(1), replicas, trees]).gap(self.drawing.pick(20, 2));
-        let mut rows = [self.named_buttons(&TREE_BUTTONS), network.grow(1)];
-        rows.rotate_left(self.drawing.pick(1, 0));
+
+        let buttons = self.named_buttons(&TREE_BUTTONS);
+        let network = network.grow(1);
+        let rows = if is_wide { [network, buttons] } else { [buttons, network] };
         self.drawing.arrange(Part::column(rows).gap(0));
-        let (area, comparisons) =
-            (self.drawing.area("trees").unwrap_or_default(), &self.moment.ghost.comparisons);
+
+        let area = self.drawing.area("trees").unwrap_or_default();
+        let comparisons = &self.moment.ghost.comparisons;
         match comparisons.drawn.as_ref().filter(|_| shown == TreesShown::Below || !comparisons.is_past) {
             Some(compared) => trees::compared(&mut self.drawing, area, compared),
             None => trees::outline(&mut self.drawing, area),
@@ -265,15 +306,10 @@ impl<'a> Picture<'a> {
             .align(self.drawing.pick(Align::Start, Align::Center), Align::Center)
     }
 
+    /// A node's entry for the order that is shown. The fallback node has no initial value.
     fn entry(&self, id: NodeId) -> Option<Entry> {
-        self.moment
-            .world
-            .node(id)
-            .disk
-            .entries
-            .get(&self.order)
-            .copied()
-            .or((id != HELPER).then_some(Entry::FIRST))
+        let stored = self.moment.world.node(id).disk.entries.get(&self.order).copied();
+        if id == HELPER { stored } else { stored.or(Some(Entry::FIRST)) }
     }
 
     fn replica(&self, id: NodeId) -> Part {
@@ -282,16 +318,17 @@ impl<'a> Picture<'a> {
         if let Some((owner, _)) = hints.iter().find(|(_, order)| *order == self.order) {
             actor = actor.status(Token::note(format!("for {owner}")));
         }
-        let is_repaired = self.repair().is_some_and(|it| it.to == id);
-        actor.dashed(id == HELPER).holding(self.entry(id).map(|it| value(it).highlighted(is_repaired)))
+
+        let is_repaired = self.repair().is_some_and(|transit| transit.to == id);
+        actor.dashed(id == HELPER).holding(self.entry(id).map(|entry| value(entry).highlighted(is_repaired)))
     }
 
     /// The message that repaired a replica in the step in focus.
     fn repair(&self) -> Option<Transit<'a, Message>> {
         let step = self.moment.log.focus()?;
-        self.moment.messages().find(|it| {
-            (it.fate, it.ended_step) == (Fate::Delivered, Some(step))
-                && matches!(it.message, Message::Put(0, ..) | Message::Differ(..))
+        self.moment.messages().find(|transit| {
+            (transit.fate, transit.ended_step) == (Fate::Delivered, Some(step))
+                && matches!(transit.message, Message::Put(0, ..) | Message::Differ(..))
         })
     }
 
@@ -306,23 +343,30 @@ impl<'a> Picture<'a> {
     }
 
     fn client(&self, id: NodeId, caption: Side) -> Part {
-        let status = self.progress(id).map(|(phase, count, needed)| match self.other_order(id) {
-            Some(order) => format!("on order {order}"),
-            None => format!("{phase}: {count} of {needed}"),
-        });
-        status.into_iter().fold(Actor::of(id, Silhouette::Person).caption(caption), Actor::status).into()
+        let mut actor = Actor::of(id, Silhouette::Person).caption(caption);
+        if let Some((phase, count, needed)) = self.progress(id) {
+            actor = actor.status(match self.other_order(id) {
+                Some(order) => format!("on order {order}"),
+                None => format!("{phase}: {count} of {needed}"),
+            });
+        }
+        actor.into()
     }
 
     /// The address that a client is trying to write, which no message carries during the lookup.
     fn pending_write(&self, id: NodeId) -> Option<Part> {
         let is_shown = self.other_order(id).is_none() && self.moment.world.is_up(id);
-        self.progress(id).filter(|(phase, ..)| is_shown && *phase == "lookup")?;
+        let (phase, ..) = self.progress(id)?;
+        if !is_shown || phase != "lookup" {
+            return None;
+        }
         let address = self.moment.world.node(id).process.operation.as_ref()?.command.change?;
+
         let lines = [Token::note("wants to write"), Token::chip(address.word()).style(Style::Dashed)];
         Some(Token::column(lines).gap(3).color(self.drawing.color_of(id)).key(format!("pending {id}")).into())
     }
 
-    /// An operation's result. A remark below it explains why it differs from a replica's value.
+    /// An operation's result, between a label and an optional remark.
     fn card(&self, card: &Card<'_>, is_one_of_two: bool) -> Part {
         let operation = &card.operation;
         let color = card.color(&self.drawing);
@@ -344,10 +388,20 @@ impl<'a> Picture<'a> {
             _ => format!("earlier {noun}"),
         };
 
+        let remark = self.remark(card);
+        let result = value(operation.result).scaled(self.drawing.pick(125, 105));
+        let lines = [Token::text(label).bold(), result].into_iter().chain(remark);
+        Part::from(Token::column(lines).gap(3).framed().color(color)).named(card.name())
+    }
+
+    /// Explains why an operation's result differs from a replica's value, or names a quorum that is outlined in two parts.
+    fn remark(&self, card: &Card<'_>) -> Option<Token> {
+        let operation = &card.operation;
         let older =
             operation.quorum.iter().map(|(_, entry)| *entry).filter(|entry| *entry != operation.result).max();
         let newest = OWNERS.into_iter().filter_map(|id| self.entry(id)).max().unwrap_or(Entry::FIRST);
-        let details = match older.filter(|_| card.is_current) {
+
+        match older.filter(|_| card.is_current) {
             _ if operation.is_stale => Some(Token::text("stale").bold().scaled(130)),
             Some(older) if older.version() == operation.result.version() => Some(Token::note("wins the tie")),
             Some(older) => Some(Token::note(format!("newer than v{}", older.version()))),
@@ -357,7 +411,7 @@ impl<'a> Picture<'a> {
             }
             None if newest <= operation.result => None,
             None if newest.version() == operation.result.version() => {
-                let winner = newest.change.1;
+                let (_, winner, _) = newest.change;
                 Some(Token::note(if operation.is_write {
                     format!("OK, but {winner}’s\nwins the tie")
                 } else {
@@ -365,29 +419,34 @@ impl<'a> Picture<'a> {
                 }))
             }
             None => Some(Token::note("since replaced")),
-        };
-
-        let result = value(operation.result).scaled(self.drawing.pick(125, 105));
-        let lines = [Token::text(label).bold(), result].into_iter().chain(details);
-        Part::from(Token::column(lines).gap(3).framed().color(color)).named(card.name())
+        }
     }
 
     /// Outlines the quorum of a current operation, and joins it to the result.
     fn quorum(&mut self, index: usize) {
         let card = &self.cards[index];
-        let (members, color) = (card.operation.members(), card.color(&self.drawing));
+        let members = card.operation.members();
+        let color = card.color(&self.drawing);
         self.drawing.require(card.name());
-        let Some(result) = self.drawing.area(card.name()).filter(|_| card.is_current) else { return };
-        let layer = usize::from(index > 0 && self.cards[0].is_current);
-        let padding = self.drawing.pick(if self.rules.strict { [12, 21] } else { [6, 14] }, [4, 8])[layer];
+        let Some(result) = self.drawing.area(card.name()) else { return };
+        if !card.is_current {
+            return;
+        }
+
+        // Outlines that overlap need different paddings.
+        let is_second_outline = index > 0 && self.cards[0].is_current;
+        let [inner, outer] = self.drawing.pick(if self.rules.strict { [12, 21] } else { [6, 14] }, [4, 8]);
+        let padding = if is_second_outline { outer } else { inner };
+
         self.drawing.outline(&members, color, padding);
+
         // Beside the fallback node, a line to the result would cross Ann's wires.
         let is_joined = self.rules.strict || card.client() != ANN;
         let areas =
             members.iter().filter(|id| is_joined && **id != HELPER).filter_map(|id| self.drawing.area(*id));
         let distance = |to: i64, from: i64| (to - from).abs();
-        let nearest = areas.min_by_key(|it| {
-            distance(it.center().x, result.center().x) + distance(it.center().y, result.center().y)
+        let nearest = areas.min_by_key(|area| {
+            distance(area.center().x, result.center().x) + distance(area.center().y, result.center().y)
         });
         if let Some(nearest) = nearest {
             let line = Line::connector().color(color).thick();
@@ -399,14 +458,17 @@ impl<'a> Picture<'a> {
     fn wires(&mut self) {
         let has_trees = self.drawing.area("trees").is_some();
         // The arrows to two results replace a client's wires.
-        let is_compared = self.cards.iter().filter(|it| it.is_current && it.client() == BEN).count() > 1;
+        let is_compared =
+            self.cards.iter().filter(|card| card.is_current && card.client() == BEN).count() > 1;
+
         for (index, replica) in OWNERS.into_iter().enumerate() {
             self.drawing.wire((ANN, replica));
             self.drawing.wire(Wire::new(BEN, replica).quiet(has_trees || is_compared));
-            OWNERS[..index]
-                .iter()
-                .for_each(|other| self.drawing.wire(Wire::new(*other, replica).quiet(true)));
+            for &other in &OWNERS[..index] {
+                self.drawing.wire(Wire::new(other, replica).quiet(true));
+            }
         }
+
         self.drawing.wire((ANN, HELPER));
         self.drawing.wire(Wire::new(BEN, HELPER).quiet(true));
     }
@@ -416,10 +478,18 @@ impl<'a> Picture<'a> {
         let world = self.moment.world;
         if !self.moment.ghost.lost(world).is_empty() {
             let label = Token::text("write lost").bold().scaled(140).color(Color::Red);
-            OWNERS.into_iter().any(|id| self.drawing.label(label.clone(), id, Side::Above).is_some());
+            // Label the first replica that has room.
+            for id in OWNERS {
+                if self.drawing.label(label.clone(), id, Side::Above).is_some() {
+                    break;
+                }
+            }
             self.drawing.describe("Write lost");
         }
-        if let Some(first) = self.drawing.area(OWNERS[0]).filter(|_| has_several_orders(&self.moment.log)) {
+
+        if let Some(first) = self.drawing.area(OWNERS[0])
+            && has_several_orders(&self.moment.log)
+        {
             // No wire, outline, or wall reaches these places.
             let (text, at, side) = self.drawing.pick(
                 ("showing order ", Rect::new(4, self.drawing.bounds().bottom() - 14, 1, 1), Side::Right),
@@ -455,6 +525,7 @@ impl<'a> Picture<'a> {
             Message::Compare(..) => shows_hashes || transit.is_delayed,
             Message::Differ(..) => true,
         };
+
         let is_awaited_write = |transit: &Transit<'_, Message>| {
             let is_replying = moment
                 .world
@@ -465,13 +536,15 @@ impl<'a> Picture<'a> {
                 && matches!(*transit.message, Message::Put(number, ..) if phase(transit.from, number).is_some())
         };
 
-        self.drawing.messages(moment.messages(), 0, |transit| match is_relevant(transit) {
-            false => style(transit.message, order).in_focus(false),
-            // The replica shows the value, so an arrow is enough.
-            true if transit.fate == Fate::Delivered && is_awaited_write(transit) => {
+        self.drawing.messages(moment.messages(), 0, |transit| {
+            if !is_relevant(transit) {
+                style(transit.message, order).in_focus(false)
+            } else if transit.fate == Fate::Delivered && is_awaited_write(transit) {
+                // The replica shows the value, so an arrow is enough.
                 MessageStyle::routine().in_focus(true)
+            } else {
+                style(transit.message, order)
             }
-            true => style(transit.message, order),
         });
     }
 
@@ -480,15 +553,19 @@ impl<'a> Picture<'a> {
             if let Some((phase, count, needed)) = self.progress(id) {
                 self.drawing
                     .describe(format!("{id} has {count} of the {needed} responses that a {phase} needs"));
-            } else if let Some(entry) = self.entry(id).filter(|_| !id.is_client()) {
+            } else if let Some(entry) = self.entry(id)
+                && !id.is_client()
+            {
                 self.drawing.describe(format!("{id} stores {}", entry.label()));
             }
         }
+
         for Card { operation, .. } in &self.cards {
             let names = operation.members().iter().map(NodeId::to_string).collect::<Vec<_>>().join(" and ");
             let verb = if operation.is_write { "wrote" } else { "read" };
             let remark = if operation.is_stale { ", which is stale" } else { "" };
-            let (client, result) = (operation.end.node, operation.result.label());
+            let client = operation.end.node;
+            let result = operation.result.label();
             self.drawing.describe(format!("{client} {verb} {result} with {names}{remark}"));
         }
     }
