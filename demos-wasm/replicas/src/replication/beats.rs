@@ -20,9 +20,13 @@ fn list(orders: &[Order]) -> String {
     if orders.len() > NAMED_MAX { format!("{} orders", orders.len()) } else { told(orders) }
 }
 
+/// The beat for a step that advances a request or a failover.
 pub(super) fn of(world: &World<Node>, change: &Change<Node>) -> Option<Beat> {
-    let (id, before) = (change.node.filter(|id| world.is_up(*id))?, change.before.as_ref()?);
-    let (after, message) = (&world.node(id).process, change.envelope.as_ref().map(|it| &it.message));
+    let id = change.node.filter(|id| world.is_up(*id))?;
+    let before = change.before.as_ref()?;
+    let after = &world.node(id).process;
+    let message = change.envelope.as_ref().map(|envelope| &envelope.message);
+
     let (number, text) = match (change.command, change.replies.first(), message) {
         (Some(Command::Order(number)), ..) => (number, format!("{id} places order {number}")),
         (Some(Command::Look(number)), ..) => (number, format!("{id} reads from {}", near(id))),
@@ -42,14 +46,18 @@ pub(super) fn of(world: &World<Node>, change: &Change<Node>) -> Option<Beat> {
         }
         _ => return leadership(id, before, after).filter(|_| after.rules.way.has_leader()),
     };
+
     Some(Beat::new(text).topic(number.into()))
 }
 
 /// A step of a failover, or its effect on a replica's log.
 fn leadership(id: NodeId, before: &Node, after: &Node) -> Option<Beat> {
     let erased: Vec<Order> =
-        before.orders().iter().filter(|it| !after.orders().contains(it)).copied().collect();
-    Some(match (before.copies.is_some(), after.copies.is_some()) {
+        before.orders().iter().filter(|order| !after.orders().contains(order)).copied().collect();
+    let was_leader = before.copies.is_some();
+    let is_leader = after.copies.is_some();
+
+    Some(match (was_leader, is_leader) {
         (false, true) if before.is_candidate() || before.epoch() != after.epoch() => {
             Beat::new(format!("{id} takes over with {}", list(after.orders()))).notable()
         }
@@ -64,9 +72,12 @@ fn leadership(id: NodeId, before: &Node, after: &Node) -> Option<Beat> {
     })
 }
 
+/// What the episode is waiting for, or else its outcome.
 pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
     let world = moment.world;
     let network = Network::of(moment);
+
+    // The episode of an order considers only that order, and the episode of a fault considers all of them.
     let subject = match waiting::request(&moment.log) {
         Some((client, READ_ORDERS)) => return read_result(moment, client).or_else(|| read_attempt(moment)),
         Some((by, _)) => Some(Order { number: moment.log.episode()?.topic()?.try_into().ok()?, by }),
@@ -75,29 +86,30 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
     let is_subject = |order: &Order| subject.is_none_or(|subject| subject == *order);
 
     let mut lost = moment.ghost.lost(world);
-    lost.retain(|order| subject.map_or_else(|| may_have_lost(moment, *order), |subject| subject == *order));
+    lost.retain(|order| match subject {
+        Some(subject) => subject == *order,
+        None => may_have_lost(moment, *order),
+    });
     let loss =
         || (!lost.is_empty()).then(|| Beat::outcome(format!("Acknowledged but lost: {}", list(&lost))));
+
     let has_updates = |from, to| {
         let sender = world.node(from);
         let stored = world.node(to).disk.orders();
         (sender.process.copies.is_some() || !sender.up)
             && sender.disk.orders().iter().any(|order| is_subject(order) && !stored.contains(order))
     };
+    let copy_count = |order: Order| {
+        let count = holders(world, order).count();
+        Beat::outcome(format!("Order {} is on {count} of 3 replicas", order.number))
+    };
 
     let leaders = leaders(moment, &network);
-    let status = (failover(rules, moment, &network, &leaders).or_else(loss))
+    let status = failover(rules, moment, &network, &leaders)
+        .or_else(loss)
         .or_else(|| [ANN, BEN].into_iter().find_map(|id| pending(moment, &network, id, &is_subject)))
         .or_else(|| network.sync_wait(&has_updates))
-        .or_else(|| {
-            subject.map(|order| {
-                Beat::outcome(format!(
-                    "Order {} is on {} of 3 replicas",
-                    order.number,
-                    holders(world, order).count()
-                ))
-            })
-        })
+        .or_else(|| subject.map(copy_count))
         .or_else(|| read_attempt(moment));
 
     // While a follower hears only from an outdated leader, no takeover is due, but the episode stays open.
@@ -107,6 +119,7 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
         let split_brain = || Beat::outcome(format!("{first} and {second} both act as leader"));
         return Some(status.unwrap_or_else(split_brain).provisional());
     }
+
     status.or_else(|| Some(Beat::outcome(availability(rules.way, moment, &network))))
 }
 
@@ -114,20 +127,23 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
 fn may_have_lost(moment: &View<'_>, order: Order) -> bool {
     let Some(episode) = moment.log.episode() else { return false };
     let is_held = holders(moment.world, order).next().is_some();
-    let mut events = moment.log.events::<Event>().rev().take_while(|it| it.step >= episode.start());
+    let mut events = moment.log.events::<Event>().rev().take_while(|logged| logged.step >= episode.start());
+
     let is_caused_by_action = match episode.action() {
         Some(Intervention::Wipe(_)) => true,
         Some(Intervention::Crash(id)) => holders(moment.world, order).any(|holder| holder == id),
         _ => false,
     };
+
     is_caused_by_action
-        || events.any(|it| match it.event.kind {
+        || events.any(|logged| match logged.event.kind {
             Kind::Promoted => is_held,
-            Kind::Overwritten => it.event.orders.contains(&order),
+            Kind::Overwritten => logged.event.orders.contains(&order),
             _ => false,
         })
 }
 
+/// The wait for a read or its reply, or the outcome if that message was lost.
 fn read_attempt(moment: &View<'_>) -> Option<Beat> {
     waiting::single_attempt(moment, |message| match message {
         Message::Look(_) => Some("read"),
@@ -136,10 +152,14 @@ fn read_attempt(moment: &View<'_>) -> Option<Beat> {
     })
 }
 
+/// The outcome of a client's latest read, once it has returned.
 fn read_result(moment: &View<'_>, client: NodeId) -> Option<Beat> {
-    let latest = |kind| moment.log.events::<Event>().rfind(|it| it.node == client && it.event.kind == kind);
+    let latest = |kind| {
+        moment.log.events::<Event>().rfind(|logged| logged.node == client && logged.event.kind == kind)
+    };
     let sent = latest(Kind::ReadSent)?;
     let returned = latest(Kind::ReadReturned).filter(|reply| reply.step > sent.step)?;
+
     let orders = &returned.event.orders;
     if let Some(missed) = sent.event.orders.iter().find(|order| !orders.contains(order)) {
         return Some(Beat::outcome(format!("{client}’s read is stale: it lacks order {}", missed.number)));
@@ -170,26 +190,33 @@ fn leader(moment: &View<'_>, network: &Network<'_>) -> Option<NodeId> {
 
 /// The wait for a new leader, if there are no `leaders` or a follower hears from none of them.
 fn failover(rules: Rules, moment: &View<'_>, network: &Network<'_>, leaders: &[NodeId]) -> Option<Beat> {
-    rules.way.has_leader().then_some(())?;
+    if !rules.way.has_leader() {
+        return None;
+    }
+
     let world = moment.world;
     let node = |id| &world.node(id).process;
     let can_take_over = |&id: &NodeId| {
         let is_led = leaders.iter().any(|&leader| {
             network.obstacle(leader, id).is_none() && node(leader).epoch() >= node(id).epoch()
         });
-        let has_majority = world.servers().any(|it| it != id && network.obstacle_between(id, it).is_none());
+        let has_majority =
+            world.servers().any(|peer| peer != id && network.obstacle_between(id, peer).is_none());
         network.outage(id).is_none()
             && node(id).copies.is_none()
             && !is_led
             && (has_majority || !rules.latest)
     };
-    if world.flights().iter().any(|it| match it.message {
-        Message::Latest(_) => node(it.from).is_candidate() && can_take_over(&it.from),
-        Message::Has(..) => node(it.to).is_candidate(),
+
+    let is_collecting_logs = world.flights().iter().any(|flight| match flight.message {
+        Message::Latest(_) => node(flight.from).is_candidate() && can_take_over(&flight.from),
+        Message::Has(..) => node(flight.to).is_candidate(),
         _ => false,
-    }) {
+    });
+    if is_collecting_logs {
         return Some(wait_for("the logs of 2 of 3 replicas"));
     }
+
     match world.servers().filter(can_take_over).min_by_key(|id| moment.log.countdown(*id, TIMER)) {
         Some(id) => Some(wait_for(&format!("{id} to time out and take over")).with_timer(id, TIMER)),
         None if !leaders.is_empty() => None,
@@ -209,15 +236,15 @@ fn pending(
 ) -> Option<Beat> {
     let customer = moment.world.node(id).process.customer.as_ref().filter(|_| moment.world.is_up(id))?;
     let order = customer.open.keys().copied().find(is_subject)?;
+
     let copies = format!("#{} has {} of 3 copies", order.number, holders(moment.world, order).count());
-    let is_moving = moment
-        .world
-        .flights()
-        .iter()
-        .any(|it| matches!(it.message, Message::Order(own) | Message::Confirmed(own) if own == order));
+    let is_in_flight = moment.world.flights().iter().any(
+        |flight| matches!(flight.message, Message::Order(own) | Message::Confirmed(own) if own == order),
+    );
+
     Some(match network.outage(id) {
         Some(repair) => wait_for(&repair),
-        None if is_moving => Beat::waiting(format!("{copies}; {id} waits for OK")),
+        None if is_in_flight => Beat::waiting(format!("{copies}; {id} waits for OK")),
         None => Beat::waiting(format!("{copies}; without OK, {id} will retry")).with_timer(id, TIMER),
     })
 }
@@ -225,18 +252,23 @@ fn pending(
 /// The state of a cluster in which nothing more is due.
 fn availability(way: Way, moment: &View<'_>, network: &Network<'_>) -> String {
     let servers = || moment.world.servers();
-    let reach = |id| servers().filter(|it| *it == id || network.obstacle_between(id, *it).is_none()).count();
-    let needed = if way == Way::Leaderless { 2 } else { 1 };
-    if let Some(id) = [ANN, BEN].into_iter().find(|id| network.outage(*id).is_none() && reach(*id) < needed) {
-        return format!("{id} reaches {} of 3 replicas, and can’t order", reach(id));
-    }
-    let Some(id) = leader(moment, network).filter(|_| way.has_leader()) else {
-        return format!(
-            "{} of 3 replicas can take orders",
-            servers().filter(|id| network.outage(*id).is_none()).count()
-        );
+    let reachable_count = |id| {
+        servers().filter(|server| *server == id || network.obstacle_between(id, *server).is_none()).count()
     };
-    match (way, reach(id)) {
+
+    let needed = if way == Way::Leaderless { 2 } else { 1 };
+    if let Some(id) =
+        [ANN, BEN].into_iter().find(|id| network.outage(*id).is_none() && reachable_count(*id) < needed)
+    {
+        return format!("{id} reaches {} of 3 replicas, and can’t order", reachable_count(id));
+    }
+
+    let Some(id) = leader(moment, network).filter(|_| way.has_leader()) else {
+        let running = servers().filter(|id| network.outage(*id).is_none()).count();
+        return format!("{running} of 3 replicas can take orders");
+    };
+
+    match (way, reachable_count(id)) {
         (Way::Synchronous, count @ ..3) | (Way::SemiSynchronous, count @ ..2) => {
             format!("{id} reaches {count} of 3, so new orders block")
         }

@@ -183,17 +183,19 @@ impl Node {
         self.found.is_some()
     }
 
+    /// Handles a client's order. A leader stores it, and any other replica forwards it to the leader of its epoch.
     fn accept_order(&mut self, order: Order, out: &mut Effects<Self>) {
         if self.copies.is_none() {
-            let leader = self.disk.promised.1;
+            let Epoch(_, leader) = self.disk.promised;
             if leader != out.id() {
                 explain!(routine, out, "forwards order {} to {leader}", order.number);
                 out.send(leader, Message::Order(order));
             }
             return;
         }
+
         match self.orders().iter().position(|&known| known == order) {
-            Some(place) if place < self.disk.confirmed => {
+            Some(index) if index < self.disk.confirmed => {
                 explain!(routine, out, "already has order {}, and acknowledges it again", order.number);
                 return out.send(order.by, Message::Confirmed(order));
             }
@@ -204,6 +206,7 @@ impl Node {
                 explain!(out, "stores order {}", order.number);
             }
         }
+
         if self.rules.way.copies(out) > 0 {
             self.send_copies(out);
         }
@@ -212,7 +215,9 @@ impl Node {
 
     /// Acknowledges the orders that enough replicas have stored.
     fn acknowledge_orders(&mut self, out: &mut Effects<Self>) {
-        let (Some(copies), needed) = (&self.copies, self.rules.way.copies(out)) else { return };
+        let needed = self.rules.way.copies(out);
+        let Some(copies) = &self.copies else { return };
+
         let first = self.disk.confirmed;
         while let Some(&order) = self.disk.list.1.get(self.disk.confirmed)
             && copies.values().filter(|&&count| count > self.disk.confirmed).count() >= needed
@@ -221,6 +226,7 @@ impl Node {
             out.persist(self.disk.clone());
             out.send(order.by, Message::Confirmed(order));
         }
+
         if first < self.disk.confirmed {
             explain!(out, "acknowledges {}", told(&self.orders()[first..self.disk.confirmed]));
         }
@@ -237,23 +243,29 @@ impl Node {
         self.disk.list.0 = self.disk.promised;
         self.disk.confirmed = self.disk.confirmed.min(self.orders().len());
         out.persist(self.disk.clone());
-        (self.copies, self.found) = (Some(BTreeMap::new()), None);
+
+        self.copies = Some(BTreeMap::new());
+        self.found = None;
         self.send_copies(out);
     }
 
     fn follow(&mut self, out: &mut Effects<Self>) {
-        (self.copies, self.found) = (None, None);
+        self.copies = None;
+        self.found = None;
         out.set_timer((), FAILOVER_TIMEOUT);
     }
 
+    /// Starts a new epoch, as its leader or, if the latest log must be fetched first, as a candidate.
     fn take_over(&mut self, out: &mut Effects<Self>) {
         self.disk.promised = Epoch(self.disk.promised.0 + 1, out.id());
         if !self.rules.latest {
             explain!(out, "times out and becomes leader with {}", told(self.orders()));
             return self.lead(out);
         }
+
         explain!(out, "times out and requests the other replicas’ logs");
         out.persist(self.disk.clone());
+
         self.found = Some(BTreeMap::from([(out.id(), self.disk.list.clone())]));
         for peer in out.peers() {
             out.send(peer, Message::Latest(self.disk.promised));
@@ -261,9 +273,11 @@ impl Node {
         out.set_timer((), FAILOVER_TIMEOUT);
     }
 
-    fn count_found(&mut self, from: NodeId, list: (Epoch, Vec<Order>), out: &mut Effects<Self>) {
+    /// Records a log that a candidate requested. With the logs of a majority, adopts the latest one and becomes leader.
+    fn collect_log(&mut self, from: NodeId, log: (Epoch, Vec<Order>), out: &mut Effects<Self>) {
         let Some(found) = &mut self.found else { return };
-        found.insert(from, list);
+        found.insert(from, log);
+
         if found.len() == out.majority() {
             let latest = found.values().max_by_key(|(epoch, orders)| (*epoch, orders.len())).cloned();
             self.disk.list = latest.unwrap_or_else(|| self.disk.list.clone());
@@ -288,10 +302,11 @@ impl Node {
         if epoch < self.disk.promised {
             return out.send(from, Message::Stored(self.disk.promised, 0));
         }
+
         // Within an epoch, the longer log is the later one, even if messages are reordered.
         if (epoch, orders.len()) > (self.disk.list.0, self.orders().len()) {
-            let gone = self.orders().iter().filter(|order| !orders.contains(order));
-            self.erased = gone.copied().collect();
+            let discarded = self.orders().iter().filter(|order| !orders.contains(order));
+            self.erased = discarded.copied().collect();
             if !self.erased.is_empty() {
                 explain!(
                     out,
@@ -301,22 +316,25 @@ impl Node {
             } else if orders.len() > self.orders().len() {
                 explain!(out, "copies {} from {from}", told(&orders[self.orders().len()..]));
             }
+
             self.disk = Disk { promised: epoch, list: (epoch, orders), confirmed };
             out.persist(self.disk.clone());
         }
+
         self.disk.confirmed = self.disk.confirmed.max(confirmed);
         out.send(from, Message::Stored(epoch, self.orders().len()));
         self.follow(out);
     }
 
     /// Merges another replica’s log, in the modes without a single leader.
-    fn join(&mut self, orders: Vec<Order>, out: &mut Effects<Self>) {
+    fn merge_log(&mut self, orders: Vec<Order>, out: &mut Effects<Self>) {
         let before = self.orders().len();
         for order in orders {
             if !self.orders().contains(&order) {
                 self.disk.list.1.push(order);
             }
         }
+
         if self.orders().len() > before {
             self.disk.confirmed = self.orders().len();
             explain!(out, "stores a copy of {}", told(&self.orders()[before..]));
@@ -345,7 +363,7 @@ impl Node {
                     explain!(routine, out, "responds to {from}’s read with {}", told(self.orders()));
                     out.send(from, Message::Orders(number, self.orders().to_vec()));
                 }
-                Message::Copy(_, orders, _) if !mode.has_leader() => self.join(orders, out),
+                Message::Copy(_, orders, _) if !mode.has_leader() => self.merge_log(orders, out),
                 Message::Copy(epoch, orders, confirmed) => self.copy(from, epoch, (orders, confirmed), out),
                 Message::Stored(epoch, _) if epoch > self.disk.promised => {
                     explain!(out, "learns of a newer leader and steps down");
@@ -364,7 +382,7 @@ impl Node {
                     out.send(from, Message::Has(epoch, self.disk.list.clone()));
                     self.follow(out);
                 }
-                Message::Has(epoch, list) if epoch == self.disk.promised => self.count_found(from, list, out),
+                Message::Has(epoch, log) if epoch == self.disk.promised => self.collect_log(from, log, out),
                 // Ignore messages from earlier epochs and messages intended for clients.
                 _ => {}
             },
@@ -374,9 +392,10 @@ impl Node {
 
 impl Customer {
     fn send(&mut self, order: Order, mode: Way, out: &mut Effects<Node>) {
-        if let Some((_, tries)) = self.open.get_mut(&order) {
-            *tries = tries.saturating_add(1);
+        if let Some((_, attempts)) = self.open.get_mut(&order) {
+            *attempts = attempts.saturating_add(1);
         }
+
         if mode == Way::Leaderless {
             out.broadcast(&Message::Order(order));
         } else {

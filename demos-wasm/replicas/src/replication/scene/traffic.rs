@@ -7,15 +7,18 @@ use demos_engine::scene::drawing::{Color, Drawing, Fate, Icon, MessageStyle, Sty
 
 impl View<'_, '_> {
     pub(super) fn messages(&self, drawing: &mut Drawing) {
+        // The first and last steps that explain a lost order. `missing_copies` draws the second.
         let steps = [
             (Kind::Acknowledged, Token::chip("1. OK").color(Color::Green)),
             (Kind::Overwritten, Token::chip("3. overwrite").color(Color::Teal).style(Style::Outline)),
         ]
-        .map(|(kind, token)| (self.step_to_loss(kind).map(|it| it.id), token));
+        .map(|(kind, token)| (self.step_to_loss(kind).map(|transit| transit.id), token));
+
         drawing.messages(self.moment.messages(), 0, |transit| {
             if let Some((_, token)) = steps.iter().find(|(id, _)| *id == Some(transit.id)) {
                 return MessageStyle::payload(token.clone()).in_focus(true);
             }
+
             let style = match (self.token(transit), transit.message) {
                 (Some(token), Message::Stored(..)) => MessageStyle::reply(token),
                 (Some(token), _) => MessageStyle::payload(token),
@@ -32,7 +35,9 @@ impl View<'_, '_> {
 
     /// Whether a message in flight, or a lost one, has no part in a guided run's story.
     fn is_distraction(&self, transit: &Transit<'_, Message>) -> bool {
-        let (world, ghost) = (self.moment.world, self.moment.ghost);
+        let world = self.moment.world;
+        let ghost = self.moment.ghost;
+
         match transit.message {
             // A heartbeat that has just been sent would overlap its sender.
             _ if transit.fate != Fate::Lost => {
@@ -50,47 +55,51 @@ impl View<'_, '_> {
     /// Whether a delivered message is a read's response that is still up to date, or the newest order's copy or
     /// acknowledgment.
     fn explains_state(&self, transit: &Transit<'_, Message>) -> bool {
-        let (to, newest) = (transit.to, self.slots.last());
-        let caused = |kind| self.latest(kind, to).filter(|it| it.event.cause == Some(transit.id));
-        let is_newest = |kind, gone: &[Order]| {
-            caused(kind)
-                .zip(newest)
-                .is_some_and(|(it, newest)| it.event.orders.contains(newest) && !gone.contains(newest))
+        let to = transit.to;
+        let newest = self.slots.last();
+        let caused_event =
+            |kind| self.latest(kind, to).filter(|logged| logged.event.cause == Some(transit.id));
+        let is_newest = |kind, excluded: &[Order]| {
+            caused_event(kind).zip(newest).is_some_and(|(logged, newest)| {
+                logged.event.orders.contains(newest) && !excluded.contains(newest)
+            })
         };
+
         if !to.is_client() {
             return !transit.from.is_client() && is_newest(Kind::Stored, &self.lost);
         }
-        let is_current_read = caused(Kind::ReadReturned).and(self.read_response(to)).is_some_and(|read| {
-            read.event.orders == self.log(near(to))
-                && self.latest(Kind::Acknowledged, to).is_none_or(|it| it.step < read.step)
-        });
+
+        let is_current_read =
+            caused_event(Kind::ReadReturned).and(self.read_response(to)).is_some_and(|read| {
+                read.event.orders == self.log(near(to))
+                    && self
+                        .latest(Kind::Acknowledged, to)
+                        .is_none_or(|acknowledgment| acknowledgment.step < read.step)
+            });
+
         // A leaderless order needs responses from a majority, so no single response is the acknowledgment.
         self.pending(to).is_empty()
             && (is_current_read
-                || self.way != Way::Leaderless && is_newest(Kind::Acknowledged, &self.missing))
+                || (self.way != Way::Leaderless && is_newest(Kind::Acknowledged, &self.missing)))
     }
 
     /// A message's token, or `None` for a log with nothing new and for its acknowledgment.
     fn token(&self, transit: &Transit<'_, Message>) -> Option<Token> {
         let is_delivered = transit.fate == Fate::Delivered;
         match transit.message {
-            Message::Order(order) => Some(self.parcel(&[*order])?.message_label("order")),
+            Message::Order(order) => Some(self.orders_token(&[*order])?.message_label("order")),
             Message::Confirmed(order) => {
                 Some(Token::chip(format!("OK #{}", order.number)).color(Color::Green))
             }
             Message::Look(_) => Some(Token::badge(Icon::EYE).scaled(125).message_label("read")),
             Message::Orders(_, orders) => {
-                let result =
-                    self.parcel(orders).unwrap_or_else(|| Token::chip("no orders").color(Color::Gray));
+                let mut result =
+                    self.orders_token(orders).unwrap_or_else(|| Token::chip("no orders").color(Color::Gray));
                 let is_stale = is_delivered && self.missed(transit.to).is_some();
-                Some(
-                    if is_stale {
-                        result.color(Color::Red).with_badge(Icon::CROSS, Color::Red)
-                    } else {
-                        result
-                    }
-                    .message_label("read"),
-                )
+                if is_stale {
+                    result = result.color(Color::Red).with_badge(Icon::CROSS, Color::Red);
+                }
+                Some(result.message_label("read"))
             }
             Message::Copy(epoch, orders, _) | Message::Has(epoch, (_, orders)) => {
                 let since_sent =
@@ -100,7 +109,7 @@ impl View<'_, '_> {
                         || since_sent()
                             .any(|entry| entry.node == transit.to && entry.event.orders.contains(order))
                 };
-                let token = self.parcel(&Vec::from_iter(orders.iter().copied().filter(was_lacking)))?;
+                let token = self.orders_token(&Vec::from_iter(orders.iter().copied().filter(was_lacking)))?;
 
                 let is_outdated = *epoch < self.moment.world.node(transit.to).process.epoch()
                     && !self.leaders.contains(&transit.from);
@@ -120,7 +129,7 @@ impl View<'_, '_> {
     }
 
     /// Returns the token for the orders that a message carries, if there are any.
-    fn parcel(&self, orders: &[Order]) -> Option<Token> {
+    fn orders_token(&self, orders: &[Order]) -> Option<Token> {
         Some(match *orders {
             [] => return None,
             [order] if self.slots.len() > ROW => chip(order),
@@ -128,7 +137,7 @@ impl View<'_, '_> {
                 .framed()
                 .color(color(order))
                 .key(products::label(order.number)),
-            [first, ..] if orders.iter().all(|it| it.by == first.by) => {
+            [first, ..] if orders.iter().all(|order| order.by == first.by) => {
                 Token::chip(summary(orders)).color(color(first))
             }
             _ => Token::chip(summary(orders)).color(Color::Teal),
