@@ -107,14 +107,14 @@ const CART_ACTIONS: [(&str, Deed); 13] = [
 /// Returns every possible request as its ID in shared links (such as `add-milk-S2`), its target server, and its action.
 fn commands(servers: u8) -> impl Iterator<Item = (CommandId, NodeId, Deed)> {
     NodeId::all(servers).flat_map(|server| {
-        CART_ACTIONS.map(|(word, deed)| (CommandId::new(&format!("{word}-{server}")), server, deed))
+        CART_ACTIONS.map(|(name, action)| (CommandId::new(&format!("{name}-{server}")), server, action))
     })
 }
 
 /// Returns the ID of the request that performs `action` through `server`.
 fn request(action: Deed, server: NodeId) -> CommandId {
-    let word = CART_ACTIONS.iter().find(|(_, known)| *known == action).map_or("", |(word, _)| word);
-    CommandId::new(&format!("{word}-{server}"))
+    let name = CART_ACTIONS.iter().find(|(_, known)| *known == action).map_or("", |(name, _)| name);
+    CommandId::new(&format!("{name}-{server}"))
 }
 
 impl Demo for VersionVectors {
@@ -155,6 +155,7 @@ impl Demo for VersionVectors {
             (Scheme::PerClient, entries_max) => Mechanism::PerClient { entries_max },
             (Scheme::PerObject, _) => Mechanism::PerObject,
         };
+
         Self { servers, clients, mechanism }
     }
 
@@ -168,7 +169,7 @@ impl Demo for VersionVectors {
 
     fn requests(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         let siblings = world.node(node).process.state.siblings();
-        let makes_sense = |server: NodeId, deed: Deed| match deed {
+        let is_offered = |server: NodeId, action: Deed| match action {
             Deed::Add(item) => item != Item::Book,
             Deed::Read => true,
             Deed::Remove(item) => siblings.union().0.contains(&item),
@@ -177,9 +178,11 @@ impl Demo for VersionVectors {
             // These actions need only one button, rather than one per server.
             Deed::AddBlindly(_) | Deed::Forget => server == NodeId(0),
         };
-        let asks = self.commands(node).filter(|(_, server, deed)| makes_sense(*server, *deed));
-        let asks = in_order(asks, |(_, _, deed)| matches!(deed, Deed::AddBlindly(_) | Deed::Forget));
-        asks.into_iter().map(|(ask, server, deed)| (ask, button(server, deed))).collect()
+
+        let requests = self.commands(node).filter(|(_, server, action)| is_offered(*server, *action));
+        let requests =
+            in_order(requests, |(_, _, action)| matches!(action, Deed::AddBlindly(_) | Deed::Forget));
+        requests.into_iter().map(|(request, server, action)| (request, button(server, action))).collect()
     }
 
     fn unavailable_reason(&self, node: NodeId, request: CommandId) -> Option<String> {
@@ -187,8 +190,8 @@ impl Demo for VersionVectors {
             .then(|| format!("{node} can merge only after it reads conflicting versions."))
     }
 
-    fn command(&self, node: NodeId, ask: CommandId, number: u32) -> Option<Command> {
-        let (_, server, deed) = self.commands(node).find(|(known, ..)| *known == ask)?;
+    fn command(&self, node: NodeId, request: CommandId, number: u32) -> Option<Command> {
+        let (_, server, deed) = self.commands(node).find(|(known, ..)| *known == request)?;
         Some(Command { deed, server, mark: Mark::new(number) })
     }
 
@@ -233,9 +236,10 @@ impl Demo for VersionVectors {
             world
                 .flights()
                 .iter()
-                .any(|it| Some(it.from) == change.node && matches!(it.message, Message::Put(_)))
+                .any(|flight| Some(flight.from) == change.node && matches!(flight.message, Message::Put(_)))
         };
-        match change.envelope.as_ref().map(|it| (action, it.from, &it.message)) {
+
+        match change.envelope.as_ref().map(|envelope| (action, envelope.from, &envelope.message)) {
             Some((Action::Deliver(_), _, Message::Got(_))) if is_writing() => {
                 format!("{sentence} This reply doesn’t include its latest write.")
             }
@@ -270,17 +274,19 @@ impl Demo for VersionVectors {
             State::Server(server) if carts.len() > 1 => (NodeStyle::Busy, server.taken.values().sum()),
             State::Server(server) => (NodeStyle::Plain, server.taken.values().sum()),
         };
-        let mut view =
-            NodeView::new(style, if carts.is_empty() { "empty".to_owned() } else { carts.join(" | ") })
-                .or(format!("merged: {union}"))
-                .or(union.to_string())
-                .or(siblings.count())
-                .inside(if carts.len() > 1 { format!("×{}", carts.len()) } else { String::new() })
-                .with_description(siblings.to_string())
-                .durable("versions", carts.len())
-                .durable("merged", union)
-                .durable("context", scene::notation::vector(&siblings.context()))
-                .durable("writes", writes);
+
+        let label = if carts.is_empty() { "empty".to_owned() } else { carts.join(" | ") };
+        let mut view = NodeView::new(style, label)
+            .or(format!("merged: {union}"))
+            .or(union.to_string())
+            .or(siblings.count())
+            .inside(if carts.len() > 1 { format!("×{}", carts.len()) } else { String::new() })
+            .with_description(siblings.to_string())
+            .durable("versions", carts.len())
+            .durable("merged", union)
+            .durable("context", scene::notation::vector(&siblings.context()))
+            .durable("writes", writes);
+
         for version in &siblings.versions {
             view = view.with_item(scene::notation::metadata(version), scene::notation::cart(&version.cart));
         }
@@ -294,8 +300,8 @@ impl Demo for VersionVectors {
                 MessageView::new("client-answer", contents(found)).with_description(found.to_string())
             }
             Message::Put(put) => {
-                let (cart, context) =
-                    (scene::notation::cart(&put.cart), scene::notation::vector(&put.context));
+                let cart = scene::notation::cart(&put.cart);
+                let context = scene::notation::vector(&put.context);
                 MessageView::data(format!("write {cart}"))
                     .with_description(format!("{}: {cart}, with context {context}", put.write))
             }
@@ -316,7 +322,7 @@ impl VersionVectors {
     /// Returns all requests that the reader can send to `node`.
     fn commands(&self, node: NodeId) -> impl Iterator<Item = (CommandId, NodeId, Deed)> {
         let can_be_pruned = self.mechanism.can_be_pruned();
-        commands(self.servers).filter(move |(_, server, deed)| match deed {
+        commands(self.servers).filter(move |(_, server, action)| match action {
             Deed::Prune => can_be_pruned && *server == node,
             _ => node.is_client(),
         })
@@ -330,9 +336,9 @@ fn contents(siblings: &Siblings) -> String {
 }
 
 /// Returns the label of the button that performs an action through `server`.
-fn button(server: NodeId, deed: Deed) -> String {
+fn button(server: NodeId, action: Deed) -> String {
     let server = scene::notation::short_name(server);
-    match deed {
+    match action {
         Deed::Read => format!("Read from {server}"),
         Deed::Merge => format!("Merge siblings via {server}"),
         Deed::Add(item) => format!("Add {item} via {server}"),

@@ -61,6 +61,7 @@ impl GhostState {
         let removals: Vec<&Edit> = self.trace.removals(item).filter(is_known).collect();
         let is_removed =
             |addition: &Edit| removals.iter().any(|removal| self.has_seen(removal.mark, addition.mark));
+
         !removals.is_empty()
             && siblings.union().0.contains(&item)
             && self.trace.additions(item).filter(is_known).all(is_removed)
@@ -79,6 +80,7 @@ impl GhostState {
     pub fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         let message = change.envelope.as_ref().map(|envelope| &envelope.message);
+
         match (action, &world.node(id).process.state, message) {
             (Action::Wipe(_), ..) => {
                 self.seen.remove(&id);
@@ -124,17 +126,19 @@ impl GhostState {
         }
     }
 
+    /// Records a command's edit and, if it is a write, its name and causal history.
     fn record_command(
         &mut self,
         client: NodeId,
-        Command { deed, mark, server }: Command,
+        Command { deed: action, mark, server }: Command,
         mechanism: Mechanism,
     ) {
-        if !matches!(deed, Deed::Read | Deed::Prune) {
-            self.trace.edits.push(Edit { client, server, mark, action: deed });
+        if !matches!(action, Deed::Read | Deed::Prune) {
+            self.trace.edits.push(Edit { client, server, mark, action });
         }
+
         let seen = self.seen.entry(client).or_default();
-        let mut history = match deed {
+        let mut history = match action {
             Deed::Read | Deed::Prune => return,
             Deed::Forget => return seen.clear(),
             Deed::AddBlindly(_) if mechanism.is_counted_by_clients() => Writes::new(),
@@ -145,10 +149,12 @@ impl GhostState {
             }
             Deed::Add(_) | Deed::Remove(_) | Deed::Merge => seen.clone(),
         };
+
         history.insert(mark);
         if mechanism.is_counted_by_clients() {
             seen.insert(mark);
         }
+
         let earlier = self.writes.values().filter(|write| write.name.client == client);
         let number = earlier.map(|write| write.name.number).max().unwrap_or(0) + 1;
         self.writes.insert(mark, Write { name: WriteId { client, number }, history });
@@ -157,6 +163,7 @@ impl GhostState {
     /// Records a server's new versions and the updates that it has just lost.
     fn record_versions(&mut self, server: NodeId, before: &Siblings, after: &[Version]) {
         self.trace.store(server, after);
+
         // The drawing shows the last loss, and a violation names the first version.
         for old in before.versions.iter().rev() {
             if !after.iter().any(|kept| self.has_seen(kept.mark, old.mark)) {
@@ -165,12 +172,12 @@ impl GhostState {
         }
     }
 
-    /// Records a lost update if a write in `owed` is not in the causal history of any version that the server still
+    /// Records a lost update if a write in `expected` is not in the causal history of any version that the server still
     /// has.
-    fn check_lost_updates(&mut self, id: NodeId, owed: &[Mark], has: &[Version]) {
-        let is_lost = |write: &&Mark| !has.iter().any(|kept| self.has_seen(kept.mark, **write));
-        if let (None, Some(&lost)) = (&self.lost, owed.iter().filter(is_lost).min()) {
-            let instead = has.first().map_or("stored nothing in its place".to_owned(), |kept| {
+    fn check_lost_updates(&mut self, id: NodeId, expected: &[Mark], versions: &[Version]) {
+        let is_lost = |write: &&Mark| !versions.iter().any(|kept| self.has_seen(kept.mark, **write));
+        if let (None, Some(&lost)) = (&self.lost, expected.iter().filter(is_lost).min()) {
+            let instead = versions.first().map_or("stored nothing in its place".to_owned(), |kept| {
                 format!("kept {}, whose writer had not read the discarded version", self.name(kept.mark))
             });
             self.lost = Some(format!("{id} discarded {} and {instead}", self.name(lost)));
@@ -178,35 +185,40 @@ impl GhostState {
     }
 
     /// Records a false conflict if one of the server's versions is in the causal history of another.
-    fn check_false_conflicts(&mut self, id: NodeId, has: &[Version]) {
-        for (old, new) in has.iter().flat_map(|old| has.iter().map(move |new| (old.mark, new.mark))) {
-            if self.kept.is_none() && self.order(old, new) == Order::Before {
-                let (old, new) = (self.name(old), self.name(new));
-                self.kept = Some(format!("{id} keeps {old} as a sibling of {new}, which supersedes it"));
+    fn check_false_conflicts(&mut self, id: NodeId, versions: &[Version]) {
+        for old in versions {
+            for new in versions {
+                if self.kept.is_none() && self.order(old.mark, new.mark) == Order::Before {
+                    let old = self.name(old.mark);
+                    let new = self.name(new.mark);
+                    self.kept = Some(format!("{id} keeps {old} as a sibling of {new}, which supersedes it"));
+                }
             }
         }
     }
 
-    /// Compares each version in `here` with every version on any server, and records the first pair whose vectors
+    /// Compares each of `versions` with every version on any server, and records the first pair whose vectors
     /// contradict their true causal order.
-    fn check_order<'a>(&mut self, world: &World<Node>, here: impl Iterator<Item = &'a Version>) {
-        for version in here {
+    fn check_order<'a>(&mut self, world: &World<Node>, versions: impl Iterator<Item = &'a Version>) {
+        for version in versions {
             for node in world.servers().map(|server| &world.node(server).process) {
                 if self.misordered.is_some() || !node.mechanism.compares_versions() {
                     return;
                 }
+
                 for other in &node.state.siblings().versions {
                     let truth = self.order(version.mark, other.mark);
-                    let said = node.mechanism.compare(version, other);
-                    if said != truth {
-                        let (left, right) = (self.name(version.mark), self.name(other.mark));
+                    let claimed = node.mechanism.compare(version, other);
+                    if claimed != truth {
+                        let left = self.name(version.mark);
+                        let right = self.name(other.mark);
                         // Two writes by one device can be concurrent, so say what that means.
                         let truth = match truth {
                             Order::Concurrent => "neither was based on a read of the other".to_owned(),
                             _ => format!("in fact the former {truth} the latter"),
                         };
                         self.misordered =
-                            Some(format!("according to the vectors, {left} {said} {right}, but {truth}"));
+                            Some(format!("according to the vectors, {left} {claimed} {right}, but {truth}"));
                     }
                 }
             }
@@ -239,13 +251,12 @@ pub(super) const INVARIANTS: [Invariant<Node, GhostState>; 3] = [
 pub(super) fn liveness(mechanism: Mechanism) -> Option<Liveness<Node, GhostState>> {
     // Only dotted version vectors are checked for liveness, because the other mechanisms lose writes or diverge by
     // design.
-    (mechanism == Mechanism::Dotted).then(|| {
-        Liveness::new(
-            "every server has every acknowledged write, or one that supersedes it",
-            2_000,
-            missing_write,
-        )
-    })
+    if mechanism != Mechanism::Dotted {
+        return None;
+    }
+
+    let goal = "every server has every acknowledged write, or one that supersedes it";
+    Some(Liveness::new(goal, 2_000, missing_write))
 }
 
 /// Describes a server that lacks an acknowledged write.

@@ -169,6 +169,7 @@ impl Process for Node {
                     0 => explain!(routine, out, "opens the shop and requests the cart"),
                     _ => explain!(out, "restarts and requests the cart"),
                 }
+
                 let servers = out.roster().servers.max(1);
                 out.send(NodeId((out.id().number() - 1) % servers), Message::Get);
             }
@@ -206,18 +207,21 @@ impl Server {
             explain!(routine, out, "ignores a duplicate of {write}");
             return out.send(write.client, Message::Stored(write));
         }
+
         *latest = write.number;
         let before = self.siblings.clone();
         mechanism.put(&mut self.siblings, out.id(), put);
-        let gone = before.versions.iter().filter(|old| !self.siblings.has(old.write)).count();
-        match (gone, self.siblings.versions.len()) {
+
+        let replaced = before.versions.iter().filter(|old| !self.siblings.has(old.write)).count();
+        match (replaced, self.siblings.versions.len()) {
             (0, 1) => explain!(out, "stores {write}"),
             (0, _) => explain!(out, "stores {write} as a sibling and now has {}", self.siblings.count()),
-            (gone, _) => {
-                let gone = mechanism::count(gone);
-                explain!(out, "replaces {gone} with {write} and now has {}", self.siblings.count());
+            (replaced, _) => {
+                let replaced = mechanism::count(replaced);
+                explain!(out, "replaces {replaced} with {write} and now has {}", self.siblings.count());
             }
         }
+
         self.save(out);
         out.send(write.client, Message::Stored(write));
         self.broadcast_state(out);
@@ -229,6 +233,7 @@ impl Server {
         if joined == self.siblings {
             return explain!(routine, out, "receives no new versions from {from}");
         }
+
         self.siblings = joined;
         explain!(out, "syncs with {from} and now has {}", self.siblings);
         self.save(out);
@@ -258,6 +263,7 @@ impl Client {
                 } else {
                     siblings
                 };
+
                 match self.view.versions.len() {
                     0 | 1 => explain!(routine, out, "reads {}", self.view),
                     _ => explain!(out, "reads {}", self.view),
@@ -279,16 +285,17 @@ impl Client {
         }
     }
 
+    /// Executes a command. A write also updates the client's own view of the cart.
     fn act(&mut self, command: Command, mechanism: Mechanism, out: &mut Effects<Node>) {
-        let Command { deed, server, mark } = command;
+        let Command { deed: action, server, mark } = command;
         let mut cart = self.view.union();
         let mut context = self.view.context();
         let merged = match self.view.versions.len() {
             0 | 1 => String::new(),
-            more => format!(" after merging {more} siblings"),
+            count => format!(" after merging {count} siblings"),
         };
 
-        match deed {
+        match action {
             Deed::Read => {
                 explain!(out, "requests the cart from {server}");
                 return out.send(server, Message::Get);
@@ -325,7 +332,7 @@ impl Client {
         if mechanism.is_counted_by_clients() {
             // With per-client entries, the client can compute the version that the write will create, so it applies the
             // write to its local view.
-            if !matches!(deed, Deed::AddBlindly(_)) {
+            if !matches!(action, Deed::AddBlindly(_)) {
                 // The write replaces every version that the client read, even if the write's pruned vector no longer
                 // covers those versions.
                 self.view = Siblings::default();

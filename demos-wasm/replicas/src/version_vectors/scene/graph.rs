@@ -15,9 +15,21 @@ use demos_engine::sim::NodeId;
 /// The height that a pair of vectors leaves on a phone for their captions, their frames, a note, and the outcome.
 const SURROUNDING_HEIGHT: i64 = 110;
 
+/// The maximum number of siblings for which the drawing is required to show every card.
+const REQUIRED_CARDS_MAX: usize = 6;
+
+/// How much the card of each sibling shows.
+struct Detail {
+    /// The scale of the cart, in percent.
+    scale: i64,
+    has_names: bool,
+    has_vectors: bool,
+}
+
 /// Draws the graph. `returned` is a removed item that a device shows again.
 pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>, returned: Option<Item>) {
-    let (pending, area) = (comparison::pending(moment), drawing.area("graph").unwrap_or_default());
+    let pending = comparison::pending(moment);
+    let area = drawing.area("graph").unwrap_or_default();
     let comparison = match comparison::choose(moment, tokens.mechanism, &pending) {
         None => return only_version(drawing, area, tokens, None),
         Some(Comparison { first: None, second, outcome: Outcome::Replaced }) => {
@@ -25,6 +37,7 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
         }
         Some(comparison) => comparison,
     };
+
     let counters =
         [comparison.first, Some(comparison.second)].map(|version| match (version, comparison.outcome) {
             (Some(version), _) if pending.contains(version) => Vec::new(),
@@ -35,6 +48,7 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
             }
             _ => own_counters(tokens, version),
         });
+
     let vector_height = drawing.pick(104, (area.height - SURROUNDING_HEIGHT).min(92));
     let graph = Graph { tokens, moment, comparison, counters, pending: &pending, returned, vector_height };
     match graph.comparison.outcome {
@@ -48,14 +62,19 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
 
 /// Draws the cart as one large card, while the history has nothing to compare.
 fn only_version(drawing: &mut Drawing, area: Rect, tokens: &Tokens<'_>, version: Option<&Version>) {
-    let (cart, counters) = (cart_of(version), own_counters(tokens, version));
+    let cart = cart_of(version);
+    let counters = own_counters(tokens, version);
     let name = (cart.0.len() < 2).then(|| Token::text(notation::cart(&cart)).bold().color(Color::Ink));
     let contents = Token::row([tokens.cart(&cart).scaled(120)].into_iter().chain(name));
-    let entries = (!counters.is_empty()).then(|| Token::row(counters.iter().map(|it| it.token(true))));
+    let entries =
+        (!counters.is_empty()).then(|| Token::row(counters.iter().map(|counter| counter.token(true))));
+
+    // The alternatives, each with its scale, from the largest to the most compact.
     let lines = || [contents.clone()].into_iter().chain(entries.clone());
     let cards = [(Token::row(lines()), 190), (Token::row(lines()), 150), (Token::column(lines()), 110)];
     let cards =
         cards.map(|(card, scale)| card.gap(6).framed().scaled(scale).color(Color::Gray).key("origin"));
+
     let title = drawing.quiet(Token::note("stored on every server"));
     let card = drawing.first_fit(area, cards.map(|card| Part::column(parts![title.clone(), card]).gap(4)));
     drawing.arrange_in(area, card);
@@ -74,13 +93,16 @@ fn cart_of(version: Option<&Version>) -> Cart {
     version.map(|version| version.cart.clone()).unwrap_or_default()
 }
 
+/// A comparison of two versions. Side 0 is the first version, at the left, and side 1 is the second.
 struct Graph<'a> {
     tokens: &'a Tokens<'a>,
     moment: &'a View<'a>,
     comparison: Comparison<'a>,
     /// The entries of each version's vector. A version that has no vector has no entries.
     counters: [Vec<Counter>; 2],
+    /// The writes that are in flight.
     pending: &'a [Version],
+    /// A removed item that a device shows again.
     returned: Option<Item>,
     vector_height: i64,
 }
@@ -110,7 +132,7 @@ impl Graph<'_> {
             all.versions.iter().map(|version| own_counters(tokens, Some(version))).collect();
         let separator = drawing.pick(" ", "\n");
 
-        let layout = |(scale, has_names, has_vectors): (i64, bool, bool)| {
+        let layout = |Detail { scale, has_names, has_vectors }: Detail| {
             let cards = all.versions.iter().zip(&counters).map(|(version, counters)| {
                 let entries: Vec<Token> = counters
                     .iter()
@@ -118,6 +140,7 @@ impl Graph<'_> {
                     .map(|counter| counter.token(true))
                     .collect();
                 let vector = (!entries.is_empty()).then(|| Token::row(entries).gap(3));
+
                 let name =
                     has_names.then(|| Token::note(version.write.to_string().replacen(' ', separator, 1)));
                 let cart = tokens.cart(&version.cart).scaled(scale);
@@ -143,22 +166,23 @@ impl Graph<'_> {
         let margin = drawing.pick(0, 8);
         let area = Rect::new(area.x, area.y + margin, area.width, area.height - margin);
         let layouts = [
-            (220, true, true),
-            (150, true, true),
-            (100, true, true),
-            (80, false, true),
-            (65, false, true),
-            (120, false, false),
-            (80, false, false),
+            Detail { scale: 220, has_names: true, has_vectors: true },
+            Detail { scale: 150, has_names: true, has_vectors: true },
+            Detail { scale: 100, has_names: true, has_vectors: true },
+            Detail { scale: 80, has_names: false, has_vectors: true },
+            Detail { scale: 65, has_names: false, has_vectors: true },
+            Detail { scale: 120, has_names: false, has_vectors: false },
+            Detail { scale: 80, has_names: false, has_vectors: false },
         ]
         .map(layout);
-        let count = Part::column(parts![title.clone().scaled(130), result.clone()]);
-        drawing.arrange_in(area, drawing.first_fit(area, layouts).unwrap_or(count));
+        let count_only = Part::column(parts![title.clone().scaled(130), result.clone()]);
+        drawing.arrange_in(area, drawing.first_fit(area, layouts).unwrap_or(count_only));
 
-        all.versions
-            .iter()
-            .filter(|_| all.versions.len() <= 6)
-            .for_each(|version| drawing.require(format!("version {}", version.write)));
+        if all.versions.len() <= REQUIRED_CARDS_MAX {
+            for version in &all.versions {
+                drawing.require(format!("version {}", version.write));
+            }
+        }
     }
 
     /// Draws the two versions face to face, with the edits that made them above and the outcome below.
@@ -178,6 +202,7 @@ impl Graph<'_> {
                 Some(version) => self.edits(ancestor, version),
                 None => Token::note("before"),
             };
+
             // Only the narration of single steps refers to a version by the name of its write.
             let name = self
                 .version(side)
@@ -185,17 +210,17 @@ impl Graph<'_> {
             let lines: Vec<Token> =
                 name.and_then(|name| drawing.quiet(name)).into_iter().chain([caption]).collect();
             let caption = drawing.pick(Token::row(lines.clone()).gap(10), Token::column(lines).gap(0));
+
             let named = |token: Token, name: &str| Part::from(token).named(format!("{name} {side}"));
             Part::column([named(caption, "edit"), named(self.card(drawing, side), "card")])
                 .gap(4)
                 .align(Align::Center, Align::End)
         };
 
-        let signs = Part::from(self.signs(drawing))
-            .padding(0, drawing.pick(8, 8))
-            .min_size((drawing.pick(56, 24), 0));
+        let signs = Part::from(self.signs(drawing)).padding(0, 8).min_size((drawing.pick(56, 24), 0));
         let cards =
             Part::row([column(0), signs.align(Align::Center, Align::End), column(1)]).gap(drawing.pick(8, 2));
+
         let is_merged = matches!(self.comparison.outcome, Outcome::Merged(_));
         let note = dot_note(self.counters.iter().flatten())
             .filter(|_| !is_merged)
@@ -203,9 +228,14 @@ impl Graph<'_> {
         let result = self.result(drawing).min_size((0, drawing.pick(50, 40)));
         let rows = parts![Part::space().grow(2), cards, Part::from(note).grow(2), result];
         drawing.arrange_in(area, Part::column(rows).gap(0));
-        self.arrows(drawing);
 
-        let [a, b] = [0, 1].map(|side| notation::cart(&cart_of(self.version(side))));
+        self.arrows(drawing);
+        self.describe_pair(drawing, ancestor);
+    }
+
+    /// Describes how the entries of the two vectors compare, and the `ancestor` from which concurrent versions branched.
+    fn describe_pair(&self, drawing: &mut Drawing, ancestor: Option<&Version>) {
+        let [first_cart, second_cart] = [0, 1].map(|side| notation::cart(&cart_of(self.version(side))));
         let entries = self.counters[0].iter().zip(&self.counters[1]).enumerate();
         let relations: Vec<String> = entries
             .map(|(entry, (a, b))| {
@@ -213,18 +243,22 @@ impl Graph<'_> {
             })
             .collect();
         if !relations.is_empty() {
-            drawing.describe(format!("Comparing “{a}” with “{b}”: {}", relations.join(" and ")));
+            drawing.describe(format!(
+                "Comparing “{first_cart}” with “{second_cart}”: {}",
+                relations.join(" and ")
+            ));
         }
+
         if self.rival().is_some() {
             drawing.describe(format!(
-                "“{a}” and “{b}” both branched from “{}”",
+                "“{first_cart}” and “{second_cart}” both branched from “{}”",
                 notation::cart(&cart_of(ancestor))
             ));
         }
     }
 
     /// The height of each entry of a vector.
-    fn pitch(&self) -> i64 {
+    fn entry_height(&self) -> i64 {
         self.vector_height / i64::try_from(self.tokens.actors.len()).unwrap_or(1)
     }
 
@@ -232,10 +266,12 @@ impl Graph<'_> {
     fn card(&self, drawing: &Drawing, side: usize) -> Token {
         let version = self.version(side);
         let is_roomy = self.tokens.actors.len() == 2;
+        // Orders the parts from the outer edge of the card toward the other version.
         let mirrored = |mut parts: Vec<Token>| {
             parts.rotate_left(side);
             Token::row(parts)
         };
+
         let entry = |(entry, counter): (usize, &Counter)| {
             let leads = self.leads(side, entry);
             let is_short = !counter.actor.is_client() && counter.dot.is_none();
@@ -244,22 +280,22 @@ impl Graph<'_> {
             let label = drawing.pick(is_ahead && is_short, false).then(|| Token::text("ahead").bold());
             let chip = counter.styled(true, if leads { Style::Solid } else { Style::Outline }).scaled(scale);
             let parts = label.into_iter().chain([chip]).collect();
-            mirrored(parts).gap(8).color(color(counter.actor)).min_size(0, self.pitch())
+            mirrored(parts).gap(8).color(color(counter.actor)).min_size(0, self.entry_height())
         };
 
         let cart = self.tokens.large_cart(&cart_of(version), drawing.pick(180, 110));
         let mut parts = vec![cart.min_size(drawing.pick(116, 46), 0)];
         if !self.counters[side].is_empty() {
             let entries = Token::column(self.counters[side].iter().enumerate().map(entry)).gap(0);
-            parts.push(
-                entries.align_parts([Align::End, Align::Start][side]).min_size(drawing.pick(144, 80), 0),
-            );
+            let inward = if side == 0 { Align::End } else { Align::Start };
+            parts.push(entries.align_parts(inward).min_size(drawing.pick(144, 80), 0));
         }
 
         let card = mirrored(parts)
             .framed()
             .min_size(drawing.pick(296, 152), self.vector_height + drawing.pick(16, 12));
         let card = card.color(version.map_or(Color::Gray, |version| color(version.write.client)));
+
         let card = match (self.comparison.outcome, side) {
             _ if version.is_some_and(|version| self.pending.contains(version)) => card.style(Style::Dashed),
             (Outcome::Lost, 0) => card.color(Color::Red).with_badge(Icon::CROSS, Color::Red),
@@ -283,8 +319,12 @@ impl Graph<'_> {
         let scale = if self.tokens.actors.len() == 2 { drawing.pick(250, 200) } else { 125 };
         let signs =
             self.counters[0].iter().take(self.counters[1].len()).enumerate().map(|(entry, counter)| {
-                let tone = if self.sign(entry) == "=" { Color::Gray } else { color(counter.actor) };
-                Token::text(self.sign(entry)).bold().scaled(scale).color(tone).min_size(0, self.pitch())
+                let sign_color = if self.sign(entry) == "=" { Color::Gray } else { color(counter.actor) };
+                Token::text(self.sign(entry))
+                    .bold()
+                    .scaled(scale)
+                    .color(sign_color)
+                    .min_size(0, self.entry_height())
             });
         Token::column(signs).gap(0)
     }
@@ -296,10 +336,10 @@ impl Graph<'_> {
             ghost.has_seen(new.mark, edit.mark) && old.is_none_or(|old| !ghost.has_seen(old.mark, edit.mark))
         });
         let added = new.cart.0.difference(&cart_of(old).0).count();
-        let text = match (
-            edits.next().map(|edit| edit.action),
-            if self.rival().is_some() { 0 } else { edits.count() },
-        ) {
+        let latest_action = edits.next().map(|edit| edit.action);
+        let earlier_count = if self.rival().is_some() { 0 } else { edits.count() };
+
+        let text = match (latest_action, earlier_count) {
             // The cart also has the items of earlier writes that never arrived.
             (_, 0) if self.rival().is_none() && added > 1 => format!("add {added} items"),
             (Some(Deed::Add(item) | Deed::AddBlindly(item)), 0) => format!("add {item}"),
@@ -307,52 +347,68 @@ impl Graph<'_> {
             (_, 0) => "merge".to_owned(),
             (_, others) => format!("{} edits", others + 1),
         };
+
         let via = ghost.trace.edit(new.mark).map(|edit| format!("via {}", notation::short_name(edit.server)));
         let note = if self.pending.contains(new) { Some("in flight".to_owned()) } else { via };
-        Token::row(
-            [Token::text(text).bold().color(color(new.write.client))]
-                .into_iter()
-                .chain(note.map(Token::note)),
-        )
+        let label = Token::text(text).bold().color(color(new.write.client));
+        Token::row([label].into_iter().chain(note.map(Token::note)))
     }
 
     /// Draws an arrow from an ancestor to its descendant, or from each server to the version that it accepted and still
-    /// stores. The versions that a server has kept or
-    /// merged lead to the outcome.
+    /// stores. The versions that a server has kept or merged lead to the outcome.
     fn arrows(&self, drawing: &mut Drawing) {
-        let arrow = |color| Line::connector().color(color).arrow();
-        let server = |side| Some(self.tokens.ghost.trace.edit(self.version(side)?.mark)?.server);
+        const CAPTION_GAP_MIN: i64 = 30;
+
         let captions = drawing.area("edit 0").zip(drawing.area("edit 1"));
-        if let Some((before, edit)) =
-            captions.filter(|(before, edit)| self.rival().is_none() && edit.x - before.right() > 30)
+        if let Some((before, edit)) = captions
+            && self.rival().is_none()
+            && edit.x - before.right() > CAPTION_GAP_MIN
         {
             let y = before.center().y;
-            let tone = color(self.comparison.second.write.client);
-            drawing.line(Line::new((before.right() + 8, y), (edit.x - 8, y)).color(tone).arrow());
+            let writer_color = color(self.comparison.second.write.client);
+            drawing.line(Line::new((before.right() + 8, y), (edit.x - 8, y)).color(writer_color).arrow());
         }
 
-        for (side, version) in [0, 1].into_iter().filter_map(|side| Some((side, self.version(side)?))) {
+        for side in [0, 1] {
+            let Some(version) = self.version(side) else { continue };
             let is_above = |id: &NodeId| {
                 self.moment.world.servers().count() == 2
                     && id.index() == side
                     && self.moment.world.is_up(*id)
                     && siblings(self.moment, *id).has(version.write)
             };
-            if let Some(server) = server(side).filter(|_| self.rival().is_some()).filter(is_above) {
-                drawing.connect(server, format!("edit {side}"), arrow(color(version.write.client)));
+            if let Some(edit) = self.tokens.ghost.trace.edit(version.mark)
+                && self.rival().is_some()
+                && is_above(&edit.server)
+            {
+                let arrow = Line::connector().color(color(version.write.client)).arrow();
+                drawing.connect(edit.server, format!("edit {side}"), arrow);
             }
 
-            let is_joined = matches!(self.comparison.outcome, Outcome::Kept(..) | Outcome::Merged(_));
-            let ends = drawing.area(format!("card {side}")).zip(drawing.area("result")).zip(self.verdict());
-            if let Some(((card, result), (_, tone))) = ends.filter(|_| is_joined) {
-                let (x, edge) = [
-                    ((card.x + 70).min(result.x - 30), result.x - 5),
-                    ((card.right() - 70).max(result.right() + 30), result.right() + 5),
-                ][side];
-                let y = result.center().y;
-                drawing.line(Line::new((x, card.bottom() + 4), (x, y)).then((edge, y)).color(tone).arrow());
+            if matches!(self.comparison.outcome, Outcome::Kept(..) | Outcome::Merged(_)) {
+                self.arrow_to_result(drawing, side);
             }
         }
+    }
+
+    /// Draws an arrow that runs down from a version's card, and then sideways to the result.
+    fn arrow_to_result(&self, drawing: &mut Drawing, side: usize) {
+        const CARD_INSET: i64 = 70;
+        const BEND_DISTANCE_MIN: i64 = 30;
+        const TIP_GAP: i64 = 5;
+
+        let Some(card) = drawing.area(format!("card {side}")) else { return };
+        let Some(result) = drawing.area("result") else { return };
+        let Some((_, verdict_color)) = self.verdict() else { return };
+
+        let (bend_x, tip_x) = if side == 0 {
+            ((card.x + CARD_INSET).min(result.x - BEND_DISTANCE_MIN), result.x - TIP_GAP)
+        } else {
+            ((card.right() - CARD_INSET).max(result.right() + BEND_DISTANCE_MIN), result.right() + TIP_GAP)
+        };
+        let y = result.center().y;
+        let line = Line::new((bend_x, card.bottom() + 4), (bend_x, y)).then((tip_x, y));
+        drawing.line(line.color(verdict_color).arrow());
     }
 
     /// Explains what the two cards can't: a merge of more versions, or one that also changed an item.
@@ -360,6 +416,7 @@ impl Graph<'_> {
         if let count @ 3.. = comparison::parents(self.tokens.ghost, merged).len() {
             return format!("merged, with {} more", count - 2);
         }
+
         let both = [0, 1].into_iter().flat_map(|side| cart_of(self.version(side)).0).collect();
         let removed = BTreeSet::difference(&both, &merged.cart.0).map(|item| format!(", {item} removed"));
         let added = merged.cart.0.difference(&both).map(|item| format!(", {item} added"));
@@ -370,39 +427,44 @@ impl Graph<'_> {
     fn missing(&self) -> Cart {
         let first = self.comparison.first;
         let stored = self.moment.world.servers().flat_map(|id| &siblings(self.moment, id).versions);
-        let others = stored.filter(|it| Some(it.mark) != first.map(|first| first.mark));
-        Cart(others.fold(cart_of(first).0, |items, it| &items - &it.cart.0))
+        let others = stored.filter(|version| Some(version.mark) != first.map(|first| first.mark));
+
+        let mut items = cart_of(first).0;
+        for other in others {
+            items = &items - &other.cart.0;
+        }
+        Cart(items)
     }
 
     /// Returns the verdict on the two versions, if there is one yet, and its color.
     fn verdict(&self) -> Option<(String, Color)> {
         let is_ahead = |side| (0..self.tokens.actors.len()).any(|entry| self.leads(side, entry));
-        let fixed = |text: &str, color| Some((text.to_owned(), color));
+        let verdict = |text: &str, color| Some((text.to_owned(), color));
         let ahead = |server| Some((format!("{server} is ahead"), Color::Ink));
 
         match (self.comparison.outcome, self.returned) {
             (Outcome::Lost, _) if self.missing().0.is_empty() => {
-                fixed("overwritten: the writer hadn’t read it", Color::Red)
+                verdict("overwritten: the writer hadn’t read it", Color::Red)
             }
-            (Outcome::Lost, _) => fixed("lost update", Color::Red),
+            (Outcome::Lost, _) => verdict("lost update", Color::Red),
             (Outcome::Kept(_, all), _) if self.rival().is_none() => {
-                fixed(&format!("false conflict: {} kept", all.versions.len()), Color::Red)
+                verdict(&format!("false conflict: {} kept", all.versions.len()), Color::Red)
             }
-            (_, Some(item)) => fixed(&format!("removed {item} is back"), Color::Red),
+            (_, Some(item)) => verdict(&format!("removed {item} is back"), Color::Red),
             (Outcome::Pending, _) => None,
             (Outcome::Kept(_, all), _) if all.versions.len() > 2 => {
-                fixed("concurrent: keep all", Color::Green)
+                verdict("concurrent: keep all", Color::Green)
             }
             (Outcome::Kept(server, all), _)
                 if self.moment.world.servers().any(|id| siblings(self.moment, id) != all) =>
             {
-                fixed(&format!("concurrent: {} keeps both", notation::short_name(server)), Color::Green)
+                verdict(&format!("concurrent: {} keeps both", notation::short_name(server)), Color::Green)
             }
-            (Outcome::Kept(..), _) => fixed("concurrent: keep both", Color::Green),
+            (Outcome::Kept(..), _) => verdict("concurrent: keep both", Color::Green),
             (Outcome::Merged(merged), _) => Some((self.merge_label(merged), Color::Green)),
-            (Outcome::Replaced, _) => fixed("replaced", Color::Ink),
+            (Outcome::Replaced, _) => verdict("replaced", Color::Ink),
             (Outcome::Unsynced(server), _) => match [0, 1].map(is_ahead) {
-                [true, true] => fixed("concurrent: neither wins", Color::Ink),
+                [true, true] => verdict("concurrent: neither wins", Color::Ink),
                 [true, false] => ahead(comparison::holder(self.moment, self.comparison.first?)?),
                 [false, true] => ahead(server),
                 [false, false] => ahead(server).filter(|_| self.rival().is_none()),
@@ -412,12 +474,13 @@ impl Graph<'_> {
 
     /// The verdict. If a server has acted on it, a box also shows what remains or what was lost.
     fn result(&self, drawing: &mut Drawing) -> Part {
-        let Some((text, tone)) = self.verdict() else { return Part::space() };
+        let Some((text, verdict_color)) = self.verdict() else { return Part::space() };
         let tokens = self.tokens;
         let item = |item| {
             if self.returned == Some(item) { tokens.item(item).color(Color::Red) } else { tokens.item(item) }
         };
-        let picture = match self.comparison.outcome {
+
+        let contents = match self.comparison.outcome {
             Outcome::Kept(_, all) if all.shared.is_empty() => {
                 Token::row(all.union().0.into_iter().map(item)).scaled(130)
             }
@@ -433,35 +496,34 @@ impl Graph<'_> {
             Outcome::Merged(merged) => {
                 let entries =
                     own_counters(tokens, Some(merged)).into_iter().filter(|counter| !counter.is_zero());
-                Token::row(
-                    [tokens.cart(&merged.cart).scaled(130)]
-                        .into_iter()
-                        .chain(entries.map(|counter| counter.token(true))),
-                )
+                let cart = tokens.cart(&merged.cart).scaled(130);
+                Token::row([cart].into_iter().chain(entries.map(|counter| counter.token(true))))
             }
             Outcome::Pending | Outcome::Unsynced(_) | Outcome::Replaced => {
-                return Part::headline(Token::text(text).color(tone));
+                return Part::headline(Token::text(text).color(verdict_color));
             }
         };
 
         drawing.describe(&text);
         let label = Token::text(&text).bold().scaled(drawing.pick(140, 105));
-        let short = Token::text(text.replace(", ", ",\n").replace(": ", ":\n")).bold();
+        let wrapped_label = Token::text(text.replace(", ", ",\n").replace(": ", ":\n")).bold();
         let boxes = [
-            Token::row([picture.clone(), label.clone(), Token::text("")]).gap(7),
-            Token::row([picture.clone(), short]),
-            Token::column([picture.scaled(80), label.clone()]).gap(0),
+            Token::row([contents.clone(), label.clone(), Token::text("")]).gap(7),
+            Token::row([contents.clone(), wrapped_label]),
+            Token::column([contents.scaled(80), label.clone()]).gap(0),
             label,
         ]
-        .map(|token| token.framed().color(tone).key("result"));
-        Part::from(drawing.first_fit(Rect::new(0, 0, drawing.pick(560, 266), 60), boxes)).named("result")
+        .map(|token| token.framed().color(verdict_color).key("result"));
+        let room = Rect::new(0, 0, drawing.pick(560, 266), 60);
+        Part::from(drawing.first_fit(room, boxes)).named("result")
     }
 }
 
 /// Explains the first dot among `counters`.
 fn dot_note<'a>(mut counters: impl Iterator<Item = &'a Counter>) -> Option<Token> {
     counters.find_map(|counter| {
-        let (name, dot) = (notation::short_name(counter.actor), counter.dot?);
+        let name = notation::short_name(counter.actor);
+        let dot = counter.dot?;
         let seen = match counter.count {
             0 => "was written without seeing".to_owned(),
             count => format!("saw {name}:{count}, but not"),

@@ -23,14 +23,17 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     let is_counted = |id: &NodeId| id.is_client() == demo.mechanism.is_counted_by_clients();
     let actors = moment.world.ids().filter(is_counted).collect();
     let tokens = Tokens { ghost: moment.ghost, mechanism: demo.mechanism, actors };
+
     // Each server can add an entry to the compared vectors.
     let room = if demo.servers > 2 { 40 } else { 0 };
     let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(80, room);
+
     let nearest = |device| nearest(moment, device);
     let devices = in_order(moment.world.ids().filter(|id| id.is_client()), |id| nearest(*id).0);
     let servers: Vec<NodeId> = moment.world.servers().collect();
     let network = network(&drawing, moment, &devices, &servers);
     drawing.arrange(Part::column([network, Part::space().named("graph").grow(1)]).gap(0));
+
     for &server in &servers {
         show_versions(&mut drawing, &tokens, server, siblings(moment, server));
         for &device in &devices {
@@ -40,7 +43,10 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
             drawing.wire(Wire::new(other, server).quiet(server.0 - other.0 > 1));
         }
     }
-    devices.iter().for_each(|&id| show_cart(&mut drawing, &tokens, id, siblings(moment, id)));
+    for &device in &devices {
+        show_cart(&mut drawing, &tokens, device, siblings(moment, device));
+    }
+
     let returned = devices.iter().find_map(|&id| resurrected(&tokens, siblings(moment, id)));
     graph::draw(&mut drawing, &tokens, moment, returned);
     traffic::draw(&mut drawing, &tokens, moment);
@@ -55,27 +61,44 @@ fn nearest(moment: &View<'_>, device: NodeId) -> NodeId {
 /// A device's buttons. It adds its own item through its nearest server and reads from that server. With more
 /// room, it can also add the item through another server, and merge. Its menu has the other requests.
 fn buttons(drawing: &Drawing, moment: &View<'_>, device: NodeId) -> Vec<Part> {
-    let (item, own) =
-        ([Item::Milk, Item::Bread, Item::Eggs][usize::from(device.number() - 1)], nearest(moment, device));
-    let is_pair = moment.world.roster().clients == 2;
-    let other = drawing.pick(true, is_pair).then_some(NodeId(u8::from(own.0 == 0)));
+    let item = [Item::Milk, Item::Bread, Item::Eggs][usize::from(device.number() - 1)];
+    let own_server = nearest(moment, device);
+    let has_two_devices = moment.world.roster().clients == 2;
+    let has_room = drawing.pick(true, has_two_devices);
+    let other_server = if own_server == NodeId(0) { NodeId(1) } else { NodeId(0) };
+    let servers = [own_server].into_iter().chain(has_room.then_some(other_server));
+
+    // Each request is an action, the server that it goes through, and a label.
     let add = |server| (Deed::Add(item), server, format!("+{item}\nvia {}", notation::short_name(server)));
+
     // Removing a book that came back also merges the siblings, whereas a plain merge would keep it.
-    let merge = is_pair.then(|| {
+    let merge = has_two_devices.then(|| {
         if moment.ghost.is_resurrected(siblings(moment, device), Item::Book) {
-            (Deed::Remove(Item::Book), own, "−book".to_owned())
+            (Deed::Remove(Item::Book), own_server, "−book".to_owned())
         } else {
-            (Deed::Merge, own, "Merge".to_owned())
+            (Deed::Merge, own_server, "Merge".to_owned())
         }
     });
-    let additions = in_order([own].into_iter().chain(other), |id| id.0).into_iter().map(add);
-    let requests = additions.chain([(Deed::Read, own, "Read".to_owned())]).chain(merge);
-    let button = |(deed, server, label): (Deed, NodeId, String)| {
+
+    let additions = in_order(servers, |id| id.0).into_iter().map(add);
+    let requests = additions.chain([(Deed::Read, own_server, "Read".to_owned())]).chain(merge);
+    let button = |(action, server, label): (Deed, NodeId, String)| {
         // Both labels of the last button get the same room, so that nothing moves.
-        let width = if matches!(deed, Deed::Merge | Deed::Remove(_)) { drawing.pick(76, 60) } else { 0 };
-        Some(moment.button(device, request(deed, server), &label)?.min_size((width, 0)))
+        let width = if matches!(action, Deed::Merge | Deed::Remove(_)) { drawing.pick(76, 60) } else { 0 };
+        Some(moment.button(device, request(action, server), &label)?.min_size((width, 0)))
     };
     requests.filter_map(button).collect()
+}
+
+/// An actor with an empty area inside, in which [`fill`] draws later.
+fn holder(actor: Actor, id: NodeId) -> Part {
+    actor.holding(Part::space().named(format!("inside {id}")))
+}
+
+/// A row with equal space between its parts, and none at its ends.
+fn spread(parts: Vec<Part>) -> Part {
+    let spaced = parts.into_iter().flat_map(|part| [Part::space().grow(1), part]);
+    Part::row(spaced.skip(1)).gap(0)
 }
 
 /// The devices above the servers, or all of them in one row if there is room.
@@ -83,11 +106,11 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
     let is_row = drawing.pick(devices.len() + servers.len() == 4, false);
     let mut buttons: Vec<Vec<Part>> = devices.iter().map(|id| buttons(drawing, moment, *id)).collect();
     let has_buttons = !buttons[0].is_empty();
+
     // A phone has one row of buttons, so each Merge button goes beside its device.
     let is_flanked = drawing.pick(false, has_buttons && devices.len() == 2);
-    let [left, right] = [0, 1].map(|index| Part::from(buttons[index].pop_if(|_| is_flanked)));
+    let [left_merge, right_merge] = [0, 1].map(|index| Part::from(buttons[index].pop_if(|_| is_flanked)));
 
-    let holder = |actor: Actor, id: NodeId| actor.holding(Part::space().named(format!("inside {id}")));
     let device = |id: &NodeId| {
         let (silhouette, large, small) = match id.number() {
             1 => (Silhouette::Phone, (60, 88), (44, 62)),
@@ -96,36 +119,42 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
         };
         let inward = if devices.last() == Some(id) { Side::Left } else { Side::Right };
         let (size, side) = if is_row { (large, Side::Below) } else { (small, inward) };
-        let actor = Actor::of(*id, silhouette).size(size).caption(side);
-        let status = has_stale_read(moment, *id).then_some("outdated cart");
-        // A third device or the Merge buttons leave little width on a phone.
-        let separator = drawing.pick(" ", if devices.len() > 2 || is_flanked { "\n" } else { " " });
-        let status = status.map(|words| Token::note(words.replacen(' ', separator, 1)));
-        let part = holder(status.into_iter().fold(actor, Actor::status), *id);
-        if devices.len() == 2 || drawing.quiet(()).is_none() {
+        let mut actor = Actor::of(*id, silhouette).size(size).caption(side);
+
+        if has_stale_read(moment, *id) {
+            // A third device or the Merge buttons leave little width on a phone.
+            let is_cramped = drawing.pick(false, devices.len() > 2 || is_flanked);
+            let status = if is_cramped { "outdated\ncart" } else { "outdated cart" };
+            actor = actor.status(Token::note(status));
+        }
+
+        let part = holder(actor, *id);
+        let is_guided = drawing.quiet(()).is_none();
+        if devices.len() == 2 || is_guided {
             return part;
         }
+
         // Without room reserved for each status, the middle device would move when one appears.
         let outward = if inward == Side::Left { Align::End } else { Align::Start };
-        part.min_size((size.0 + drawing.pick(120, 60), 0)).align(outward, Align::Center)
+        let status_width = drawing.pick(120, 60);
+        part.min_size((size.0 + status_width, 0)).align(outward, Align::Center)
     };
-    let size = match servers.len() {
+
+    let server_size = match servers.len() {
         2 => drawing.pick((150, if is_row { 100 } else { 84 }), (116, 70)),
         3 => drawing.pick((156, 84), (90, 70)),
         _ => drawing.pick((140, 84), (70, 70)),
     };
-    let server = |id: &NodeId| holder(Actor::of(*id, Silhouette::Store).size(size), *id);
-    let spread = |parts: Vec<Part>| {
-        let spaced = parts.into_iter().flat_map(|part| [Part::space().grow(1), part]);
-        Part::row(spaced.skip(1)).gap(0)
-    };
+    let server = |id: &NodeId| holder(Actor::of(*id, Silhouette::Store).size(server_size), *id);
+
     let keypad = |buttons: &Vec<Part>| {
         let rows = buttons.chunks(if is_row { 2 } else { 4 });
         Part::column(rows.map(|row| Part::row(row.to_vec()).gap(0))).gap(0)
     };
     let buttons = spread(buttons.iter().map(keypad).collect());
-    let (devices, servers): (Vec<Part>, Vec<Part>) =
-        (devices.iter().map(device).collect(), servers.iter().map(server).collect());
+    let devices: Vec<Part> = devices.iter().map(device).collect();
+    let servers: Vec<Part> = servers.iter().map(server).collect();
+
     if is_row {
         let gap = || Part::space().grow(1);
         let [phone, laptop] = [0, 1].map(|index| devices[index].clone().min_size((96, 0)));
@@ -136,7 +165,7 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
     // Buttons have no badges, so they can use the drawing's margin. That leaves a gap between the devices' groups.
     let overhang = if is_flanked { 10 } else { 0 };
     let margin = drawing.pick(120, if devices.len() == 2 && !is_flanked { 18 } else { -overhang });
-    let devices = Part::row([left, spread(devices).grow(1), right]).gap(0).padding(margin, 3);
+    let devices = Part::row([left_merge, spread(devices).grow(1), right_merge]).gap(0).padding(margin, 3);
     let wire_length = if has_buttons { drawing.pick(46, 52) } else { drawing.pick(30, 58) };
     let rows = [
         buttons.padding(drawing.pick(40, -overhang), 0),
@@ -152,16 +181,16 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
 fn has_stale_read(moment: &View<'_>, device: NodeId) -> bool {
     let edit = moment.ghost.trace.edits.iter().rfind(|edit| edit.client == device);
     let Some(&Edit { action: Deed::Add(item), mark, .. }) = edit else { return false };
-    let has_edit = |id| siblings(moment, id).versions.iter().any(|it| moment.ghost.has_seen(it.mark, mark));
+
+    let has_edit =
+        |id| siblings(moment, id).versions.iter().any(|version| moment.ghost.has_seen(version.mark, mark));
     let is_missing = !has_edit(device) && !siblings(moment, device).union().0.contains(&item);
-    moment.world.is_up(device)
-        && is_missing
-        && (moment.world.servers().any(has_edit)
-            || moment
-                .world
-                .flights()
-                .iter()
-                .any(|it| matches!(&it.message, Message::Put(put) if put.mark == mark)))
+    let is_in_flight = || {
+        let mut flights = moment.world.flights().iter();
+        flights.any(|flight| matches!(&flight.message, Message::Put(put) if put.mark == mark))
+    };
+
+    moment.world.is_up(device) && is_missing && (moment.world.servers().any(has_edit) || is_in_flight())
 }
 
 pub(super) fn siblings<'a>(moment: &View<'a>, node: NodeId) -> &'a Siblings {
@@ -184,14 +213,17 @@ fn show_versions(drawing: &mut Drawing, tokens: &Tokens<'_>, id: NodeId, stored:
         if cards.is_empty() {
             cards.push(tokens.cart(&stored.union()).scaled(scale));
         } else if tokens.mechanism == Mechanism::PerObject && scale > 70 {
-            let named = tokens.counters(&stored.shared, None).into_iter().filter(|it| !it.is_zero());
-            let named = Token::row(named.map(|it| it.token(true).scaled(85))).gap(2);
-            cards.push(named.key("shared"));
+            let counters =
+                tokens.counters(&stored.shared, None).into_iter().filter(|counter| !counter.is_zero());
+            let counters = Token::row(counters.map(|counter| counter.token(true).scaled(85))).gap(2);
+            cards.push(counters.key("shared"));
         }
         cards
     };
-    let sizes = [drawing.pick(125, 100), 100, 80, 65];
-    fill(drawing, id, sizes.map(cards), format!("{} carts", stored.versions.len()));
+
+    let scales = [drawing.pick(125, 100), 100, 80, 65];
+    fill(drawing, id, scales.map(cards), format!("{} carts", stored.versions.len()));
+
     let versions = stored.versions.iter().map(notation::version).collect::<Vec<_>>().join(" and ");
     let colon = if versions.is_empty() { "" } else { ": " };
     drawing.describe(format!("{id} has {}{colon}{versions}", stored.count()));
@@ -208,12 +240,14 @@ fn resurrected(tokens: &Tokens<'_>, view: &Siblings) -> Option<Item> {
 /// Draws the items on a device's screen, followed by the one that it has just removed.
 fn show_cart(drawing: &mut Drawing, tokens: &Tokens<'_>, id: NodeId, view: &Siblings) {
     let cart = view.union();
-    let removed = match tokens.ghost.trace.edits.iter().rfind(|edit| edit.client == id).map(|it| it.action) {
+    let last_edit = tokens.ghost.trace.edits.iter().rfind(|edit| edit.client == id);
+    let removed = match last_edit.map(|edit| edit.action) {
         Some(Deed::Remove(item)) if !cart.0.contains(&item) => Some(item),
         _ => None,
     };
+
     let items = |scale| {
-        let picture = |item| {
+        let item_icon = |item| {
             let icon = match tokens.item(item).scaled(scale) {
                 icon if tokens.ghost.is_resurrected(view, item) => icon.color(Color::Red).highlighted(true),
                 icon if removed == Some(item) => icon.struck().faded(true),
@@ -221,10 +255,13 @@ fn show_cart(drawing: &mut Drawing, tokens: &Tokens<'_>, id: NodeId, view: &Sibl
             };
             icon.key(item.to_string())
         };
-        let items: Vec<Token> = cart.0.iter().copied().chain(removed).map(picture).collect();
+        let items: Vec<Token> = cart.0.iter().copied().chain(removed).map(item_icon).collect();
         if items.is_empty() { vec![tokens.cart(&cart).scaled(scale)] } else { items }
     };
-    fill(drawing, id, [140, 110, 80, 58].map(items), cart.0.len().to_string());
+
+    let scales = [140, 110, 80, 58];
+    fill(drawing, id, scales.map(items), cart.0.len().to_string());
+
     let remark = resurrected(tokens, view).map(|item| format!(", and the removed {item} is back"));
     drawing.describe(format!("{id} shows “{}”{}", notation::cart(&cart), remark.unwrap_or_default()));
 }

@@ -13,33 +13,40 @@ type Join = fn(Vec<Token>) -> Token;
 /// A guided run shows the messages that matter while they are in flight. When there are none, it shows the latest
 /// delivery that mattered, and each device's last write.
 pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>) {
-    let is_quiet = !moment.messages().any(|it| it.ended_step.is_none() && matters(moment, &it));
-    let is_important = |it: &Sent<'_>| {
-        it.fate == Fate::Delivered && it.ended_step.is_some_and(|step| moment.log.is_important(step))
+    let is_quiet =
+        !moment.messages().any(|transit| transit.ended_step.is_none() && matters(moment, &transit));
+    let is_important = |transit: &Sent<'_>| {
+        transit.fate == Fate::Delivered
+            && transit.ended_step.is_some_and(|step| moment.log.is_important(step))
     };
-    let latest = moment.messages().find(is_important).map(|it| it.id);
-    let has_lost_request = moment.messages().any(|it| it.fate == Fate::Lost && it.from.is_client());
+    let latest = moment.messages().find(is_important).map(|transit| transit.id);
+    let has_lost_request =
+        moment.messages().any(|transit| transit.fate == Fate::Lost && transit.from.is_client());
+
+    // Whether a write went to the server with its device's number, and only acknowledgments have followed it.
     let is_last_write = |write: &Sent<'_>| {
-        let mut own = moment.messages().filter(|it| [it.from, it.to].contains(&write.from));
-        let last = own.find(|it| !matches!(it.message, Message::Stored(_)));
+        let mut own = moment.messages().filter(|transit| [transit.from, transit.to].contains(&write.from));
+        let last = own.find(|transit| !matches!(transit.message, Message::Stored(_)));
         is_important(write)
             && write.from.number() == write.to.number()
-            && last.is_some_and(|it| it.id == write.id)
+            && last.is_some_and(|transit| transit.id == write.id)
     };
+
     // A tall card would fill the short wires of a phone.
     let join = drawing.pick::<Join>(Token::column, Token::row);
-    let style = |it: &Sent<'_>| style(tokens, moment, it, join);
-    drawing.messages(moment.messages(), 0, |it| match (it.fate, it.message) {
+    let style = |transit: &Sent<'_>| style(tokens, moment, transit, join);
+
+    drawing.messages(moment.messages(), 0, |transit| match (transit.fate, transit.message) {
         // The server shows the cart of a write, so an arrow is enough.
-        (Fate::Delivered, Message::Put(_)) if is_quiet && is_last_write(it) => {
+        (Fate::Delivered, Message::Put(_)) if is_quiet && is_last_write(transit) => {
             MessageStyle::routine().in_focus(true)
         }
-        (Fate::Delivered, Message::Put(_)) => style(it).in_focus(false),
-        (Fate::Delivered, _) => style(it).in_focus(is_quiet && latest == Some(it.id)),
+        (Fate::Delivered, Message::Put(_)) => style(transit).in_focus(false),
+        (Fate::Delivered, _) => style(transit).in_focus(is_quiet && latest == Some(transit.id)),
         // A lost sync would cover a lost request, which matters more.
-        (Fate::Lost, _) if has_lost_request && !it.from.is_client() => style(it).in_focus(false),
-        _ if it.is_delayed || matters(moment, it) => style(it),
-        _ => style(it).in_focus(false),
+        (Fate::Lost, _) if has_lost_request && !transit.from.is_client() => style(transit).in_focus(false),
+        _ if transit.is_delayed || matters(moment, transit) => style(transit),
+        _ => style(transit).in_focus(false),
     });
 }
 
@@ -62,9 +69,12 @@ fn style(tokens: &Tokens<'_>, moment: &View<'_>, transit: &Sent<'_>, join: Join)
     let bundle = |siblings: &Siblings| match siblings.versions.as_slice() {
         [] => tokens.cart(&siblings.union()).framed(),
         [only] => tokens.version(only),
-        [a, b] if a.cart.0.len() + b.cart.0.len() <= 3 => Token::row([a, b].map(|it| tokens.version(it))),
+        [a, b] if a.cart.0.len() + b.cart.0.len() <= 3 => {
+            Token::row([a, b].map(|version| tokens.version(version)))
+        }
         all => Token::chip(format!("{} versions", all.len())),
     };
+
     MessageStyle::payload(match transit.message {
         Message::Put(put) => {
             let has_context =
