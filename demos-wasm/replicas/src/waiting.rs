@@ -27,7 +27,7 @@ impl<'a> Network<'a> {
             log: moment.log,
             servers: world.servers().collect(),
             crashed: world.ids().filter(|id| !world.is_up(*id)).collect(),
-            flights: world.flights().iter().map(|it| (it.from, it.to)).collect(),
+            flights: world.flights().iter().map(|flight| (flight.from, flight.to)).collect(),
         }
     }
 
@@ -41,15 +41,17 @@ impl<'a> Network<'a> {
 
     /// The repair that is needed before one node can reach another.
     pub(crate) fn obstacle(&self, from: NodeId, to: NodeId) -> Option<String> {
-        let is_alone = |id| self.servers.iter().all(|it| *it == id || !self.log.is_connected(id, *it));
-        let cut = || match (is_alone(from), is_alone(to)) {
+        let is_isolated =
+            |id| self.servers.iter().all(|server| *server == id || !self.log.is_connected(id, *server));
+        let link_repair = || match (is_isolated(from), is_isolated(to)) {
             (true, false) => format!("{from} to reconnect"),
             (false, true) => format!("{to} to reconnect"),
             (true, true) => format!("{} and {} to reconnect", from.min(to), from.max(to)),
             (false, false) => format!("a link from {from} to {to}"),
         };
-        let is_cut = !self.log.scheduler().links().get(from, to).up;
-        self.outage(to).or(self.outage(from)).or(is_cut.then(cut))
+
+        let is_partitioned = !self.log.scheduler().links().get(from, to).up;
+        self.outage(to).or(self.outage(from)).or(is_partitioned.then(link_repair))
     }
 
     /// The repair that is needed before two nodes can exchange a request and its reply.
@@ -74,16 +76,22 @@ impl<'a> Network<'a> {
     ) -> Option<Beat> {
         let pairs = self.servers.iter().flat_map(|to| self.servers.iter().map(move |from| (*from, *to)));
         let pairs: Vec<_> = pairs.filter(|&(from, to)| from != to && has_news(from, to)).collect();
-        let open: Vec<_> = pairs.iter().filter(|(from, to)| self.obstacle(*from, *to).is_none()).collect();
-        let Some(&&(from, to)) = open.iter().min_by_key(|it| self.log.countdown(it.0, TIMER)) else {
-            return pairs.first().and_then(|&(from, to)| self.obstacle(from, to)).map(|it| wait_for(&it));
+        let connected: Vec<_> =
+            pairs.iter().filter(|(from, to)| self.obstacle(*from, *to).is_none()).collect();
+
+        let next_sync = connected.iter().min_by_key(|(from, _)| self.log.countdown(*from, TIMER));
+        let Some(&&(from, to)) = next_sync else {
+            let &(from, to) = pairs.first()?;
+            return self.obstacle(from, to).map(|repair| wait_for(&repair));
         };
 
         let stage = |text: String| wait_for(event.unwrap_or(&text));
-        if !open.iter().any(|(from, to)| self.is_sending(*from, *to)) {
+        if !connected.iter().any(|(from, to)| self.is_sending(*from, *to)) {
             return Some(stage(format!("{from}’s next sync")).with_timer(from, TIMER));
         }
-        Some(match self.servers.iter().filter(|id| open.iter().any(|it| it.1 == **id)).count() {
+
+        let lagging = self.servers.iter().filter(|id| connected.iter().any(|(_, to)| *to == **id));
+        Some(match lagging.count() {
             1 => stage(format!("{to} to catch up")),
             count => stage(format!("{count} replicas to catch up")),
         })
@@ -124,28 +132,31 @@ pub(crate) fn single_attempt<D: Demo>(
     moment: &Moment<'_, D>,
     noun: impl Fn(&<D::Process as Process>::Message) -> Option<&'static str>,
 ) -> Option<Beat> {
-    let (start, client) = (moment.log.episode()?.start(), request(&moment.log).map(|it| it.0));
+    let start = moment.log.episode()?.start();
+    let client = request(&moment.log).map(|(client, _)| client);
     let name = |from, to, message| noun(message).filter(|_| client.is_none_or(|id| id == from || id == to));
-    let wait = moment.world.flights().iter().find_map(|it| {
-        let arrival = format!("the {} to reach {}", name(it.from, it.to, &it.message)?, it.to);
-        Some(wait_for(&if moment.log.scheduler().is_paused(it.to) {
-            format!("{} to resume", it.to)
+
+    for flight in moment.world.flights() {
+        let Some(noun) = name(flight.from, flight.to, &flight.message) else { continue };
+        let event = if moment.log.scheduler().is_paused(flight.to) {
+            format!("{} to resume", flight.to)
         } else {
-            arrival
-        }))
-    });
-    let mut lost = moment.messages().take(RECENT_MAX).filter(|it| {
-        it.fate == Fate::Lost
-            && if client.is_some() { it.sent_step >= start } else { it.ended_step >= Some(start) }
-    });
-    wait.or_else(|| {
-        lost.find_map(|it| {
-            Some(Beat::outcome(format!(
-                "{}’s {} is lost before it reaches {}",
-                it.from,
-                name(it.from, it.to, it.message)?,
-                it.to
-            )))
-        })
-    })
+            format!("the {noun} to reach {}", flight.to)
+        };
+        return Some(wait_for(&event));
+    }
+
+    for transit in moment.messages().take(RECENT_MAX) {
+        let is_in_episode =
+            if client.is_some() { transit.sent_step >= start } else { transit.ended_step >= Some(start) };
+        if transit.fate == Fate::Lost
+            && is_in_episode
+            && let Some(noun) = name(transit.from, transit.to, transit.message)
+        {
+            let text = format!("{}’s {noun} is lost before it reaches {}", transit.from, transit.to);
+            return Some(Beat::outcome(text));
+        }
+    }
+
+    None
 }
