@@ -29,7 +29,9 @@ fn play(demo: &'static dyn Figure, script: &str) -> String {
 
     for line in script.lines().filter(|line| !line.starts_with("  ")) {
         writeln!(output, "{line}").unwrap();
-        has_colors &= !line.starts_with("free") && !line.starts_with("guided");
+        if line.starts_with("free") || line.starts_with("guided") {
+            has_colors = false;
+        }
 
         match line.split_once(' ').unwrap_or((line, "")) {
             ("" | "#", _) => {}
@@ -44,13 +46,14 @@ fn play(demo: &'static dyn Figure, script: &str) -> String {
                 let trial = trial
                     .as_mut()
                     .unwrap_or_else(|| panic!("`{line}` needs a `free` or `guided` line before it"));
-                actions.split(',').filter(|action| !action.is_empty()).for_each(|action| trial.act(action));
+                for action in actions.split(',').filter(|action| !action.is_empty()) {
+                    trial.act(action);
+                }
 
                 let colors = if has_colors { colors(&trial.player) } else { Vec::new() };
-                frame(&trial.player)
-                    .iter()
-                    .chain(&colors)
-                    .for_each(|line| writeln!(output, "  {line}").unwrap());
+                for line in frame(&trial.player).iter().chain(&colors) {
+                    writeln!(output, "  {line}").unwrap();
+                }
             }
             _ => panic!("`{line}` must start with `#`, `free`, `guided`, `colors`, or `>`"),
         }
@@ -61,12 +64,15 @@ fn play(demo: &'static dyn Figure, script: &str) -> String {
 
 /// The texts of the wide picture, on one line for each color.
 fn colors(player: &Player) -> Vec<String> {
-    let (mut picture, mut texts) = (Html::new(), BTreeMap::<&str, Vec<&str>>::new());
+    let mut picture = Html::new();
     player.run().static_picture(Arrangement::Wide, player.cursor(), &mut picture);
+
+    let mut texts = BTreeMap::<&str, Vec<&str>>::new();
     for element in picture.as_str().split("<text class=\"c-").skip(1) {
         let color = element.split([' ', '"']).next().unwrap_or_default();
         texts.entry(color).or_default().extend(element.split(['>', '<']).nth(1));
     }
+
     texts.into_iter().map(|(color, texts)| format!("{color}: {}", texts.join(" | "))).collect()
 }
 
@@ -78,22 +84,31 @@ fn text(paragraph: &str) -> String {
 
 /// The episode, the narration, and the wide picture, followed by the lines that differ in the narrow picture.
 fn frame(player: &Player) -> Vec<String> {
-    let (run, cursor, story) = (player.run(), player.cursor(), player.region("story").into_string());
+    let run = player.run();
+    let cursor = player.cursor();
+    let story = player.region("story").into_string();
     assert!(!story.contains("doesn’t understand the command"), "{story}");
     assert_eq!(problems(run, cursor), [], "in {}", player.fragment());
+
     // The conclusion and the offers follow the notices.
     let story = story.split("<div class=\"conclusion\"").next().unwrap_or_default();
     let story = story.split("<p class=\"try\"").next().unwrap_or_default();
     let (beats, others): (Vec<_>, Vec<_>) =
-        story.split("</p>").partition(|it| it.contains("<p class=\"beat"));
-    let words = [("episode", beats, " › "), ("narration", others, " ")].into_iter().filter_map(
-        |(name, paragraphs, separator)| {
-            let texts: Vec<String> = paragraphs.into_iter().map(text).filter(|it| !it.is_empty()).collect();
-            (!texts.is_empty()).then(|| format!("{name}: {}", texts.join(separator)))
-        },
-    );
-    let [wide, narrow] = [Arrangement::Wide, Arrangement::Narrow].map(|it| outline(run, cursor, it));
+        story.split("</p>").partition(|paragraph| paragraph.contains("<p class=\"beat"));
+
+    let mut lines = Vec::new();
+    for (name, paragraphs, separator) in [("episode", beats, " › "), ("narration", others, " ")] {
+        let texts: Vec<String> = paragraphs.into_iter().map(text).filter(|text| !text.is_empty()).collect();
+        if !texts.is_empty() {
+            lines.push(format!("{name}: {}", texts.join(separator)));
+        }
+    }
+
+    let [wide, narrow] =
+        [Arrangement::Wide, Arrangement::Narrow].map(|arrangement| outline(run, cursor, arrangement));
     let differences =
         narrow.into_iter().filter(|line| !wide.contains(line)).map(|line| format!("narrow {line}"));
-    words.chain(wide.clone()).chain(differences).collect()
+    lines.extend(wide.clone());
+    lines.extend(differences);
+    lines
 }
