@@ -23,6 +23,7 @@ pub(crate) fn list(workspace: &Path, out: &Path, has_exercises: bool) -> Result<
         println!("cargo::rerun-if-changed={}", file.display());
     }
     add_target(workspace)?;
+
     let mut list = String::from("&[\n");
     let manifest = fs::read_to_string(manifest)?;
     let families = Vec::from_iter(families(&manifest));
@@ -30,6 +31,7 @@ pub(crate) fn list(workspace: &Path, out: &Path, has_exercises: bool) -> Result<
         let [glue, module] = compiled(workspace, out, family, &families)?;
         list.push_str(&format!("({family:?}, [include_bytes!({glue:?}), include_bytes!({module:?})]),\n"));
     }
+
     if has_exercises {
         let [simulator, interpreter] = exercise_modules(workspace, out)?;
         list.push_str(&format!(
@@ -48,12 +50,14 @@ fn families(manifest: &str) -> impl Iterator<Item = &str> {
     })
 }
 
+/// Installs the WebAssembly target with `rustup`, unless it is already installed.
 fn add_target(workspace: &Path) -> Result<(), Box<dyn Error>> {
     let rustc = env::var("RUSTC").unwrap_or_else(|_| "rustc".to_owned());
     let libraries = Command::new(rustc).args(["--print", "target-libdir", "--target", TARGET]).output()?;
     if Path::new(String::from_utf8_lossy(&libraries.stdout).trim()).is_dir() {
         return Ok(());
     }
+
     let added = Command::new("rustup").args(["target", "add", TARGET]).current_dir(workspace).status();
     if added.is_ok_and(|status| status.success()) {
         return Ok(());
@@ -69,15 +73,20 @@ fn compiled(
     family: &str,
     families: &[&str],
 ) -> Result<[PathBuf; 2], Box<dyn Error>> {
-    let (target, folder) = (target_folder(workspace, out), out.join(family));
+    let target = target_folder(workspace, out);
+    let folder = out.join(family);
+
     let mut compile = cargo(workspace, &target)?;
     reproducible(build_family(&mut compile, family, families, OPTIMIZED_PROFILE), workspace);
+
     let mut bindgen = cargo(workspace, &target)?;
     bindgen.args(["run", "--package", "demos-bindgen", "--profile", BINDGEN_PROFILE, "--locked", "--"]);
     bindgen.arg(target.join(TARGET).join(OPTIMIZED_PROFILE).join("demos_page.wasm")).arg(&folder);
+
     if !compile.status()?.success() || !bindgen.status()?.success() {
         return Err(format!("could not compile the `{family}` demos").into());
     }
+
     let files = ["demos.js", "demos_bg.wasm"].map(|name| folder.join(name));
     for file in &files {
         fs::write(file, miniz_oxide::deflate::compress_to_vec(&fs::read(file)?, 3))?;
@@ -94,9 +103,11 @@ fn exercise_modules(workspace: &Path, out: &Path) -> Result<[PathBuf; 2], Box<dy
         {
             return Err(format!("could not compile `{name}`").into());
         }
+
         let module = fs::read(target.join(TARGET).join(module.name).join(format!("{name}.wasm")))?;
         fs::write(out.join(name), miniz_oxide::deflate::compress_to_vec(&module, 3))?;
     }
+
     Ok([SIMULATOR, INTERPRETER].map(|module| out.join(module.library)))
 }
 
