@@ -39,20 +39,23 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
     let files = Files::new(options.root());
     let root = Folder { path: options.root().to_owned(), files: &files };
     let has_site_toml = options.config.exists();
-    let given = options.content.clone().or_else(|| Some(root.join(config.content.as_ref()?)));
+    let explicit_content = options.content.clone().or_else(|| Some(root.join(config.content.as_ref()?)));
     // Unless `site.toml` has a content folder, the pages are found as if that file didn't exist.
-    let is_declared = has_site_toml && (given.is_some() || root.join("content").symlink_metadata().is_ok());
-    let folder = match &given {
+    let is_declared =
+        has_site_toml && (explicit_content.is_some() || root.join("content").symlink_metadata().is_ok());
+
+    let folder = match &explicit_content {
         Some(content) => site_folder::above(&root, content),
         None => site_folder::below(&root, is_declared),
     };
-    let (content, unknown_content) = match &given {
+    let (content, unknown_content) = match &explicit_content {
         Some(content) => (content.clone(), None),
         None => locate_content(&root, folder.as_ref().unwrap_or(&root), is_declared && folder.is_none()),
     };
+
     let site = Located {
         content,
-        is_content_overridden: options.content.is_some() || given.is_some() && folder.is_some(),
+        is_content_overridden: options.content.is_some() || explicit_content.is_some() && folder.is_some(),
         is_declared,
         has_other_tool: false,
         config,
@@ -68,6 +71,7 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
         // This folder may be an application's, so it is no theme, but it is the documented place for the host's files.
         project.layout.host_folders.push(site.root.join("static"));
     }
+
     if config.title.is_empty() && project.metadata.title.as_ref().is_none_or(String::is_empty) {
         let folder_name = plain_repository::folder_name(&site.root.path);
         project.metadata.project_name = plain_repository::name(&site.root, folder_name.clone());
@@ -77,7 +81,7 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
     }
 
     let file = options.config.display().to_string();
-    if has_site_toml && given.is_none() {
+    if has_site_toml && explicit_content.is_none() {
         diagnostics.extend(generators.first().and_then(|first| unread_content(&site, &file, first.name)));
         diagnostics.extend(inferred_content(&site, &project, &file));
     }
@@ -86,8 +90,9 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
         .withhold
         .iter()
         .map(|(name, patterns)| Exclusion::of_site(file.clone(), name, patterns.clone()));
+
     let is_repository = (!is_declared || site.content == site.root.path)
-        && generators.iter().all(|it| it.name == jekyll::NAME);
+        && generators.iter().all(|generator| generator.name == jekyll::NAME);
     let nested =
         is_repository.then(|| Nested { root: site.root.path.clone(), content: site.content.clone() });
     let rules = Rules { generators, withhold: withhold.collect(), nested };
@@ -99,10 +104,12 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
 pub(super) fn discover_nested(root: &Path, path: &Path, config: &Config) -> Option<Discovery> {
     let files = Files::new(root);
     let [root, folder] = [root, path].map(|path| Folder { path: path.to_owned(), files: &files });
-    let folder = Some(folder).filter(|folder| {
-        root.contains(&folder.path)
-            && (site_folder::is_site(folder) || detect(folder).any(|found| found.has_pages_here))
-    })?;
+    let is_project = root.contains(&folder.path)
+        && (site_folder::is_site(&folder) || detect(&folder).any(|found| found.has_pages_here));
+    if !is_project {
+        return None;
+    }
+
     let (content, unknown_content) = locate_content(&root, &folder, false);
     let site = Located {
         root,
@@ -113,16 +120,15 @@ pub(super) fn discover_nested(root: &Path, path: &Path, config: &Config) -> Opti
         has_other_tool: false,
         config,
     };
+
     let mut diagnostics = Vec::new();
     let (project, generators) = load(&site, unknown_content, &mut diagnostics);
+    if !project.has_tool() {
+        return None;
+    }
+
     let rules = Rules { generators, ..Rules::default() };
-    project.has_tool().then(|| Discovery {
-        project,
-        rules,
-        content: site.content,
-        diagnostics,
-        files: files.requested(),
-    })
+    Some(Discovery { project, rules, content: site.content, diagnostics, files: files.requested() })
 }
 
 /// Returns the content folder for the configuration in `folder`, and an error if that folder is unknown.
@@ -147,6 +153,7 @@ fn inferred_content(site: &Located<'_>, project: &Project, file: &str) -> Option
     if site.is_declared || project.has_tool() && detect(&site.folder).any(|found| found.config.is_some()) {
         return None;
     }
+
     let inside = displayed(site.content.strip_prefix(&site.root.path).unwrap_or(&site.content));
     let message = match inside.as_str() {
         // Don't advise `content = "."`, which publishes `static/` and makes URL conflicts errors.
@@ -163,13 +170,14 @@ fn inferred_content(site: &Located<'_>, project: &Project, file: &str) -> Option
 
 /// Returns a note if `content/` has pages, but a generator's configuration selects another folder.
 fn unread_content(site: &Located<'_>, file: &str, generator: &str) -> Option<Diagnostic> {
-    let own = site.root.join("content");
-    (!site.content.starts_with(&own) && has_pages(&own)).then(|| {
-        let message =
-            format!("{generator}'s configuration selects the content folder, so it is not `content/`");
-        let hint = "to build `content/` instead, set `content = \"content\"` in `site.toml`";
-        Diagnostic::warning("ignored-setting", file, message).hint(hint).note()
-    })
+    let default_content = site.root.join("content");
+    if site.content.starts_with(&default_content) || !has_pages(&default_content) {
+        return None;
+    }
+
+    let message = format!("{generator}'s configuration selects the content folder, so it is not `content/`");
+    let hint = "to build `content/` instead, set `content = \"content\"` in `site.toml`";
+    Some(Diagnostic::warning("ignored-setting", file, message).hint(hint).note())
 }
 
 /// Runs the adapters, and then applies the settings that are common to all projects. `unknown_content` is the error
@@ -185,22 +193,27 @@ fn load(
             adapter.load(&Located { has_other_tool: !loaded.is_empty(), ..site.clone() }, diagnostics),
         );
     }
+
     // A configuration that cannot be parsed has its own error.
     if !diagnostics.iter().any(|problem| problem.severity == Severity::Error) {
         diagnostics.extend(unknown_content);
     }
+
     let (projects, generators): (Vec<_>, Vec<_>) = loaded.into_iter().unzip();
     let mut project = projects.into_iter().reduce(merge).unwrap_or_else(|| plain_repository::load(site));
     project.layout.tool_folder = Some(site.folder.path.clone()).filter(|folder| *folder != site.root.path);
+
     diagnostics.extend(unknown_language(site, &project));
     // Ignore an invalid language tag. Also ignore English, because project templates default to it regardless of the
     // pages' actual language.
     project.metadata.language.take_if(|tag| !language::is_tag(tag) || tag.starts_with("en"));
-    project.dialect.has_formulas |=
-        project.includes.tex_macros.get_or_insert_with(|| site.folder.join("macros.tex")).exists();
+
+    let tex_macros = project.includes.tex_macros.get_or_insert_with(|| site.folder.join("macros.tex"));
+    project.dialect.has_formulas |= tex_macros.exists();
     if let Some(syntax) = &mut project.dialect.tool {
         syntax.cards = project.frame.layout == PageLayout::Reference && !site.keeps_book_layout();
     }
+
     if project.has_tool() {
         let plain = || Concealment::new(TemplateLanguage::None, serde_json::Value::Null);
         project.includes.concealment.get_or_insert_with(plain).keeps_invisible = site.config.trust_raw_html;
@@ -208,26 +221,36 @@ fn load(
         let content = site.content.strip_prefix(&site.folder.path).unwrap_or(&site.content);
         project.links.routes.extend(content.to_str().map(|path| path.replace('\\', "/")));
     }
+
     let routes = project.links.routes.iter().map(|route| route.trim_matches('/').to_owned());
     project.links.routes = routes.filter(|route| !route.is_empty()).collect();
 
+    complete_redirects(site, &mut project, diagnostics);
+    project.layout.watched.extend(project.layout.copied.iter().map(|mount| mount.source.clone()));
+    (project, generators)
+}
+
+/// Records which file declares the generator's redirects, reads the hosts' configuration, and drops the redirects that
+/// are not between literal URLs or whose target is too long.
+fn complete_redirects(site: &Located<'_>, project: &mut Project, diagnostics: &mut Vec<Diagnostic>) {
     if !project.redirects.is_empty()
         && let Some(file) = detect(&site.folder).find_map(|found| found.config)
     {
-        let files = project.redirects.iter().map(|it| (it.from.clone(), file.display().to_string()));
+        let files =
+            project.redirects.iter().map(|redirect| (redirect.from.clone(), file.display().to_string()));
         project.redirect_files = files.collect();
     }
-    hosts::read(site, &mut project, diagnostics);
+    hosts::read(site, project, diagnostics);
+
     let is_literal = |url: &str| !url.contains(['*', ':', '[', '(', '?']);
     project.redirects.retain(|redirect| {
-        let (from, to) = (&redirect.from, &redirect.to);
+        let from = &redirect.from;
+        let to = &redirect.to;
         is_literal(from)
             && !from.contains('#')
             && to.len() <= scripts::TARGET_MAX
             && (is_address(to) || is_literal(to))
     });
-    project.layout.watched.extend(project.layout.copied.iter().map(|mount| mount.source.clone()));
-    (project, generators)
 }
 
 /// Returns a note if the language in the tool's configuration is ignored because its tag is unknown.
@@ -245,28 +268,34 @@ fn unknown_language(site: &Located<'_>, project: &Project) -> Option<Diagnostic>
 /// conventions, and `second` only adds settings.
 fn merge(mut first: Project, second: Project) -> Project {
     let Project { layout, metadata, branding, dialect, includes, navigation, redirects, .. } = second;
+
     first.layout.mounts.extend(layout.mounts);
     first.layout.statics.extend(layout.statics);
     first.layout.watched.extend(layout.watched);
     first.layout.tool_templates = first.layout.tool_templates.or(layout.tool_templates);
+
     first.metadata.title = first.metadata.title.or(metadata.title);
     first.metadata.description = first.metadata.description.or(metadata.description);
     first.metadata.language = first.metadata.language.or(metadata.language);
     first.metadata.locales.extend(metadata.locales);
     first.branding.fill_from(branding, |_| false);
+
     first.dialect.marks = std::array::from_fn(|mark| first.dialect.marks[mark] || dialect.marks[mark]);
     first.dialect.brackets = first.dialect.brackets.or(dialect.brackets);
     first.dialect.has_formulas |= dialect.has_formulas;
     first.dialect.has_shared_references |= dialect.has_shared_references;
+
     first.includes.folders.extend(includes.folders);
     first.includes.definitions.extend(includes.definitions);
     first.includes.variables.extend(includes.variables);
+
     first.navigation.list_page = first.navigation.list_page.or(navigation.list_page);
     first.navigation.sidebar = first.navigation.sidebar.or(navigation.sidebar);
     first.navigation.weights.extend(navigation.weights);
     if first.navigation.contents == Default::default() {
         first.navigation.contents = navigation.contents;
     }
+
     first.redirects.extend(redirects);
     first
 }

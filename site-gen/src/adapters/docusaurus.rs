@@ -62,6 +62,7 @@ impl Adapter for Docusaurus {
         let in_website = scripts.main().any(|script| script.path.starts_with(folder.join("website")));
         // Docusaurus 1 uses `siteConfig.js` as its configuration file.
         let has_docs = scripts.main_path().is_some() || folder.has("website/siteConfig.js");
+
         Detection {
             named_content: content_folder(folder, &scripts),
             default_content: match (has_docs, in_website) {
@@ -75,14 +76,18 @@ impl Adapter for Docusaurus {
 
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)> {
         let scripts = Scripts::read(&site.folder, FILES);
-        scripts.0.first()?;
+        if scripts.0.is_empty() {
+            return None;
+        }
         diagnostics.extend(scripts.errors());
+
         let mut project = Project::for_tool(Syntax::default());
         scripts.read_common("", &mut project);
         project.metadata.site_url = scripts.site_url("url", "baseUrl");
         project.branding = branding::read(site, &scripts);
         project.dialect.has_components = true;
         project.pages.translations_are_mounted = true;
+
         let audit = scripts.main().next().map(|main| settings::read(site, main, &mut project, diagnostics));
         read_sidebar(site, &scripts, &mut project, diagnostics);
 
@@ -102,11 +107,13 @@ impl Adapter for Docusaurus {
             let components = components::read(site, &main.path.with_file_name("src"));
             project.includes.concealment =
                 Some(Concealment { components, ..Concealment::new(TemplateLanguage::Jsx, Value::Null) });
+
             let pages = main.path.with_file_name("src/pages");
             project.links.absent.extend(file_routes(&pages, Absence::Reported));
             let home = home_page(site, main).filter(|_| !site.is_whole_folder());
             diagnostics.extend(scripted_front_page(site, &pages).filter(|_| home.is_none()));
             diagnostics.extend(other_routes(&pages, false));
+
             if !site.is_whole_folder() {
                 project.layout.translations = translations(site, &main.path, &project);
                 project.layout.mounts.extend(home);
@@ -115,16 +122,11 @@ impl Adapter for Docusaurus {
                 diagnostics.extend(content_outside(&site.root, &main.path, "../docs"));
             }
         }
+
         use_static_folder(site, &mut project);
         let generator = generator(site, &scripts, &mut project, diagnostics)?;
-        Some((
-            project,
-            Generator {
-                sitemap: scripts.file_with_key("url"),
-                audit: audit.unwrap_or_default(),
-                ..generator
-            },
-        ))
+        let sitemap = scripts.file_with_key("url");
+        Some((project, Generator { sitemap, audit: audit.unwrap_or_default(), ..generator }))
     }
 }
 
@@ -135,7 +137,8 @@ fn content_folder(folder: &Folder<'_>, scripts: &Scripts) -> Option<NamedFolder>
     let config = main.map(|main| Configuration::read(folder, main));
     let parent =
         if main.is_some_and(|main| main.path.starts_with(folder.join("website"))) { "website/" } else { "" };
-    let named = config.as_ref().and_then(|config| {
+
+    let evaluated = config.as_ref().and_then(|config| {
         let options = config.instances.first()?;
         match config.released_versions(options).first() {
             Some(newest) if config.publishes_current(options) == Ok(false) => {
@@ -144,20 +147,23 @@ fn content_folder(folder: &Folder<'_>, scripts: &Scripts) -> Option<NamedFolder>
             _ => config.path(options),
         }
     });
-    let written = || {
+    let literal_path = || {
         javascript::objects(main?.nodes())
             .find_map(|object| javascript::text(object, "docs.path"))
             .map(|path| NamedFolder::Literal(path.to_owned()))
     };
-    named
-        .or_else(written)
-        .map(|named| named.map(|path| parent.to_owned() + path.trim_start_matches("./")))
-        .or_else(|| {
-            let has_docs = folder.has("docs") || folder.has("../docs");
-            let versions = folder.file_at(&folder.join("versions.json")).filter(|_| !has_docs)?;
-            let versions: Vec<String> = serde_json::from_str(&versions.text).ok()?;
-            Some(NamedFolder::Literal(format!("versioned_docs/version-{}", versions.first()?)))
-        })
+    if let Some(named) = evaluated.or_else(literal_path) {
+        return Some(named.map(|path| parent.to_owned() + path.trim_start_matches("./")));
+    }
+
+    // Without a `docs` folder, use the newest release.
+    let has_docs = folder.has("docs") || folder.has("../docs");
+    let versions = folder.file_at(&folder.join("versions.json"))?;
+    if has_docs {
+        return None;
+    }
+    let versions: Vec<String> = serde_json::from_str(&versions.text).ok()?;
+    Some(NamedFolder::Literal(format!("versioned_docs/version-{}", versions.first()?)))
 }
 
 /// Reads the settings that determine which files are published, and adds the static folders to the project.
@@ -208,10 +214,10 @@ fn generator(
         ));
     }
     for key in ["createRedirects", "fromExtensions", "toExtensions"] {
-        let what = format!("the redirects that `{key}` generates");
-        diagnostics.extend(
-            config.evaluator.mention(key).map(|file| lost_urls(file.path.display().to_string(), &what)),
-        );
+        if let Some(file) = config.evaluator.mention(key) {
+            let what = format!("the redirects that `{key}` generates");
+            diagnostics.push(lost_urls(file.path.display().to_string(), &what));
+        }
     }
 
     let publisher = DocusaurusPublisher::read(site, &config, &project.layout, diagnostics);
@@ -224,31 +230,41 @@ fn home_page(site: &Located<'_>, main: &Script) -> Option<Mount> {
     let config = Configuration::read(&site.folder, main);
     let presets = config.values.get("presets");
     let has_default_pages = presets.items().any(|preset| {
-        matches!(preset, Js::List(parts) if parts.get(1).is_some_and(|it| it.get("pages") == Js::Undefined))
+        matches!(preset, Js::List(parts)
+            if parts.get(1).is_some_and(|options| options.get("pages") == Js::Undefined))
     });
+
     let name =
         ["index.md", "index.mdx"].into_iter().find(|name| config.folder.has(&format!("src/pages/{name}")))?;
     let source = config.folder.entry(&format!("src/pages/{name}"))?;
-    (has_default_pages && !has_home_page(site) && !site.is_content_overridden)
-        .then(|| Mount { target: name.to_owned(), source })
+    if !has_default_pages || has_home_page(site) || site.is_content_overridden {
+        return None;
+    }
+    Some(Mount { target: name.to_owned(), source })
 }
 
 /// Returns a mount for each language in `i18n/` that has translated pages.
 fn translations(site: &Located<'_>, config: &Path, project: &Project) -> Vec<Mount> {
-    let own = project.metadata.language.as_deref().unwrap_or("en");
+    if site.is_content_overridden {
+        return Vec::new();
+    }
+
+    let default_language = project.metadata.language.as_deref().unwrap_or("en");
     let is_released = site.content.parent().is_some_and(|parent| parent.ends_with("versioned_docs"));
     let version = site.content.file_name().filter(|_| is_released).unwrap_or(instances::CURRENT.as_ref());
-    let entries = config.with_file_name("i18n").read_dir().into_iter().flatten().flatten();
-    let found = entries.filter(|_| !site.is_content_overridden).filter_map(|entry| {
-        let (tag, source) =
-            (entry.file_name().into_string().ok()?, entry.path().join(TRANSLATED_DOCS).join(version));
+
+    let mut mounts = Vec::new();
+    for entry in config.with_file_name("i18n").read_dir().into_iter().flatten().flatten() {
+        let Ok(tag) = entry.file_name().into_string() else { continue };
+        let source = entry.path().join(TRANSLATED_DOCS).join(version);
         let is_language = language::is_tag(&tag) || project.metadata.locales.contains_key(&tag);
-        (is_language && tag != own && site.folder.contains(&source) && has_pages(&source))
-            .then_some(Mount { target: tag, source })
-    });
-    let mut found: Vec<_> = found.collect();
-    found.sort();
-    found
+        if is_language && tag != default_language && site.folder.contains(&source) && has_pages(&source) {
+            mounts.push(Mount { target: tag, source });
+        }
+    }
+
+    mounts.sort();
+    mounts
 }
 
 /// Warns about page folders that are ignored because they are outside the content folder, and records their URL
@@ -295,10 +311,14 @@ fn report_unread_folders(
         routes.push((*name).to_owned());
     }
 
-    routes.extend(javascript::objects(main.nodes()).filter_map(|plugin| {
-        unread.get(javascript::text(plugin, "path")?.trim_start_matches("./"))?;
-        Some(javascript::text(plugin, "routeBasePath")?.trim_matches('/').to_owned())
-    }));
+    for plugin in javascript::objects(main.nodes()) {
+        if let Some(path) = javascript::text(plugin, "path")
+            && unread.contains_key(path.trim_start_matches("./"))
+            && let Some(route) = javascript::text(plugin, "routeBasePath")
+        {
+            routes.push(route.trim_matches('/').to_owned());
+        }
+    }
     if unread.contains_key("versioned_docs") {
         routes.extend(version_routes(main));
     }
@@ -309,9 +329,10 @@ fn report_unread_folders(
 /// them.
 fn version_routes(main: &Script) -> Vec<String> {
     let (_, versions) = main.group("versions").unwrap_or_default();
-    let old = javascript::properties(versions).filter(|(name, _)| *name != "current");
+    let released = javascript::properties(versions).filter(|(name, _)| *name != "current");
     let configured =
-        old.filter_map(|(_, version)| javascript::text(javascript::objects(version).next()?, "path"));
+        released.filter_map(|(_, version)| javascript::text(javascript::objects(version).next()?, "path"));
+
     let folders = main.path.with_file_name("versioned_docs").read_dir().into_iter().flatten().flatten();
     let names =
         folders.filter_map(|folder| Some(folder.file_name().to_str()?.strip_prefix("version-")?.to_owned()));
@@ -332,6 +353,7 @@ fn read_sidebar(
             .map(|(_, label)| plain_title(label))
             .or_else(|| heading_from_id(id))
     };
+
     let items =
         scripts.main().flat_map(|main| javascript::objects(main.values("navbar").next().unwrap_or_default()));
     let bar = items.filter_map(|item| {
@@ -339,6 +361,7 @@ fn read_sidebar(
         let link = ["docId", "to"].iter().find_map(|key| javascript::text(item, key));
         Some(BarItem { label: javascript::text(item, "label")?, target, link })
     });
+
     let mut reader = Reader::new(scripts, &SIDEBAR);
     reader.bar = (!site.keeps_book_layout()).then(|| bar.collect());
     for (index, _) in scripts.0.iter().enumerate().filter(|(_, script)| !script.is_main()) {
@@ -361,7 +384,10 @@ fn heading_from_id(id: &str) -> Option<String> {
     let mut words = String::new();
     for letter in id.replace("Sidebar", "").replace("sidebar", "").chars() {
         let starts_word = letter.is_uppercase() && words.ends_with(char::is_lowercase);
-        words.extend(starts_word.then_some(' ').into_iter().chain([letter]));
+        if starts_word {
+            words.push(' ');
+        }
+        words.push(letter);
     }
     words.contains(char::is_alphabetic).then(|| title_of_name(&words))
 }

@@ -64,6 +64,7 @@ impl Rules {
         if let Some(nested) = &self.nested {
             nested.withhold(&sources, config, &mut verdicts, &mut context);
         }
+
         let statics: Vec<_> = layout.copied.iter().flat_map(static_sources).collect();
         let static_files = statics.iter().map(|source| self.static_file(source)).collect();
 
@@ -77,6 +78,7 @@ impl Rules {
         if diagnostics.iter().any(|problem| problem.severity == Severity::Error) {
             return Selected { diagnostics, requested, ..Selected::default() };
         }
+
         let selection = Selection { verdicts, folder_urls, ..Selection::default() };
         Selected { selection, static_files, diagnostics, requested }
     }
@@ -88,9 +90,13 @@ impl Rules {
                 && source.front_matter["draft"] != true
         };
         let pages: Vec<_> = sources.iter().filter(is_published).collect();
+
         // The pages were written for the first generator.
-        let audits = self.generators.iter().enumerate();
-        audits.flat_map(|(rank, it)| it.audit.report(if rank == 0 { &pages } else { &[] })).collect()
+        let mut notes = Vec::new();
+        for (rank, generator) in self.generators.iter().enumerate() {
+            notes.extend(generator.audit.report(if rank == 0 { &pages } else { &[] }));
+        }
+        notes
     }
 
     /// Returns a note if the original generator writes a sitemap but this build cannot, because `base_url` is not set.
@@ -103,6 +109,7 @@ impl Rules {
                 url.trim_end_matches('/')
             )
         });
+
         let message =
             format!("the sitemap is not written because `base_url` is not set{}", advice.unwrap_or_default());
         let hint = "set `base_url` in `site.toml`, or pass `--base-url`; `url_style` and a default `robots.txt` need it too";
@@ -120,6 +127,7 @@ impl Rules {
         let files = tree.files.iter().map(|(path, bytes)| (path.clone(), bytes.as_slice()));
         let unreadable = tree.problems.iter().map(|problem| (SourcePath::new(&problem.file), &[][..]));
         let all: BTreeMap<_, _> = unreadable.chain(pages).chain(files).collect();
+
         let mut folders: BTreeMap<PathBuf, Location> = BTreeMap::new();
         let located = all.into_iter().map(|(path, bytes)| {
             let file = layout.on_disk(content, path.as_str());
@@ -129,6 +137,7 @@ impl Rules {
             let is_translation = layout.translation(path.as_str()).is_some();
             Source { path, location, is_translation, bytes, front_matter: Value::Null }
         });
+
         if self.generators.is_empty() {
             return located.collect();
         }
@@ -147,6 +156,7 @@ impl Rules {
         let mut verdicts: Verdicts =
             sources.iter().map(|source| (source.path.clone(), by_kind(source))).collect();
 
+        // The first generator decides, and the others can only restrict its verdicts.
         for (rank, generator) in self.generators.iter().enumerate() {
             for (path, verdict) in generator_verdicts(generator, sources, context) {
                 let Some(current) = verdicts.get_mut(&path) else { continue };
@@ -156,8 +166,8 @@ impl Rules {
                     (current, verdict) if rank == 0 || restricts && current.refusal().is_none() => {
                         *current = verdict
                     }
-                    (current @ Verdict::Ignored(_), written @ (Verdict::Draft | Verdict::Withheld(_))) => {
-                        *current = written
+                    (current @ Verdict::Ignored(_), explicit @ (Verdict::Draft | Verdict::Withheld(_))) => {
+                        *current = explicit
                     }
                     (Verdict::Page(first), Verdict::Page(other)) => {
                         first.visibility = first.visibility.max(other.visibility)
@@ -167,12 +177,14 @@ impl Rules {
             }
         }
 
-        for source in sources.iter().filter(|_| !self.generators.is_empty()) {
-            if let Some(Verdict::Page(publication)) = verdicts.get_mut(&source.path)
-                && forbids_indexing(source)
-            {
-                publication.is_noindex = true;
-                publication.visibility = publication.visibility.max(Visibility::Unsearchable);
+        if !self.generators.is_empty() {
+            for source in sources {
+                if let Some(Verdict::Page(publication)) = verdicts.get_mut(&source.path)
+                    && forbids_indexing(source)
+                {
+                    publication.is_noindex = true;
+                    publication.visibility = publication.visibility.max(Visibility::Unsearchable);
+                }
             }
         }
 
@@ -189,14 +201,17 @@ impl Rules {
     /// Returns a verdict that withholds a file if it is an editor's backup or matches `[withhold]`. These rules apply
     /// regardless of the generator.
     fn own_verdict(&self, source: &Source<'_>) -> Option<Verdict> {
-        let backup = is_backup(source.path.as_str()).then(|| Verdict::withheld(BACKUP));
-        backup.or_else(|| self.withhold.iter().find_map(|exclusion| exclusion.verdict(source, false)))
+        if is_backup(source.path.as_str()) {
+            return Some(Verdict::withheld(BACKUP));
+        }
+        self.withhold.iter().find_map(|exclusion| exclusion.verdict(source, false))
     }
 
     fn static_file(&self, source: &Source<'_>) -> StaticFile {
         let mut exclusions = self.generators.iter().flat_map(|generator| &generator.static_exclusions);
         let verdict =
             self.own_verdict(source).or_else(|| exclusions.find_map(|rule| rule.verdict(source, false)));
+
         let file = source.location.typed.clone();
         let bytes = match verdict.as_ref().and_then(Verdict::refusal) {
             Some(reason) => Err(reason.to_owned()),
@@ -216,22 +231,26 @@ fn forbids_indexing(source: &Source<'_>) -> bool {
 
 /// Returns one generator's publishing decision for each source file.
 fn generator_verdicts(generator: &Generator, sources: &[Source<'_>], context: &mut Context<'_>) -> Verdicts {
-    let (mut verdicts, mut visible) = (Verdicts::new(), Vec::new());
+    let mut verdicts = Verdicts::new();
+    let mut visible = Vec::new();
     for source in sources {
         let refusals =
             generator.exclusions.iter().filter_map(|exclusion| exclusion.verdict(source, context.drafts));
+        // Any other refusal takes precedence over `Ignored`.
         match refusals.min_by_key(|verdict| matches!(verdict, Verdict::Ignored(_))) {
-            Some(verdict) => drop(verdicts.insert(source.path.clone(), verdict)),
+            Some(verdict) => {
+                verdicts.insert(source.path.clone(), verdict);
+            }
             None => visible.push(source),
         }
     }
+
     let mut published = generator.publisher.publish(&visible, context);
     let by_default = || Verdict::withheld(format!("{} does not publish it", generator.name));
-    verdicts.extend(
-        visible
-            .iter()
-            .map(|source| (source.path.clone(), published.remove(&source.path).unwrap_or_else(by_default))),
-    );
+    for source in &visible {
+        let verdict = published.remove(&source.path).unwrap_or_else(by_default);
+        verdicts.insert(source.path.clone(), verdict);
+    }
     verdicts
 }
 
@@ -243,6 +262,7 @@ fn static_sources(Mount { target, source }: &Mount) -> Vec<Source<'static>> {
     let entries = WalkDir::new(source).sort_by_file_name().into_iter().filter_entry(is_visible).flatten();
     let files =
         entries.filter(|entry| entry.file_type().is_file() || entry.path_is_symlink() && entry.depth() > 0);
+
     let sources = files.filter_map(|entry| {
         let rest = entry.path().strip_prefix(source).ok()?.to_str()?.replace('\\', "/");
         let url = Some(normal(target, &rest)).filter(|url| !url.is_empty())?;

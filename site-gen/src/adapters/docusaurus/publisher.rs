@@ -117,9 +117,10 @@ impl DocusaurusPublisher {
 
     /// Returns the docs instance that publishes a file and the file's path within it, or else the reason for
     /// withholding the file. A translation is looked up by the path of its original.
-    fn place<'a>(&'a self, source: &Source<'_>) -> Result<(&'a Instance, SourcePath), Verdict> {
+    fn locate<'a>(&'a self, source: &Source<'_>) -> Result<(&'a Instance, SourcePath), Verdict> {
         let original = self.content.join(source.untranslated().as_ref());
         let mut verdict = Verdict::withheld("it is outside the folders of the docs plugin");
+
         for instance in &self.instances {
             let Some(path) = original.below(&instance.folder) else { continue };
             let original = Source {
@@ -129,6 +130,7 @@ impl DocusaurusPublisher {
                 bytes: &[],
                 front_matter: Value::Null,
             };
+
             let refusal = instance.refusal.map(Verdict::withheld);
             match refusal
                 .or_else(|| instance.exclusions.iter().find_map(|rule| rule.verdict(&original, false)))
@@ -137,6 +139,7 @@ impl DocusaurusPublisher {
                 None => return Ok((instance, original.path)),
             }
         }
+
         Err(verdict)
     }
 
@@ -157,8 +160,8 @@ impl DocusaurusPublisher {
             return Verdict::Page(publication);
         }
 
-        let (instance, path) = match self.place(source) {
-            Ok(place) => place,
+        let (instance, path) = match self.locate(source) {
+            Ok(found) => found,
             Err(verdict) => return verdict,
         };
         if path.as_str().split('/').any(|name| name.starts_with('_')) {
@@ -179,12 +182,17 @@ impl DocusaurusPublisher {
     /// Returns the URLs of the category index page that a `_category_` file generates, if any.
     fn category_urls(&self, source: &Source<'_>) -> Option<Vec<String>> {
         let category = Value::Object(values::parse("", source.text(), Format::Yaml).ok()?);
-        let link = Some(&category["link"]).filter(|link| link["type"] == "generated-index")?;
-        let (instance, path) = self.place(source).ok()?;
+        let link = &category["link"];
+        if link["type"] != "generated-index" {
+            return None;
+        }
+
+        let (instance, path) = self.locate(source).ok()?;
         let label =
             category["label"].as_str().or_else(|| Some(without_number(path.folder().rsplit('/').next()?)))?;
-        let own = link["slug"].as_str().map_or_else(|| format!("category/{}", slug(label)), str::to_owned);
-        Some(instance.routes.iter().map(|route| folder_url(&format!("{route}/{own}"))).collect())
+        let category_slug =
+            link["slug"].as_str().map_or_else(|| format!("category/{}", slug(label)), str::to_owned);
+        Some(instance.routes.iter().map(|route| folder_url(&format!("{route}/{category_slug}"))).collect())
     }
 }
 
@@ -196,21 +204,25 @@ impl Publisher for DocusaurusPublisher {
             .map(|source| source.path.as_str())
             .collect();
         let verdicts = each(sources, |source| self.verdict(source, &originals));
+
         let exclusions = self.instances.iter().flat_map(|instance| &instance.exclusions);
         context.diagnostics.extend(exclusions.flat_map(|exclusion| exclusion.unmatched(sources)));
+
         for source in
             sources.iter().filter(|source| source.path.stem() == "_category_" && !source.is_translation)
         {
             let urls = self.category_urls(source).into_iter().flatten();
             context.folder_urls.extend(urls.map(|url| (url, source.path.folder().to_owned())));
         }
+
         let is_tagged = |source: &&Source<'_>| {
             matches!(verdicts.get(&source.path), Some(Verdict::Page(_)))
                 && source.get("tags").is_some_and(|tags| !values::list(tags).is_empty())
         };
-        context
-            .diagnostics
-            .extend(sources.iter().any(is_tagged).then(|| lost_urls(&self.file, "the tag pages")));
+        if sources.iter().any(is_tagged) {
+            context.diagnostics.push(lost_urls(&self.file, "the tag pages"));
+        }
+
         verdicts
     }
 }
@@ -250,26 +262,24 @@ impl Instance {
                     let message = format!(
                         "cannot evaluate `{key}`, which decides whether the current version is published"
                     );
-                    diagnostics.extend(undecided(
-                        site,
-                        evaluator.file_with(key).unwrap_or(main),
-                        key,
-                        message,
-                    ));
+                    let file = evaluator.file_with(key).unwrap_or(main);
+                    diagnostics.extend(undecided(site, file, key, message));
                 }
             }
         }
 
         let parser = options.get("numberPrefixParser");
         instance.strips_numbers = parser != Js::Bool(false);
-        let routes = version.map(|version| {
-            config.routes(options, version).filter(|_| matches!(parser, Js::Undefined | Js::Bool(_)))
-        });
-        if routes == Some(None) {
-            let what = "the original URLs, whose options cannot be evaluated,";
-            diagnostics.push(lost_urls(main.path.display().to_string(), what));
+        if let Some(version) = version {
+            match config.routes(options, version) {
+                Some(routes) if matches!(parser, Js::Undefined | Js::Bool(_)) => instance.routes = routes,
+                _ => {
+                    let what = "the original URLs, whose options cannot be evaluated,";
+                    diagnostics.push(lost_urls(main.path.display().to_string(), what));
+                }
+            }
         }
-        instance.routes = routes.flatten().unwrap_or_default();
+
         instance
     }
 
@@ -280,14 +290,15 @@ impl Instance {
         let folder = Vec::from_iter(path.folder().split('/').map(plain)).join("/");
         let parent = path.folder().rsplit('/').next().unwrap_or_default();
         let is_index = ["index", "readme", parent].iter().any(|name| name.eq_ignore_ascii_case(path.stem()));
+
         match source.get("slug").and_then(values::scalar) {
             Some(slug) if slug.starts_with('/') => slug,
             Some(slug) => normal(&folder, &slug),
             None if is_index => folder,
-            None => normal(
-                &folder,
-                &source.get("id").and_then(values::scalar).unwrap_or_else(|| plain(path.stem()).to_owned()),
-            ),
+            None => {
+                let id = source.get("id").and_then(values::scalar);
+                normal(&folder, &id.unwrap_or_else(|| plain(path.stem()).to_owned()))
+            }
         }
     }
 }
@@ -314,9 +325,11 @@ fn locales(
     const KEY: &str = "locales";
     let listed = config.evaluator.setting(&config.values.get("i18n"), KEY);
     let possible = listed.strings();
+
     let mut languages = translations.iter().map(|mount| &mount.target);
     let may_be_listed = |language: &&String| possible.as_ref().is_none_or(|names| names.contains(language));
     let published: BTreeSet<_> = languages.clone().filter(may_be_listed).cloned().collect();
+
     if let Some(language) = languages.find(|language| may_be_listed(language) && !listed.always_has(language))
     {
         let message = format!(

@@ -56,16 +56,24 @@ struct Reader<'a> {
 /// variables.
 pub(super) fn visibility(template: &str, parameters: Parameters<'_>) -> BodyVisibility {
     let mut reader = Reader { parameters, blocks: Vec::new(), variables: BTreeMap::new() };
-    let (mut shown, mut rest, mut is_in_comment) = (Never, template, false);
+    let mut shown = Never;
+    let mut rest = template;
+    let mut is_in_comment = false;
+
     while let Some((text, opened)) = rest.split_once("{{") {
         // Go removes HTML comments from a template, including the output of any actions inside them.
-        let (start, end) = (text.rfind("<!--"), text.rfind("-->"));
-        is_in_comment = if start == end { is_in_comment } else { start > end };
+        let comment_start = text.rfind("<!--");
+        let comment_end = text.rfind("-->");
+        if comment_start.is_some() || comment_end.is_some() {
+            is_in_comment = comment_start > comment_end;
+        }
+
         let opened = opened.trim_start_matches('-').trim_start();
         let comment = opened.strip_prefix("/*").and_then(|comment| comment.split_once("*/"));
         let Some((action, after)) = comment.map_or(opened, |(_, after)| after).split_once("}}") else {
             break;
         };
+
         let words = action.trim_end_matches('-').split(|c: char| c.is_whitespace() || "()|,".contains(c));
         let output = reader.action(&Vec::from_iter(words.filter(|word| !word.is_empty())));
         if !is_in_comment {
@@ -77,6 +85,7 @@ pub(super) fn visibility(template: &str, parameters: Parameters<'_>) -> BodyVisi
         }
         rest = after;
     }
+
     shown
 }
 
@@ -90,7 +99,11 @@ impl<'a> Reader<'a> {
         match words {
             ["end"] => {
                 // If every branch shows the body, the condition doesn't matter.
-                if self.blocks.pop().is_some_and(|it| it.is_last && it.shows_body && it.others_show_body) {
+                if self
+                    .blocks
+                    .pop()
+                    .is_some_and(|block| block.is_last && block.shows_body && block.others_show_body)
+                {
                     return self.block().branch;
                 }
             }
@@ -106,6 +119,7 @@ impl<'a> Reader<'a> {
             [_, ":=" | "=", ..] => _ = self.evaluate(words),
             _ => return self.evaluate(words),
         }
+
         Never
     }
 
@@ -125,16 +139,18 @@ impl<'a> Reader<'a> {
             let dot = if *keyword == "if" { block.dot } else { Dot::Value(body) };
             block = Block { branch: runs.min(branch), rest: runs.min(rest), dot, ..ROOT };
         }
+
         self.blocks.push(block);
     }
 
     /// Determines whether a pipeline's value contains the shortcode's body, and records the result for any variables
     /// that the pipeline assigns.
     fn evaluate(&mut self, words: &[&'a str]) -> BodyVisibility {
-        let (names, value) =
-            words.split_at(words.iter().position(|word| [":=", "="].contains(word)).unwrap_or(0));
+        let assignment = words.iter().position(|word| [":=", "="].contains(word));
+        let (names, value) = words.split_at(assignment.unwrap_or(0));
         let body =
             value.iter().map(|word| self.body_in(word)).max().unwrap_or(Never).min(self.block().branch);
+
         for name in names.iter().copied() {
             let known = self.variables.entry(name).or_insert(Never);
             *known = body.max(*known);
@@ -148,6 +164,7 @@ impl<'a> Reader<'a> {
         if [".Inner", ".Scratch", ".Store"].iter().any(|name| word.contains(name)) {
             return Always;
         }
+
         match (word, self.block().dot) {
             // A partial that receives the whole shortcode may show the body.
             ("$", _) | (".", Dot::Shortcode) => Always,
@@ -178,6 +195,7 @@ fn in_production(condition: &[&str], parameters: Parameters<'_>) -> Option<bool>
         }
         _ => return None,
     };
+
     Some(if negations.is_multiple_of(2) { value } else { !value })
 }
 

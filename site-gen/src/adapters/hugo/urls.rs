@@ -34,6 +34,7 @@ impl Page<'_> {
         if entry.kind == Kind::Home {
             return Some(folder_url(prefix));
         }
+
         if let Some(url) = self.fields.text("url") {
             let prefix = if url.starts_with('/') { "" } else { prefix };
             let url = format!("{prefix}/{}", self.expand(&url)?);
@@ -43,13 +44,12 @@ impl Page<'_> {
                 folder_url(&url)
             });
         }
+
         let path = match (self.pattern(), self.slug()) {
             (Some(pattern), _) => self.expand(pattern)?,
             (None, Some(slug)) if entry.kind == Kind::Page => {
-                format!(
-                    "{}/{slug}",
-                    self.normalized(entry.page_path().rsplit_once('/').unwrap_or_default().0)
-                )
+                let folder = self.normalized(entry.page_path().rsplit_once('/').unwrap_or_default().0);
+                format!("{folder}/{slug}")
             }
             (None, _) => self.normalized(&entry.page_path()),
         };
@@ -75,15 +75,18 @@ impl Page<'_> {
 
     /// Returns the pattern in `permalinks` that applies to this page, if any.
     fn pattern(&self) -> Option<&str> {
-        let all = self.settings.get("permalinks")?;
-        if all.is_array() {
-            let mut rules = Rule::all(all).into_iter();
+        let permalinks = self.settings.get("permalinks")?;
+        if permalinks.is_array() {
+            let mut rules = Rule::all(permalinks).into_iter();
             let rule = rules.find(|rule| rule.matches(&self.entry.logical, self.settings.language))?;
             return member(rule.values, "pattern")?.as_str();
         }
-        let (kind, plain) =
-            if self.entry.kind == Kind::Page { ("page", Some(all)) } else { ("section", None) };
-        let tables = member(all, kind).into_iter().chain(plain).filter_map(Value::as_object);
+
+        let (kind, top_level) =
+            if self.entry.kind == Kind::Page { ("page", Some(permalinks)) } else { ("section", None) };
+        let tables = member(permalinks, kind).into_iter().chain(top_level).filter_map(Value::as_object);
+
+        // The longest folder that contains the page wins.
         let path = format!("{}/", self.entry.page_path().to_lowercase());
         let matching = tables.flatten().filter_map(|(key, pattern)| {
             let folder = key.trim_matches([' ', '/']).to_lowercase();
@@ -99,18 +102,23 @@ impl Page<'_> {
 
     /// Expands the tokens in a permalink pattern, such as `:year`. Returns `None` if a token cannot be evaluated.
     fn expand(&self, pattern: &str) -> Option<String> {
+        // The colon in a slice such as `:sections[1:]` doesn't start a token, so replace it with a semicolon.
+        let mut masked = String::new();
         let mut is_in_slice = false;
-        let masked = pattern.chars().map(|c| {
-            is_in_slice = c == '[' || is_in_slice && c != ']';
-            if is_in_slice && c == ':' { ';' } else { c }
-        });
-        let pattern: String = masked.collect();
-        let mut parts = pattern.split(':');
+        for character in pattern.chars() {
+            is_in_slice = character == '[' || (is_in_slice && character != ']');
+            masked.push(if is_in_slice && character == ':' { ';' } else { character });
+        }
+
+        let mut parts = masked.split(':');
+
         let mut url = parts.next()?.to_owned();
         for part in parts {
-            let name = part.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(part.len());
-            let end = part[name..].starts_with('[').then(|| part.find(']').map_or(part.len(), |end| end + 1));
-            let (token, rest) = part.split_at(end.unwrap_or(name));
+            let name_end = part.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(part.len());
+            let has_slice = part[name_end..].starts_with('[');
+            let token_end =
+                if has_slice { part.find(']').map_or(part.len(), |end| end + 1) } else { name_end };
+            let (token, rest) = part.split_at(token_end);
             url = url + &self.token(token)? + rest;
         }
         Some(url)
@@ -121,6 +129,7 @@ impl Page<'_> {
         let name = path.rsplit('/').next().unwrap_or_default();
         let file_name = if self.entry.kind == Kind::Page { name } else { "" };
         let title = || self.fields.text("title").unwrap_or_default();
+
         let text = match token {
             "section" => self.normalized(self.top_section()),
             "sections" => self.normalized(self.section),
@@ -135,6 +144,7 @@ impl Page<'_> {
                 None => self.date_token(token)?,
             },
         };
+
         Some(self.urlized(&text))
     }
 
@@ -154,6 +164,7 @@ impl Page<'_> {
             "yearday" => "%-j",
             _ => return None,
         };
+
         let date = self.dates.date.ok()?.map_or(DateTime::constant(1, 1, 1, 0, 0, 0, 0), |date| date.local);
         jiff::fmt::strtime::format(format, date).ok()
     }
@@ -168,15 +179,21 @@ impl Page<'_> {
     fn urlized(&self, text: &str) -> String {
         let text =
             if self.settings.is_on("disablePathToLower") { text.to_owned() } else { text.to_lowercase() };
-        let text = match self.settings.is_on("removePathAccents") {
-            true => text.nfd().filter(|c| !is_combining_mark(*c)).nfc().collect(),
-            false => text,
+        let text: String = if self.settings.is_on("removePathAccents") {
+            text.nfd().filter(|c| !is_combining_mark(*c)).nfc().collect()
+        } else {
+            text
         };
-        let (mut url, mut needs_dash) = (String::new(), false);
+
+        let mut url = String::new();
+        let mut needs_dash = false;
         for character in text.chars() {
             if character.is_alphanumeric() || is_combining_mark(character) || "./\\_#+~-@".contains(character)
             {
-                url.extend((std::mem::take(&mut needs_dash) && character != '-').then_some('-'));
+                if needs_dash && character != '-' {
+                    url.push('-');
+                }
+                needs_dash = false;
                 url.push(character);
             } else {
                 needs_dash |= character.is_whitespace() && !url.is_empty() && !url.ends_with('-');

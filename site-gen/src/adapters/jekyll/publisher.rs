@@ -50,16 +50,22 @@ impl JekyllPublisher {
     ) -> Self {
         let mut problems = Vec::new();
         let filter = EntryFilter::read(site, settings, others, &mut problems);
+
         // A part of the source folder follows Jekyll's rules too, unless Jekyll skips all of it or it belongs to
         // another generator.
         let content = Location::of(&site.content);
         let is_read = content.below(&filter.source).is_some_and(|folder| {
-            let (path, location) = (SourcePath::new("-"), content.join("-".as_ref()));
+            // Ask the filter about a placeholder file in the content folder.
+            let path = SourcePath::new("-");
+            let location = content.join("-".as_ref());
             let probe =
                 Source { path, location, is_translation: false, bytes: &[], front_matter: Value::Null };
             folder.is_empty() || !site.has_other_tool && filter.entry(&probe, &format!("{folder}/-")).is_ok()
         });
-        diagnostics.extend(problems.into_iter().filter(|_| is_read));
+        if is_read {
+            diagnostics.extend(problems);
+        }
+
         let zone = settings.text(&["timezone"]).and_then(|name| TimeZone::get(&name).ok());
         Self {
             file: settings.main().map(|file| file.path.display().to_string()).unwrap_or_default(),
@@ -120,13 +126,20 @@ impl JekyllPublisher {
             return Err(Verdict::Draft);
         }
 
-        let date = if entry.collection.is_some() { self.date(source, &fields, context)? } else { None };
-        let date = date.or(name_date.filter(|_| entry.collection.is_some()));
-        if let Some(date) = date.filter(|date| self.settings["future"] != true && *date > context.clock.now())
+        let date = if entry.collection.is_some() {
+            self.date(source, &fields, context)?.or(name_date)
+        } else {
+            None
+        };
+        if let Some(date) = date
+            && self.settings["future"] != true
+            && date > context.clock.now()
         {
             return Err(Verdict::withheld(format!("it is scheduled for {date}")));
         }
-        posts.extend(date.filter(|_| is_post).map(|date| (date, source.path.clone())));
+        if is_post && let Some(date) = date {
+            posts.push((date, source.path.clone()));
+        }
 
         if !fields["redirect_to"].is_null() {
             context.diagnostics.push(lost_urls(source.name(), "the redirects in `redirect_to`"));
@@ -197,21 +210,29 @@ impl JekyllPublisher {
         own_kind: &str,
         filter: &EntryFilter,
     ) -> Value {
-        let mut sets: Vec<_> = (values::list(&self.settings["defaults"]).iter())
-            .filter_map(|set| {
-                let (path, kind) =
-                    (set["scope"]["path"].as_str().unwrap_or_default(), set["scope"]["type"].as_str());
-                let has_type = kind
-                    .is_none_or(|kind| [Some(own_kind), own_kind.strip_suffix('s')].contains(&Some(kind)));
-                let scope = path.trim_start_matches('/');
-                let scope = scope.strip_prefix(&filter.collections_prefix).unwrap_or(scope);
-                let is_match = entry.path.starts_with(scope)
-                    || scope.contains('*')
-                        && Patterns::new(PatternSyntax::Glob, verbatim(scope))
-                            .is_ok_and(|it| it.covers(entry.path));
-                (has_type && is_match).then_some(((path.len(), kind.is_some()), set["values"].as_object()?))
-            })
-            .collect();
+        let mut sets = Vec::new();
+        for set in values::list(&self.settings["defaults"]) {
+            let path = set["scope"]["path"].as_str().unwrap_or_default();
+            let kind = set["scope"]["type"].as_str();
+            let has_type =
+                kind.is_none_or(|kind| [Some(own_kind), own_kind.strip_suffix('s')].contains(&Some(kind)));
+
+            let scope = path.trim_start_matches('/');
+            let scope = scope.strip_prefix(&filter.collections_prefix).unwrap_or(scope);
+            let is_match = entry.path.starts_with(scope)
+                || scope.contains('*')
+                    && Patterns::new(PatternSyntax::Glob, verbatim(scope))
+                        .is_ok_and(|glob| glob.covers(entry.path));
+
+            if has_type
+                && is_match
+                && let Some(values) = set["values"].as_object()
+            {
+                let precedence = (path.len(), kind.is_some());
+                sets.push((precedence, values));
+            }
+        }
+
         sets.sort_by_key(|(precedence, _)| *precedence);
         sets.into_iter().flat_map(|(_, values)| values.clone()).chain(own).collect()
     }
@@ -223,11 +244,13 @@ impl Publisher for JekyllPublisher {
         let mut verdicts = each(sources, |source| {
             self.verdict(source, &mut posts, context).unwrap_or_else(|refusal| refusal)
         });
+
         if let Some(limit) = self.settings["limit_posts"].as_u64().filter(|limit| *limit > 0) {
             posts.sort();
             let older = posts.into_iter().rev().skip(usize::try_from(limit).unwrap_or(usize::MAX));
             verdicts.extend(older.map(|(_, path)| (path, Verdict::withheld("`limit_posts` excludes it"))));
         }
+
         let exclusions = self.filter.iter().flat_map(|filter| &filter.exclusions);
         context.diagnostics.extend(exclusions.flat_map(|exclusion| exclusion.unmatched(sources)));
         verdicts
@@ -239,8 +262,15 @@ fn front_matter(source: &Source<'_>) -> Option<Map<String, Value>> {
     if source.path.is_markdown() {
         return source.front_matter.as_object().cloned();
     }
-    let text = source.bytes.starts_with(b"---").then(|| source.text())?;
-    text.lines().next().filter(|line| line.trim_end() == "---")?;
+
+    if !source.bytes.starts_with(b"---") {
+        return None;
+    }
+    let text = source.text();
+    if text.lines().next()?.trim_end() != "---" {
+        return None;
+    }
+
     Some(guard::catch_panic(|| front_matter_values(text)).flatten().map(Map::from_iter).unwrap_or_default())
 }
 

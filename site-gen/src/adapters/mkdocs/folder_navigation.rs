@@ -27,13 +27,18 @@ pub(super) fn read(
     settings: &Settings,
     diagnostics: &mut Vec<Diagnostic>,
 ) -> Option<Value> {
-    let all = plugins(settings);
-    let is_plain = settings.get("nav").is_none() && all.iter().all(|(name, _)| *name != "i18n");
-    let file_name = all.iter().filter(|_| is_plain).find_map(|(name, options)| {
+    let enabled = plugins(settings);
+    if settings.get("nav").is_some() || enabled.iter().any(|(name, _)| *name == "i18n") {
+        return None;
+    }
+
+    let file_name = enabled.iter().find_map(|(name, options)| {
         let (_, default) = PLUGINS.iter().find(|(known, _)| known == name)?;
         Some(options["filename"].as_str().unwrap_or(default))
     })?;
-    Some(Reader { site, file_name, diagnostics, folders: 0 }.folder("", 0).1.into())
+
+    let (_, entries) = Reader { site, file_name, diagnostics, folders: 0 }.folder("", 0);
+    Some(entries.into())
 }
 
 struct Reader<'a> {
@@ -59,29 +64,36 @@ impl Reader<'_> {
         let on_disk = self.site.content.join(path);
         let file = self.site.folder.file_at(&on_disk.join(self.file_name));
         let options = Value::Object(file.as_ref().map(|file| file.table()).unwrap_or_default());
+
         if let Some(file) = &file {
             self.diagnostics.extend(file.table_error().map(Diagnostic::note));
             let known = ["arrange", "hide", "nav", "order", "title"];
             let keys = options.as_object().into_iter().flat_map(|table| table.keys());
-            keys.filter(|key| !known.contains(&key.as_str()))
-                .for_each(|key| self.ignore(file, key, "is not supported"));
+            for key in keys.filter(|key| !known.contains(&key.as_str())) {
+                self.ignore(file, key, "is not supported");
+            }
         }
+
         let by_name = || title_of_name(path.rsplit('/').next().unwrap_or(path));
         let title = options["title"].as_str().map_or_else(by_name, str::to_owned);
         if options["hide"] == true || depth > DEPTH_MAX || self.folders > FOLDERS_MAX {
             return (title, Vec::new());
         }
-        let mut written = options.get("nav").or(options.get("arrange")).and_then(Value::as_array).cloned();
-        if options.get("nav").is_none() && !written.iter().flatten().any(|entry| *entry == "...") {
-            written.get_or_insert_default().push("...".into());
+
+        // `...` stands for the entries that aren't listed. Only `nav` can leave them out.
+        let mut listed = options.get("nav").or(options.get("arrange")).and_then(Value::as_array).cloned();
+        if options.get("nav").is_none() && !listed.iter().flatten().any(|entry| *entry == "...") {
+            listed.get_or_insert_default().push("...".into());
         }
-        let written = Value::from(written.unwrap_or_default());
+        let listed = Value::from(listed.unwrap_or_default());
+
         let mut rest = names(&on_disk);
-        rest.retain(|name| !mentions(&written, name));
+        rest.retain(|name| !mentions(&listed, name));
         if options["order"] == "desc" {
             rest.reverse();
         }
-        (title, self.entries(&written, None, &mut Listing { path, file, rest }, depth))
+
+        (title, self.entries(&listed, None, &mut Listing { path, file, rest }, depth))
     }
 
     /// Converts a list or an entry of a folder's `nav`.
@@ -109,10 +121,9 @@ impl Reader<'_> {
             Value::String(url) if is_address(url) && depth == 0 => labeled(label, entry.clone()),
             // The link would stay in the navigation even if its folder is withheld.
             Value::String(url) if is_address(url) => {
-                listing
-                    .file
-                    .iter()
-                    .for_each(|file| self.ignore(file, url, "is an external link in a subfolder"));
+                if let Some(file) = &listing.file {
+                    self.ignore(file, url, "is an external link in a subfolder");
+                }
                 Vec::new()
             }
             Value::String(pattern) if pattern.starts_with("...") || pattern.contains('*') => {
@@ -121,15 +132,18 @@ impl Reader<'_> {
             }
             Value::String(name) => {
                 let path = normal(listing.path, name);
-                let on_disk = Some(self.site.content.join(&path)).filter(|_| !path.starts_with(".."));
-                match on_disk.and_then(|path| path.metadata().ok()) {
+                let is_outside = path.starts_with("..");
+                let metadata = if is_outside { None } else { self.site.content.join(&path).metadata().ok() };
+                match metadata {
                     Some(found) if found.is_dir() => {
                         let (title, entries) = self.folder(&path, depth + 1);
                         labeled(label.or(Some(&title)), entries.into())
                     }
                     Some(_) => labeled(label, path.into()),
                     None => {
-                        listing.file.iter().for_each(|file| self.ignore(file, name, "does not exist"));
+                        if let Some(file) = &listing.file {
+                            self.ignore(file, name, "does not exist");
+                        }
                         Vec::new()
                     }
                 }
@@ -150,11 +164,12 @@ fn names(folder: &Path) -> Vec<String> {
         folder.read_dir().into_iter().flatten().flatten().filter(|entry| !is_hidden(&entry.file_name()));
     let mut found: Vec<_> = entries
         .filter_map(|entry| {
-            let (name, is_folder) =
-                (SourcePath::new(entry.file_name().to_str()?), entry.file_type().ok()?.is_dir());
+            let name = SourcePath::new(entry.file_name().to_str()?);
+            let is_folder = entry.file_type().ok()?.is_dir();
             (is_folder || name.is_markdown()).then(|| (is_folder, !name.is_index(), name.to_string()))
         })
         .collect();
+
     found.sort();
     found.into_iter().map(|(.., name)| name).collect()
 }

@@ -18,22 +18,27 @@ pub(super) fn read(site: &Located<'_>, settings: &Settings, diagnostics: &mut Ve
         Some(ALL_LEVELS)
     } else if has_feature(settings, "navigation.sections") {
         Some(1)
+    } else if is_material(settings) {
+        Some(0)
     } else {
-        is_material(settings).then_some(0)
+        None
     };
     let mut frame = reference(open_levels);
     frame.navigation.tabs = has_feature(settings, "navigation.tabs");
+
     let has_versions = settings.text(&["extra.version.provider"]).is_some_and(|name| name == "mike")
         || plugins(settings)
             .iter()
             .any(|(name, options)| *name == "mike" && options["version_selector"] != false);
     let default =
-        settings.get("extra.version.default").and_then(|it| values::scalar(values::list(it).first()?));
+        settings.get("extra.version.default").and_then(|value| values::scalar(values::list(value).first()?));
     frame.versions = has_versions.then_some(Versions { default });
+
     frame.edit_url = edit_pattern(settings);
     if let Some(folder) = settings.text(&["theme.custom_dir"]) {
         frame.announcement = announced(site, &folder);
-        diagnostics.extend(site.folder.subfolder(&folder).and_then(|it| unused_templates(&it, &["html"])));
+        diagnostics
+            .extend(site.folder.subfolder(&folder).and_then(|path| unused_templates(&path, &["html"])));
     }
     frame
 }
@@ -56,10 +61,12 @@ fn edit_pattern(settings: &Settings) -> Option<String> {
         Some('/') => Vec::from_iter(repository.split('/').take(3)).join("/") + &uri,
         _ => format!("{}/{uri}", repository.trim_end_matches('/')),
     };
+
     if let Some(template) = settings.text(&["edit_uri_template"]) {
         let pattern = absolute(template.replace("{path!q}", "{path}").replace("{path_noext}.md", "{path}"));
         return Some(pattern).filter(|pattern| is_address(pattern) && pattern.contains("{path}"));
     }
+
     let is_shown = !is_material(settings) || has_feature(settings, "content.action.edit");
     let uri = match (settings.get("edit_uri"), repository.split('/').nth(2)) {
         (Some(uri), _) => uri.as_str().filter(|uri| !uri.is_empty())?,
@@ -78,14 +85,17 @@ fn announced(site: &Located<'_>, folder: &str) -> Option<Announcement> {
         let words = part.split("%}").next().unwrap_or_default().trim_matches(['-', ' ']);
         words.split_whitespace().take(2).collect::<Vec<_>>().join(" ")
     };
+
     let start = parts.iter().position(|part| tag(part) == "block announce")?;
     let length = parts[start..].iter().position(|part| tag(part).starts_with("endblock"))?;
     let block = &parts[start..start + length];
+
     // Icons are included from the theme. Any other statement may hide text, as may a comment around the block.
     let is_in_comment =
         parts[..start].concat().rsplit_once("{#").is_some_and(|(_, rest)| !rest.contains("#}"));
     let is_literal = !is_in_comment && block[1..].iter().all(|part| tag(part).starts_with("include "));
     let html: String = block.iter().filter_map(|part| Some(part.split_once("%}")?.1)).collect();
-    let is_plain = is_literal && !["{{", "{#", "hidden", "display"].iter().any(|it| html.contains(it));
+    let is_plain =
+        is_literal && !["{{", "{#", "hidden", "display"].iter().any(|marker| html.contains(marker));
     announcement(&file, "announce", &html).filter(|_| is_plain)
 }

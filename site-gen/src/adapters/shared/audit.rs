@@ -60,8 +60,10 @@ impl Pattern {
         let words = keys.iter().flat_map(|keys| [keys.mapped, keys.inert]).flat_map(str::split_whitespace);
         let patterns = words.flat_map(expand).map(|word| {
             let word = word.to_lowercase();
-            let (path, value) =
-                word.split_once('=').map_or((&*word, None), |(path, value)| (path, Some(value)));
+            let (path, value) = match word.split_once('=') {
+                Some((path, value)) => (path, Some(value)),
+                None => (word.as_str(), None),
+            };
             Self {
                 segments: path.trim_end_matches('?').split('.').map(str::to_owned).collect(),
                 value: value.map(str::to_owned),
@@ -132,8 +134,11 @@ fn collect<'a>(
     for item in crate::base::values::list(value) {
         match item {
             Value::Object(table) => {
-                let set = table.iter().filter(|(_, inner)| value.is_array() || !inner.is_null());
-                set.for_each(|(key, inner)| visit(key, inner, found));
+                for (key, inner) in table {
+                    if value.is_array() || !inner.is_null() {
+                        visit(key, inner, found);
+                    }
+                }
             }
             Value::String(name) if value.is_array() && name != COMPUTED => visit(name, &Value::Null, found),
             _ => {}
@@ -168,6 +173,7 @@ impl Audit {
     ) -> Self {
         let mut paths = BTreeSet::new();
         collect(&Pattern::all(&[keys]), &mut Vec::new(), values, &mut paths);
+
         let settings = paths.into_iter().filter_map(|path| {
             let places = files.iter().rev().map(|file| (file, locate(&file.text, &path)));
             let best = || places.max_by_key(|(_, (score, _))| *score).map(|(file, (_, span))| (file, span));
@@ -176,6 +182,7 @@ impl Audit {
             let note = Diagnostic::warning("ignored-setting", file.path.display().to_string(), "");
             Some(Unknown { path, note: note.at(&file.text, span).note() })
         });
+
         Self { settings: settings.collect(), variables: &[], front_matter: Some(front_matter) }
     }
 
@@ -199,20 +206,24 @@ impl Audit {
             let used: &BTreeSet<String> = &used;
             used.contains(&name.split('.').next().unwrap_or(name).to_lowercase())
         };
+
         let mut by_file: BTreeMap<&str, Vec<&Unknown>> = BTreeMap::new();
         for setting in &self.settings {
             if !self.variables.iter().filter_map(|prefix| setting.path.strip_prefix(prefix)).any(is_used) {
                 by_file.entry(&setting.note.file).or_default().push(setting);
             }
         }
+
         let notes = by_file.into_values().map(|mut settings| {
             settings.sort_by_key(|setting| line(&setting.note));
-            let names = settings.iter().map(|it| format!("`{}` (line {})", it.path, line(&it.note)));
+            let names =
+                settings.iter().map(|setting| format!("`{}` (line {})", setting.path, line(&setting.note)));
             let message = format!("these settings are not supported and are ignored: {}", listed(names));
             let hint =
                 "if readers need one of them, look for its equivalent in `site.toml`, or override a template";
             Diagnostic { message, ..settings[0].note.clone() }.hint(hint)
         });
+
         notes.chain(self.front_matter.and_then(|keys| front_matter_note(keys, pages, is_used))).collect()
     }
 }
@@ -227,22 +238,26 @@ fn locate_in_locale(file: &ConfigFile, path: &str) -> Option<std::ops::Range<usi
     (is_own && rest.rsplit('.').next() == file.text.get(span.clone())).then_some(span)
 }
 
+/// Returns one note that lists the unknown front matter keys of all `pages`, except those that `is_used` accepts.
 fn front_matter_note(
     keys: &Keys,
     pages: &[&Source<'_>],
     is_used: impl Fn(&str) -> bool,
 ) -> Option<Diagnostic> {
     let patterns = Pattern::all(&[keys, &Keys { mapped: COMMON.as_str(), inert: "" }]);
+
     // The first page that has each key, and the number of such pages.
     let mut uses: BTreeMap<String, (&Source<'_>, usize)> = BTreeMap::new();
     for page in pages {
         let mut paths = BTreeSet::new();
         collect(&patterns, &mut Vec::new(), &page.front_matter, &mut paths);
         for path in paths.into_iter().take(KEYS_MAX.saturating_sub(uses.len())) {
-            uses.entry(path).or_insert((page, 0)).1 += 1;
+            let (_, count) = uses.entry(path).or_insert((page, 0));
+            *count += 1;
         }
     }
     uses.retain(|path, _| !is_used(path.trim_start_matches("params.")));
+
     let note = |path: &str, page: &Source<'_>| {
         let (_, span) = locate(page.text(), path);
         Diagnostic::warning("ignored-setting", page.name(), "").at(page.text(), span).note()
@@ -253,6 +268,7 @@ fn front_matter_note(
     });
     let message =
         format!("these front matter keys are ignored, unless a template uses them: {}", listed(names));
+
     let (path, (page, _)) = uses.first_key_value()?;
     Some(Diagnostic { message, ..note(path, page) }.hint("a template can read them from `page.extra`"))
 }
@@ -263,22 +279,28 @@ pub(super) fn line(note: &Diagnostic) -> usize {
 
 pub(super) fn listed(names: impl ExactSizeIterator<Item = String>) -> String {
     let rest = names.len().saturating_sub(NAMED_MAX);
-    let names = names.take(NAMED_MAX).chain((rest > 0).then(|| format!("and {rest} more")));
-    Vec::from_iter(names).join(", ")
+    let mut names: Vec<String> = names.take(NAMED_MAX).collect();
+    if rest > 0 {
+        names.push(format!("and {rest} more"));
+    }
+    names.join(", ")
 }
 
 /// Returns the lowercase words in the values and conditions of a page, such as `site` and `version` for
 /// `{{ site.version }}`.
 fn variables(text: &str) -> impl Iterator<Item = String> {
-    let values =
-        Wanted::all_in(text).filter_map(|it| if let Wanted::Value(name) = it { Some(name) } else { None });
+    let values = Wanted::all_in(text)
+        .filter_map(|wanted| if let Wanted::Value(name) = wanted { Some(name) } else { None });
+
     // `{{%` starts a shortcode rather than a statement.
     let starts =
         ["{%", "{frontmatter.", "{frontMatter."].into_iter().flat_map(|start| text.match_indices(start));
     let starts = starts.filter(|(at, _)| !text[..*at].ends_with('{'));
     let others = starts.filter_map(|(at, _)| text[at + 1..].split(['{', '}', '\n']).next());
-    let words =
-        values.chain(others).flat_map(|it| it.split(|c: char| !c.is_alphanumeric() && !"_-".contains(c)));
+
+    let words = values
+        .chain(others)
+        .flat_map(|expression| expression.split(|c: char| !c.is_alphanumeric() && !"_-".contains(c)));
     words.map(str::to_lowercase)
 }
 

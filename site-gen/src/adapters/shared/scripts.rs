@@ -116,10 +116,8 @@ impl Script {
             Some((_, list)) => javascript::objects(list)
                 .filter_map(|entry| {
                     let to = javascript::text(entry, "to").filter(|to| to.len() <= TARGET_MAX)?;
-                    Some(
-                        strings(javascript::property(entry, "from")?)
-                            .map(move |from| Redirect::new(from, to)),
-                    )
+                    let sources = strings(javascript::property(entry, "from")?);
+                    Some(sources.map(move |from| Redirect::new(from, to)))
                 })
                 .flatten()
                 .collect(),
@@ -145,12 +143,9 @@ impl Scripts {
     pub(in crate::adapters) fn at(folder: &Folder<'_>, paths: impl Iterator<Item = PathBuf>) -> Self {
         let is_script =
             |path: &PathBuf| EXTENSIONS.iter().any(|extension| path.extension() == Some(extension.as_ref()));
-        Self(
-            paths
-                .filter(is_script)
-                .filter_map(|path| Some(Script { file: folder.file_at(&path)?, path }))
-                .collect(),
-        )
+        let scripts =
+            paths.filter(is_script).filter_map(|path| Some(Script { file: folder.file_at(&path)?, path }));
+        Self(scripts.collect())
     }
 
     /// The errors for scripts that could not be read or that have unbalanced brackets or quotes. An adapter must report
@@ -159,16 +154,10 @@ impl Scripts {
         self.0.iter().filter_map(|Script { path, file }| {
             file.unreadable.clone().or_else(|| {
                 let (at, reason) = javascript_syntax::first_error(&file.text)?;
-                let problem = Diagnostic::error(
-                    "config",
-                    path.display().to_string(),
-                    format!("this file is not valid JavaScript: {reason}"),
-                );
-                Some(
-                    problem.at(&file.text, at..at + 1).hint(
-                        "fix the syntax error; the site is not built until the configuration can be read",
-                    ),
-                )
+                let message = format!("this file is not valid JavaScript: {reason}");
+                let hint = "fix the syntax error; the site is not built until the configuration can be read";
+                let problem = Diagnostic::error("config", path.display().to_string(), message);
+                Some(problem.at(&file.text, at..at + 1).hint(hint))
             })
         })
     }
@@ -190,8 +179,11 @@ impl Scripts {
 
     /// Returns the site's URL, from the settings that hold its `origin` and its `base` path.
     pub(in crate::adapters) fn site_url(&self, origin: &str, base: &str) -> Option<String> {
-        let (origin, base) = (self.text(origin)?, self.text(base).unwrap_or_default());
-        let (origin, base) = (origin.trim_end_matches('/'), base.trim_matches('/'));
+        let origin = self.text(origin)?;
+        let origin = origin.trim_end_matches('/');
+        let base = self.text(base).unwrap_or_default();
+        let base = base.trim_matches('/');
+
         Some(if origin.ends_with(&format!("/{base}")) {
             origin.to_owned()
         } else {
@@ -220,16 +212,18 @@ impl Scripts {
     pub(in crate::adapters) fn read_common(&self, function: &str, project: &mut Project) {
         project.metadata.title =
             self.main().find_map(|script| script.title(function)).or_else(|| self.text("title"));
+
         // In Starlight, `root` is the name of the locale that has no folder.
         let mut locales = self.main().flat_map(Script::locales).filter(|_| function == "starlight");
         let root = locales.find(|(name, _)| *name == "root").and_then(|(_, tag)| tag).map(str::to_owned);
         project.metadata.language = self.text("defaultLocale").filter(|name| name != "root").or(root);
         project.metadata.locales = super::locales(self.main().flat_map(Script::locales));
         project.redirects = self.0.iter().flat_map(Script::redirects).collect();
+
         let mentions = &mut project.navigation.mentions;
-        self.0
-            .iter()
-            .for_each(|script| each_string(script.nodes(), &mut |text| mentions.extend([text.to_owned()])));
+        for script in &self.0 {
+            each_string(script.nodes(), &mut |text| mentions.extend([text.to_owned()]));
+        }
         let loads_math = |text: &String| text.split('/').any(|name| name.starts_with("remark-math"));
         project.dialect.has_formulas = self.is_true("math") || mentions.iter().any(loads_math);
     }
@@ -267,6 +261,7 @@ pub(in crate::adapters) fn path_aliases(folder: &Folder<'_>) -> Vec<Mount> {
     let Some(config) = scripts.0.first() else { return Vec::new() };
     let base = config.values("baseUrl").find_map(literal).unwrap_or_default();
     let (_, paths) = config.group("paths").unwrap_or_default();
+
     let aliases = javascript::properties(paths).take(ALIASES_MAX).filter_map(|(name, targets)| {
         let target = strings(targets).next()?.strip_suffix('*')?;
         let source = folder.subfolder(&linked_path("", &format!("{base}/{target}")))?;
