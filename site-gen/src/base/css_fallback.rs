@@ -12,38 +12,44 @@ const UNSUPPORTED: &str = "@supports not (color:light-dark(red,red))";
 pub(crate) fn add(sheet: &str) -> String {
     let mut text = String::with_capacity(sheet.len());
     // The selector of each open rule, and the fallbacks for its custom properties.
-    let mut open: Vec<(&str, String)> = Vec::new();
+    let mut open_rules: Vec<(&str, String)> = Vec::new();
     let mut rest = sheet;
-    while let Some((item, end, after)) = split(rest, &['{', ';', '}']) {
+
+    while let Some((item, delimiter, after)) = split(rest, &['{', ';', '}']) {
         rest = after;
-        if end == '{' {
-            open.push((item, String::new()));
-        } else if let Some((_, properties)) = open.last_mut()
+        if delimiter == '{' {
+            open_rules.push((item, String::new()));
+        } else if let Some((_, properties)) = open_rules.last_mut()
             && let Some(fallback) = with_light_colors(item).or_else(|| without_alternative_text(item))
         {
             let target = if item.starts_with("--") { properties } else { &mut text };
             target.extend([&fallback, ";"]);
         }
+
         text.push_str(item);
-        text.push(end);
-        if end == '}'
-            && let Some((selector, properties)) = open.pop()
+        text.push(delimiter);
+
+        if delimiter == '}'
+            && let Some((selector, properties)) = open_rules.pop()
             && !properties.is_empty()
         {
             text.extend([UNSUPPORTED, "{", selector, "{", &properties, "}}"]);
         }
     }
+
     text + rest
 }
 
 /// Replaces each call of `light-dark()` with its first argument. Returns `None` if there is no call, or one is malformed.
 fn with_light_colors(declaration: &str) -> Option<String> {
-    let (mut text, mut rest) = (String::new(), declaration);
+    let mut text = String::new();
+    let mut rest = declaration;
     while let Some((before, arguments)) = rest.split_once(FUNCTION) {
         let (light, _, dark) = split(arguments, &[','])?;
         text.extend([before, light]);
         (_, _, rest) = split(dark, &[')'])?;
     }
+
     (!text.is_empty()).then(|| text + rest)
 }
 
@@ -55,14 +61,17 @@ fn without_alternative_text(declaration: &str) -> Option<String> {
 
 /// Splits `text` around the first of `delimiters` that is outside strings, comments and parentheses.
 fn split<'a>(text: &'a str, delimiters: &[char]) -> Option<(&'a str, char, &'a str)> {
-    let (mut depth, mut quote) = (0_usize, None);
+    let mut depth = 0_usize;
+    let mut quote = None;
     let mut characters = text.char_indices();
+
     while let Some((index, character)) = characters.next() {
         match character {
             // Most characters are part of a name or a number, and are never delimiters.
             'a'..='z' | '0'..='9' | '-' => {}
             '\\' => _ = characters.next(),
-            _ if quote.is_some() => quote = quote.filter(|quote| *quote != character),
+            _ if quote == Some(character) => quote = None,
+            _ if quote.is_some() => {}
             _ if depth == 0 && delimiters.contains(&character) => {
                 return Some((&text[..index], character, &text[index + 1..]));
             }
@@ -75,6 +84,7 @@ fn split<'a>(text: &'a str, delimiters: &[char]) -> Option<(&'a str, char, &'a s
             _ => {}
         }
     }
+
     None
 }
 

@@ -32,12 +32,15 @@ pub(crate) fn parse(mut text: &str) -> Vec<Node> {
 fn group(rest: &mut &str, depth: usize) -> Vec<Node> {
     let is_letter = |c: char| c.is_alphanumeric() || matches!(c, '_' | '$');
     let mut nodes = Vec::new();
+
     while let Some(first) = rest.chars().next() {
         let whole = *rest;
         *rest = &whole[first.len_utf8()..];
+
         match first {
             '/' if rest.starts_with('/') => *rest = rest.split_once('\n').unwrap_or_default().1,
             '/' if rest.starts_with('*') => *rest = rest.split_once("*/").unwrap_or_default().1,
+            // Where a value is expected, a slash starts a regular expression.
             '/' if matches!(nodes.last(), None | Some(Node::Sign(',' | ':' | '=' | '!'))) => {
                 drop(quoted(rest, first))
             }
@@ -52,22 +55,34 @@ fn group(rest: &mut &str, depth: usize) -> Vec<Node> {
             _ => nodes.push(Node::Sign(first)),
         }
     }
+
     nodes
 }
 
 /// Consumes the rest of a quoted literal, including its closing quote, and returns the contents. Only a template
 /// literal can span lines.
 fn quoted(rest: &mut &str, quote: char) -> String {
-    let (mut characters, mut text) = (rest.chars(), String::new());
-    while let Some(next) = characters.next().filter(|next| *next != quote && (*next != '\n' || quote == '`'))
-    {
+    let mut characters = rest.chars();
+    let mut text = String::new();
+
+    while let Some(next) = characters.next() {
+        if next == quote || (next == '\n' && quote != '`') {
+            break;
+        }
+        if next != '\\' {
+            text.push(next);
+            continue;
+        }
+
+        // `\uXXXX` stands for a code point. After any other backslash, the next character is taken literally.
         let digits = characters.as_str().strip_prefix('u').and_then(|rest| rest.get(..4));
-        text.extend(match (next, digits.and_then(|digits| u32::from_str_radix(digits, 16).ok())) {
-            ('\\', Some(number)) => characters.nth(4).and(char::from_u32(number)),
-            ('\\', None) => characters.next(),
-            _ => Some(next),
-        });
+        let escaped = match digits.and_then(|digits| u32::from_str_radix(digits, 16).ok()) {
+            Some(code_point) => characters.nth(4).and(char::from_u32(code_point)),
+            None => characters.next(),
+        };
+        text.extend(escaped);
     }
+
     *rest = characters.as_str();
     text
 }
@@ -108,11 +123,11 @@ pub(crate) fn text<'a>(object: &'a [Node], path: &str) -> Option<&'a str> {
 
 /// Returns the contents of every `{ … }` group in `nodes`, outermost first.
 pub(crate) fn objects(nodes: &[Node]) -> impl Iterator<Item = &[Node]> {
-    let mut waiting = std::collections::VecDeque::from_iter(nodes);
+    let mut queue = std::collections::VecDeque::from_iter(nodes);
     std::iter::from_fn(move || {
         loop {
-            if let Node::Group(bracket, inside) = waiting.pop_front()? {
-                waiting.extend(inside);
+            if let Node::Group(bracket, inside) = queue.pop_front()? {
+                queue.extend(inside);
                 if *bracket == '{' {
                     return Some(inside.as_slice());
                 }
@@ -126,8 +141,9 @@ pub(crate) fn objects(nodes: &[Node]) -> impl Iterator<Item = &[Node]> {
 pub(crate) fn declarations(file: &[Node]) -> impl Iterator<Item = (&str, &[Node])> {
     let is_word =
         |node: &Node, words: &[&str]| matches!(node, Node::Name(name) if words.contains(&name.as_str()));
-    let starts = ["const", "let", "var", "function", "export", "import", "module"];
-    file.chunk_by(move |_, next| !is_word(next, &starts)).filter_map(move |statement| {
+    let statement_keywords = ["const", "let", "var", "function", "export", "import", "module"];
+
+    file.chunk_by(move |_, next| !is_word(next, &statement_keywords)).filter_map(move |statement| {
         let statement = statement.strip_suffix(&[Node::Sign(';')]).unwrap_or(statement);
         let assigned = || statement.splitn(2, |node| *node == Node::Sign('=')).nth(1);
         let (name, value) = match statement {
@@ -135,6 +151,7 @@ pub(crate) fn declarations(file: &[Node]) -> impl Iterator<Item = (&str, &[Node]
             [_, Node::Name(name), rest @ ..] => (name.as_str(), assigned().unwrap_or(rest)),
             _ => return None,
         };
+
         let returned = match value.last()? {
             Node::Group('{', body) => body.splitn(2, |node| is_word(node, &["return"])).nth(1),
             _ => None,
@@ -148,6 +165,7 @@ pub(crate) fn declarations(file: &[Node]) -> impl Iterator<Item = (&str, &[Node]
 pub(crate) fn configuration<'a>(file: &'a [Node], function: &str) -> Option<&'a [Node]> {
     let declared: foldhash::HashMap<_, _> = declarations(file).collect();
     let mut value = arguments(file, function).or_else(|| declared.get("default").copied())?;
+
     // Follow variables and calls such as `define(config)`.
     for _ in 0..DEPTH_MAX {
         value = match value {
@@ -162,7 +180,7 @@ pub(crate) fn configuration<'a>(file: &'a [Node], function: &str) -> Option<&'a 
 
 /// Returns the arguments of the first call to `function`, at any nesting depth.
 fn arguments<'a>(nodes: &'a [Node], function: &str) -> Option<&'a [Node]> {
-    nodes.iter().enumerate().find_map(|(place, node)| match (&nodes[..place], node) {
+    nodes.iter().enumerate().find_map(|(index, node)| match (&nodes[..index], node) {
         ([.., Node::Name(name)], Node::Group('(', inside)) if name == function => Some(inside.as_slice()),
         (_, Node::Group(_, inside)) => arguments(inside, function),
         _ => None,
@@ -176,19 +194,24 @@ pub(crate) fn imports(file: &[Node]) -> Vec<(&str, &str, &str)> {
     for statement in file.split(|node| matches!(node, Node::Name(word) if word == "import")).skip(1) {
         let mut parts = statement.splitn(2, |node| matches!(node, Node::Name(word) if word == "from"));
         let (Some(names), Some([Node::Text(from), ..])) = (parts.next(), parts.next()) else { continue };
+
         for item in items(names) {
             match item {
                 [Node::Name(name)] => imports.push((name.as_str(), "default", from.as_str())),
                 [Node::Sign('*'), _, Node::Name(name)] => imports.push((name, "*", from)),
                 [Node::Group('{', list)] => {
-                    imports.extend(items(list).filter_map(|item| match (item.last()?, item.first()?) {
-                        (Node::Name(here), Node::Name(there)) => Some((&**here, &**there, &**from)),
-                        _ => None,
-                    }))
+                    for binding in items(list) {
+                        if let Some(Node::Name(exported)) = binding.first()
+                            && let Some(Node::Name(local)) = binding.last()
+                        {
+                            imports.push((local.as_str(), exported.as_str(), from.as_str()));
+                        }
+                    }
                 }
                 _ => {}
             }
         }
     }
+
     imports
 }

@@ -30,7 +30,8 @@ impl TemplateFiles {
         match error.kind() {
             ErrorKind::SyntaxError(report) | ErrorKind::RenderingError(report) => {
                 let name = if report.filename().is_empty() { name } else { report.filename() };
-                let (line, column) = (report.span().start_line, report.span().start_col);
+                let line = report.span().start_line;
+                let column = report.span().start_col;
                 let length = report.span().end_col.saturating_sub(column).max(1);
                 self.error(name, report.message()).at(self.text(name), self.range(name, line, column, length))
             }
@@ -54,27 +55,35 @@ impl TemplateFiles {
     /// formatted for a terminal.
     fn reported(&self, text: &str) -> Vec<Diagnostic> {
         let lines: Vec<&str> = text.lines().collect();
-        let starts = (0..lines.len()).filter_map(|at| {
-            let message = lines[at].strip_prefix("error: ")?;
-            let mut place = lines.get(at + 1)?.trim_start().strip_prefix("--> ")?.rsplitn(3, ':');
-            let (column, line): (usize, usize) = (place.next()?.parse().ok()?, place.next()?.parse().ok()?);
-            let name = place.next()?;
-            let length = lines.get(at + 4).map_or(0, |line| line.matches('^').count()).max(1);
-            let range = self.range(name, line, column.saturating_sub(1), length);
-            let problem = self.error(name, message).at(self.text(name), range);
-            let missing = message.strip_prefix("Unknown template `").map(|name| name.trim_end_matches('`'));
-            Some(match missing {
-                Some(missing) => problem.did_you_mean(missing, self.names()),
-                None => problem,
-            })
-        });
-        let found: Vec<Diagnostic> = starts.collect();
+        let found: Vec<Diagnostic> =
+            (0..lines.len()).filter_map(|start| self.parse_error(&lines[start..])).collect();
         if !found.is_empty() {
             return found;
         }
+
         // The message has no location, so use the last template that it names.
         let named = text.split('`').rfind(|word| self.texts.contains_key(*word));
         vec![self.error(named.unwrap_or(self.fallback()), text)]
+    }
+
+    /// Parses the error that starts at the first of `lines`, if one does.
+    fn parse_error(&self, lines: &[&str]) -> Option<Diagnostic> {
+        let message = lines.first()?.strip_prefix("error: ")?;
+
+        // The second line is `--> name:line:column`, and the fifth underlines the span with carets.
+        let mut location = lines.get(1)?.trim_start().strip_prefix("--> ")?.rsplitn(3, ':');
+        let column: usize = location.next()?.parse().ok()?;
+        let line: usize = location.next()?.parse().ok()?;
+        let name = location.next()?;
+        let length = lines.get(4).map_or(0, |line| line.matches('^').count()).max(1);
+
+        let range = self.range(name, line, column.saturating_sub(1), length);
+        let problem = self.error(name, message).at(self.text(name), range);
+        let missing = message.strip_prefix("Unknown template `").map(|name| name.trim_end_matches('`'));
+        Some(match missing {
+            Some(missing) => problem.did_you_mean(missing, self.names()),
+            None => problem,
+        })
     }
 
     /// Creates an error for the template `name`, without a position.
@@ -83,6 +92,7 @@ impl TemplateFiles {
         let mut letters = message.chars();
         let first = letters.next().into_iter().flat_map(char::to_lowercase);
         let message: String = first.chain(letters).collect();
+
         let mut files = self.folders.iter().rev().map(|folder| folder.join(name));
         let file = files.clone().find(|file| file.exists()).or_else(|| files.next()).unwrap_or_default();
         Diagnostic::error("template", file.display().to_string(), message)

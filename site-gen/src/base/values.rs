@@ -35,7 +35,9 @@ pub(crate) fn parse(file: &str, text: &str, format: Format) -> Result<Map<String
         Ok(Value::Object(mut table)) => {
             // Sort the keys, because tables preserve insertion order and that order must not affect the output.
             table.sort_keys();
-            table.values_mut().for_each(Value::sort_all_objects);
+            for value in table.values_mut() {
+                value.sort_all_objects();
+            }
             return Ok(table);
         }
         Ok(Value::Null) => return Ok(Map::new()),
@@ -47,7 +49,8 @@ pub(crate) fn parse(file: &str, text: &str, format: Format) -> Result<Map<String
     let reason = reason.lines().next().and_then(|line| line.split(" at line ").next()).unwrap_or_default();
     let name = format!("{format:?}").to_uppercase();
     let problem = Diagnostic::error("config", file, format!("this file is not valid {name}: {reason}"));
-    let hint = (format == Format::Yaml).then(|| colon_hint(text, at)).flatten().unwrap_or_else(|| {
+    let hint = if format == Format::Yaml { colon_hint(text, at) } else { None };
+    let hint = hint.unwrap_or_else(|| {
         "fix the syntax error; the site is not built until the configuration can be read".to_owned()
     });
     Err(Box::new(lookalikes::explain(problem.at(text, at..at + 1).hint(hint), text)))
@@ -57,17 +60,23 @@ pub(crate) fn parse(file: &str, text: &str, format: Format) -> Result<Map<String
 /// after the key's colon.
 pub(crate) fn colon_hint(text: &str, at: usize) -> Option<String> {
     let before = text.get(..at)?;
-    let line = text[before.rfind('\n').map_or(0, |newline| newline + 1)..].lines().next()?.trim();
+    let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
+    let line = text[line_start..].lines().next()?.trim();
+
     let Some((key, value)) = line.split_once(": ") else {
         let (key, value) = line.split_once(':')?;
         let is_key = !key.is_empty() && key.chars().all(|c| c.is_alphanumeric() || matches!(c, '_' | '-'));
-        return (is_key && !value.is_empty() && !value.starts_with("//"))
-            .then(|| format!("add a space after the colon: `{key}: {value}`"));
+        if !is_key || value.is_empty() || value.starts_with("//") {
+            return None;
+        }
+        return Some(format!("add a space after the colon: `{key}: {value}`"));
     };
+
     let value = value.trim();
     if !value.contains(": ") || value.starts_with(['"', '\'', '[', '{', '|', '>']) {
         return None;
     }
+
     let quoted = |text: &str| format!("\"{}\"", text.replace('"', "\\\""));
     // In a list item such as `- Draft: A: a.md`, the colon belongs to the title, which is the key.
     Some(match line.strip_prefix("- ").and_then(|item| item.rsplit_once(": ")) {
@@ -91,13 +100,8 @@ fn yaml(text: &str) -> Result<Value, (String, usize)> {
 /// Converts a line and column, both counted from 1, to a byte offset in `text`.
 fn offset(text: &str, line: usize, column: usize) -> usize {
     let start: usize = text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
-    start
-        + text[start..]
-            .chars()
-            .take(column.saturating_sub(1))
-            .take_while(|c| *c != '\n')
-            .map(char::len_utf8)
-            .sum::<usize>()
+    let before_column = text[start..].chars().take(column.saturating_sub(1)).take_while(|c| *c != '\n');
+    start + before_column.map(char::len_utf8).sum::<usize>()
 }
 
 /// Looks up `key` in a table, ignoring case. A list of tables is searched as if it were one table.
@@ -132,25 +136,34 @@ const OCCURRENCES_MAX: usize = 1_000;
 /// range of the last segment that was found.
 pub(crate) fn locate(text: &str, path: &str) -> (usize, std::ops::Range<usize>) {
     let is_name = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-');
-    let (mut score, mut span) = (0, 0..0);
+    let mut score = 0;
+    let mut span = 0..0;
+
     for (depth, segment) in path.split('.').enumerate().filter(|(_, segment)| !segment.is_empty()) {
         let starts = text[span.end..].match_indices(segment).map(|(at, _)| span.end + at);
         let words = starts.take(OCCURRENCES_MAX).filter_map(|at| {
-            let before = &text[text[..at].rfind('\n').map_or(0, |end| end + 1)..at];
+            let line_start = text[..at].rfind('\n').map_or(0, |newline| newline + 1);
+            let before = &text[line_start..at];
             let after = text[at + segment.len()..].trim_start_matches(['"', '\'']);
-            let is_comment =
-                ["#", "//", "/*", "* ", "import "].iter().any(|it| before.trim_start().starts_with(it));
+            let is_comment = ["#", "//", "/*", "* ", "import "]
+                .iter()
+                .any(|prefix| before.trim_start().starts_with(prefix));
             let is_key =
                 after.trim_start_matches(' ').starts_with([':', '=', '.', ']', '(', '\n', '\r', ',']);
             let is_word = !before.ends_with(is_name) && !before.ends_with('/') && !after.starts_with(is_name);
+
             // The first segment is the least indented one with its name.
             let indent = if depth == 0 { before.len() - before.trim_start().len() } else { 0 };
             (is_word && !is_comment).then_some((!is_key, indent, at))
         });
+
+        // Prefer a word that is written as a key, then the least indented one, and then the first.
         if let Some((.., at)) = words.min() {
-            (score, span) = (score + 1 + depth, at..at + segment.len());
+            score += 1 + depth;
+            span = at..at + segment.len();
         }
     }
+
     (score, span)
 }
 
