@@ -85,7 +85,9 @@ pub(super) fn instrument(wasm: &[u8], limits: Limits) -> Result<Vec<u8>, BinaryR
 }
 
 fn outline(wasm: &[u8]) -> Result<Outline, BinaryReaderError> {
-    let (mut outline, mut types) = (Outline::default(), Vec::new());
+    let mut outline = Outline::default();
+    let mut types = Vec::new();
+
     for payload in Parser::new(0).parse_all(wasm) {
         match payload? {
             Payload::TypeSection(section) => {
@@ -110,6 +112,7 @@ fn outline(wasm: &[u8]) -> Result<Outline, BinaryReaderError> {
             _ => {}
         }
     }
+
     Ok(outline)
 }
 
@@ -168,10 +171,10 @@ fn rewrite(
     let mut copied = body.get_operators_reader()?.original_position();
     let mut code = wasm[body.range().start..copied].to_vec();
     if has_calls {
-        take_one(&mut code, counters.fuel);
+        decrement_or_trap(&mut code, counters.fuel);
     }
     if let Some(results) = depth_block {
-        take_one(&mut code, counters.depth);
+        decrement_or_trap(&mut code, counters.depth);
         // Wrap the body in a block, so that a branch out of the function still reaches the code that restores the depth
         // counter.
         InstructionSink::new(&mut code).block(results);
@@ -181,16 +184,16 @@ fn rewrite(
         code.extend_from_slice(&wasm[copied..offset]);
         copied = offset;
         match site {
-            Site::LoopBody => take_one(&mut code, counters.fuel),
+            Site::LoopBody => decrement_or_trap(&mut code, counters.fuel),
             Site::Bulk => charge_length(&mut code, counters),
-            Site::Return | Site::TailCall if depth_block.is_some() => give_one(&mut code, counters.depth),
+            Site::Return | Site::TailCall if depth_block.is_some() => increment(&mut code, counters.depth),
             Site::Return | Site::TailCall | Site::Call => {}
         }
     }
     code.extend_from_slice(&wasm[copied..body.range().end]);
 
     if depth_block.is_some() {
-        give_one(&mut code, counters.depth);
+        increment(&mut code, counters.depth);
         InstructionSink::new(&mut code).end();
     }
     Ok(code)
@@ -207,8 +210,10 @@ enum Site {
 
 /// The points in a function that affect fuel or depth accounting, with their offsets in the module.
 fn sites(body: &FunctionBody<'_>) -> Result<Vec<(usize, Site)>, BinaryReaderError> {
-    let (mut sites, mut reader, mut follows_small_constant) =
-        (Vec::new(), body.get_operators_reader()?, false);
+    let mut sites = Vec::new();
+    let mut reader = body.get_operators_reader()?;
+    let mut follows_small_constant = false;
+
     while !reader.eof() {
         let (operator, offset) = reader.read_with_offset()?;
         match operator {
@@ -227,17 +232,18 @@ fn sites(body: &FunctionBody<'_>) -> Result<Vec<(usize, Site)>, BinaryReaderErro
         }
         follows_small_constant = matches!(operator, Operator::I32Const { value: 0..=1024 });
     }
+
     Ok(sites)
 }
 
 /// Emits code that traps unless the counter is positive, and then decrements the counter.
-fn take_one(code: &mut Vec<u8>, counter: u32) {
+fn decrement_or_trap(code: &mut Vec<u8>, counter: u32) {
     let mut sink = InstructionSink::new(code);
     sink.global_get(counter).i32_const(0).i32_le_s().if_(BlockType::Empty).unreachable().end();
     sink.global_get(counter).i32_const(1).i32_sub().global_set(counter);
 }
 
-fn give_one(code: &mut Vec<u8>, counter: u32) {
+fn increment(code: &mut Vec<u8>, counter: u32) {
     InstructionSink::new(code).global_get(counter).i32_const(1).i32_add().global_set(counter);
 }
 
@@ -251,7 +257,7 @@ fn charge_length(code: &mut Vec<u8>, Counters { fuel, length, .. }: Counters) {
         .i32_shr_u()
         .i32_sub()
         .global_set(fuel);
-    take_one(code, fuel);
+    decrement_or_trap(code, fuel);
 }
 
 #[cfg(test)]
