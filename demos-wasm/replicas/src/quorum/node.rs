@@ -366,7 +366,7 @@ impl Node {
 
     /// Sends any hinted writes to the replicas that they were meant for, and starts a Merkle tree comparison with the
     /// next replica. The fallback node skips the comparison.
-    fn start_anti_entropy(&self, out: &mut Effects<Self>) {
+    fn hand_off_and_compare(&self, out: &mut Effects<Self>) {
         out.set_timer((), COMPARE_EVERY);
 
         for &(owner, order) in &self.disk.hints {
@@ -455,7 +455,7 @@ impl Process for Node {
             Event::Start if self.is_customer => self.begin(Command { order: 1, change: None }, out),
             Event::Start => out.set_timer((), COMPARE_EVERY),
             Event::Command(command) => self.begin(command, out),
-            Event::Timeout(()) if !self.is_customer => self.start_anti_entropy(out),
+            Event::Timeout(()) if !self.is_customer => self.hand_off_and_compare(out),
             Event::Timeout(()) => match &self.operation {
                 Some(operation) if operation.is_answered => self.repair(out),
                 _ => self.send_requests(true, out),

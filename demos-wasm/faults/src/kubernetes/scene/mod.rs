@@ -184,8 +184,7 @@ fn controller(drawing: &mut Drawing, moment: &View<'_>) -> Part {
 
     let silences = silences(moment);
     let actor = Actor::of(CONTROLLER, Silhouette::Server).size(drawing.pick((136, 172), (100, 124)));
-    let wanted = node.objects.wanted;
-    let seen = node.objects.live();
+
     let content = if !has_cache {
         Token::note("no cache")
     } else if silences.len() > 1 {
@@ -202,19 +201,26 @@ fn controller(drawing: &mut Drawing, moment: &View<'_>) -> Part {
         .gap(2)
         .key("timer")
     } else {
-        drawing.describe(format!("The controller’s cache has {wanted} desired and {} observed", seen.len()));
-
-        let scale = if seen.len() > 2 { drawing.pick(135, 100) } else { drawing.pick(210, 170) };
-        let hexagon = || Token::icon(Icon::HEXAGON).scaled(scale);
-        let pods = seen.iter().take(3).map(|(_, pod)| hexagon().color(drawing.color_of(pod.machine)));
-        let goal = (is_stale || wanted != seen.len()).then(|| Token::text(format!("wants {wanted}")).bold());
-
-        let count = Token::text(format!("sees {}", seen.len())).bold();
-        let pods = Token::row(pods).min_size(0, drawing.size_of(&hexagon()).1);
-        Token::column(goal.into_iter().chain([pods, count])).key("cache")
+        cached_pods(drawing, &node.objects, is_stale)
     };
 
     actor.status(if is_stale { "stale cache" } else { "" }).holding(content)
+}
+
+/// The pods in the controller's cache. The desired number is shown only if it differs or the cache is stale.
+fn cached_pods(drawing: &mut Drawing, cache: &Objects, is_stale: bool) -> Token {
+    let wanted = cache.wanted;
+    let seen = cache.live();
+    drawing.describe(format!("The controller’s cache has {wanted} desired and {} observed", seen.len()));
+
+    let scale = if seen.len() > 2 { drawing.pick(135, 100) } else { drawing.pick(210, 170) };
+    let hexagon = || Token::icon(Icon::HEXAGON).scaled(scale);
+    let pods = seen.iter().take(3).map(|(_, pod)| hexagon().color(drawing.color_of(pod.machine)));
+    let goal = (is_stale || wanted != seen.len()).then(|| Token::text(format!("wants {wanted}")).bold());
+
+    let count = Token::text(format!("sees {}", seen.len())).bold();
+    let pods = Token::row(pods).min_size(0, drawing.size_of(&hexagon()).1);
+    Token::column(goal.into_iter().chain([pods, count])).key("cache")
 }
 
 /// Returns a pod's status according to the API server.
@@ -400,7 +406,8 @@ fn style(moment: &View<'_>, transit: &Transit<'_, Message>, scale: i64) -> Messa
         Message::News(update) => {
             let mut pods = update.pods.iter().filter(|(_, pod)| pod.machine == transit.to);
             let is_removed = cache.on(transit.to).iter().any(|name| !update.on(transit.to).contains(name));
-            if pods.clone().any(|(_, pod)| pod.is_ending) || is_removed && update.revision > cache.revision {
+            let is_terminating = pods.clone().any(|(_, pod)| pod.is_ending);
+            if is_terminating || (is_removed && update.revision > cache.revision) {
                 return command("stop");
             }
 

@@ -86,10 +86,8 @@ impl Comparisons {
             let both_hashes = |part, hash| {
                 servers.map(|id| if id == envelope.from { hash } else { receiver.checksum(part) })
             };
-            round
-                .trees
-                .levels
-                .push(hashes.iter().map(|&(part, hash)| (part, both_hashes(part, hash))).collect());
+            let level = hashes.iter().map(|&(part, hash)| (part, both_hashes(part, hash))).collect();
+            round.trees.levels.push(level);
 
             let roots_differ = round.trees.levels.len() == 1 && !change.sent.is_empty();
             round.is_drawn |= roots_differ && !self.is_drawing();

@@ -504,24 +504,22 @@ impl<'a> Picture<'a> {
         let moment = self.moment;
         let order = self.order;
 
-        // Whether a client's request with this number is unfinished, and if so whether it is still reading.
-        let phase = |client: NodeId, number: u32| {
+        // A running client's operation with this request number, if it is unfinished and on the order that is shown.
+        let pending = |client: NodeId, number: u32| {
             let node = &moment.world.node(client).process;
             let operation =
                 node.operation.as_ref().filter(|_| node.told.is_none() && number == node.disk.asked);
-            operation
-                .filter(|operation| moment.world.is_up(client) && operation.command.order == order)
-                .map(Operation::is_reading)
+            operation.filter(|operation| moment.world.is_up(client) && operation.command.order == order)
         };
+        let is_pending = |client, number| pending(client, number).is_some();
+        let is_reading = |client, number| pending(client, number).is_some_and(Operation::is_reading);
 
         let is_relevant = |transit: &Transit<'_, Message>| match *transit.message {
-            Message::Put(number, ..) if transit.fate == Fate::Lost => phase(transit.from, number).is_some(),
-            Message::Get(number, _) => {
-                phase(transit.from, number) == Some(true) && transit.fate != Fate::Lost
-            }
-            Message::Got(number, _) => phase(transit.to, number) == Some(true),
+            Message::Put(number, ..) if transit.fate == Fate::Lost => is_pending(transit.from, number),
+            Message::Get(number, _) => is_reading(transit.from, number) && transit.fate != Fate::Lost,
+            Message::Got(number, _) => is_reading(transit.to, number),
             Message::Put(_, other, ..) => other == order || transit.is_delayed,
-            Message::Stored(number, ..) => phase(transit.to, number).is_some() || transit.is_delayed,
+            Message::Stored(number, ..) => is_pending(transit.to, number) || transit.is_delayed,
             Message::Compare(..) => shows_hashes || transit.is_delayed,
             Message::Differ(..) => true,
         };
@@ -533,7 +531,7 @@ impl<'a> Picture<'a> {
                 .iter()
                 .any(|reply| (reply.from, reply.to) == (transit.to, transit.from));
             !is_replying
-                && matches!(*transit.message, Message::Put(number, ..) if phase(transit.from, number).is_some())
+                && matches!(*transit.message, Message::Put(number, ..) if is_pending(transit.from, number))
         };
 
         self.drawing.messages(moment.messages(), 0, |transit| {

@@ -118,6 +118,19 @@ impl Graph<'_> {
         first.filter(|first| !comparison::descends(self.tokens.ghost, second, first))
     }
 
+    /// Returns the first version if the second descends from it, or else the latest version that both have seen.
+    fn ancestor(&self) -> Option<&Version> {
+        if self.rival().is_none() {
+            return self.comparison.first;
+        }
+
+        let ghost = self.tokens.ghost;
+        let is_common = |old: &&Version| {
+            [0, 1].iter().filter_map(|side| self.version(*side)).all(|new| ghost.has_seen(new.mark, old.mark))
+        };
+        ghost.trace.versions().rfind(is_common)
+    }
+
     /// Whether an entry of one side's vector counts a write that the other side lacks.
     fn leads(&self, side: usize, entry: usize) -> bool {
         let [own, other] = [side, 1 - side].map(|side| self.counters[side].get(entry));
@@ -187,15 +200,7 @@ impl Graph<'_> {
 
     /// Draws the two versions face to face, with the edits that made them above and the outcome below.
     fn pair(&self, drawing: &mut Drawing, area: Rect) {
-        let ghost = self.tokens.ghost;
-        let is_common = |old: &&Version| {
-            [0, 1].iter().filter_map(|side| self.version(*side)).all(|new| ghost.has_seen(new.mark, old.mark))
-        };
-        let ancestor = if self.rival().is_some() {
-            ghost.trace.versions().rfind(is_common)
-        } else {
-            self.comparison.first
-        };
+        let ancestor = self.ancestor();
 
         let column = |side: usize| {
             let caption = match self.version(side).filter(|_| side == 1 || self.rival().is_some()) {
@@ -277,7 +282,9 @@ impl Graph<'_> {
             let is_short = !counter.actor.is_client() && counter.dot.is_none();
             let scale = if is_roomy && is_short { drawing.pick(155, 135) } else { 94 };
             let is_ahead = leads && !self.leads(1 - side, entry);
-            let label = drawing.pick(is_ahead && is_short, false).then(|| Token::text("ahead").bold());
+            let has_label = drawing.pick(is_ahead && is_short, false);
+
+            let label = has_label.then(|| Token::text("ahead").bold());
             let chip = counter.styled(true, if leads { Style::Solid } else { Style::Outline }).scaled(scale);
             let parts = label.into_iter().chain([chip]).collect();
             mirrored(parts).gap(8).color(color(counter.actor)).min_size(0, self.entry_height())
@@ -371,7 +378,7 @@ impl Graph<'_> {
 
         for side in [0, 1] {
             let Some(version) = self.version(side) else { continue };
-            let is_above = |id: &NodeId| {
+            let is_holder_above = |id: &NodeId| {
                 self.moment.world.servers().count() == 2
                     && id.index() == side
                     && self.moment.world.is_up(*id)
@@ -379,7 +386,7 @@ impl Graph<'_> {
             };
             if let Some(edit) = self.tokens.ghost.trace.edit(version.mark)
                 && self.rival().is_some()
-                && is_above(&edit.server)
+                && is_holder_above(&edit.server)
             {
                 let arrow = Line::connector().color(color(version.write.client)).arrow();
                 drawing.connect(edit.server, format!("edit {side}"), arrow);
