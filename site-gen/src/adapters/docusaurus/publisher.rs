@@ -307,11 +307,11 @@ impl Instance {
 /// plugin might exclude pages.
 fn default_options(config: &Configuration<'_>) -> Js {
     let lists = ["presets", "plugins"].map(|key| config.values.get(key));
-    let is_hidden = lists.iter().any(|list| list.is_unknown() || list.items().any(Js::is_unknown));
+    let has_unknown_plugins = lists.iter().any(|list| list.is_unknown() || list.items().any(Js::is_unknown));
     let evaluator = &config.evaluator;
     let may_exclude =
         evaluator.lacks_module || ["exclude", "include"].iter().any(|key| evaluator.mention(key).is_some());
-    if is_hidden && may_exclude { Js::Unknown } else { Js::Undefined }
+    if has_unknown_plugins && may_exclude { Js::Unknown } else { Js::Undefined }
 }
 
 /// Returns the languages of `translations` that may be listed in `i18n.locales`, and reports a diagnostic if the

@@ -99,11 +99,8 @@ impl<'a> Reader<'a> {
         match words {
             ["end"] => {
                 // If every branch shows the body, the condition doesn't matter.
-                if self
-                    .blocks
-                    .pop()
-                    .is_some_and(|block| block.is_last && block.shows_body && block.others_show_body)
-                {
+                let closed = self.blocks.pop();
+                if closed.is_some_and(|block| block.is_last && block.shows_body && block.others_show_body) {
                     return self.block().branch;
                 }
             }

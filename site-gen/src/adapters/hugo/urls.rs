@@ -111,7 +111,6 @@ impl Page<'_> {
         }
 
         let mut parts = masked.split(':');
-
         let mut url = parts.next()?.to_owned();
         for part in parts {
             let name_end = part.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(part.len());

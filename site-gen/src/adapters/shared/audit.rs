@@ -175,10 +175,12 @@ impl Audit {
         collect(&Pattern::all(&[keys]), &mut Vec::new(), values, &mut paths);
 
         let settings = paths.into_iter().filter_map(|path| {
+            // Prefer a locale's own file, and then the first of the files that match best.
             let places = files.iter().rev().map(|file| (file, locate(&file.text, &path)));
             let best = || places.max_by_key(|(_, (score, _))| *score).map(|(file, (_, span))| (file, span));
             let in_locale = files.iter().find_map(|file| Some((file, locate_in_locale(file, &path)?)));
             let (file, span) = in_locale.or_else(best)?;
+
             let note = Diagnostic::warning("ignored-setting", file.path.display().to_string(), "");
             Some(Unknown { path, note: note.at(&file.text, span).note() })
         });
