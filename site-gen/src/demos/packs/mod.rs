@@ -100,15 +100,17 @@ impl Loader {
         let mut load = Load { options, progress, problems };
         let mut demos =
             SiteDemos { catalog: Catalog::built_in().clone(), packs: Vec::new(), jobs: self.jobs.clone() };
+
         for config in configs {
             let module = self.module(config, &mut load)?;
             // Even if the previous module stands in, the new one may have other demos.
             demos.catalog.is_incomplete |= self.jobs.delays().contains_key(&Job::Pack(config.name.clone()));
             let Some(module) = module else { continue };
+
             let pack = module.and_then(|wasm| {
-                let pack =
-                    self.pack(&config.name, wasm).and_then(|pack| demos.check_ids(&pack).map(|()| pack));
-                pack.map_err(|failure| load.reported(config, failure))
+                let pack = self.pack(&config.name, wasm).map_err(|failure| load.reported(config, failure))?;
+                demos.check_ids(&pack).map_err(|failure| load.reported(config, failure))?;
+                Ok(pack)
             });
             match pack {
                 Ok(pack) => {
@@ -131,6 +133,7 @@ impl Loader {
         if let Some(pack) = self.loaded.get(name).filter(|pack| pack.wasm == wasm) {
             return Ok(Arc::clone(pack));
         }
+
         let pack = Arc::new(Pack::load(name, wasm, self.purpose)?);
         self.loaded.insert(name.to_owned(), Arc::clone(&pack));
         Ok(pack)
@@ -144,11 +147,13 @@ impl Loader {
             let folder = path.canonicalize().map_err(Error::io("find", &path))?;
             return self.crate_module(config, &folder, load);
         }
+
         let hint = "`path` is relative to `site.toml`, and names a crate folder or a compiled `.wasm` file";
         if path.is_dir() {
             let message = format!("the folder `{written}` of the pack `{name}` has no `Cargo.toml`");
             return Ok(Some(Err(load.fail(config, message, hint))));
         }
+
         let unreadable = |error| format!("cannot read the pack `{name}` from `{written}`: {error}");
         Ok(Some(fs::read(&path).map_err(|error| load.fail(config, unreadable(error), hint))))
     }
@@ -167,10 +172,10 @@ impl Loader {
         let profile =
             if is_published && self.purpose != Purpose::Serve { Profile::Small } else { Profile::Quick };
 
-        let known = self
+        let in_memory = self
             .compiled
             .get(folder)
-            .filter(|(known, wasm)| (*known, Stamp::read(wasm)) == (profile, Some(stamp)));
+            .filter(|(cached_profile, wasm)| *cached_profile == profile && Stamp::read(wasm) == Some(stamp));
         let committed = fs::read(folder.join(COMMITTED)).ok();
         let mut recorded = committed.as_deref().and_then(Stamp::read);
         if let Some(recorded) = &mut recorded
@@ -185,7 +190,7 @@ impl Loader {
         // incrementally.
         let can_reuse =
             if is_published { profile == Profile::Small && recorded == Some(stamp) } else { is_current };
-        if known.is_none() && (can_reuse || toolchain::tool_version("cargo").is_none()) {
+        if in_memory.is_none() && (can_reuse || toolchain::tool_version("cargo").is_none()) {
             return Ok(Some(without_compiling(config, committed, is_current, load)));
         }
 
@@ -204,17 +209,13 @@ impl Loader {
             }
         };
         let inputs = Parts::default().add(stamp.sources).add(stamp.dependencies).key();
-        let cached = || known.map(|(_, wasm)| wasm.clone());
+        let cached = || in_memory.map(|(_, wasm)| wasm.clone());
 
-        match self.jobs.crate_module(
-            Job::Pack(config.name.clone()),
-            inputs,
-            load.progress,
-            cached,
-            compile,
-        )? {
-            Ok(Some(wasm)) => self.keep(config, folder, profile, wasm, load).map(Some),
-            Ok(None) => Ok(committed.filter(|_| is_current).map(Ok)),
+        let job = Job::Pack(config.name.clone());
+        match self.jobs.crate_module(job, inputs, load.progress, cached, compile)? {
+            Ok(Some(wasm)) => self.store(config, folder, profile, wasm, load).map(Some),
+            Ok(None) if is_current => Ok(committed.map(Ok)),
+            Ok(None) => Ok(None),
             Err(errors) => {
                 load.problems.extend(errors);
                 let message = format!("the pack `{}` does not compile", config.name);
@@ -224,7 +225,7 @@ impl Loader {
     }
 
     /// Caches a compiled module. When building the site on disk, also saves an optimized module as `pack.wasm`.
-    fn keep(
+    fn store(
         &mut self,
         config: &PackConfig,
         folder: &Path,
@@ -232,7 +233,8 @@ impl Loader {
         wasm: Vec<u8>,
         load: &Load<'_>,
     ) -> Result<Found, Error> {
-        if (self.purpose, profile) == (Purpose::Build, Profile::Small)
+        if self.purpose == Purpose::Build
+            && profile == Profile::Small
             && self.pack(&config.name, wasm.clone()).is_ok()
         {
             save(folder, &wasm)?;
@@ -264,6 +266,7 @@ fn without_compiling(
             format!("the pack `{name}` has no `{COMMITTED}`, and `cargo` is not available to compile it");
         return Err(load.fail(config, message, hint));
     };
+
     if !is_current {
         let message = format!(
             "the source of the pack `{name}` has changed since its `{COMMITTED}` was compiled, and `cargo` is not available"
@@ -308,10 +311,12 @@ impl SiteDemos {
             })
         };
         let rename = "change `id` in the demo's `INFO`";
+
         let manifests = pack.manifests();
         if manifests.is_empty() {
             return fail("has no demos".to_owned(), "list them with `demos_engine::export!`");
         }
+
         for (index, id) in manifests.iter().map(|manifest| &manifest.id).enumerate() {
             if !is_valid_name(id) {
                 return fail(format!("has a demo with the invalid id `{id}`"), NAME_RULE);

@@ -38,6 +38,7 @@ impl Package {
         let names = entries.flatten().filter_map(|entry| entry.file_name().into_string().ok());
         let stems: Vec<String> =
             names.filter_map(|name| name.strip_suffix(WASM).map(str::to_owned)).collect();
+
         match stems.as_slice() {
             [stem] => Self::read(folder, stem),
             [] => Err(Failure::invalid(
@@ -54,16 +55,20 @@ impl Package {
     /// Reads the package whose bindings are `STEM.js`.
     pub(super) fn read(folder: &Path, stem: &str) -> Result<Self, Failure> {
         let mut package = Self { target: Target::default(), stem: stem.to_owned(), files: BTreeMap::new() };
-        let (script_name, wasm_name) = (package.script_name(), package.wasm_name());
+        let script_name = package.script_name();
+        let wasm_name = package.wasm_name();
         if !folder.join(&script_name).is_file() {
             return Err(Failure::invalid(format!("`{script_name}` is missing"), REBUILD));
         }
+
         let read = |path: &Path| fs::read(path).map_err(Error::io("read", path));
-        let (script, wasm) = (read(&folder.join(&script_name))?, read(&folder.join(&wasm_name))?);
+        let script = read(&folder.join(&script_name))?;
+        let wasm = read(&folder.join(&wasm_name))?;
         if !wasm.starts_with(b"\0asm") {
             let hint = format!("if the file is stored with Git LFS, run `git lfs pull`; otherwise {REBUILD}");
             return Err(Failure::invalid(format!("`{wasm_name}` is not a WebAssembly module"), hint));
         }
+
         let snippets = WalkDir::new(folder.join(SNIPPETS)).into_iter();
         for entry in snippets.filter_entry(|entry| !is_hidden(entry.file_name())).flatten() {
             if entry.file_type().is_file() {
@@ -71,6 +76,7 @@ impl Package {
                 package.files.insert(name.to_string_lossy().replace('\\', "/"), with_lf(read(entry.path())?));
             }
         }
+
         let text = String::from_utf8_lossy(&script);
         package.target = target(&text, stem)?;
         package.check_interface(&text)?;
@@ -86,6 +92,7 @@ impl Package {
                 "add `#[wasm_bindgen] pub fn mount(element: web_sys::HtmlElement, options: JsValue)` to the crate",
             ));
         }
+
         let imports = script.lines().filter(|line| line.starts_with("import "));
         let mut imports = imports.filter_map(|line| line.rsplit(['\'', '"']).nth(1));
         match imports.find(|path| !self.files.contains_key(path.trim_start_matches("./"))) {
@@ -109,17 +116,20 @@ impl Package {
     /// its `script` element, so it declares no globals, and running it again creates an independent instance.
     pub(super) fn into_published(mut self) -> BTreeMap<String, Vec<u8>> {
         if self.target == Target::NoModules {
-            let (script, wasm) = (self.script_name(), self.wasm_name());
+            let script = self.script_name();
+            let wasm = self.wasm_name();
             let bindings = String::from_utf8_lossy(&self.files[&script]);
             let wrapped = format!(
                 "document.currentScript.widget = (() => {{\n{bindings}\nreturn wasm_bindgen;\n}})();\n"
             );
+
             // Browsers block `fetch` in a page opened from disk but still load scripts, so also publish the module as a
             // Base64 script.
             let embedded =
                 format!("document.currentScript.widget = \"{}\";\n", STANDARD.encode(&self.files[&wasm]));
-            self.files
-                .extend([(script, wrapped.into_bytes()), (format!("{wasm}.js"), embedded.into_bytes())]);
+
+            self.files.insert(script, wrapped.into_bytes());
+            self.files.insert(format!("{wasm}.js"), embedded.into_bytes());
         }
         self.files
     }
@@ -134,6 +144,7 @@ fn target(script: &str, stem: &str) -> Result<Target, Failure> {
     if has("export default ") || has(" as default") {
         return Ok(Target::Web);
     }
+
     let message = if has(&format!("{stem}_bg.js")) {
         "it was built with `--target bundler`, wasm-pack's default, which needs a bundler"
     } else if has("require(") || has("node:fs") {
