@@ -54,7 +54,9 @@ fn template_tags(mut text: &str) -> Vec<&str> {
         };
 
         if let Some((tag, after)) = rest.split_once(end) {
-            tags.extend((end != "#}").then_some(tag));
+            if end != "#}" {
+                tags.push(tag);
+            }
             text = after;
         }
     }
@@ -74,6 +76,7 @@ pub(crate) fn check(site: &Site, config: &Config, in_templates: &BTreeSet<String
     if config.project.has_tool() {
         return Vec::new();
     }
+
     let pages = site.pages.iter().chain(&site.not_found).enumerate().filter(|(_, page)| !page.is_borrowed);
     let found = parallel::map(pages, |(index, page)| {
         let document = page.document.as_deref()?;
@@ -81,15 +84,16 @@ pub(crate) fn check(site: &Site, config: &Config, in_templates: &BTreeSet<String
         let is_listed = site.listed(page).iter().any(|entry| entry.page == Some(index) && !entry.is_added);
         let mut checker =
             Checker { document, config, all: &all, is_listed, steps: Vec::new(), found: Vec::new() };
+
         let in_text = std::cell::LazyCell::new(|| keys_in_page(&document.text[document.start..]));
         let commit_key = format!("{}_commit", config.language);
         for (name, value) in all.as_object()?.iter().filter(|(name, value)| !is_privacy_flag(name, value)) {
-            let before = checker.found.len();
-            checker.key("", name, value, 1);
+            let earlier_count = checker.found.len();
+            checker.check_key("", name, value, 1);
             let is_read =
                 || *name == commit_key || in_templates.contains(name) || in_text.contains(name.as_str());
-            if checker.found.len() > before && is_read() {
-                checker.found.truncate(before);
+            if checker.found.len() > earlier_count && is_read() {
+                checker.found.truncate(earlier_count);
             }
         }
         Some(checker.found)
@@ -121,16 +125,17 @@ struct Checker<'a> {
 
 impl<'a> Checker<'a> {
     /// Checks the key `name` of a table whose known keys are below the path `parent`.
-    fn key(&mut self, parent: &str, name: &'a str, value: &'a Value, occurrence: usize) {
+    fn check_key(&mut self, parent: &str, name: &'a str, value: &'a Value, occurrence: usize) {
         if value.is_null() {
             return;
         }
+
         self.steps.push((name, occurrence));
         let path = if parent.is_empty() { name.to_owned() } else { format!("{parent}.{name}") };
         if name.contains('.') || Key::at(&path).next().is_none() {
-            self.unknown(parent, name);
+            self.report_unknown(parent, name);
         } else if let Some(key) = Key::at(&path).find(|key| key.kind.accepts(value)) {
-            self.known(key, &path, value);
+            self.check_known(key, &path, value);
         } else if path != "order" {
             // An invalid `order` is already an error.
             let kinds: Vec<_> = Key::at(&path).map(|key| key.kind.describe()).collect();
@@ -140,7 +145,7 @@ impl<'a> Checker<'a> {
         self.steps.pop();
     }
 
-    fn unknown(&mut self, parent: &str, name: &str) {
+    fn report_unknown(&mut self, parent: &str, name: &str) {
         let known: BTreeSet<_> = Key::names_below(parent).collect();
         // A report for people shows a note without its hint, so the suggestion is part of the message.
         let similar = nearest(name, known.iter().copied());
@@ -151,6 +156,7 @@ impl<'a> Checker<'a> {
             Some(name) => format!("; did you mean `{name}`?"),
             None => String::new(),
         };
+
         let hint = match parent {
             _ if name.contains('.') => "write a nested key inside its table, without a dot".to_owned(),
             "" if VISIBILITY_KEYS.contains(&name) => {
@@ -162,7 +168,7 @@ impl<'a> Checker<'a> {
         self.report(&format!("is ignored because it is not a known key{suggestion}"), hint, false);
     }
 
-    fn known(&mut self, key: &Key, path: &str, value: &'a Value) {
+    fn check_known(&mut self, key: &Key, path: &str, value: &'a Value) {
         if let Some((reason, hint)) = self.unmet(key.needs, value) {
             return self.report(&format!("is ignored {reason}"), hint.to_owned(), false);
         }
@@ -170,17 +176,18 @@ impl<'a> Checker<'a> {
             let hint = "keep only one of them".to_owned();
             return self.report(&format!("is ignored because `{other}` is also set"), hint, false);
         }
+
         match key.kind {
-            Kind::Table(parent) => self.tables(parent, None, value.as_object()),
+            Kind::Table(parent) => self.check_tables(parent, None, value.as_object()),
             Kind::Tables(parent, required) => {
                 let items = value.as_array().into_iter().flatten().filter_map(Value::as_object);
-                self.tables(parent, Some(required), items);
+                self.check_tables(parent, Some(required), items);
             }
             _ => {}
         }
     }
 
-    fn tables(
+    fn check_tables(
         &mut self,
         parent: &str,
         required: Option<&str>,
@@ -192,12 +199,16 @@ impl<'a> Checker<'a> {
                 |name: &&str| table.get(*name).is_none_or(|value| value.is_null() || value == "");
             // An action without a link is shown as its text.
             let is_label = parent == "action" && !is_missing(&"text");
-            if let Some(name) = required.filter(|name| !is_label && is_missing(name)) {
+            if let Some(name) = required
+                && !is_label
+                && is_missing(&name)
+            {
                 self.report(&format!("has no `{name}` in item {number}"), format!("add a `{name}`"), true);
             }
+
             for (name, value) in table {
                 let occurrence = occurrences.entry(name).and_modify(|count| *count += 1).or_insert(1);
-                self.key(parent, name, value, *occurrence);
+                self.check_key(parent, name, value, *occurrence);
             }
         }
     }
@@ -206,6 +217,7 @@ impl<'a> Checker<'a> {
     fn unmet(&self, needs: Needs, value: &Value) -> Option<(&'static str, &'static str)> {
         const USE_REFERENCE: &str = "set `layout = \"reference\"` in `site.toml`, or remove the key";
         const USE_FOLDING: &str = "set `navigation.fold = true` in `site.toml`, or remove the key";
+
         let frame = &self.config.frame;
         match needs {
             Needs::Nothing => None,
@@ -227,9 +239,8 @@ impl<'a> Checker<'a> {
         let synonyms = SYNONYMS.into_iter().find(|synonyms| synonyms.contains(&path))?;
         let applies = |other: &&&str| **other != "cards" || self.is_home();
         let mut earlier = synonyms.iter().take_while(|other| **other != path).filter(applies);
-        earlier
-            .find(|other| values::at(self.all, other).is_some_and(|it| !it.is_null() && it != value))
-            .copied()
+        let differs = |other: &Value| !other.is_null() && other != value;
+        earlier.find(|other| values::at(self.all, other).is_some_and(differs)).copied()
     }
 
     fn is_home(&self) -> bool {
@@ -241,12 +252,15 @@ impl<'a> Checker<'a> {
         if self.found.len() >= REPORTED_MAX {
             return;
         }
+
         let names: Vec<_> = self.steps.iter().map(|(name, _)| *name).collect();
         let message = format!("`{}` {problem}", names.join("."));
+
         // Searching for a key repeatedly finds its later occurrences.
         let repeated = self.steps.iter().flat_map(|(name, count)| std::iter::repeat_n(*name, *count));
         let search: Vec<_> = repeated.take(REPORTED_MAX).collect();
         let (_, span) = values::locate(&self.document.text[..self.document.start], &search.join("."));
+
         let warning =
             self.document.warning("ignored-setting", span, message.clone()).hint(hint).one_of(message);
         let is_lost =

@@ -11,7 +11,9 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let mut found = Vec::new();
     // The most recent file to use each question ID or former position (`data-was`). The keys include the language,
     // because a translation may reuse those of its original.
-    let (mut ids, mut former_places) = (BTreeMap::new(), BTreeMap::new());
+    let mut ids = BTreeMap::new();
+    let mut former_positions = BTreeMap::new();
+
     for page in site.pages.iter().filter(|page| !page.is_borrowed) {
         let Some(document) = page.document.as_deref() else { continue };
         let language = site.home(&page.folder);
@@ -20,9 +22,10 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                 let message = format!("the question id `{}` is also used in `{first}`", question.id);
                 found.push(error(document, question, message).hint("give each question its own id"));
             }
+
             let Some(was) = &question.was else { continue };
             let key = was.key(site.original_url(page));
-            if let Some(first) = former_places.insert((language, key.clone()), &document.path) {
+            if let Some(first) = former_positions.insert((language, key.clone()), &document.path) {
                 let message = format!("a question in `{first}` also claims to have been at `{key}`");
                 found.push(error(document, question, message).hint("correct one of the `data-was` values"));
             }
@@ -44,22 +47,29 @@ fn check_former_page(
     let is_former = |other: &&Page| {
         site.original_url(other) == url && site.home(&other.folder) == site.home(&page.folder)
     };
+
     let Some(former) = site.pages.iter().find(is_former) else {
         let is_known = site.redirects.contains_key(url) || site.pages.iter().any(|other| other.url == url);
+        if is_known {
+            return None;
+        }
         let message = format!("`data-was` names `{url}`, which is neither a page nor an alias");
         let hint = "correct the URL; if the page was removed or renamed, add its URL to the `aliases` of another page";
-        return (!is_known).then(|| document.warning(QUESTION, question.span.clone(), message).hint(hint));
+        return Some(document.warning(QUESTION, question.span.clone(), message).hint(hint));
     };
+
     let former = former.document.as_deref().filter(|former| former.question_id(&was.position).is_none())?;
     let is_at_position = |piece: &Piece| matches!(piece, Piece::Structure(mark) if mark.question().as_ref() == Some(&was.position));
-    former.pieces().iter().any(is_at_position).then(|| {
-        let message = format!(
-            "the question that is now `{}` in `{}` has no id, so it would share this question's saved answers",
-            was.position, former.path
-        );
-        error(document, question, message)
-            .hint("give it a `data-question-id` too, and a `data-was` if readers have answered it elsewhere")
-    })
+    if !former.pieces().iter().any(is_at_position) {
+        return None;
+    }
+
+    let message = format!(
+        "the question that is now `{}` in `{}` has no id, so it would share this question's saved answers",
+        was.position, former.path
+    );
+    let hint = "give it a `data-question-id` too, and a `data-was` if readers have answered it elsewhere";
+    Some(error(document, question, message).hint(hint))
 }
 
 fn error(document: &Document, question: &QuestionId, message: String) -> Diagnostic {
