@@ -43,11 +43,13 @@ impl Brackets {
     pub(super) fn formula(self, before: &str, text: &str) -> Option<(usize, String)> {
         let backslash = if self == Self::Plain { "\\" } else { "\\\\" };
         let opened = text.strip_prefix(backslash)?;
-        let (is_block, rest) = (opened.starts_with('['), opened.strip_prefix(['(', '['])?);
+        let is_block = opened.starts_with('[');
+        let rest = opened.strip_prefix(['(', '['])?;
         let closing = format!("{backslash}{}", if is_block { ']' } else { ')' });
         let (inside, _) = rest[..rest.floor_char_boundary(FORMULA_MAX)].split_once(&closing)?;
-        let behind = rest[inside.len() + closing.len()..].trim_start_matches([' ', '\r']);
-        let is_last = behind.is_empty() || behind.starts_with('\n');
+        let after = rest[inside.len() + closing.len()..].trim_start_matches([' ', '\r']);
+
+        let is_last = after.is_empty() || after.starts_with('\n');
         // Within a sentence, `\[1\]` is a pair of escaped brackets, not a formula.
         let is_alone = is_last && before.chars().all(|c| c.is_whitespace() || c == '>');
         let is_like_tex = inside.contains(['\\', '^', '=']) && !inside.contains("](");
@@ -56,14 +58,18 @@ impl Brackets {
         if is_prose || leaves_paragraph || inside.contains('`') || inside.trim().is_empty() {
             return None;
         }
+
         let tex = on_one_line(inside, before.trim_start().starts_with('>'));
         let tex = if self == Self::Plain { tex } else { unescaped(&tex) };
         let dollars = if is_block { format!("$${tex}$$") } else { format!("$`{tex}`$") };
+
         // Consume the end of the formula's last line, which would otherwise be parsed as a blank line.
-        Some(match behind.strip_prefix('\n').filter(|_| inside.contains('\n')) {
-            Some(next) => (text.len() - next.len(), dollars + "\n"),
-            None => (inside.len() + 2 * closing.len(), dollars),
-        })
+        if inside.contains('\n')
+            && let Some(next) = after.strip_prefix('\n')
+        {
+            return Some((text.len() - next.len(), dollars + "\n"));
+        }
+        Some((inside.len() + 2 * closing.len(), dollars))
     }
 }
 
@@ -83,9 +89,8 @@ fn unescaped(text: &str) -> String {
     let mut characters = text.chars().peekable();
     let mut plain = String::new();
     while let Some(character) = characters.next() {
-        plain.push(
-            characters.next_if(|next| character == '\\' && next.is_ascii_punctuation()).unwrap_or(character),
-        );
+        let escaped = characters.next_if(|next| character == '\\' && next.is_ascii_punctuation());
+        plain.push(escaped.unwrap_or(character));
     }
     plain
 }
@@ -99,44 +104,54 @@ impl Dialect {
     /// Like [`Brackets::formula`], for a formula between dollar signs. Without this conversion, Markdown would parse a
     /// line that contains only `=` as a heading underline, and MDX would parse braces as an expression.
     pub(super) fn formula(self, before: &str, text: &str) -> Option<(usize, String)> {
-        let delimiter = if text.starts_with("$$") { "$$" } else { self.has_formulas.then_some("$")? };
-        let (inside, behind) = text[delimiter.len()..].split_once(delimiter)?;
+        let delimiter = if text.starts_with("$$") {
+            "$$"
+        } else if self.has_formulas {
+            "$"
+        } else {
+            return None;
+        };
+        let (inside, after) = text[delimiter.len()..].split_once(delimiter)?;
+
         let is_like_tex = inside.contains(['\\', '^']) || inside.starts_with(['\n', '\r']);
         let leaves_paragraph = inside.contains("\n\n") || inside.contains("\n\r\n");
         let is_tight = inside.trim() == inside && !inside.contains('\n');
-        if leaves_paragraph
-            || inside.contains('`')
-            || !(is_tight || is_like_tex || delimiter == "$$" && self.has_formulas)
-        {
+        let is_formula = is_tight || is_like_tex || delimiter == "$$" && self.has_formulas;
+        if leaves_paragraph || inside.contains('`') || !is_formula {
             return None;
         }
+
         let tex = if inside.contains('\n') {
             on_one_line(inside, before.trim_start().starts_with('>'))
         } else {
             inside.to_owned()
         };
         // Also trim a trailing backslash, which escaped a space that has just been trimmed.
-        let dollars = format!(
-            "{delimiter}{}{delimiter}",
-            if is_tight { &tex } else { tex.trim().trim_end_matches('\\').trim_end() }
-        );
-        Some(
-            match behind.trim_start_matches([' ', '\r']).strip_prefix('\n').filter(|_| inside.contains('\n'))
-            {
-                Some(next) => (text.len() - next.len(), dollars + "\n"),
-                None => (text.len() - behind.len(), dollars),
-            },
-        )
+        let trimmed = if is_tight { tex.as_str() } else { tex.trim().trim_end_matches('\\').trim_end() };
+        let dollars = format!("{delimiter}{trimmed}{delimiter}");
+
+        if inside.contains('\n')
+            && let Some(next) = after.trim_start_matches([' ', '\r']).strip_prefix('\n')
+        {
+            return Some((text.len() - next.len(), dollars + "\n"));
+        }
+        Some((text.len() - after.len(), dollars))
     }
 
     /// Parses a paragraph that runs from `\begin{…}` to `\end{…}` as a formula, even without dollar signs. Returns its
     /// length in bytes and an equivalent formula between `$$` delimiters.
     pub(super) fn environment(self, text: &str) -> Option<(usize, String)> {
-        let text = text.starts_with(r"\begin{").then(|| &text[..text.floor_char_boundary(FORMULA_MAX)])?;
+        if !self.has_formulas || !text.starts_with(r"\begin{") {
+            return None;
+        }
+
+        let text = &text[..text.floor_char_boundary(FORMULA_MAX)];
         let paragraph = text.split("\n\n").next()?.trim_end();
         let is_whole = paragraph.ends_with('}') && paragraph.lines().last()?.contains(r"\end{");
-        (self.has_formulas && is_whole)
-            .then(|| (paragraph.len(), format!("$${}$$", on_one_line(paragraph, false))))
+        if !is_whole {
+            return None;
+        }
+        Some((paragraph.len(), format!("$${}$$", on_one_line(paragraph, false))))
     }
 
     /// Returns the first macro in a piece of prose, and a label for its syntax. `{% … %}` counts as a macro even if
@@ -155,9 +170,11 @@ impl Dialect {
             return None;
         }
 
-        let statement = between("{%", "%}")
-            .or(Some("{%").filter(|start| text.trim() == *start))
-            .map(|found| (found, "{% … %}"));
+        let statement = if text.trim() == "{%" { Some("{%") } else { between("{%", "%}") };
+        if let Some(statement) = statement {
+            return Some((statement, "{% … %}"));
+        }
+
         if !self.has_macros {
             // Look for a directive that an mdBook preprocessor would expand.
             let name = between("{{#", "}}").or_else(|| between("{{ #", "}}")).filter(|name| {
@@ -166,17 +183,19 @@ impl Dialect {
                     && !name.contains("playground")
                     && !name.contains("title")
             });
-            return statement.or(name.map(|found| (found, "{{ … }}")));
+            return name.map(|found| (found, "{{ … }}"));
         }
 
         // Ignore Go templates, because a page that contains one is documenting it rather than using a macro.
         let is_not_go_template = |found: &&str| !found.trim_start_matches(['{', '-', ' ']).starts_with('.');
+        if let Some(expression) = between("{{", "}}").filter(is_not_go_template) {
+            return Some((expression, "{{ … }}"));
+        }
+
         let is_constant = |tag: &&str| {
             tag.contains('_')
                 && tag.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || "<_>".contains(c))
         };
-        statement
-            .or_else(|| Some((between("{{", "}}").filter(is_not_go_template)?, "{{ … }}")))
-            .or_else(|| Some((between("<", ">").filter(is_constant)?, "<SOME_NAME>")))
+        between("<", ">").filter(is_constant).map(|constant| (constant, "<SOME_NAME>"))
     }
 }

@@ -118,23 +118,29 @@ impl Document {
     #[must_use]
     pub(crate) fn with_listed_title(self: Arc<Self>, listed: Option<&str>) -> Arc<Self> {
         let is_by_file = self.is_titled_by_file_name();
-        let title = listed.filter(|_| is_by_file).unwrap_or(&self.title);
+        let title = match listed {
+            Some(listed) if is_by_file => listed,
+            _ => self.title.as_str(),
+        };
+
         let may_repeat = self.title_id.is_empty()
             && self.headings.iter().any(|heading| structure::titles_match(&heading.text, title));
-        let again =
-            may_repeat.then(|| structure::repeated_title(&self.pieces(), &self.headings, title)).flatten();
-        if again.is_none() && title == self.title {
+        let repetition =
+            if may_repeat { structure::repeated_title(&self.pieces(), &self.headings, title) } else { None };
+        if repetition.is_none() && title == self.title {
             return self;
         }
+
         let mut document = Self { title: title.to_owned(), ..Self::clone(&self) };
-        if let Some((heading, place)) = again {
+        if let Some((heading, range)) = repetition {
             let heading = &document.headings[heading];
             if is_by_file {
                 document.title.clone_from(&heading.text);
             }
             document.title_id.clone_from(&heading.id);
+
             let mut body = self.pieces();
-            let pieces: Vec<Piece> = body.drain(place).collect();
+            let pieces: Vec<Piece> = body.drain(range).collect();
             document.body = Packed::of(&body);
             document.title_pieces = pieces[1..pieces.len() - 1].to_vec();
         }
@@ -151,7 +157,7 @@ impl Document {
 
     /// Returns the first heading, if it is an H1 that follows too much text to be the title.
     pub(crate) fn late_h1(&self) -> Option<&Heading> {
-        self.headings.first().filter(|_| self.has_late_h1)
+        if self.has_late_h1 { self.headings.first() } else { None }
     }
 
     /// Returns the title as version 0.6 parsed it. Progress keys and URLs depend on it, so it must not change.
@@ -171,29 +177,26 @@ impl Document {
     /// deeper level.
     #[must_use]
     pub(crate) fn with_title_from_heading(self: Arc<Self>) -> Arc<Self> {
-        let first = self.headings.first().filter(|_| self.is_titled_by_file_name());
-        let Some(first) = first.filter(|first| !first.text.is_empty()) else { return self };
-        let mut body = self.pieces();
-        let place = |piece: Piece| body.iter().position(|other| *other == piece);
-        let (Some(start), Some(end)) = (place(Piece::HeadingStart(0)), place(Piece::HeadingEnd(0))) else {
-            return self;
-        };
-        let mut is_linked = false;
-        let has_prose = body[..start].iter().any(|piece| {
-            is_linked = matches!(piece, Piece::LinkStart(_)) || is_linked && *piece != Piece::LinkEnd;
-            match piece {
-                Piece::Markdown(Event::Text(text)) => !is_linked && text.contains(char::is_alphanumeric),
-                Piece::Markdown(Event::Start(tag)) => !is_linked && *tag != Tag::Paragraph,
-                Piece::Markdown(_) | Piece::LinkStart(_) | Piece::LinkEnd | Piece::Image { .. } => false,
-                _ => true,
-            }
-        });
-        if has_prose || end < start || self.headings[1..].iter().any(|other| other.level <= first.level) {
+        let Some(first) = self.headings.first() else { return self };
+        if !self.is_titled_by_file_name() || first.text.is_empty() {
             return self;
         }
+
+        let mut body = self.pieces();
+        let position = |piece: Piece| body.iter().position(|other| *other == piece);
+        let Some(start) = position(Piece::HeadingStart(0)) else { return self };
+        let Some(end) = position(Piece::HeadingEnd(0)) else { return self };
+        if has_prose(&body[..start])
+            || end < start
+            || self.headings[1..].iter().any(|other| other.level <= first.level)
+        {
+            return self;
+        }
+
         let title_pieces = body[start + 1..end].to_vec();
         body.drain(start..=end);
-        let (title, title_id) = (first.text.clone(), first.id.clone());
+        let title = first.text.clone();
+        let title_id = first.id.clone();
         Arc::new(Self { title, title_id, title_pieces, body: Packed::of(&body), ..Self::clone(&self) })
     }
 
@@ -203,6 +206,24 @@ impl Document {
         let lines = self.lines.get_or_init(|| Lines::of(&self.text));
         Diagnostic::warning(rule, self.path.as_str(), message).in_place(lines.place(&self.text, span))
     }
+}
+
+/// Whether `pieces` contains prose. Links, images and punctuation don't count.
+fn has_prose(pieces: &[Piece]) -> bool {
+    let mut is_linked = false;
+    for piece in pieces {
+        is_linked = matches!(piece, Piece::LinkStart(_)) || is_linked && *piece != Piece::LinkEnd;
+        let is_prose = match piece {
+            Piece::Markdown(Event::Text(text)) => !is_linked && text.contains(char::is_alphanumeric),
+            Piece::Markdown(Event::Start(tag)) => !is_linked && *tag != Tag::Paragraph,
+            Piece::Markdown(_) | Piece::LinkStart(_) | Piece::LinkEnd | Piece::Image { .. } => false,
+            _ => true,
+        };
+        if is_prose {
+            return true;
+        }
+    }
+    false
 }
 
 /// A heading.

@@ -48,8 +48,10 @@ impl FrontMatter {
     /// missing, too long, a list or a table.
     pub(super) fn shown(&self, key: &str) -> Option<String> {
         let on_one_line = |text: &str| {
-            (text.len() <= MAX_INTERPOLATED_BYTES)
-                .then(|| text.split_whitespace().collect::<Vec<_>>().join(" "))
+            if text.len() > MAX_INTERPOLATED_BYTES {
+                return None;
+            }
+            Some(text.split_whitespace().collect::<Vec<_>>().join(" "))
         };
         let within = |table| {
             let mut keys = key.split('.');
@@ -59,6 +61,7 @@ impl FrontMatter {
             };
             keys.try_fold(first?, |value, key| value.get(key))
         };
+
         match key {
             "title" => on_one_line(self.title.as_ref()?),
             "description" => on_one_line(self.description.as_ref()?),
@@ -87,15 +90,21 @@ impl FrontMatter {
             let is_word = ["craft", "drift", "graft", "kraft", "raft"].contains(&key);
             !is_word && strsim::osa_distance(key, "draft") == 1
         };
-        let mut keys =
-            self.extra.iter().filter(|(key, value)| !is_off(value) && !HIDDEN.contains(&key.as_str()));
-        keys.find_map(|(key, value)| {
-            if is_native && *value == true && is_typo(key) {
-                return Some((key.as_str(), "draft"));
+
+        for (key, value) in &self.extra {
+            let key = key.as_str();
+            if is_off(value) || HIDDEN.contains(&key) {
+                continue;
             }
-            let mut known = HIDDEN.iter().copied().filter(|_| is_native).chain(["draft"]);
-            Some((key.as_str(), known.find(|known| known.eq_ignore_ascii_case(key))?))
-        })
+
+            if key.eq_ignore_ascii_case("draft") || is_native && *value == true && is_typo(key) {
+                return Some((key, "draft"));
+            }
+            if is_native && let Some(known) = HIDDEN.iter().find(|known| known.eq_ignore_ascii_case(key)) {
+                return Some((key, *known));
+            }
+        }
+        None
     }
 
     /// Reads the navigation settings of other generators.
@@ -106,8 +115,8 @@ impl FrontMatter {
                 None => self.extra.get(*key),
             })
         };
+
         let order = lookup(ORDER);
-        let label = lookup(LABEL);
         // In Hugo, a weight of 0 means unset.
         let order =
             order.and_then(Value::as_f64).filter(|order| *order != 0.0 || !self.extra.contains_key("weight"));
@@ -115,11 +124,15 @@ impl FrontMatter {
         let menus = lookup(&["menu", "menus"]).and_then(Value::as_object);
         let menu = menus.and_then(|menus| menus.get("main").or_else(|| menus.values().next()));
         let order = order.or_else(|| menu?["weight"].as_f64().filter(|weight| *weight != 0.0));
-        let label = label.and_then(Value::as_str).map(str::to_owned);
+
+        let label = lookup(LABEL).and_then(Value::as_str).map(str::to_owned);
         let is_unlisted =
             lookup(&["build.list", "_build.list"]).is_some_and(|list| *list == "never" || *list == false);
         let is_hidden = is_unlisted || HIDDEN.iter().any(|key| lookup(&[key]) == Some(&Value::Bool(true)));
-        (self.order, self.label, self.is_hidden) = (self.order.or(order), label, is_hidden);
+
+        self.order = self.order.or(order);
+        self.label = label;
+        self.is_hidden = is_hidden;
     }
 }
 
@@ -132,6 +145,7 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
     let Some((mark, range, end)) = locate(text) else {
         return (FrontMatter::default(), 0, unclosed(path, text).into_iter().collect());
     };
+
     let source = &text[range.clone()];
     let values = if mark == "---" { yaml(source) } else { toml(source) };
     match values {
@@ -143,16 +157,17 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
         }
         Err((message, place)) => {
             let place = range.start + place.start..range.start + place.end;
-            let colon = (mark == "---").then(|| colon_hint(text, place.start)).flatten();
+            let colon = if mark == "---" { colon_hint(text, place.start) } else { None };
             let problem = Diagnostic::error("front-matter", path.as_str(), message).at(text, place);
             let general =
                 || "correct this line; a value that starts with punctuation needs quotes".to_owned();
             let problem = problem.hint(colon.unwrap_or_else(general));
             let problem = crate::base::lookalikes::explain(problem, text);
+
             // Only warn if the front matter contains `{{`. The file is probably a template for new pages, and must not
             // fail the whole build.
-            let is_pattern = source.contains("{{");
-            let severity = if is_pattern { crate::Severity::Warning } else { problem.severity };
+            let is_template = source.contains("{{");
+            let severity = if is_template { crate::Severity::Warning } else { problem.severity };
             (FrontMatter::default(), end, vec![Diagnostic { severity, ..problem }])
         }
     }
@@ -166,13 +181,13 @@ pub(super) fn length(text: &str) -> usize {
 /// Turns the errors in `front_matter` into warnings, unless it may be meant to keep the page from the public.
 pub(super) fn tolerate(front_matter: &str, problems: &mut [Diagnostic]) {
     let text = front_matter.to_lowercase();
-    if !["draft", "password", "level:", "use_secret", "exclude", "template"]
-        .iter()
-        .any(|word| text.contains(word))
-    {
-        problems
-            .iter_mut()
-            .for_each(|problem| problem.severity = problem.severity.max(crate::Severity::Warning));
+    let privacy_words = ["draft", "password", "level:", "use_secret", "exclude", "template"];
+    if privacy_words.iter().any(|word| text.contains(word)) {
+        return;
+    }
+
+    for problem in problems {
+        problem.severity = problem.severity.max(crate::Severity::Warning);
     }
 }
 
@@ -199,6 +214,7 @@ pub(crate) fn flags_below_comments(text: &str) -> Vec<String> {
         let pairs = lines.filter_map(|line| line.split_once([':', '=']));
         pairs.map(|(key, value)| (key.trim_end().to_owned(), unparsed_flag(value))).collect()
     });
+
     let flags = entries.into_iter().filter(|(key, value)| {
         key.eq_ignore_ascii_case("draft") && !is_off(value) || is_privacy_flag(key, value)
     });
@@ -219,32 +235,28 @@ fn is_off(flag: &Value) -> bool {
 }
 
 /// The keys that distinguish JSON front matter from a page that starts with a brace.
-const TELLTALE_KEYS: [&str; 2] = ["title", "draft"];
+const DISTINCTIVE_KEYS: [&str; 2] = ["title", "draft"];
 
 /// Locates the front matter. Returns its delimiter, the range of its content, and the offset after the closing
 /// delimiter.
 fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
     // Hugo also accepts JSON, which is valid YAML.
     if text.starts_with('{') {
-        let mut objects = serde_json::Deserializer::from_str(text).into_iter::<serde::de::IgnoredAny>();
-        let strict = objects.next().and_then(Result::ok).map(|_| objects.byte_offset());
-        let end = strict.or_else(|| Some(text.find("\n}").filter(|_| text.starts_with("{\n"))? + 2))?;
-        return yaml(&text[..end])
-            .is_ok_and(|values| TELLTALE_KEYS.iter().any(|key| values.contains_key(*key)))
-            .then_some(("---", 0..end, end));
+        let end = json_length(text)?;
+        return Some(("---", 0..end, end));
     }
 
     let blank = text.len() - text.trim_start().len();
     let mark = ["---", "+++"].into_iter().find(|mark| text[blank..].starts_with(mark))?;
     // TOML may start on the same line as its delimiter.
-    let is_begun = text.starts_with("+++ ") && text.lines().next()?.contains('=');
-    let start = if is_begun { mark.len() } else { blank + text[blank..].find('\n')? + 1 };
+    let starts_on_first_line = text.starts_with("+++ ") && text.lines().next()?.contains('=');
+    let start = if starts_on_first_line { mark.len() } else { blank + text[blank..].find('\n')? + 1 };
 
     // Hugo allows blank lines before the front matter. For other tools, `---` after a blank line is a thematic break,
     // so it counts as front matter only if a title or a flag that withholds the page follows.
-    let is_telltale = |line: &str| line.starts_with("title") || is_withholding_flag(line);
+    let is_distinctive = |line: &str| line.starts_with("title") || is_withholding_flag(line);
     if text[..start].trim() != mark
-        || blank > 0 && !text[start..].split(mark).next()?.lines().any(is_telltale)
+        || blank > 0 && !text[start..].split(mark).next()?.lines().any(is_distinctive)
     {
         return None;
     }
@@ -256,15 +268,28 @@ fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
             // The first line of front matter has a key, which distinguishes it from prose between two horizontal rules.
             let first = text[start..offset].lines().find(|line| !line.trim().is_empty());
             let has_key = first.is_none_or(|line| line.contains([':', '=', '#', '[']));
-            return has_key.then_some((mark, start..offset, offset + line.len()));
+            return if has_key { Some((mark, start..offset, offset + line.len())) } else { None };
         }
         offset += line.len();
     }
 
     // A VitePress home page may consist only of front matter, and then needs no closing delimiter. Check for headings
     // separately, because YAML would parse them as comments.
-    let is_all = text.contains("\nlayout:") && !text.contains("\n#") && yaml(&text[start..]).is_ok();
-    (is_all && mark == "---").then_some((mark, start..offset, offset))
+    let is_whole_page = text.contains("\nlayout:") && !text.contains("\n#") && yaml(&text[start..]).is_ok();
+    if is_whole_page && mark == "---" { Some((mark, start..offset, offset)) } else { None }
+}
+
+/// Returns the length in bytes of the JSON object that starts a text, if that object is front matter.
+fn json_length(text: &str) -> Option<usize> {
+    let mut objects = serde_json::Deserializer::from_str(text).into_iter::<serde::de::IgnoredAny>();
+    let end = match objects.next() {
+        Some(Ok(_)) => objects.byte_offset(),
+        _ if text.starts_with("{\n") => text.find("\n}")? + "\n}".len(),
+        _ => return None,
+    };
+
+    let values = yaml(&text[..end]).ok()?;
+    if DISTINCTIVE_KEYS.iter().any(|key| values.contains_key(*key)) { Some(end) } else { None }
 }
 
 /// Whether a line of unparsed front matter may withhold its page.
@@ -283,12 +308,14 @@ fn unclosed(path: &SourcePath, text: &str) -> Option<Diagnostic> {
         return None;
     }
 
-    let (mark, first) = (lines.next()?.trim_end(), lines.next()?);
+    let mark = lines.next()?.trim_end();
+    let first = lines.next()?;
     let separator = match mark {
         "---" => ':',
         "+++" => '=',
         _ => return None,
     };
+
     let (key, value) = first.split_once(separator)?;
     let is_key = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
     let key = key.trim_end();
@@ -296,13 +323,11 @@ fn unclosed(path: &SourcePath, text: &str) -> Option<Diagnostic> {
     if key.is_empty() || !key.chars().all(is_key) || !is_value || lines.any(|line| line.trim_end() == mark) {
         return None;
     }
+
     let problem =
         Diagnostic::warning("front-matter", path.as_str(), format!("this `{mark}` is never closed"));
-    Some(
-        problem
-            .at(text, blank..blank + mark.len())
-            .hint(format!("end the front matter with a line containing only `{mark}`")),
-    )
+    let hint = format!("end the front matter with a line containing only `{mark}`");
+    Some(problem.at(text, blank..blank + mark.len()).hint(hint))
 }
 
 type Values = BTreeMap<String, Value>;
@@ -312,6 +337,7 @@ fn yaml(source: &str) -> Result<Values, Failure> {
     if source.lines().all(|line| line.trim().is_empty() || line.trim_start().starts_with('#')) {
         return Ok(Values::new());
     }
+
     crate::base::guard::yaml::<Values>(source).map_err(|error| {
         let place = error.location().map_or(0, |location| {
             let line = usize::try_from(location.line()).unwrap_or(1).max(1);
@@ -319,6 +345,7 @@ fn yaml(source: &str) -> Result<Values, Failure> {
             let before: usize = source.split_inclusive('\n').take(line - 1).map(str::len).sum();
             (before + column - 1).min(source.len())
         });
+
         let message = error.without_snippet().to_string();
         let message = message.lines().next().unwrap_or_default();
         // Remove the position from the parser's message. It is relative to the front matter, and the diagnostic has its
@@ -350,6 +377,7 @@ impl Reader<'_> {
             let is_advice = problem.severity != crate::Severity::Error;
             self.problems.push(Diagnostic { is_advice, ..problem.at(self.text, self.place("lang")) });
         }
+
         FrontMatter {
             title: self.text(&mut values, "title").map(without_backticks),
             description: self
@@ -375,17 +403,19 @@ impl Reader<'_> {
         if path.is_empty() {
             return None;
         }
-        let first_step = path.split('/').next().unwrap_or(path);
+
+        let first_segment = path.split('/').next().unwrap_or(path);
         let is_from_root = path.contains('/') || self.path.folder().is_empty();
-        let wrong = if !is_plain(path) {
+        let reason = if !is_plain(path) {
             "is not a valid path relative to the site root"
-        } else if is_from_root && RESERVED_PATHS.contains(&first_step) {
+        } else if is_from_root && RESERVED_PATHS.contains(&first_segment) {
             "uses a path that is reserved for generated files"
         } else {
             let is_rooted = slug.trim().starts_with('/') && !is_from_root;
             return Some(if is_rooted { format!("/{path}") } else { path.to_owned() });
         };
-        let message = format!("the slug `{slug}` {wrong}");
+
+        let message = format!("the slug `{slug}` {reason}");
         let problem = Diagnostic::error("front-matter", self.path.as_str(), message);
         let hint = "use a path such as `page` or `section/page`, without `..`, `:`, `?`, `#` or `\\`";
         self.problems.push(problem.at(self.text, self.place("slug")).hint(hint));
@@ -393,9 +423,12 @@ impl Reader<'_> {
     }
 
     fn text(&mut self, values: &mut Values, key: &str) -> Option<String> {
-        let behind = self.text[self.place(key).end..].lines().next().unwrap_or_default();
-        let written =
-            behind.trim_start().strip_prefix([':', '=']).and_then(|value| value.split_whitespace().next());
+        let rest_of_line = self.text[self.place(key).end..].lines().next().unwrap_or_default();
+        let written = rest_of_line
+            .trim_start()
+            .strip_prefix([':', '='])
+            .and_then(|value| value.split_whitespace().next());
+
         self.take(values, key, "a string", |value| match value {
             Value::String(text) => Some(text.clone()),
             // Values such as `1.10` and `on` parse as numbers or Booleans but are valid titles, so keep them as

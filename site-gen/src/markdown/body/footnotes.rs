@@ -11,21 +11,25 @@ impl Body {
     /// Returns the lowercase labels of the footnotes that can't be reached from the page's text.
     pub(super) fn uncited_footnotes(&self) -> HashSet<String> {
         let header = self.title_pieces.iter().chain(self.metadata.iter().flat_map(|field| &field.pieces));
+
         // The references in the text, and those in each footnote.
-        let (mut cited, mut footnotes) = (Vec::new(), HashMap::<String, Vec<String>>::default());
-        let mut open = None;
+        let mut cited = Vec::new();
+        let mut footnotes = HashMap::<String, Vec<String>>::default();
+        let mut open_footnote = None;
         for piece in header.chain(&self.pieces) {
             match piece {
                 Piece::Markdown(Event::Start(Tag::FootnoteDefinition(label))) => {
-                    open = Some(footnotes.entry(label.to_lowercase()).or_default());
+                    open_footnote = Some(footnotes.entry(label.to_lowercase()).or_default());
                 }
-                Piece::Markdown(Event::End(TagEnd::FootnoteDefinition)) => open = None,
+                Piece::Markdown(Event::End(TagEnd::FootnoteDefinition)) => open_footnote = None,
                 Piece::Markdown(Event::FootnoteReference(label)) => {
-                    open.as_deref_mut().unwrap_or(&mut cited).push(label.to_lowercase());
+                    open_footnote.as_deref_mut().unwrap_or(&mut cited).push(label.to_lowercase());
                 }
                 _ => {}
             }
         }
+
+        // Remove each cited footnote, and follow its own references.
         while let Some(label) = cited.pop() {
             cited.extend(footnotes.remove(&label).unwrap_or_default());
         }
@@ -37,6 +41,8 @@ impl Body {
         if labels.is_empty() {
             return;
         }
+
+        // The nesting depth inside an omitted footnote, or 0 outside one.
         let mut depth = 0usize;
         events.retain(|(event, span)| {
             match event {

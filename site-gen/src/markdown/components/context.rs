@@ -58,6 +58,7 @@ impl Css {
     fn after(mut self, character: char) -> Self {
         let is_escaped = std::mem::take(&mut self.is_escaped);
         self.is_in_declaration |= !character.is_whitespace();
+
         match (character, self.quote) {
             _ if is_escaped => {}
             ('\\', _) => self.is_escaped = true,
@@ -75,16 +76,22 @@ impl Css {
 
     /// Whether a value at this position leaves the declaration open, and its own brackets and strings closed.
     pub(super) fn contains(self, value: &str) -> bool {
-        let mut characters = value.trim_end().trim_end_matches(';').chars();
-        let end =
-            characters.try_fold(self, |css, it| Some(css.after(it)).filter(|css| css.is_in_declaration));
-        end == Some(self) && (self.quote.is_some() || !value.contains("/*"))
+        let mut css = self;
+        for character in value.trim_end().trim_end_matches(';').chars() {
+            css = css.after(character);
+            if !css.is_in_declaration {
+                return false;
+            }
+        }
+        css == self && (self.quote.is_some() || !value.contains("/*"))
     }
 }
 
 /// Returns the context of each part that is not literal.
 pub(super) fn of(parts: &[Part], is_markdown: bool) -> Vec<Context> {
-    let (mut text, mut holes) = (String::new(), Vec::new());
+    let mut text = String::new();
+    // The offsets of the placeholders in `text`.
+    let mut holes = Vec::new();
     for part in parts {
         if let Part::Literal(literal) = part {
             text.push_str(literal);
@@ -93,17 +100,21 @@ pub(super) fn of(parts: &[Part], is_markdown: bool) -> Vec<Context> {
             text.push(PLACEHOLDER);
         }
     }
+
     if holes.is_empty() {
         return Vec::new();
     }
     if !is_markdown {
         return in_html(&text, &holes, false);
     }
+
+    // Mask Markdown code, so that it isn't parsed as HTML.
     let code = Code::find(&text, 0, Nesting::Everywhere);
     let mut markup = text.clone();
     for range in &code.ranges {
         markup.replace_range(range.clone(), &PLACEHOLDER.to_string().repeat(range.len()));
     }
+
     let contexts = holes.iter().zip(in_html(&markup, &holes, true));
     contexts.map(|(hole, context)| in_markdown(&text, &code, *hole, context)).collect()
 }
@@ -112,7 +123,8 @@ pub(super) fn of(parts: &[Part], is_markdown: bool) -> Vec<Context> {
 fn in_markdown(text: &str, code: &Code, hole: usize, in_html: Context) -> Context {
     let line = recent_line(&text[..hole]).1;
     let is_open =
-        |start: &str, ends: &[char]| line.rsplit_once(start).is_some_and(|(_, it)| !it.contains(ends));
+        |start: &str, ends: &[char]| line.rsplit_once(start).is_some_and(|(_, rest)| !rest.contains(ends));
+
     match code.around(hole) {
         _ if in_html == Context::Comment => in_html,
         Some(code) => {
@@ -133,8 +145,10 @@ fn in_markdown(text: &str, code: &Code, hole: usize, in_html: Context) -> Contex
 }
 
 fn in_html(text: &str, holes: &[usize], is_markdown: bool) -> Vec<Context> {
-    let (mut contexts, mut preformatted) = (Vec::new(), 0usize);
+    let mut contexts = Vec::new();
+    let mut preformatted_depth = 0usize;
     let is_preformatted = |name: &str| matches!(name, "code" | "pre");
+
     for (token, range) in html::tokens(text) {
         let rest = &holes[contexts.len()..];
         let inside = &rest[..rest.partition_point(|hole| *hole < range.end)];
@@ -143,16 +157,17 @@ fn in_html(text: &str, holes: &[usize], is_markdown: bool) -> Vec<Context> {
             Token::Open(tag) if is_markdown && tag.source.contains("\n\n") => Context::Text,
             Token::Open(tag) if tag.name.len() == 1 && range.len() == "<x>".len() => Context::Brackets,
             Token::Open(tag) => {
-                preformatted += usize::from(is_preformatted(&tag.name));
-                contexts.extend(in_tag(&tag, &Vec::from_iter(inside.iter().map(|hole| hole - range.start))));
+                preformatted_depth += usize::from(is_preformatted(&tag.name));
+                let offsets: Vec<_> = inside.iter().map(|hole| hole - range.start).collect();
+                contexts.extend(in_tag(&tag, &offsets));
                 continue;
             }
             Token::Close(name) => {
-                preformatted = preformatted.saturating_sub(usize::from(is_preformatted(&name)));
+                preformatted_depth = preformatted_depth.saturating_sub(usize::from(is_preformatted(&name)));
                 Context::Name
             }
             Token::Comment => Context::Comment,
-            Token::Text(_) if preformatted == 0 => Context::Text,
+            Token::Text(_) if preformatted_depth == 0 => Context::Text,
             Token::Text(_) | Token::RawText(_) => Context::Preformatted,
         };
         contexts.extend(std::iter::repeat_n(context, inside.len()));
@@ -163,22 +178,34 @@ fn in_html(text: &str, holes: &[usize], is_markdown: bool) -> Vec<Context> {
 /// Returns the contexts of the holes at these offsets of a start tag.
 fn in_tag(tag: &Tag<'_>, holes: &[usize]) -> Vec<Context> {
     let mut contexts = vec![Context::Name; holes.len()];
-    for (name, value) in tag.attributes.iter().filter(|(_, value)| !holes.is_empty() && !value.is_empty()) {
+    if holes.is_empty() {
+        return contexts;
+    }
+
+    for (name, value) in tag.attributes.iter().filter(|(_, value)| !value.is_empty()) {
         let start = value.as_ptr().addr() - tag.source.as_ptr().addr();
-        let quotes = match tag.source[..start].ends_with(['"', '\'']) {
-            true => Quotes::Present,
-            false if value.len() == 1 => Quotes::MissingAroundValue,
-            false => Quotes::Missing,
+        let end = start + value.len();
+        let quotes = if tag.source[..start].ends_with(['"', '\'']) {
+            Quotes::Present
+        } else if value.len() == 1 {
+            Quotes::MissingAroundValue
+        } else {
+            Quotes::Missing
         };
-        let (mut css, mut at) = (Css::default(), start);
-        let [first, end] = [start, start + value.len()].map(|at| holes.partition_point(|hole| *hole < at));
-        for (context, hole) in contexts[first..end].iter_mut().zip(&holes[first..end]) {
-            css = html::unescaped(&tag.source[at..*hole]).chars().fold(css, Css::after);
+
+        let in_value = holes.partition_point(|hole| *hole < start)..holes.partition_point(|hole| *hole < end);
+        let mut css = Css::default();
+        let mut at = start;
+        for (context, hole) in contexts[in_value.clone()].iter_mut().zip(&holes[in_value]) {
+            for character in html::unescaped(&tag.source[at..*hole]).chars() {
+                css = css.after(character);
+            }
             at = *hole;
+
             // A value that stands alone between semicolons is meant to be a list of declarations.
-            let next = tag.source[hole + 1..start + value.len()].trim_start().chars().next();
+            let next = tag.source[hole + 1..end].trim_start().chars().next();
             css.is_in_declaration |= next.is_some_and(|next| next != ';');
-            let css = Some(css).filter(|css| name == "style" && css.is_in_declaration);
+            let css = if name == "style" && css.is_in_declaration { Some(css) } else { None };
             *context = Context::Attribute { quotes, css };
         }
     }

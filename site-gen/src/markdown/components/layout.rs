@@ -34,28 +34,38 @@ impl Placement {
     pub(super) fn of(before: &str, following: &str, is_in_row: bool) -> Self {
         let content = last_line(before).1;
         let has_pipe =
-            || content.contains('|') || following.lines().next().is_some_and(|it| it.contains('|'));
-        match content {
-            _ if content.starts_with('|') || is_in_row && has_pipe() => Self::Cell,
-            _ if TITLES.iter().any(|start| content.starts_with(start)) => Self::Line,
-            _ => Self::Blocks,
+            || content.contains('|') || following.lines().next().is_some_and(|rest| rest.contains('|'));
+
+        if content.starts_with('|') || is_in_row && has_pipe() {
+            Self::Cell
+        } else if TITLES.iter().any(|start| content.starts_with(start)) {
+            Self::Line
+        } else {
+            Self::Blocks
         }
     }
 }
 
 /// Returns the range of the rows of each table, from its header to its last line with a pipe.
 pub(super) fn table_rows(text: &str) -> Vec<Range<usize>> {
-    let (mut tables, mut previous, mut at) = (Vec::<Range<usize>>::new(), 0, 0);
+    let mut tables = Vec::<Range<usize>>::new();
+    let mut previous_start = 0;
+    let mut start = 0;
+
     for line in text.split_inclusive('\n') {
-        match tables.last_mut() {
-            _ if !line.contains('|') => {}
-            Some(table) if table.end == at => table.end += line.len(),
-            _ if is_rule(line.trim_start_matches(['>', ' ', '\t']).trim_end()) => {
-                tables.push(previous..at + line.len())
+        let end = start + line.len();
+        if line.contains('|') {
+            if let Some(table) = tables.last_mut()
+                && table.end == start
+            {
+                table.end = end;
+            } else if is_rule(line.trim_start_matches(['>', ' ', '\t']).trim_end()) {
+                // The line before the delimiter row is the header.
+                tables.push(previous_start..end);
             }
-            _ => {}
         }
-        (previous, at) = (at, at + line.len());
+        previous_start = start;
+        start = end;
     }
     tables
 }
@@ -79,11 +89,15 @@ impl Output {
             page.append_indented(&self.inline(placement));
             return 0;
         }
+
         let (prefix, content) = page.line();
         let starts_item = content.is_empty() && prefix.contains(|c: char| !c.is_whitespace() && c != '>');
         let blank_lines = usize::from(self.is_markdown);
-        let before = if starts_item { 0 } else { blank_lines + usize::from(!content.is_empty()) };
-        (0..before).for_each(|_| page.break_line(self.source));
+        let line_breaks = if starts_item { 0 } else { blank_lines + usize::from(!content.is_empty()) };
+        for _ in 0..line_breaks {
+            page.break_line(self.source);
+        }
+
         let mut block = if self.is_markdown { self.markdown_block() } else { self.html_block() };
         let rest = following.trim_start_matches([' ', '\t', '\r']);
         let continues = !rest.is_empty() && !rest.starts_with('\n');
@@ -129,10 +143,13 @@ impl Output {
     }
 
     fn with_bodies(&self, text: &str) -> Traced {
-        let (mut traced, mut bodies) = (Traced::default(), self.bodies.iter());
+        let mut traced = Traced::default();
+        let mut bodies = self.bodies.iter();
         for part in text.split(BODY) {
             traced.generate(part, self.source);
-            bodies.next().into_iter().for_each(|body| traced.append_indented(body));
+            if let Some(body) = bodies.next() {
+                traced.append_indented(body);
+            }
         }
         traced
     }
@@ -142,14 +159,18 @@ impl Output {
         let mut traced = Traced::default();
         let (text, bodies) = self.with_inline_bodies();
         let mut bodies = bodies.into_iter();
+
         // Every second part is an include directive.
         for (number, part) in text.split(INCLUDE).enumerate() {
             if number % 2 == 1 {
                 traced.generate(&format!("\n\n{part}\n\n"), self.source);
                 continue;
             }
+
             for (number, markup) in part.split(BODY).enumerate() {
-                if let Some(body) = (number > 0).then(|| bodies.next()).flatten() {
+                if number > 0
+                    && let Some(body) = bodies.next()
+                {
                     traced.generate("\n\n", self.source);
                     traced.append_indented(body);
                     traced.generate("\n\n", self.source);
@@ -166,7 +187,7 @@ impl Output {
     /// and the remaining bodies.
     fn with_inline_bodies(&self) -> (String, Vec<&Traced>) {
         let mut text = String::new();
-        let mut open = Vec::new();
+        let mut open: Vec<OpenElement> = Vec::new();
         let mut bodies = self.bodies.iter();
         let mut remaining = Vec::new();
 
@@ -174,25 +195,30 @@ impl Output {
             let written = &self.text[range];
             match token {
                 Token::Open(tag) if !html::is_void(&tag.name) && !written.ends_with("/>") => {
-                    open.push((holds_only_text(&tag.name), Some(text.len() + written.len() - 1)));
+                    let tag_end = Some(text.len() + written.len() - 1);
+                    open.push(OpenElement { holds_only_text: holds_only_text(&tag.name), tag_end });
                 }
                 Token::Close(_) => drop(open.pop()),
                 _ => {}
             }
 
             for (number, part) in written.split(BODY).enumerate() {
-                match ((number > 0).then(|| bodies.next()).flatten(), open.last_mut()) {
-                    (Some(body), Some((true, tag_end)))
-                        if is_paragraph(&body.text) && !includes_markdown(&body.text) =>
+                if number > 0
+                    && let Some(body) = bodies.next()
+                {
+                    if let Some(element) = open.last_mut()
+                        && element.holds_only_text
+                        && is_paragraph(&body.text)
+                        && !includes_markdown(&body.text)
                     {
-                        tag_end.take().into_iter().for_each(|end| text.insert_str(end, " markdown"));
+                        if let Some(end) = element.tag_end.take() {
+                            text.insert_str(end, " markdown");
+                        }
                         text.push_str(&body.text.replace([BODY, INCLUDE], ""));
-                    }
-                    (Some(body), _) => {
+                    } else {
                         remaining.push(body);
                         text.push(BODY);
                     }
-                    (None, _) => {}
                 }
                 text.push_str(part);
             }
@@ -201,10 +227,19 @@ impl Output {
     }
 }
 
+/// An element of a component's output whose end tag has not been reached.
+struct OpenElement {
+    holds_only_text: bool,
+    /// The offset of the start tag's `>`, until the `markdown` attribute is inserted there.
+    tag_end: Option<usize>,
+}
+
 fn with_escaped_pipes_in_code(line: &str) -> String {
-    let (mut escaped, mut at) = (String::new(), 0);
+    let mut escaped = String::new();
+    let mut at = 0;
     for span in Code::spans(line).ranges {
-        escaped.extend([&line[at..span.start], &line[span.clone()].replace("\\|", "|").replace('|', "\\|")]);
+        escaped.push_str(&line[at..span.start]);
+        escaped.push_str(&line[span.clone()].replace("\\|", "|").replace('|', "\\|"));
         at = span.end;
     }
     escaped + &line[at..]
@@ -242,18 +277,25 @@ fn holds_only_text(name: &str) -> bool {
 /// Joins the lines of a template, so that its indentation and blank lines mean nothing to Markdown. Line breaks in
 /// preformatted text and scripts are kept.
 fn on_one_line(text: &str) -> String {
-    let (mut joined, mut is_in_pre, mut is_in_script) = (String::new(), false, false);
+    let mut joined = String::new();
+    let mut is_in_pre = false;
+    let mut is_in_script = false;
+
     for line in text.trim().lines() {
         let (separator, line) = match line.trim() {
             _ if is_in_pre => ("&#10;", line),
             "" => continue,
             line if joined.is_empty() => ("", line),
-            line => (if is_in_script { "\n" } else { " " }, line),
+            line if is_in_script => ("\n", line),
+            line => (" ", line),
         };
         joined.extend([separator, line]);
-        let leaves_open = |start: &str, end: &str| {
-            let (start, end) = (line.rfind(start), line.rfind(end));
-            start.or(end).map(|_| start > end)
+
+        // The last tag in the line decides. Without one, the state is unchanged.
+        let leaves_open = |start_tag: &str, end_tag: &str| match (line.rfind(start_tag), line.rfind(end_tag))
+        {
+            (None, None) => None,
+            (start, end) => Some(start > end),
         };
         is_in_pre = leaves_open("<pre", "</pre").unwrap_or(is_in_pre);
         is_in_script = leaves_open("<script", "</script").unwrap_or(is_in_script);

@@ -75,7 +75,9 @@ impl ComponentTemplates {
     ) -> Option<(Traced, Vec<Diagnostic>)> {
         let Source { path, text, dialect, .. } = source;
         let mut site = self.site.clone();
-        if let Some((language, value)) = values.language.as_deref().zip(site.get_mut("language")) {
+        if let Some(language) = values.language.as_deref()
+            && let Some(value) = site.get_mut("language")
+        {
             *value = language.into();
         }
         let mut page = values.front_matter.clone();
@@ -99,17 +101,25 @@ impl ComponentTemplates {
         expansion.read_constants();
 
         let start = source.start();
-        let (whole, mut markdown, mut page) = (Traced::of(text), Traced::default(), Traced::default());
+        let whole = Traced::of(text);
+        let mut markdown = Traced::default();
         // The line break lets the first line be recognized like any other.
         markdown.generate("\n", start);
         markdown.copy(&whole, start..text.len());
-        let expanded = expansion
-            .expand(&markdown, &Parent { arguments: &Value::Null, depth: 0, placement: Placement::Blocks });
+
+        let root = Parent { arguments: &Value::Null, depth: 0, placement: Placement::Blocks };
+        let expanded = expansion.expand(&markdown, &root);
         expansion.report_indented_call(start);
         expansion.problems.extend(expansion.exceeded_limit);
+
+        // Restore the front matter, and drop the added line break.
+        let mut page = Traced::default();
         page.copy(&whole, 0..start);
         page.copy(&expanded, 1..expanded.text.len());
-        (expansion.calls > 0 || !expansion.problems.is_empty()).then_some((page, expansion.problems))
+        if expansion.calls == 0 && expansion.problems.is_empty() {
+            return None;
+        }
+        Some((page, expansion.problems))
     }
 }
 
@@ -151,11 +161,14 @@ impl Expansion<'_> {
         for (name, file) in self.source.lines().filter_map(import) {
             self.constants.insert(name.to_owned(), file.into());
         }
+
         for statement in self.source.split("export const ").skip(1) {
             let Some((name, code)) = statement.split_once('=') else { continue };
             let code = code.trim_start();
             let value = self.scope().evaluate(code[..program(code)].trim_end().trim_end_matches(';'));
-            self.constants.extend(value.map(|value| (name.trim().to_owned(), value)));
+            if let Some(value) = value {
+                self.constants.insert(name.trim().to_owned(), value);
+            }
         }
     }
 
@@ -198,9 +211,10 @@ impl Expansion<'_> {
                 let length = page.text.len();
                 let row = || last_line(&text[..call.opening.start]).1;
                 let is_open_row = own == Placement::Cell && parent.placement < own && !row().starts_with('|');
-                match is_open_row {
-                    true => output.write_in_open_row(&mut page, &text[at..]),
-                    false => at += output.write(&mut page, &text[at..], placement),
+                if is_open_row {
+                    output.write_in_open_row(&mut page, &text[at..]);
+                } else {
+                    at += output.write(&mut page, &text[at..], placement);
                 }
                 self.bytes += page.text.len() - length;
                 index += 1;
@@ -234,26 +248,26 @@ impl Expansion<'_> {
     fn admit(&mut self, call: &Call<'_>, input: &Traced, depth: usize) -> bool {
         self.calls += 1;
         let span = input.source_range(call.opening.clone());
-        if let Some(closing) = call.closing.clone().filter(|_| call.is_closing_misspelled) {
+        if let Some(closing) = call.closing.clone()
+            && call.is_closing_misspelled
+        {
             let message =
                 format!("this closing tag does not match `{}`, but is taken to close it", call.name);
             let hint = format!("change the name to `{}`", call.name);
             self.warn("unbalanced-tag", input.source_range(closing), message, &hint);
         }
+
         if call.is_unclosed() {
             let end = if call.form == Form::Element { format!("</{}>", call.name) } else { ":::".to_owned() };
-            self.problems.push(self.error(
-                call,
-                span,
-                "it is never closed",
-                &format!("close it with `{end}`"),
-            ));
+            let hint = format!("close it with `{end}`");
+            self.problems.push(self.error(call, span, "it is never closed", &hint));
         } else if depth >= MAX_DEPTH {
             let reason = format!("calls are nested more than {MAX_DEPTH} levels deep");
             self.stop(call, span, &reason, "remove some of the calls around it");
         } else if self.calls > MAX_CALLS {
             self.stop(call, span, "the file has more than 20,000 calls", "split the page");
         }
+
         !call.is_unclosed() && self.exceeded_limit.is_none()
     }
 
@@ -270,6 +284,7 @@ impl Expansion<'_> {
         let span = input.source_range(call.opening.clone());
         let arguments = Arguments::of(call, &self.scope());
         self.check_arguments(call, &span, &arguments, template);
+
         let mut context = Context::new();
         context.insert("site", &self.site);
         context.insert("page", &self.front_matter);
@@ -277,10 +292,13 @@ impl Expansion<'_> {
         context.insert("index", &index);
         context.insert("args", &arguments.positional);
         context.insert("body", "");
-        arguments.named.iter().for_each(|(name, value)| context.insert(name.clone(), value));
+        for (name, value) in &arguments.named {
+            context.insert(name.clone(), value);
+        }
 
         // The body is expanded first, so that the template never sees what a nested call hides.
-        let (body, earlier_problems) = (body_of(call, input), self.problems.len());
+        let body = body_of(call, input);
+        let earlier_problems = self.problems.len();
         let placement =
             if body.text.contains('\n') || call.is_in_code { Placement::Blocks } else { placement };
         let arguments = &Value::Object(arguments.named);
@@ -288,14 +306,16 @@ impl Expansion<'_> {
         if self.exceeded_limit.is_some() {
             return None;
         }
+
         // The body may be empty only because a call in it failed, so a sample shows whether it would be used.
         if self.problems.len() > earlier_problems {
             let sample = if body.text.is_empty() { "sample" } else { body.text.as_str() };
-            if parts::render(self.templates, template, context.clone(), sample).is_ok_and(|it| !it.uses_body)
-            {
+            let trial = parts::render(self.templates, template, context.clone(), sample);
+            if trial.is_ok_and(|rendered| !rendered.uses_body) {
                 self.problems.truncate(earlier_problems);
             }
         }
+
         // A filter could turn a comment into visible text.
         let rendered =
             parts::render(self.templates, template, context, &output::without_comments(&body.text));
@@ -305,11 +325,13 @@ impl Expansion<'_> {
         if !body.text.trim().is_empty() && !rendered.parts.is_empty() {
             self.check_body(call, &span, template);
         }
+
         let output = output::escape(&rendered.parts, &body, template.ends_with(".md"), span.start);
         let hint = || format!("change the arguments, or the template `{template}`");
         let output = output
             .inspect_err(|reason| self.problems.push(self.error(call, span.clone(), reason, &hint())))
             .ok()?;
+
         self.report_nested_call(&output, &span, template);
         if !self.templates.trust_raw_html && !call.is_in_code {
             self.report_removals(&output, &span, template);
@@ -328,11 +350,13 @@ impl Expansion<'_> {
         let Diagnostic { file, place, message, .. } = self.templates.files.of_rendering(template, error);
         let line = place.map_or(String::new(), |place| format!(":{}:{}", place.line, place.column));
         let message = message.replace(&format!("{}, ", parts::HAS_BODY), "");
+
         let lacks_parent = parent.depth == 0 && self.templates.variables(template).contains("parent");
         let advice =
             if lacks_parent { "put the call inside its parent, or check" } else { "check the arguments, or" };
         let suggestion = nearest_field(&message).map(|field| format!("did you mean `{field}`? If not: "));
         let hint = format!("{}{advice} the template at `{file}{line}`", suggestion.unwrap_or_default());
+
         // Writing fails only at the limit.
         match error.kind() {
             ErrorKind::Io(_) => self.stop(call, span, TOO_LARGE, &hint),
@@ -353,16 +377,19 @@ impl Expansion<'_> {
             let message = format!("cannot evaluate `{code}`, so `{}` does not get this argument", call.name);
             self.warn("unsupported", span.clone(), message, "replace it with a literal value");
         }
+
         if arguments.has_curly_quote {
             let message =
                 format!("a value in curly quotes ends at its first space in this call of `{}`", call.name);
             self.warn("template", span.clone(), message, "use straight quotes, as in `text=\"two words\"`");
         }
+
         let templates = self.templates;
         // Any template may read an argument, through `parent`.
         for name in arguments.named.keys().filter(|name| !templates.mentions(name)) {
-            let is_missing =
-                |it: &&str| !arguments.named.contains_key(*it) && !BUILT_IN_VARIABLES.contains(it);
+            let is_missing = |variable: &&str| {
+                !arguments.named.contains_key(*variable) && !BUILT_IN_VARIABLES.contains(variable)
+            };
             let mut missing = templates.variables(template).into_iter().filter(is_missing);
             if let Some(meant) = missing.find(|variable| is_misspelling(&key(name), &key(variable))) {
                 let message = format!("the component `{}` does not use the argument `{name}`", call.name);
@@ -402,9 +429,11 @@ impl Expansion<'_> {
 
 /// Returns the text that a call encloses. The body of `comment` is never published.
 fn body_of(call: &Call<'_>, input: &Traced) -> Traced {
-    let Some(closing) = call.closing.as_ref().filter(|_| call.name != "comment") else {
+    let Some(closing) = &call.closing else { return Traced::default() };
+    if call.name == "comment" {
         return Traced::default();
-    };
-    let quotes = last_line(&input.text[..call.opening.start]).0.matches('>').count();
-    input.body(call.opening.end..closing.start, quotes)
+    }
+
+    let quote_depth = last_line(&input.text[..call.opening.start]).0.matches('>').count();
+    input.body(call.opening.end..closing.start, quote_depth)
 }

@@ -21,6 +21,9 @@ const INTERACTION: [&str; 7] = ["useState", "useContext", "onClick", "@click", "
 /// The maximum number of slots that are read from one component.
 const SLOTS_MAX: usize = 50;
 
+/// The maximum number of uses of its children that are read from one component.
+const USES_MAX: usize = 20;
+
 /// A map from component names, in lowercase and without hyphens, to whether the component may hide its children.
 /// A key such as `card#footer` does the same for a named slot.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -31,12 +34,14 @@ impl Components {
     pub(crate) fn add_file(&mut self, name: &str, source: &str, is_script: bool) {
         if !is_script {
             for (at, _) in source.match_indices("<slot ").take(SLOTS_MAX) {
-                if let Some(slot) = attribute(source[at..].split('>').next().unwrap_or_default(), "name") {
+                let tag = source[at..].split('>').next().unwrap_or_default();
+                if let Some(slot) = attribute(tag, "name") {
                     self.insert(&format!("{name}#{slot}"), is_under_condition(source, at));
                 }
             }
             return self.insert(name, may_hide(source));
         }
+
         for (declared, code) in declarations(source) {
             let is_default =
                 code.starts_with("export default") || source.contains(&format!("export default {declared}"));
@@ -51,7 +56,9 @@ impl Components {
 
     /// Adds the named slots that a built-in component always renders.
     pub(crate) fn add_slots(&mut self, name: &str, slots: &[&str]) {
-        slots.iter().for_each(|slot| self.insert(&format!("{name}#{slot}"), false));
+        for slot in slots {
+            self.insert(&format!("{name}#{slot}"), false);
+        }
     }
 
     /// Adds the names under which a script registers components, as in `component('A', B)` or `A: () => null`.
@@ -60,8 +67,10 @@ impl Components {
         let calls =
             source.split(".component(").skip(1).filter_map(|rest| rest.lines().next()?.split_once(','));
         let members = source.split([',', '{', '\n']).filter_map(|member| member.split_once(": "));
+
         for (name, value) in calls.chain(members) {
-            let (name, value) = (name.trim().trim_matches(['"', '\'']), value.trim());
+            let name = name.trim().trim_matches(['"', '\'']);
+            let value = value.trim();
             let target = key(value.trim_end_matches([')', '}', ';', ' ']));
             if value.contains("=> null") || own.0.get(&target).or(self.0.get(&target)) == Some(&true) {
                 self.insert(name, true);
@@ -87,6 +96,7 @@ impl Components {
                 own.insert(name, *hides);
             }
         }
+
         for (name, code) in declarations(text) {
             own.insert(name, may_hide(&code[..program(code)]));
         }
@@ -99,6 +109,7 @@ impl Components {
         if !name.starts_with(char::is_uppercase) && !name.contains('-') {
             return false;
         }
+
         let key = key(name);
         let has_hiding_name = HIDING_NAMES.split(' ').any(|hiding| hiding == key);
         let known = in_page.0.get(&key).or(self.0.get(&key)).copied();
@@ -125,33 +136,38 @@ fn key(name: &str) -> String {
 /// Returns the top-level functions of a script, each with its name and its code up to the next statement. An anonymous
 /// default export is named `default`.
 fn declarations(source: &str) -> impl Iterator<Item = (&str, &str)> {
-    let is_start =
-        |at: &usize| ["export ", "const ", "function "].iter().any(|it| source[*at..].starts_with(it));
+    let is_start = |at: &usize| {
+        ["export ", "const ", "function "].iter().any(|keyword| source[*at..].starts_with(keyword))
+    };
     let lines = std::iter::once(0).chain(source.match_indices('\n').map(|(at, _)| at + 1));
     let starts: Vec<_> = lines.filter(is_start).chain([source.len()]).collect();
+
     (1..starts.len()).filter_map(move |index| {
         let code = &source[starts[index - 1]..starts[index]];
         let head = code.split(['(', '=', ':', '<', '\n']).next()?;
         let name = head.split_whitespace().next_back()?;
         let name = if head.starts_with("export default") && name == "function" { "default" } else { name };
         let is_function = head.contains("function") || code.contains("=>");
-        (is_function && (name == "default" || name.starts_with(char::is_uppercase))).then_some((name, code))
+        let is_component = is_function && (name == "default" || name.starts_with(char::is_uppercase));
+        if is_component { Some((name, code)) } else { None }
     })
 }
 
 /// Whether a component never renders its children, or renders them under a condition that the reader doesn't control.
 fn may_hide(code: &str) -> bool {
     let has = |words: &[&str]| words.iter().any(|word| code.contains(word));
+
     // A parameter such as `({ children })` is not a use.
     let is_use = |at: &usize| !code[..*at].trim_end().ends_with('(');
     let uses = CHILDREN.iter().flat_map(|word| code.match_indices(word)).map(|(at, _)| at).filter(is_use);
-    let uses: Vec<_> = uses.take(20).collect();
+    let uses: Vec<_> = uses.take(USES_MAX).collect();
     let forwards = has(&["...", "import(", "Astro.slots", "useSlots"])
         || code.matches("children").count() > 1
         || code.matches("props").count() > code.matches("props.").count() + 1;
     if uses.is_empty() && !forwards {
         return true;
     }
+
     let is_guarded = has(&["return null", "? children", "&& children", "? null"])
         || !uses.is_empty() && uses.iter().all(|at| is_under_condition(code, *at));
     let reads_environment = has(&["NODE_ENV", "env.DEV", "env.PROD", "env.MODE"]);
@@ -161,25 +177,34 @@ fn may_hide(code: &str) -> bool {
 /// Whether the code at offset `at` is in a JSX condition, a Svelte `if` block, or an element with `v-if`.
 fn is_under_condition(code: &str, at: usize) -> bool {
     let before = &code[..at];
-    let tags = &code[before.rfind('<').unwrap_or(0)..code[at..].find('>').map_or(at, |end| at + end)];
+    let tags_start = before.rfind('<').unwrap_or(0);
+    let tags_end = code[at..].find('>').map_or(at, |end| at + end);
+    let tags = &code[tags_start..tags_end];
     let root = before.split_once("<template>").and_then(|(_, rest)| rest.split('>').next());
     let has_directive = |tag: &str| tag.contains("v-if") || tag.contains("v-show");
-    if has_directive(tags) && !tags.starts_with("</")
+
+    has_directive(tags) && !tags.starts_with("</")
         || root.is_some_and(has_directive)
         || before.matches("{#if").count() > before.matches("{/if").count()
-    {
-        return true;
-    }
+        || ends_in_jsx_condition(before)
+}
+
+/// Whether the code in `before` ends inside an expression that `&&` or `?` guards.
+fn ends_in_jsx_condition(before: &str) -> bool {
     // Collect the enclosing code of the current statement, without the expressions that have already ended.
-    let statement = before.rsplit("return").next().and_then(|it| it.rsplit("\n---").next()).unwrap_or(before);
+    let statement =
+        before.rsplit("return").next().and_then(|code| code.rsplit("\n---").next()).unwrap_or(before);
     let mut open = vec![String::new()];
     for character in statement.chars().filter(|c| !c.is_whitespace()) {
-        match (character, open.len()) {
-            ('{', _) => open.push(String::new()),
-            ('}', 2..) => drop(open.pop()),
-            _ => open.last_mut().into_iter().for_each(|code| code.push(character)),
+        if character == '{' {
+            open.push(String::new());
+        } else if character == '}' && open.len() > 1 {
+            open.pop();
+        } else if let Some(code) = open.last_mut() {
+            code.push(character);
         }
     }
+
     open.iter().any(|code| {
         ["&&<", "&&(", "?<", "?("].iter().any(|guard| code.contains(guard)) && !code.contains("slots.has")
             || code.ends_with("&&")

@@ -22,20 +22,14 @@ pub(super) struct Scope<'a> {
 impl Scope<'_> {
     /// Returns whether a condition holds in a production build, or `None` if that is unknown.
     pub(super) fn holds(self, condition: &str) -> Option<bool> {
-        let condition = Some(condition.trim()).filter(|condition| condition.len() <= CONDITION_MAX)?;
+        let condition = condition.trim();
+        if condition.len() > CONDITION_MAX {
+            return None;
+        }
 
-        let split =
-            |operators: [&str; 2]| operators.into_iter().find_map(|operator| operands(condition, operator));
-        let either = split([" or ", "||"]);
-        let both = split([" and ", "&&"]);
-        // Liquid gives both operators the same precedence, and groups them from the right.
-        let both_is_outer = self.language == TemplateLanguage::Liquid
-            && both.zip(either).is_some_and(|(both, either)| both.0.len() < either.0.len());
-        let operation =
-            either.filter(|_| !both_is_outer).map(|sides| (sides, true)).or(both.map(|sides| (sides, false)));
-        if let Some(((left, right), decisive)) = operation {
-            let values = [self.holds(left), self.holds(right)];
-            return if values.contains(&Some(decisive)) { Some(decisive) } else { values[0].and(values[1]) };
+        // Operators are tried from the lowest precedence to the highest.
+        if let Some((left, connective, right)) = self.split_at_connective(condition) {
+            return connective.apply(self.holds(left), self.holds(right));
         }
 
         if let Some(operand) = condition.strip_prefix("not ") {
@@ -43,14 +37,38 @@ impl Scope<'_> {
         }
         for operator in ["!==", "===", "!=", "=="] {
             if let Some((left, right)) = operands(condition, operator) {
-                return Some((self.value(left)? == self.value(right)?) == operator.starts_with('='));
+                let is_equal = self.value(left)? == self.value(right)?;
+                return Some(if operator.starts_with('!') { !is_equal } else { is_equal });
             }
         }
         if let Some(operand) = condition.strip_prefix('!') {
             return self.holds(operand).map(|holds| !holds);
         }
 
-        Some(match self.value(condition)? {
+        Some(self.is_truthy(self.value(condition)?))
+    }
+
+    /// Splits a condition at its outermost `and` or `or`.
+    fn split_at_connective(self, condition: &str) -> Option<(&str, Connective, &str)> {
+        let at_or = operands(condition, " or ").or_else(|| operands(condition, "||"));
+        let at_and = operands(condition, " and ").or_else(|| operands(condition, "&&"));
+
+        match (at_or, at_and) {
+            // Liquid gives both operators the same precedence, and groups them from the right.
+            (Some((before_or, _)), Some((left, right)))
+                if self.language == TemplateLanguage::Liquid && left.len() < before_or.len() =>
+            {
+                Some((left, Connective::And, right))
+            }
+            (Some((left, right)), _) => Some((left, Connective::Or, right)),
+            (None, Some((left, right))) => Some((left, Connective::And, right)),
+            (None, None) => None,
+        }
+    }
+
+    /// Whether the template language treats a value as true.
+    fn is_truthy(self, value: Value) -> bool {
+        match value {
             Value::Null => false,
             Value::Bool(holds) => holds,
             _ if self.language == TemplateLanguage::Liquid => true,
@@ -58,16 +76,20 @@ impl Scope<'_> {
             Value::Number(number) => number.as_i64() != Some(0),
             Value::Array(items) => !items.is_empty() || self.language == TemplateLanguage::Vue,
             Value::Object(members) => !members.is_empty() || self.language == TemplateLanguage::Vue,
-        })
+        }
     }
 
+    /// Evaluates a literal or a variable. Returns `None` if its value is unknown.
     fn value(self, code: &str) -> Option<Value> {
         let code = code.trim();
         let quoted = ['"', '\''].into_iter().find_map(|quote| {
             code.strip_prefix(quote)?.strip_suffix(quote).filter(|text| !text.contains([quote, '\\']))
         });
+        if let Some(text) = quoted {
+            return Some(Value::from(text));
+        }
+
         match code {
-            _ if quoted.is_some() => quoted.map(Value::from),
             "true" | "True" => Some(Value::Bool(true)),
             "false" | "False" => Some(Value::Bool(false)),
             "nil" | "null" | "none" | "None" | "undefined" => Some(Value::Null),
@@ -77,6 +99,7 @@ impl Scope<'_> {
         }
     }
 
+    /// Looks up a dotted name in the front matter, or else in the project. Returns `None` if its value is unknown.
     pub(super) fn variable(self, name: &str) -> Option<Value> {
         let prefixes: &[&str] = match self.language {
             TemplateLanguage::Liquid => &["page."],
@@ -85,17 +108,42 @@ impl Scope<'_> {
         };
         let key = prefixes.iter().find_map(|prefix| name.strip_prefix(prefix));
         let is_own = |key: &&str| key.split('.').next().is_some_and(|first| self.page.get(first).is_some());
-        let (mut value, path) = key.filter(is_own).map_or((self.project, name), |key| (self.page, key));
+        let (mut value, path) = match key.filter(is_own) {
+            Some(key) => (self.page, key),
+            None => (self.project, name),
+        };
+
         for (depth, member) in path.split('.').enumerate() {
             // A missing member of a known table is null, unless a plugin's code or the environment may define it.
             let is_open = self.language == TemplateLanguage::Jinja || path.starts_with("import.");
             let is_null = depth > 0 && !is_open && member != "size";
             value = match value.as_object()?.get(member) {
                 Some(value) => value,
-                None => return is_null.then_some(Value::Null),
+                None if is_null => return Some(Value::Null),
+                None => return None,
             };
         }
-        Some(value.clone()).filter(|value| *value != UNKNOWN)
+
+        if *value == UNKNOWN { None } else { Some(value.clone()) }
+    }
+}
+
+/// A binary Boolean operator.
+#[derive(Clone, Copy)]
+enum Connective {
+    And,
+    Or,
+}
+
+impl Connective {
+    /// Applies the operator in three-valued logic, where `None` is unknown.
+    fn apply(self, left: Option<bool>, right: Option<bool>) -> Option<bool> {
+        match self {
+            Self::And if left == Some(false) || right == Some(false) => Some(false),
+            Self::Or if left == Some(true) || right == Some(true) => Some(true),
+            Self::And => Some(left? && right?),
+            Self::Or => Some(left? || right?),
+        }
     }
 }
 
@@ -119,7 +167,8 @@ impl Chain {
                 self.0 = holds;
                 holds
             }
-            None => holds.filter(|holds| !holds),
+            None if holds == Some(false) => Some(false),
+            None => None,
         }
     }
 }

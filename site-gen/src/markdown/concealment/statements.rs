@@ -39,7 +39,8 @@ impl<'a> Page<'a> {
             let opened = self.after("}", start);
             let mut ends = self.text[opened..].match_indices("{:/").map(|(end, _)| opened + end);
             let end =
-                ends.find(|end| ["{:/}", "{:/comment}"].iter().any(|it| self.text[*end..].starts_with(it)));
+                ends.find(|end| ["{:/}", "{:/comment}"].iter().any(|tag| self.text[*end..].starts_with(tag)));
+
             at = match end {
                 _ if self.text[..opened].ends_with("/}") => opened,
                 Some(end) => self.after("}", end),
@@ -61,8 +62,11 @@ impl<'a> Page<'a> {
 
         let statements = self.statements(delimiters);
         let is_liquid = self.scope.language == TemplateLanguage::Liquid;
-        let ended: HashSet<_> = statements.iter().filter_map(|it| it.name.strip_prefix("end")).collect();
-        let (mut blocks, mut at) = (Vec::<Block<'a>>::new(), self.start);
+        let block_names: HashSet<_> =
+            statements.iter().filter_map(|tag| tag.name.strip_prefix("end")).collect();
+
+        let mut blocks = Vec::<Block<'a>>::new();
+        let mut at = self.start;
         for (index, statement) in statements.iter().enumerate() {
             let shows = blocks.last().is_none_or(|block| block.shows);
             let innermost = blocks.last().map_or("", |block| block.name);
@@ -70,8 +74,10 @@ impl<'a> Page<'a> {
                 self.hidden.push(at..statement.span.end);
             }
             at = statement.span.end;
+
             let Statement { name, argument, .. } = *statement;
             let is_assignment = name == "assign" || name == "set" && argument.contains('=');
+            // The arms that `continue` skip hiding the tag itself.
             match name {
                 _ if name.strip_prefix("end") == Some(innermost) && !blocks.is_empty() => drop(blocks.pop()),
                 _ if innermost == "comment" && name != "comment" => {}
@@ -86,7 +92,7 @@ impl<'a> Page<'a> {
                 }
                 "liquid" => self.report(Reason::unknown("{% liquid %}"), statement.span.clone()),
                 _ if is_assignment || name.starts_with('#') => {}
-                _ if !ended.contains(name) || SHOWING.split(' ').any(|known| known == name) => continue,
+                _ if !block_names.contains(name) || SHOWING.split(' ').any(|known| known == name) => continue,
                 _ => {
                     let chain = Chain(Some(false));
                     let mut block = Block { name, is_reached: shows, shows: false, chain, subject: argument };
@@ -100,6 +106,7 @@ impl<'a> Page<'a> {
             }
             self.hidden.push(statement.span.clone());
         }
+
         if blocks.last().is_some_and(|block| !block.shows) {
             self.hidden.push(at..self.text.len());
             self.report(Reason::unknown("a block without an end tag"), at..at);
@@ -116,9 +123,12 @@ impl<'a> Page<'a> {
             if (is_end || matches!(name, "else" | "elsif"))
                 && let Some((earlier, unreachable)) = blocks.pop()
             {
-                self.hidden.extend(unreachable.map(|start| start..span.start));
+                if let Some(start) = unreachable {
+                    self.hidden.push(start..span.start);
+                }
                 chain = earlier;
             }
+
             let holds = match name {
                 "if" | "elsif" => self.scope.holds(argument),
                 "unless" => self.scope.holds(argument).map(|holds| !holds),
@@ -143,6 +153,7 @@ impl<'a> Page<'a> {
             "else" => Some(true),
             _ => None,
         };
+
         let was_known = block.chain.0.is_some();
         let is_taken = block.chain.branch(holds);
         block.shows = block.is_reached && is_taken == Some(true);
@@ -155,13 +166,15 @@ impl<'a> Page<'a> {
     /// outside any condition.
     fn is_used_at_once(&self, statements: &[Statement<'_>]) -> bool {
         const NEARBY: usize = 100;
-        let Some(end) = statements.iter().take(NEARBY).position(|it| it.name == "endcapture") else {
+        let Some(end) = statements.iter().take(NEARBY).position(|tag| tag.name == "endcapture") else {
             return false;
         };
-        let limit = statements[end + 1..].iter().take(NEARBY).find(|it| !it.name.starts_with("include"));
-        let following =
-            &self.text[statements[end].span.end..limit.map_or(self.text.len(), |it| it.span.start)];
+
+        let next_tag = statements[end + 1..].iter().take(NEARBY).find(|tag| !tag.name.starts_with("include"));
+        let limit = next_tag.map_or(self.text.len(), |tag| tag.span.start);
+        let following = &self.text[statements[end].span.end..limit];
         let paragraph = following.trim_start().split("\n\n").next().unwrap_or_default();
+
         let name = statements[0].argument;
         [format!("{{{{ {name} "), format!("{{{{{name}}}}}"), format!("={name} ")]
             .iter()
@@ -171,15 +184,17 @@ impl<'a> Page<'a> {
     /// Lists the tags outside `raw` blocks. A Jinja comment is listed as a tag named `#`.
     fn statements(&self, [open, close, comment, comment_end]: &[String; 4]) -> Vec<Statement<'a>> {
         let text = self.text;
-        let last_ends = [close, comment_end].map(|end| text.rfind(end.as_str()).unwrap_or(0));
+        let last_close = text.rfind(close.as_str()).unwrap_or(0);
+        let last_comment_end = text.rfind(comment_end.as_str()).unwrap_or(0);
         let has_comments = self.scope.language == TemplateLanguage::Jinja;
 
         let mut at = self.start;
         let mut statements = Vec::new();
-        let mut next = [self.find(open, at), self.find(comment, at).filter(|_| has_comments)];
+        let mut next_tag = self.find(open, at);
+        let mut next_comment = if has_comments { self.find(comment, at) } else { None };
         let mut is_raw = false;
-        while let Some(start) = next.into_iter().flatten().min() {
-            let is_comment = next[1] == Some(start);
+        while let Some(start) = [next_tag, next_comment].into_iter().flatten().min() {
+            let is_comment = next_comment == Some(start);
             at = start + if is_comment { comment.len() } else { open.len() };
             let rest = &text[at..];
             let is_raw_end = rest.trim_start_matches(['-', ' ']).starts_with("endraw");
@@ -187,14 +202,12 @@ impl<'a> Page<'a> {
             if is_comment {
                 // `{#name}` is the id of a heading.
                 let word = rest.split(|c: char| c.is_whitespace() || c == '{').next().unwrap_or_default();
-                if !is_raw
-                    && at <= last_ends[1]
-                    && (!word.contains('}') || word.contains(comment_end.as_str()))
-                {
+                let is_heading_id = word.contains('}') && !word.contains(comment_end.as_str());
+                if !is_raw && at <= last_comment_end && !is_heading_id {
                     at = self.after(comment_end, at);
                     statements.push(Statement { span: start..at, name: "#", argument: "" });
                 }
-            } else if at <= last_ends[0] && (!is_raw || is_raw_end) {
+            } else if at <= last_close && (!is_raw || is_raw_end) {
                 let inside = at..self.after(close, at) - close.len();
                 at = inside.end + close.len();
                 let inside = text[inside].trim_matches(['-', '+']).trim();
@@ -205,10 +218,11 @@ impl<'a> Page<'a> {
                 }
             }
 
-            for (found, pattern) in next.iter_mut().zip([open, comment]) {
-                if found.is_some_and(|found| found < at) {
-                    *found = self.find(pattern, at);
-                }
+            if next_tag.is_some_and(|offset| offset < at) {
+                next_tag = self.find(open, at);
+            }
+            if next_comment.is_some_and(|offset| offset < at) {
+                next_comment = self.find(comment, at);
             }
         }
         statements

@@ -58,6 +58,7 @@ impl DemoFence {
         if self.is_showcase(demo) {
             return false;
         }
+
         let scenario = self.settings.scenario.as_deref();
         let played = demo.manifest().scenarios.iter().find(|known| scenario.is_none_or(|id| known.id == id));
         self.predict.is_some()
@@ -79,8 +80,9 @@ impl DemoFence {
     pub(crate) fn request(&self) -> Request {
         let mut request = Request::new(&self.id);
         request.settings = self.settings.clone();
-        (request.ask, request.predict, request.run) =
-            (self.ask.clone(), self.predict.clone(), self.run.clone());
+        request.ask.clone_from(&self.ask);
+        request.predict.clone_from(&self.predict);
+        request.run.clone_from(&self.run);
         request
     }
 }
@@ -151,14 +153,19 @@ pub(in crate::markdown) fn read(code: &str, catalog: &Catalog) -> (Option<DemoFe
     if !reader.faults.is_empty() {
         return (None, reader.faults);
     }
+
     let demo = reader.demo(table.get_ref(), catalog);
-    (demo.filter(|_| reader.is_valid()), reader.faults)
+    if reader.is_valid() { (demo, reader.faults) } else { (None, reader.faults) }
 }
 
 /// Rewrites an invalid line such as `id: crdt` or `id = crdt` as TOML.
 fn corrected(line: &str) -> Option<String> {
     let is_valid = |line: &str| DeTable::parse(line).is_ok();
-    let (key, value) = line.split_once([':', '=']).filter(|_| !is_valid(line))?;
+    let (key, value) = line.split_once([':', '='])?;
+    if is_valid(line) {
+        return None;
+    }
+
     let candidates = ["", "\""].map(|quote| format!("{} = {quote}{}{quote}", key.trim(), value.trim()));
     candidates.into_iter().find(|line| is_valid(line))
 }
@@ -173,7 +180,8 @@ impl Reader<'_> {
         let seed = self.seed(table);
         let scenario = self.text(table, "scenario");
         let predict = self.text(table, "predict");
-        let caption = self.text(table, "caption");
+        let mut caption = self.text(table, "caption");
+
         let demo = self.find(table, catalog)?;
         let manifest = demo.manifest();
         let mut settings = Settings { seed, scenario, options: self.options(table, manifest) };
@@ -181,7 +189,9 @@ impl Reader<'_> {
 
         // A summary tells readers what to try in free play, which doesn't describe an author's script.
         let script = self.script(table, manifest);
-        let caption = caption.or_else(|| script.is_some().then(|| manifest.title.clone()));
+        if caption.is_none() && script.is_some() {
+            caption = Some(manifest.title.clone());
+        }
         if script.is_none() && manifest.has_manual_elections && table.contains_key(steps::KEY) {
             // Another error has withheld the script, which the demo would report as missing.
             settings.options.retain(|(name, _)| name != steps::ELECTIONS_KEY);
@@ -204,6 +214,7 @@ impl Reader<'_> {
             let hint = format!("available demos: {}", alternatives(ids()));
             self.fault(None, "this demo has no `id`".to_owned(), Some(hint));
         }
+
         let id = self.text(table, "id")?;
         let demo = catalog.find(&id);
         if demo.is_none() && !catalog.is_incomplete {
@@ -227,20 +238,26 @@ impl Reader<'_> {
     ) -> Result<DemoFence, Failure> {
         let manifest = demo.manifest();
         let mut request = fence.request();
-        (request.run, request.compare) = (self.link(table), self.compare(table, manifest));
+        request.run = self.link(table);
+        request.compare = self.compare(table, manifest);
         let validation = demo.provider().validate(&request)?;
         for error in validation.errors {
             self.refused(table, manifest, error);
         }
-        fence.run = request.run.and_then(|_| self.saved_run(table, &manifest.id, validation.run));
+
+        fence.run =
+            if request.run.is_some() { self.saved_run(table, &manifest.id, validation.run) } else { None };
         if let Some(run) = &fence.run {
             fence.settings = demos::player::parse_settings(run);
         }
-        let comparison = validation.comparison.map(|value| (COMPARISON_KEY.to_owned(), Value::Text(value)));
-        fence.settings.options.extend(comparison);
+
+        if let Some(comparison) = validation.comparison {
+            fence.settings.options.push((COMPARISON_KEY.to_owned(), Value::Text(comparison)));
+        }
         if self.showcase(table, manifest, &fence.settings) {
             fence.settings.options.push((SHOWCASE_KEY.to_owned(), Value::Flag(true)));
         }
+
         // Request a pack's preview and duration now, because this is the only place where a failure can be reported at
         // the code block. The pack caches the results.
         if self.is_valid() && !demo.is_built_in() {
@@ -270,10 +287,13 @@ impl Reader<'_> {
 
     /// Reads the `showcase` key, which opens the demo running and with few controls.
     fn showcase(&mut self, table: &DeTable<'_>, manifest: &Manifest, settings: &Settings) -> bool {
-        let Some(value) = table.get(SHOWCASE_KEY).filter(|_| is_player_key(SHOWCASE_KEY, manifest)) else {
+        let Some(value) = table.get(SHOWCASE_KEY) else { return false };
+        if !is_player_key(SHOWCASE_KEY, manifest) {
             return false;
-        };
-        let is_mission = manifest.missions.iter().any(|it| Some(&it.id) == settings.scenario.as_ref());
+        }
+
+        let is_mission =
+            manifest.missions.iter().any(|mission| Some(&mission.id) == settings.scenario.as_ref());
         let (message, hint) = match value.get_ref().as_bool() {
             Some(false) => return false,
             None => ("`showcase` must be `true` or `false`".to_owned(), "write `showcase = true`"),
@@ -300,13 +320,17 @@ impl Reader<'_> {
             let hint = Some("remove one of them".to_owned());
             self.fault(Some(predict.span()), "`ask` and `predict` cannot be used together".to_owned(), hint);
         }
-        let scenarios = manifest.scenarios.iter();
-        let played = scenarios.filter(|known| settings.scenario.as_deref().is_none_or(|id| known.id == id));
-        let known: Vec<(&str, &str)> = played
-            .flat_map(|known| {
-                known.questions.iter().map(|question| (known.id.as_str(), question.id.as_str()))
-            })
-            .collect();
+
+        // The ID of each question that can be asked, after the ID of its scenario.
+        let mut known: Vec<(&str, &str)> = Vec::new();
+        for scenario in &manifest.scenarios {
+            if settings.scenario.as_deref().is_none_or(|id| scenario.id == id) {
+                for question in &scenario.questions {
+                    known.push((scenario.id.as_str(), question.id.as_str()));
+                }
+            }
+        }
+
         match known.iter().find(|(_, id)| *id == ask) {
             Some((scenario, _)) => settings.scenario = Some((*scenario).to_owned()),
             None => {
@@ -341,6 +365,7 @@ impl Reader<'_> {
             self.fault(place, format!("this is not a valid saved run of `{id}`"), Some(hint.to_owned()));
             return None;
         };
+
         let outcome = match saved.replay {
             Replay::Same => return Some(saved.state),
             Replay::Guided => "its actions no longer apply and the guided run plays instead",
@@ -376,6 +401,7 @@ impl Reader<'_> {
                 self.fault(Some(key.span()), format!("`{}` has no option `{name}`", manifest.id), hint);
                 continue;
             }
+
             match option_value(value.get_ref()) {
                 Some(value) => options.push((name.to_owned(), value)),
                 None => {
@@ -384,6 +410,7 @@ impl Reader<'_> {
                 }
             }
         }
+
         options.sort_by(|left, right| left.0.cmp(&right.0));
         options
     }
@@ -394,9 +421,12 @@ impl Reader<'_> {
         }
 
         let written = table.get("scenario").and_then(|value| value.get_ref().as_str());
-        let intended = written.filter(|_| error.key == "scenario").and_then(|written| {
-            nearest(written, manifest.scenarios.iter().map(|scenario| scenario.id.as_str()))
-        });
+        let intended = match written {
+            Some(written) if error.key == "scenario" => {
+                nearest(written, manifest.scenarios.iter().map(|scenario| scenario.id.as_str()))
+            }
+            _ => None,
+        };
         let hint = intended.map(|name| format!("did you mean `{name}`?")).or(error.hint);
         self.fault(value_place(table, &error.key), error.message, hint);
     }

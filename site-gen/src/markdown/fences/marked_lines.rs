@@ -39,8 +39,9 @@ pub(in crate::markdown) fn by_number(info: &Info<'_>, code: &str) -> Marks {
     let ranges = lists.into_iter().flat_map(|(list, element)| {
         list.split(|c: char| !c.is_ascii_digit() && c != '-').filter_map(move |range| {
             let (first, last) = range.split_once('-').unwrap_or((range, range));
-            let numbers = first.parse().ok()?..=code.lines().count().min(last.parse().ok()?);
-            Some(numbers.map(move |number| (number, element.to_owned())))
+            let first: usize = first.parse().ok()?;
+            let last = code.lines().count().min(last.parse().ok()?);
+            Some((first..=last).map(move |number| (number, element.to_owned())))
         })
     });
     ranges.take(RANGES_MAX).flatten().collect()
@@ -51,15 +52,20 @@ pub(in crate::markdown) fn by_comment(code: MappedText, marks: &mut Marks) -> Ma
     if !code.text.contains("highlight-") && !code.text.contains("[!code ") {
         return code;
     }
+
     let mut shown = MappedText::default();
-    let (mut at, mut number) = (0, 0);
-    let (mut element, mut lines_left) = ("mark", 0);
+    let mut at = 0;
+    let mut number = 0;
+    let mut element = "mark";
+    let mut lines_left = 0;
+
     for line in code.text.split_inclusive('\n') {
         let offset = code.offset_in_file(at);
         at += line.len();
-        match comment(line) {
-            Some((before, asked)) => {
-                (element, lines_left) = asked;
+        match parse_directive(line) {
+            Some(Directive { before, element: requested, line_count }) => {
+                element = requested;
+                lines_left = line_count;
                 if before.is_empty() {
                     continue;
                 }
@@ -67,6 +73,7 @@ pub(in crate::markdown) fn by_comment(code: MappedText, marks: &mut Marks) -> Ma
             }
             None => shown.push(line, offset),
         }
+
         number += 1;
         if lines_left > 0 {
             lines_left -= 1;
@@ -76,13 +83,21 @@ pub(in crate::markdown) fn by_comment(code: MappedText, marks: &mut Marks) -> Ma
     shown
 }
 
-/// Parses a line that ends with a highlighting comment. Returns the preceding code, the element and the number of lines
-/// to mark.
-fn comment(line: &str) -> Option<(&str, (&'static str, usize))> {
+/// A highlighting comment at the end of a line.
+struct Directive<'a> {
+    /// The code that precedes the comment.
+    before: &'a str,
+    element: &'static str,
+    /// The number of lines to mark.
+    line_count: usize,
+}
+
+fn parse_directive(line: &str) -> Option<Directive<'_>> {
     COMMENTS.iter().find_map(|(start, end)| {
         let line = line.trim_end().strip_suffix(end)?.trim_end();
         let (before, words) = line.split_at(line.rfind("[!code ").or_else(|| line.rfind("highlight-"))?);
-        let asked = match words {
+
+        let (element, line_count) = match words {
             "highlight-next-line" | "highlight-line" => ("mark", 1),
             "highlight-start" => ("mark", usize::MAX),
             "highlight-end" => ("mark", 0),
@@ -97,6 +112,8 @@ fn comment(line: &str) -> Option<(&str, (&'static str, usize))> {
                 (element, lines.parse().unwrap_or(1))
             }
         };
-        Some((before.trim_end().strip_suffix(start)?.trim_end(), asked))
+
+        let before = before.trim_end().strip_suffix(start)?.trim_end();
+        Some(Directive { before, element, line_count })
     })
 }

@@ -39,15 +39,15 @@ impl<'a> Found<'a> {
         let omitted = omission_warning(tag, is_empty, name.clone());
         // If an omitted component is inside a sentence, show an ellipsis so that the reader can see that
         // something is missing.
-        let is_hole = omitted.is_some()
+        let needs_ellipsis = omitted.is_some()
             && (self.text.starts_with(char::is_alphabetic) || self.text[..start].ends_with(['(', '*', '_']));
         self.problems.extend(omitted.or_else(|| approximation_note(tag, name)));
+
         // Inside a sentence, a component's children already provide its text, so its attributes aren't shown.
         let holds_words =
             !tag.source.ends_with("/>") && !is_empty && self.text.starts_with(char::is_alphabetic);
-        Some(if holds_words { String::new() } else { words(tag) })
-            .filter(|words| !words.is_empty() || !is_hole)
-            .unwrap_or_else(|| "…".to_owned())
+        let shown = if holds_words { String::new() } else { words(tag) };
+        if shown.is_empty() && needs_ellipsis { "…".to_owned() } else { shown }
     }
 
     /// Handles an MDX tag. A capitalized tag is a component; other tags may have expressions in their attributes.
@@ -65,7 +65,10 @@ impl<'a> Found<'a> {
                 && (!self.page.is_loose || name.any(char::is_lowercase))
         };
         if let Some(name) = rest.strip_prefix("</") {
-            let end = start + rest.find('>').filter(|_| is_component(name))? + 1;
+            if !is_component(name) {
+                return None;
+            }
+            let end = start + rest.find('>')? + 1;
             self.change(start..end, String::new());
             return Some(end);
         }
@@ -86,18 +89,26 @@ impl<'a> Found<'a> {
 
         if !is_component(&tag[1..]) {
             // A block quote's marker on the tag's next line is not its end.
-            let is_cut_short =
+            let is_truncated =
                 self.text[..prefix_length(self.text)].contains('>') && last_line(tag).1.is_empty();
-            if html != tag && !is_cut_short {
+            if html != tag && !is_truncated {
                 self.change(start..end, html);
             }
             return Some(end);
         }
 
+        self.convert_component(start..end, &html)
+    }
+
+    /// Converts the component whose start tag is in the given range. `html` is that tag without its expressions. Returns
+    /// the offset after the converted text, or `None` if the tag is a generic type.
+    fn convert_component(&mut self, Range { start, end }: Range<usize>, html: &str) -> Option<usize> {
+        let tag = &self.text[start..end];
         let has_props = tag.contains(['=', '{']);
-        let (html, member) = without_member(&html);
+        let (html, member) = without_member(html);
         let tokens = html::tokens(&html);
         let span = |tag: &Tag<'_>| start..start + 1 + tag.name.len();
+
         let words = match tokens.first() {
             Some((Token::Open(tag), _)) if !member.is_empty() => {
                 self.member(start..end, tag, member);
@@ -145,12 +156,13 @@ impl<'a> Found<'a> {
         while let Some(equals) = rest.find("={") {
             let (before, value) = rest.split_at(equals);
             let length = braces(&value[1..]).unwrap_or(value.len() - 1);
-            match self
-                .static_value(value[1..=length].trim_matches(['{', '}', ' ']))
-                .filter(|_| !before.ends_with("style"))
-            {
-                Some(text) => html.push_str(&format!("{before}=\"{}\"", text.replace('"', "&quot;"))),
-                None => {
+            let expression = value[1..=length].trim_matches(['{', '}', ' ']);
+
+            match self.static_value(expression) {
+                Some(text) if !before.ends_with("style") => {
+                    html.push_str(&format!("{before}=\"{}\"", text.replace('"', "&quot;")));
+                }
+                _ => {
                     if before.ends_with(" href")
                         || before.ends_with(" src") && self.text[tag.start..].starts_with("<img")
                     {
@@ -160,9 +172,10 @@ impl<'a> Found<'a> {
                         let problem = Problem::warning("unsupported", tag.clone(), message);
                         self.problems.push(problem.hint("use a literal URL"));
                     }
-                    html.push_str(
-                        before.rsplit_once(char::is_whitespace).map_or(before, |(before, _)| before),
-                    );
+
+                    let before_name =
+                        before.rsplit_once(char::is_whitespace).map_or(before, |(before, _)| before);
+                    html.push_str(before_name);
                 }
             }
             rest = &value[length + 1..];
@@ -196,10 +209,8 @@ impl<'a> Found<'a> {
         let constants = self.page.constants.get_or_init(|| {
             let texts = source.split("export const ").skip(1).filter_map(|rest| {
                 let (name, value) = rest.split_once('=')?;
-                Some((
-                    name.trim().to_owned(),
-                    quoted(value.trim_start()).filter(|text| text.len() <= MAX_TAG_BYTES)?.to_owned(),
-                ))
+                let text = quoted(value.trim_start()).filter(|text| text.len() <= MAX_TAG_BYTES)?;
+                Some((name.trim().to_owned(), text.to_owned()))
             });
             texts.collect()
         });
@@ -208,7 +219,7 @@ impl<'a> Found<'a> {
 
     /// Parses ``<Code code={`…`} />`` or `<CodeBlock>…</CodeBlock>`. Returns the number of bytes consumed after the
     /// tag, the language label, and the code.
-    fn code(&self, tag: &'a str, behind: &'a str) -> Option<(usize, String, &'a str)> {
+    fn code(&self, tag: &'a str, following: &'a str) -> Option<(usize, String, &'a str)> {
         let static_value = |value: &'a str| match value.strip_prefix('{') {
             Some(inside) => {
                 quoted(inside.trim_start()).or_else(|| self.constant(inside.split('}').next()?.trim()))
@@ -220,25 +231,28 @@ impl<'a> Found<'a> {
             Some((_, value)) => (0, static_value(value)?),
             None => {
                 let (inside, _) =
-                    behind[..behind.floor_char_boundary(MAX_TAG_BYTES)].split_once("</CodeBlock>")?;
+                    following[..following.floor_char_boundary(MAX_TAG_BYTES)].split_once("</CodeBlock>")?;
                 let is_own = tag.starts_with("<CodeBlock") && !tag.ends_with("/>") && !inside.contains("```");
                 let code = if inside.trim_start().starts_with('{') {
                     static_value(inside.trim_start())?
                 } else {
                     inside
                 };
-                is_own.then_some((inside.len() + "</CodeBlock>".len(), code))?
+                if !is_own {
+                    return None;
+                }
+                (inside.len() + "</CodeBlock>".len(), code)
             }
         };
 
         let others = tag.replacen(code, "", 1);
-        let static_value = |key| {
+        let attribute = |key| {
             let value = attributes::value(&others, key)?;
             let value = value.strip_prefix('{').map_or(Some(value), |name| self.constant(name))?;
-            (!value.contains(['\n', '"'])).then_some(value)
+            if value.contains(['\n', '"']) { None } else { Some(value) }
         };
-        let label = static_value("lang").or_else(|| static_value("language")).unwrap_or("text");
-        let title = static_value("title").map_or(String::new(), |title| format!(" title=\"{title}\""));
+        let label = attribute("lang").or_else(|| attribute("language")).unwrap_or("text");
+        let title = attribute("title").map_or(String::new(), |title| format!(" title=\"{title}\""));
         Some((length, format!("{label}{title}"), code))
     }
 
@@ -250,6 +264,7 @@ impl<'a> Found<'a> {
             format!("`<{family}.…>` components are not supported, so only their text or name is shown");
         let problem = Problem::warning("unsupported", range.clone(), message);
         self.problems.push(problem.hint(&definition_hint(&format!("{family}.{member}"))));
+
         let words = words(tag);
         let is_bare = words.is_empty() && tag.source.ends_with("/>");
         self.change(range, if is_bare { member.to_owned() } else { words });
@@ -263,15 +278,18 @@ fn as_html(tag: &str) -> String {
         .replace(['\n', '\r'], " ")
         .replace(" @click", " data-click")
         .replace("<template #", "<template data-");
-    let based = html
-        .split_once(":src=\"withBase('")
-        .and_then(|(before, rest)| Some((before, rest.split_once("')")?)));
-    based.map(|(before, (path, behind))| format!("{before}src=\"{path}{behind}")).unwrap_or(html)
+
+    if let Some((before, rest)) = html.split_once(":src=\"withBase('")
+        && let Some((path, after)) = rest.split_once("')")
+    {
+        return format!("{before}src=\"{path}{after}");
+    }
+    html
 }
 
 /// Converts a component that wraps a short text, if it has a URL or is Docusaurus's `<Heading>` or `<CodeInline>`. Returns
 /// the number of bytes consumed after the tag, and the replacement.
-fn pair(tag: &Tag<'_>, behind: &str) -> Option<(usize, String)> {
+fn pair(tag: &Tag<'_>, following: &str) -> Option<(usize, String)> {
     let (before, after) = match (tag.name.as_str(), tag.attribute("as")) {
         _ if tag.source.ends_with("/>") => return None,
         ("codeinline", _) => ("<code>".to_owned(), "</code>".to_owned()),
@@ -282,26 +300,34 @@ fn pair(tag: &Tag<'_>, behind: &str) -> Option<(usize, String)> {
         _ if tag.attribute("title").is_some() => return None,
         _ => ("[".to_owned(), format!("](<{}>)", link_target(tag)?)),
     };
+
     let end = format!("</{}>", &tag.source[1..=tag.name.len()]);
-    let (inside, _) = behind[..behind.floor_char_boundary(MAX_TAG_BYTES)].split_once(&end)?;
+    let (inside, _) = following[..following.floor_char_boundary(MAX_TAG_BYTES)].split_once(&end)?;
     let words = inside.split_whitespace().collect::<Vec<_>>().join(" ");
-    let is_words = !words.is_empty() && !inside.trim().contains("\n\n") && !words.contains(['{', '[']);
-    is_words.then(|| (inside.len() + end.len(), format!("{before}{words}{after}")))
+    if words.is_empty() || inside.trim().contains("\n\n") || words.contains(['{', '[']) {
+        return None;
+    }
+    Some((inside.len() + end.len(), format!("{before}{words}{after}")))
 }
 
 /// Converts an image component to Markdown images. `written` is the tag's original text, including its expressions.
 fn image_markdown(tag: &Tag<'_>, written: &str) -> Option<String> {
-    let is_for_pictures =
+    let is_image_component =
         ["image", "img", "picture", "figure", "screenshot"].iter().any(|word| tag.name.contains(word));
+    if !is_image_component {
+        return None;
+    }
+
     let mut seen = HashSet::default();
     let files = named_in(tag.source)
         .chain(named_in(written))
-        .filter(|file| is_for_pictures && file.starts_with(['.', '/', '@', '~']) && seen.insert(*file));
+        .filter(|file| file.starts_with(['.', '/', '@', '~']) && seen.insert(*file));
     // If there are light and dark variants, use the first.
     let files = files.take(if written.contains("dark") { 1 } else { DEPTH_MAX });
+
     let alternative = literal(tag.attribute("alt").unwrap_or_default());
-    let pictures: String = files.map(|file| format!("![{alternative}](<{file}>) ")).collect();
-    (!pictures.is_empty()).then(|| pictures + &words(tag))
+    let images: String = files.map(|file| format!("![{alternative}](<{file}>) ")).collect();
+    if images.is_empty() { None } else { Some(images + &words(tag)) }
 }
 
 /// Returns the diagnostic for a component that has no template, unless it is built in. `is_empty` means that the end tag
@@ -321,18 +347,20 @@ fn omission_warning(tag: &Tag<'_>, is_empty: bool, span: Range<usize>) -> Option
     if is_shown || !(is_empty || tag.source.ends_with("/>")) || tag.name == "br" {
         return None;
     }
+
     let name = &tag.source[1..=tag.name.len()];
     // Icon sets have one element per icon, such as `<mdi-check />` or `<FaHeart />`.
-    let is_of_set = name.get(2..).is_some_and(|rest| {
+    let is_from_icon_set = name.get(2..).is_some_and(|rest| {
         rest.starts_with(char::is_uppercase) && ICON_SETS.contains(&&name[..2])
             || rest.contains('-')
                 && tag.attributes.iter().all(|(name, value)| name == "class" || value.is_empty())
     });
     let is_only_sized = tag.attribute("size").is_some_and(|size| size.parse::<u8>().is_ok())
         && tag.attributes.iter().all(|(key, _)| key == "size" || key == "class");
-    if is_of_set || is_only_sized || tag.name.contains("icon") {
+    if is_from_icon_set || is_only_sized || tag.name.contains("icon") {
         return Some(icon(span));
     }
+
     let message = format!("the component `<{name}>` is not supported and is omitted");
     let problem = Problem::warning("unsupported", span, message).hint(&definition_hint(name));
     Some(if is_decorative(name) { problem.note() } else { problem })
@@ -348,6 +376,7 @@ fn approximation_note(tag: &Tag<'_>, span: Range<usize>) -> Option<Problem> {
     if BUILT_IN.split(' ').any(|known| known == tag.name.replace('-', "")) || is_container() {
         return None;
     }
+
     let (consequence, uses) = match link_target(tag) {
         Some(_) => ("it is shown as a plain link", "uses of"),
         None => ("only its content is shown", crate::base::diagnostic::SIMPLIFIED),
@@ -363,9 +392,12 @@ pub(in crate::markdown) fn words(tag: &Tag<'_>) -> String {
     let static_value = |names: &[&str]| {
         names.iter().find_map(|name| tag.attribute(name)).map(str::trim).filter(|text| !text.is_empty())
     };
+
     let mut words =
         static_value(&["title", "text", "label", "caption", "summary"]).unwrap_or_default().to_owned();
-    if let Some(number) = static_value(&["number"]).filter(|_| !words.is_empty()) {
+    if let Some(number) = static_value(&["number"])
+        && !words.is_empty()
+    {
         let name = tag.source[1..].split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default();
         words = format!("{name} {number}: {words}");
     }
@@ -376,6 +408,7 @@ pub(in crate::markdown) fn words(tag: &Tag<'_>) -> String {
     if let Some(file) = static_value(&["file-name", "filename"]) {
         words = format!("`{file}` {words}").trim_end().to_owned();
     }
+
     match static_value(&["description"]) {
         Some(description) if !words.is_empty() => format!("{words}: {description}"),
         _ => words,
@@ -385,19 +418,24 @@ pub(in crate::markdown) fn words(tag: &Tag<'_>) -> String {
 /// Returns a component's link target: its `href`, or the URL of the video that it would embed.
 fn link_target(tag: &Tag<'_>) -> Option<String> {
     let video_url = || {
-        let id = tag
-            .attribute("id")
-            .or_else(|| tag.attribute("videoid"))
-            .filter(|_| tag.name.contains("youtube"))?;
+        if !tag.name.contains("youtube") {
+            return None;
+        }
+        let id = tag.attribute("id").or_else(|| tag.attribute("videoid"))?;
         Some(if id.contains("://") { id.to_owned() } else { format!("https://youtu.be/{id}") })
     };
-    let text = tag.attribute("href").or_else(|| tag.attribute("to").filter(|_| tag.name.ends_with("link")));
-    let elsewhere = || {
+    let route = || if tag.name.ends_with("link") { tag.attribute("to") } else { None };
+    let external_url = || {
         ["url", "link", "src"]
             .iter()
             .find_map(|key| tag.attribute(key).filter(|to| to.starts_with("https://")))
     };
-    text.or_else(elsewhere).map(|url| url.trim().to_owned()).or_else(video_url)
+
+    tag.attribute("href")
+        .or_else(route)
+        .or_else(external_url)
+        .map(|url| url.trim().to_owned())
+        .or_else(video_url)
 }
 
 /// Splits `<A.B c>` into `<A c>`, which parses as HTML, and the member `B`. The member is empty if the name has no dot.

@@ -12,13 +12,19 @@ pub(super) fn quoted(program: &str) -> Option<&str> {
     let quote = program.chars().next().filter(|first| "`\"'".contains(*first))?;
     let (end, _) = program.match_indices(quote).skip(1).find(|(at, _)| !program[..*at].ends_with('\\'))?;
     let text = &program[1..end];
-    text.match_indices("${").all(|(at, _)| text[..at].ends_with('\\')).then_some(text)
+
+    let has_interpolation = text.match_indices("${").any(|(at, _)| !text[..at].ends_with('\\'));
+    if has_interpolation { None } else { Some(text) }
 }
 
 /// Returns the length in bytes of the imports and exports at the start of `text`. They end at a blank line outside
 /// brackets and template literals.
 pub(in crate::markdown) fn program(text: &str) -> usize {
-    let (mut depth, mut is_template, mut at, mut first_blank) = (0usize, false, 0, None);
+    let mut depth = 0usize;
+    let mut is_template = false;
+    let mut at = 0;
+    let mut first_blank = None;
+
     for line in text.split_inclusive('\n') {
         if line.trim().is_empty() {
             if depth == 0 && !is_template {
@@ -28,6 +34,7 @@ pub(in crate::markdown) fn program(text: &str) -> usize {
                 break;
             }
         }
+
         for byte in line.bytes() {
             match byte {
                 b'`' => is_template = !is_template,
@@ -38,23 +45,33 @@ pub(in crate::markdown) fn program(text: &str) -> usize {
         }
         at += line.len();
     }
-    first_blank.filter(|_| depth > 0 || is_template).unwrap_or(text.len())
+
+    // Code that is still unbalanced ends at its first blank line.
+    match first_blank {
+        Some(end) if depth > 0 || is_template => end,
+        _ => text.len(),
+    }
 }
 
 /// Returns the length in bytes of the braced expression at the start of `text`.
 pub(in crate::markdown) fn braces(text: &str) -> Option<usize> {
     // A lone string literal may contain unbalanced braces.
     if let Some(quote) = text[1..].chars().next().filter(|first| matches!(first, '"' | '\''))
-        && let Some((inside, behind)) = text[2..text.floor_char_boundary(MAX_TAG_BYTES)].split_once(quote)
-        && behind.starts_with('}')
+        && let Some((inside, after)) = text[2..text.floor_char_boundary(MAX_TAG_BYTES)].split_once(quote)
+        && after.starts_with('}')
     {
         return Some(inside.len() + "{''}".len());
     }
+
     let mut depth = 0usize;
     for (at, byte) in text.bytes().enumerate().take(EXPRESSION_MAX) {
+        let is_quoted =
+            at > 0 && matches!(text.as_bytes()[at - 1..], [b'"', _, b'"', ..] | [b'\'', _, b'\'', ..]);
+        if is_quoted {
+            continue;
+        }
+
         match byte {
-            _ if at > 0
-                && matches!(text.as_bytes()[at - 1..], [b'"', _, b'"', ..] | [b'\'', _, b'\'', ..]) => {}
             b'{' if depth == DEPTH_MAX => return None,
             b'{' => depth += 1,
             b'}' if depth == 1 => return Some(at + 1),

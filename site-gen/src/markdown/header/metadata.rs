@@ -50,7 +50,11 @@ const COLUMN_NAMES: &[&str] = &[
     "property",
     "value",
 ];
-const LONGEST: usize = 1_200;
+/// The limit on the total length of a block's values, in bytes.
+const VALUES_LIMIT: usize = 1_200;
+/// The limit on the length of a remark such as `3 Modules` that identifies a block as metadata, in bytes.
+const COUNT_LIMIT: usize = 40;
+const LABEL_WORDS_MAX: usize = 4;
 
 /// Parses the metadata block that starts at `events[start]`, if there is one. Returns its fields and the range of
 /// events that it covers.
@@ -63,18 +67,22 @@ pub(in crate::markdown) fn find(events: &[Located], start: usize) -> Option<(Vec
         Event::Start(Tag::Table(_)) => return table(events, start),
         _ => return None,
     };
+
     let mut fields: Vec<RawField> = Vec::new();
     for segment in segments {
-        match (field(&segment), fields.last_mut()) {
-            (Some(field), Some(before)) if field.label.is_empty() && segment.continues => {
-                before.value.push((Event::Text(" ".into()), segment.place()));
-                before.value.extend(field.value);
-            }
-            (Some(field), _) => fields.push(field),
-            (None, _) => {}
+        let Some(field) = field(&segment) else { continue };
+        if field.label.is_empty()
+            && segment.continues
+            && let Some(previous) = fields.last_mut()
+        {
+            previous.value.push((Event::Text(" ".into()), segment.place()));
+            previous.value.extend(field.value);
+        } else {
+            fields.push(field);
         }
     }
-    accepted(&fields).then_some((fields, start..end))
+
+    if is_metadata(&fields) { Some((fields, start..end)) } else { None }
 }
 
 /// The events of one field, before they are split into label and value.
@@ -92,6 +100,7 @@ impl Segment {
     }
 }
 
+/// Returns the index after the end of the element that starts at `events[start]`.
 fn end_of(events: &[Located], start: usize) -> Option<usize> {
     let mut depth = 0usize;
     for (index, (event, _)) in events.iter().enumerate().skip(start) {
@@ -114,13 +123,17 @@ fn quote(events: &[Located], start: usize) -> Option<(Vec<Segment>, usize)> {
         Event::Start(tag) => is_inline(tag) || *tag == Tag::Paragraph,
         event => !matches!(event, Event::Html(_) | Event::Rule),
     });
-    (only_lines && !text(inside).trim_start().starts_with("[!")).then(|| (split(inside), end))
+    if !only_lines || text(inside).trim_start().starts_with("[!") {
+        return None;
+    }
+
+    Some((split(inside), end))
 }
 
 fn paragraph(events: &[Located], start: usize) -> Option<(Vec<Segment>, usize)> {
     let end = end_of(events, start)?;
     let starts_bold = matches!(events.get(start + 1), Some((Event::Start(Tag::Strong), _)));
-    starts_bold.then(|| (split(&events[start + 1..end - 1]), end))
+    if starts_bold { Some((split(&events[start + 1..end - 1]), end)) } else { None }
 }
 
 fn headings(events: &[Located], start: usize) -> Option<(Vec<Segment>, usize)> {
@@ -135,13 +148,14 @@ fn headings(events: &[Located], start: usize) -> Option<(Vec<Segment>, usize)> {
         segments.push(segment);
         end = next;
     }
-    (!segments.is_empty()).then_some((segments, end))
+
+    if segments.is_empty() { None } else { Some((segments, end)) }
 }
 
-fn table(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize>)> {
-    let end = end_of(events, start)?;
+/// Groups the events of a table by row, then by cell.
+fn table_cells(events: &[Located]) -> Option<Vec<Vec<Vec<Located>>>> {
     let mut rows: Vec<Vec<Vec<Located>>> = Vec::new();
-    for (event, span) in &events[start..end] {
+    for (event, span) in events {
         match event {
             Event::Start(Tag::TableHead | Tag::TableRow) => rows.push(Vec::new()),
             Event::Start(Tag::TableCell) => rows.last_mut()?.push(Vec::new()),
@@ -151,6 +165,12 @@ fn table(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize
             event => rows.last_mut()?.last_mut()?.push((event.clone(), span.clone())),
         }
     }
+    Some(rows)
+}
+
+fn table(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize>)> {
+    let end = end_of(events, start)?;
+    let rows = table_cells(&events[start..end])?;
 
     let label = |cell: &Vec<Located>| text(cell).trim().trim_end_matches(':').to_owned();
     let named = |label: String, value: &Vec<Located>| RawField { label, value: without_strong(value) };
@@ -182,7 +202,7 @@ fn table(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize
         let is_link = |(event, _): &Located| matches!(event, Event::Start(Tag::Link { .. }));
         field.label.to_lowercase().contains("module") && field.value.iter().any(is_link)
     });
-    (labels_known && !lists_modules && accepted(&fields)).then_some((fields, start..end))
+    if labels_known && !lists_modules && is_metadata(&fields) { Some((fields, start..end)) } else { None }
 }
 
 fn split(events: &[Located]) -> Vec<Segment> {
@@ -224,13 +244,16 @@ fn split(events: &[Located]) -> Vec<Segment> {
 /// Splits a text at the bars and dots between fields. Those in `|V|` and `P(a | b)` belong to a value. `depth` is the
 /// number of open brackets.
 fn split_at_separators<'a>(text: &'a str, depth: &mut usize) -> Vec<&'a str> {
-    let (mut parts, mut start) = (Vec::new(), 0);
+    let mut parts = Vec::new();
+    let mut start = 0;
     let is_attached = |c: char| c.is_ascii_graphic();
+
     for (at, character) in text.char_indices() {
         let end = at + character.len_utf8();
         let is_apart = || !text[..at].ends_with(is_attached) && !text[end..].starts_with(is_attached);
         // The next field's bold label may follow, as in `5 min|**Level:** easy`.
         let ends_field = || text[end..].trim_start().is_empty() && !text[start..at].contains(character);
+
         match character {
             '(' | '[' | '{' => *depth += 1,
             ')' | ']' | '}' => *depth = depth.saturating_sub(1),
@@ -271,7 +294,7 @@ fn field(segment: &Segment) -> Option<RawField> {
         let is_in_value = text[colon + 1..].starts_with([':', '/'])
             || text[..colon].ends_with(|last: char| last.is_ascii_digit())
                 && text[colon + 1..].starts_with(|next: char| next.is_ascii_digit());
-        if is_in_value || label.is_empty() || label.split_whitespace().count() > 4 {
+        if is_in_value || label.is_empty() || label.split_whitespace().count() > LABEL_WORDS_MAX {
             return Some(bare());
         }
 
@@ -284,24 +307,31 @@ fn field(segment: &Segment) -> Option<RawField> {
     Some(bare())
 }
 
-fn accepted(fields: &[RawField]) -> bool {
+fn is_metadata(fields: &[RawField]) -> bool {
     let length: usize = fields.iter().map(|field| text(&field.value).len()).sum();
-    let decides = |field: &RawField| {
-        let value = text(&field.value).to_lowercase();
-        let counts = value.contains(|c: char| c.is_ascii_digit())
+    length < VALUES_LIMIT && fields.iter().any(describes_effort)
+}
+
+/// Whether a field gives the page's complexity, its duration, or a count such as `3 Modules`.
+fn describes_effort(field: &RawField) -> bool {
+    let value = text(&field.value).to_lowercase();
+    if field.label.is_empty() {
+        return value.contains(|c: char| c.is_ascii_digit())
             && ["module", "hour", "min"].iter().any(|unit| value.contains(unit))
-            && value.len() < 40;
-        // `Time complexity: O(n)` and `Time: a history` describe the subject, not the page.
-        let is_cost = value.contains("o(") || has_word(&field.label, &["space", "time"]);
-        let is_amount =
-            value.contains(|c: char| c.is_numeric()) || has_word(&value, &["hour", "minute", "day", "week"]);
-        match has_word(&field.label, &["complexity", "difficulty"]) {
-            true => !is_cost,
-            false if field.label.is_empty() => counts,
-            false => has_word(&field.label, &["time", "duration"]) && is_amount && !value.contains("o("),
-        }
-    };
-    length < LONGEST && fields.iter().any(decides)
+            && value.len() < COUNT_LIMIT;
+    }
+
+    // `Time complexity: O(n)` and `Time: a history` describe the subject, not the page.
+    if value.contains("o(") {
+        return false;
+    }
+    if has_word(&field.label, &["complexity", "difficulty"]) {
+        return !has_word(&field.label, &["space", "time"]);
+    }
+
+    let is_amount =
+        value.contains(|c: char| c.is_numeric()) || has_word(&value, &["hour", "minute", "day", "week"]);
+    has_word(&field.label, &["time", "duration"]) && is_amount
 }
 
 fn is_known(label: &str) -> bool {

@@ -19,13 +19,16 @@ use crate::markdown::{
 };
 
 /// The placeholder name that represents an admonition, collapsible section or tab on the stack of open HTML elements.
-const BOX: &str = "\u{1}";
+const CONTAINER: &str = "\u{1}";
 
-/// Like [`BOX`], for a container in which each code block is a tab.
+/// Like [`CONTAINER`], for a container in which each code block is a tab.
 const CODE_TABS: &str = "\u{1}tabs";
 
 /// The maximum distance from a player's start tag at which its end tag is found.
 const MAX_FALLBACK_BYTES: usize = 2_048;
+
+/// The number of bytes of a start tag that are searched for `v-pre`.
+const V_PRE_SEARCH_BYTES: usize = 80;
 
 /// The state of raw HTML processing, including the open elements and any element whose content is being dropped.
 #[derive(Debug, Default)]
@@ -34,7 +37,7 @@ pub(in crate::markdown) struct RawHtml {
     /// The number of Markdown containers open around the current event.
     depth: usize,
     /// The dropped element whose contents are being skipped.
-    swallowing: Option<String>,
+    skipped_element: Option<String>,
     /// The names of omitted components, whose end tags are omitted too.
     components: HashSet<String>,
     /// Whether a `<p>` in the current HTML block is left open to wrap later paragraphs. HTML doesn't allow nested
@@ -61,7 +64,7 @@ impl RawHtml {
 
     /// Whether text is being skipped because its enclosing element was dropped.
     pub(in crate::markdown) fn is_swallowing(&self) -> bool {
-        self.swallowing.is_some()
+        self.skipped_element.is_some()
     }
 }
 
@@ -70,7 +73,7 @@ impl Walker<'_> {
     pub(in crate::markdown) fn close_html(&mut self) {
         let depth = self.html.depth;
         while let Some(open) = self.html.open.pop_if(|open| open.depth >= depth) {
-            if !html::end_is_optional(&open.name) && !open.name.starts_with(BOX) {
+            if !html::end_is_optional(&open.name) && !open.name.starts_with(CONTAINER) {
                 let effect =
                     if html::hides_content(&open.name) { ", so it hides the text after it" } else { "" };
                 let message = format!("`<{}>` is never closed{effect}", open.name);
@@ -82,7 +85,8 @@ impl Walker<'_> {
             }
             self.body.pieces.extend(open.end);
         }
-        self.html.swallowing = None;
+
+        self.html.skipped_element = None;
         self.html.depth = depth.saturating_sub(1);
     }
 
@@ -124,12 +128,13 @@ impl Walker<'_> {
     }
 
     fn token(&mut self, token: Token<'_>, raw: &MappedText, range: Range<usize>, is_block: bool) {
-        if let Some(swallowed) = &self.html.swallowing {
-            if token == Token::Close(swallowed.clone()) {
-                self.html.swallowing = None;
+        if let Some(skipped) = &self.html.skipped_element {
+            if token == Token::Close(skipped.clone()) {
+                self.html.skipped_element = None;
             }
             return;
         }
+
         let span = raw.in_file(&range);
         match token {
             Token::Comment => self.comment(&raw.text[range], span),
@@ -178,11 +183,8 @@ impl Walker<'_> {
     pub(in crate::markdown) fn is_verbatim(&self) -> bool {
         self.html.open.iter().any(|open| {
             let start = self.source.get(open.span.start..).unwrap_or_default();
-            open.name == "code"
-                || start[..start.floor_char_boundary(80)]
-                    .split(['>', '\n'])
-                    .take(1)
-                    .any(|tag| tag.contains("v-pre"))
+            let searched = &start[..start.floor_char_boundary(V_PRE_SEARCH_BYTES)];
+            open.name == "code" || searched.split(['>', '\n']).next().is_some_and(|tag| tag.contains("v-pre"))
         })
     }
 
@@ -199,38 +201,48 @@ impl Walker<'_> {
             Some((Marker::Outline(levels), _)) => self.outline_placeholder(levels.clone()),
             Some((Marker::Start { kind, title, title_at, link }, _)) => {
                 // The tab joins this empty group instead of the group before it, which may have another key.
-                self.body.pieces.extend(link.iter().flat_map(|_| [Piece::TabsStart, Piece::TabsEnd]));
+                if link.is_some() {
+                    self.body.pieces.extend([Piece::TabsStart, Piece::TabsEnd]);
+                }
                 let mut end = self.container_start(kind, title, *title_at);
                 if let Some(key) = link {
                     end.insert(0, Piece::Html(format!("{TAB_LINK}{key}-->")));
                 }
-                let name = if *kind == ContainerKind::CodeTabs { CODE_TABS } else { BOX };
+
+                let name = if *kind == ContainerKind::CodeTabs { CODE_TABS } else { CONTAINER };
                 self.html.open.push(Open { name: name.to_owned(), depth: self.html.depth, span, end });
             }
             Some((Marker::End, _)) => {
                 let depth = self.html.depth;
-                let opened =
-                    self.html.open.iter().rposition(|open| open.depth == depth && open.name.starts_with(BOX));
-                let closed = opened.map_or(Vec::new(), |opened| self.html.open.split_off(opened));
-                self.body.pieces.extend(closed.into_iter().rev().flat_map(|open| open.end));
+                let opened = self
+                    .html
+                    .open
+                    .iter()
+                    .rposition(|open| open.depth == depth && open.name.starts_with(CONTAINER));
+                let Some(opened) = opened else { return };
+                for open in self.html.open.split_off(opened).into_iter().rev() {
+                    self.body.pieces.extend(open.end);
+                }
             }
         }
     }
 
     /// Gives HTML headings the same ids as GitHub and mdBook do, so that links to them resolve.
     pub(in crate::markdown) fn name_raw_headings(&mut self) {
+        let is_heading_tag = |html: &str, start: &str| {
+            html.strip_prefix(start).and_then(|rest| rest.get(..2)).is_some_and(html::is_heading)
+        };
+
+        // The index of the start tag of an open heading that needs an id, and its text so far.
         let mut open: Option<(usize, String)> = None;
-        for place in 0..self.body.pieces.len() {
-            let level = |html: &str, start: &str| {
-                html.strip_prefix(start).and_then(|rest| rest.get(..2)).is_some_and(html::is_heading)
-            };
-            match (&self.body.pieces[place], &mut open) {
-                (Piece::Html(html), _) if level(html, "<") && !html.starts_with("<h1") => {
-                    open = (!html.contains(" id=")).then(|| (place, String::new()));
+        for index in 0..self.body.pieces.len() {
+            match (&self.body.pieces[index], &mut open) {
+                (Piece::Html(html), _) if is_heading_tag(html, "<") && !html.starts_with("<h1") => {
+                    open = if html.contains(" id=") { None } else { Some((index, String::new())) };
                 }
-                (Piece::Html(html), Some((start, text))) if level(html, "</") => {
-                    let (start, id) = (*start, self.slugs.next(text));
-                    if let Piece::Html(tag) = &mut self.body.pieces[start] {
+                (Piece::Html(html), Some((start, text))) if is_heading_tag(html, "</") => {
+                    let id = self.slugs.next(text);
+                    if let Piece::Html(tag) = &mut self.body.pieces[*start] {
                         tag.insert_str("<h2".len(), &format!(" id=\"{id}\""));
                     }
                     self.body.ids.push(id);
@@ -247,14 +259,15 @@ impl Walker<'_> {
 
     fn markdown_line(&mut self, text: &str, offset: usize) {
         let trimmed = text.trim();
-        let lead = text.len() - text.trim_start().len();
+        let indent = text.len() - text.trim_start().len();
         if trimmed.is_empty() {
             return self.piece(Piece::Html(" ".to_owned()));
         }
-        if lead > 0 {
+
+        if indent > 0 {
             self.piece(Piece::Html(" ".to_owned()));
         }
-        self.inline_fragment(trimmed, offset + lead);
+        self.inline_fragment(trimmed, offset + indent);
         if text.ends_with(char::is_whitespace) {
             self.piece(Piece::Html(" ".to_owned()));
         }
@@ -308,9 +321,11 @@ impl Walker<'_> {
         let is_custom = tag.name.contains('-')
             && (has_value || self.options.dialect.has_components || tag.source.ends_with("/>"))
             || has_value && self.options.dialect.has_components && html::verdict(&tag.name) == Verdict::Text;
+
         let is_certain =
             self.is_mdx || self.options.dialect.has_components && tag.source.contains(char::is_lowercase);
         let is_placeholder = || tag.is_bare() && !self.has_end_tag(&tag.name);
+
         is_custom
             || is_capital
                 && !is_placeholder()
@@ -327,12 +342,10 @@ impl Walker<'_> {
             self.inline_fragment(&words, span.start);
             self.piece(Piece::Html(end.to_owned()));
         }
-        let behind = self.source.get(span.end..).unwrap_or_default();
-        self.body.problems.extend(foreign::unknown_component(
-            tag,
-            behind.trim_start().starts_with("</"),
-            span,
-        ));
+
+        let following = self.source.get(span.end..).unwrap_or_default();
+        let is_empty = following.trim_start().starts_with("</");
+        self.body.problems.extend(foreign::unknown_component(tag, is_empty, span));
     }
 
     fn drop(&mut self, tag: &Tag<'_>, span: Range<usize>) {
@@ -347,9 +360,10 @@ impl Walker<'_> {
             None => {
                 let message = format!("`<{}>` is not allowed and was removed", tag.name);
                 let problem = embeds::with_remedy(
-                    refusal(span.clone(), &message, html::diagnostic_group(&tag.name)),
+                    removal_warning(span.clone(), &message, html::diagnostic_group(&tag.name)),
                     tag,
                 );
+
                 let has_fallback = self.written(&(0..span.start)).trim_end().ends_with("</noscript>");
                 // A removed script gets only a note if it merely supports components, which are reported where they are
                 // used, or if it has a `<noscript>` fallback.
@@ -358,11 +372,12 @@ impl Walker<'_> {
                 self.body.problems.push(if is_presentation { problem.note() } else { problem });
             }
         }
+
         // Skip the element's content only if it has an end tag. Otherwise, a tag such as `<title>` is a placeholder,
         // and the text after it is prose.
         let has_content = || matches!(tag.name.as_str(), "script" | "style") || self.has_end_tag(&tag.name);
         if html::is_opaque(&tag.name) && !tag.source.ends_with("/>") && has_content() {
-            self.html.swallowing = Some(tag.name.clone());
+            self.html.skipped_element = Some(tag.name.clone());
         }
     }
 
@@ -394,11 +409,11 @@ impl Walker<'_> {
             return self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
         }
 
-        let (written, mut refused) = html::clean(tag);
+        let (written, mut removed) = html::clean(tag);
         // The `image` method converts the style, and reports the declarations that it can't convert.
-        refused.retain(|name| tag.name != "img" || name != "style");
+        removed.retain(|name| tag.name != "img" || name != "style");
         let classes: Vec<&str> = tag.attribute("class").unwrap_or_default().split_whitespace().collect();
-        self.report_removed_styling(tag, &refused, &classes, &span);
+        self.report_removed_styling(tag, &removed, &classes, &span);
         self.body.ids.extend(tag.attribute("id").or_else(|| tag.attribute("name")).map(authors_id));
 
         let url = tag.attribute("href").or_else(|| tag.attribute("src"));
@@ -414,9 +429,9 @@ impl Walker<'_> {
             ("a", Some(url)) => {
                 let link = self.link_of(tag, url, &span);
                 self.piece(Piece::LinkStart(link));
-                self.body
-                    .pieces
-                    .extend(kept_class(tag).map(|class| Piece::Html(format!("{LINK_CLASS}{class}-->"))));
+                if let Some(class) = kept_class(tag) {
+                    self.body.pieces.push(Piece::Html(format!("{LINK_CLASS}{class}-->")));
+                }
                 end = vec![Piece::LinkEnd];
             }
             ("img", Some(url)) => self.image(tag, url, &span),
@@ -489,18 +504,19 @@ impl Walker<'_> {
     fn report_removed_styling(
         &mut self,
         tag: &Tag<'_>,
-        refused: &[String],
+        removed: &[String],
         classes: &[&str],
         span: &Range<usize>,
     ) {
         // Skip Vue's `v-pre`, which only marks plain HTML. Report at most three attributes, because several on one tag
         // usually come from a single quoting mistake.
-        for attribute in refused.iter().filter(|name| *name != "v-pre").take(3) {
+        for attribute in removed.iter().filter(|name| *name != "v-pre").take(3) {
             let message =
                 format!("the attribute `{attribute}` of `<{}>` is not allowed and was removed", tag.name);
-            let problem = refusal(span.clone(), &message, html::diagnostic_group(attribute));
+            let problem = removal_warning(span.clone(), &message, html::diagnostic_group(attribute));
             self.body.problems.push(if html::has_behavior(attribute) { problem } else { problem.note() });
         }
+
         if classes.contains(&"mxgraph") {
             let problem = Problem::warning(
                 "unsupported",
@@ -509,6 +525,7 @@ impl Walker<'_> {
             );
             self.body.problems.push(problem.hint("export the diagram as an image"));
         }
+
         if tag.name == "i" && classes.iter().any(|class| class.starts_with("fa-") || class.contains("icon")) {
             self.body.problems.push(foreign::icon(span.clone()));
         }
@@ -517,19 +534,24 @@ impl Walker<'_> {
     /// Replaces a `<video>` or `<audio>` element with a link if its source is on a host that is not allowed. Returns
     /// whether the element was replaced.
     fn link_to_external_video(&mut self, tag: &Tag<'_>, span: &Range<usize>) -> bool {
-        let behind = self.source.get(span.end..).unwrap_or_default();
-        let held =
-            behind[..behind.floor_char_boundary(MAX_FALLBACK_BYTES)].split_once(&format!("</{}>", tag.name));
-        let held = held.map(|(held, _)| held).filter(|_| !tag.source.ends_with("/>"));
-        let url = tag.attribute("src").or_else(|| attributes::value(held?, "src"));
-        let Some(url) = url.filter(|at| at.contains("//") && html::is_safe_url(at)) else {
+        let following = self.source.get(span.end..).unwrap_or_default();
+        let content = following[..following.floor_char_boundary(MAX_FALLBACK_BYTES)]
+            .split_once(&format!("</{}>", tag.name));
+        let content = match content {
+            Some((content, _)) if !tag.source.ends_with("/>") => Some(content),
+            _ => None,
+        };
+
+        let url = tag.attribute("src").or_else(|| attributes::value(content?, "src"));
+        let Some(url) = url.filter(|url| url.contains("//") && html::is_safe_url(url)) else {
             return false;
         };
         if self.allowed_url(Resource::Media, url, span).is_some() {
             return false;
         }
+
         self.link_to(url, tag.attribute("title"), span);
-        self.html.swallowing = held.map(|_| tag.name.clone());
+        self.html.skipped_element = content.map(|_| tag.name.clone());
         true
     }
 
@@ -540,20 +562,26 @@ impl Walker<'_> {
         let attributes: Vec<_> = tag.attributes.iter().map(|(name, value)| (name.as_str(), *value)).collect();
         let layout = ImageLayout::read(&attributes);
         self.body.problems.extend(layout.problem(span));
+
         // A fragment in the URL selects a color scheme, which the renderer writes as the class.
-        let class = kept_class(tag).filter(|_| !url.contains('#')).map(|class| format!(" class=\"{class}\""));
-        let attributes = layout.attributes() + &class.unwrap_or_default();
+        let mut attributes = layout.attributes();
+        if !url.contains('#')
+            && let Some(class) = kept_class(tag)
+        {
+            attributes.push_str(&format!(" class=\"{class}\""));
+        }
         self.piece(Piece::Image { link, alternative, attributes });
     }
 
     /// Records the link of an `<a>` or an `<img>`, and returns its index. The renderer writes a new tag for the link,
     /// so any ID is moved to a separate `<span>`.
     fn link_of(&mut self, tag: &Tag<'_>, url: &str, span: &Range<usize>) -> usize {
-        let id = tag.attribute("id").or_else(|| tag.attribute("name").filter(|_| tag.name == "a"));
+        let id = tag.attribute("id").or_else(|| if tag.name == "a" { tag.attribute("name") } else { None });
         if let Some(id) = id.filter(|id| !id.is_empty()) {
             let anchor = Tag { name: "span".to_owned(), attributes: vec![("id".to_owned(), id)], source: "" };
             self.piece(Piece::Html(html::clean(&anchor).0 + "</span>"));
         }
+
         let title = html::unescaped(tag.attribute("title").unwrap_or_default());
         self.link(&html::unescaped(url), &title, tag.name == "img", span)
     }
@@ -577,6 +605,7 @@ impl Walker<'_> {
             };
             attributes.push((name.to_owned(), value));
         }
+
         // Autoplay is removed, so the player needs controls.
         if tag.attribute("autoplay").is_some() && tag.attribute("controls").is_none() {
             attributes.push(("controls".to_owned(), Value::Text(String::new())));
@@ -634,7 +663,7 @@ fn kept_class(tag: &Tag<'_>) -> Option<String> {
     Some(class.replace(|c: char| !c.is_alphanumeric() && !" -_:".contains(c), ""))
 }
 
-fn refusal(span: Range<usize>, message: &str, cause: Option<&'static str>) -> Problem {
+fn removal_warning(span: Range<usize>, message: &str, cause: Option<&'static str>) -> Problem {
     let problem =
         Problem { cause: cause.map(str::to_owned), ..Problem::warning("raw-html", span, message.to_owned()) };
     problem.hint(

@@ -55,7 +55,7 @@ pub(super) struct Open {
 impl<'a> Scanner<'a> {
     /// If the line opens a container, replaces it with a start marker and returns `true`.
     pub(super) fn open_container(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let Some(Opening { kind, title, end: ends }) = admonitions::opening(content)
+        let Some(Opening { kind, title, end: terminator }) = admonitions::opening(content)
             .or_else(|| self.next_tab(prefix, content))
             .or_else(|| self.callout(content))
             .or_else(|| self.unknown_container(content))
@@ -66,7 +66,7 @@ impl<'a> Scanner<'a> {
         if self.containers.open.len() >= DEPTH_MAX {
             return false;
         }
-        if ends == End::Indented && prefix.contains('>') {
+        if terminator == End::Indented && prefix.contains('>') {
             self.report_quoted_container(end, prefix);
             return false;
         }
@@ -84,32 +84,35 @@ impl<'a> Scanner<'a> {
 
         let place = self.at + prefix.len()..self.at + prefix.len() + content.len();
         let (kind, end) =
-            if ends == End::Line("///") { self.with_options(kind, end, prefix) } else { (kind, end) };
+            if terminator == End::Line("///") { self.with_options(kind, end, prefix) } else { (kind, end) };
         let has_visible_end =
-            !matches!(kind, ContainerKind::Group | ContainerKind::CodeTabs) && ends != End::BlankLine;
+            !matches!(kind, ContainerKind::Group | ContainerKind::CodeTabs) && terminator != End::BlankLine;
 
         let title_at = place.start + content.rfind(title).unwrap_or(0);
         let is_untitled = matches!(kind, ContainerKind::Fold(..)) && title.is_empty();
-        let (title, title_at, end) =
-            self.summary(end).filter(|_| is_untitled).unwrap_or((title, title_at, end));
+        let summary = if is_untitled { self.summary(end) } else { None };
+        let (title, title_at, end) = summary.unwrap_or((title, title_at, end));
 
-        let group = self.containers.open.last_mut().filter(|_| kind == ContainerKind::Tab);
-        let link = group.and_then(|group| group.tabs.link.take());
+        let link = match self.containers.open.last_mut() {
+            Some(group) if kind == ContainerKind::Tab => group.tabs.link.take(),
+            _ => None,
+        };
         let (kind, label) = self.as_tab(kind, title, content);
 
         let mut shown = label.unwrap_or_else(|| title.to_owned());
         if let Some(description) = attributes::value(content, " description")
-            .filter(|text| content.starts_with("<Card") && !text.starts_with('{'))
+            && content.starts_with("<Card")
+            && !description.starts_with('{')
         {
             shown = if shown.is_empty() { description.to_owned() } else { format!("{shown}: {description}") };
         }
-        if let (Some(id), ContainerKind::Alert(_, name) | ContainerKind::Fold(name, _)) =
-            (id(&self.prepared.source[place.start..end]), &kind)
+        if let Some(id) = id(&self.prepared.source[place.start..end])
+            && let ContainerKind::Alert(_, name) | ContainerKind::Fold(name, _) = &kind
         {
             shown = format!("{}[](){{#{id}}}", if shown.is_empty() { name } else { &shown });
         }
 
-        let padding = if self.leaves_list_item(&ends, prefix, end) { prefix.len() } else { 0 };
+        let padding = if self.leaves_list_item(&terminator, prefix, end) { prefix.len() } else { 0 };
         self.mark(end, prefix, Marker::Start { kind, title: shown, title_at, link });
         if let Some(shortcode) = &shortcode {
             self.code_tab(prefix, shortcode, title);
@@ -117,7 +120,7 @@ impl<'a> Scanner<'a> {
 
         let column = column(prefix).max(prefix.len()) + self.indentation();
         self.containers.open.push(Open {
-            end: ends,
+            end: terminator,
             column,
             indent: prefix.len() - padding,
             padding,
@@ -140,16 +143,21 @@ impl<'a> Scanner<'a> {
         content: &'b str,
     ) -> Option<&'b str> {
         let has_marker = content.starts_with(['!', '?']);
-        let is_checked = has_marker && !self.prepared.dialect.syntax().lenient_blocks;
-        let Some(words) = is_checked.then(|| admonitions::unquoted_words(content)).flatten() else {
+        if !has_marker || self.prepared.dialect.syntax().lenient_blocks {
             return Some(title);
-        };
+        }
+        let Some(words) = admonitions::unquoted_words(content) else { return Some(title) };
+
         let next = self.prepared.source[end..].lines().find(|line| !line.trim().is_empty())?;
         let has_body = column(next) >= self.layout.margin + prefix.len() + INDENTATION;
+        if !has_body {
+            return None;
+        }
+
         // A custom type is one word, on its own or before a quoted title.
         let is_custom = content.split_whitespace().count() == 2
             || words.ends_with(['"', '}']) && words.split(['"', '{']).next()?.split_whitespace().count() <= 1;
-        has_body.then_some(if is_custom { title } else { words })
+        Some(if is_custom { title } else { words })
     }
 
     /// Reports the line that ends at `end`, which opens a container in a block quote, if an indented body follows.
@@ -192,9 +200,11 @@ impl<'a> Scanner<'a> {
         if kind != ContainerKind::Tab {
             return (kind, None);
         }
+
         let mut ungrouped = TabGroup::default();
         let group = self.containers.open.last_mut().map_or(&mut ungrouped, |open| &mut open.tabs);
-        (if group.selects(content) { ContainerKind::SelectedTab } else { kind }, group.take_label(title))
+        let kind = if group.selects(content) { ContainerKind::SelectedTab } else { kind };
+        (kind, group.take_label(title))
     }
 
     /// Parses a `<summary>` line at offset `start`. Returns the summary's text, the offset of that text, and the offset
@@ -204,6 +214,7 @@ impl<'a> Scanner<'a> {
         let (tag, rest) =
             line.split_once('>').filter(|(tag, _)| tag.ends_with("summary") || tag.ends_with("summary\""))?;
         let text_length = rest.find("</summary").or_else(|| rest.rfind("</"))?;
+
         let after = rest[text_length..].split_once('>').map_or("", |(_, after)| after);
         let unread = if after.trim().is_empty() { 0 } else { after.len() };
         Some((&rest[..text_length], start + tag.len() + 1, start + line.len() - unread))
@@ -216,6 +227,7 @@ impl<'a> Scanner<'a> {
             let Some((key, value)) = line.trim().split_once(':').filter(|(key, _)| !key.contains(' ')) else {
                 break;
             };
+
             match (key, value.trim(), &mut kind) {
                 ("type", name, ContainerKind::Alert(..))
                     if let Some(style) = admonitions::style_of_name(name) =>
@@ -235,17 +247,15 @@ impl<'a> Scanner<'a> {
 
     /// Whether a line closes the fence that opened the innermost container.
     pub(super) fn closes_fenced_container(&self, content: &str) -> bool {
-        let first = self
-            .containers
-            .open
-            .last()
-            .and_then(|open| Delimiter::of(&self.prepared.source[open.place.clone()]));
-        first.is_some_and(|fence| fence.is_closed_by(content))
+        let Some(open) = self.containers.open.last() else { return false };
+        let fence = Delimiter::of(&self.prepared.source[open.place.clone()]);
+        fence.is_some_and(|fence| fence.is_closed_by(content))
     }
 
     /// Recognizes `== Title` inside `:::tabs`, and closes the previous tab.
     fn next_tab<'b>(&mut self, prefix: &str, content: &'b str) -> Option<Opening<'b>> {
         let title = content.strip_prefix("==")?.trim_start_matches('=').strip_prefix(' ')?;
+
         // A code group doesn't have to be closed before the next tab.
         if let [.., tab, group] = &self.containers.open[..]
             && tab.end == End::NextTab
@@ -254,7 +264,12 @@ impl<'a> Scanner<'a> {
             self.containers.open.pop();
             self.insert_end(prefix);
         }
-        self.containers.open.last().filter(|open| open.holds_tabs || open.end == End::NextTab)?;
+
+        let innermost = self.containers.open.last()?;
+        if !innermost.holds_tabs && innermost.end != End::NextTab {
+            return None;
+        }
+
         if self.containers.open.pop_if(|open| open.end == End::NextTab).is_some() {
             self.insert_end(prefix);
         }
@@ -273,6 +288,7 @@ impl<'a> Scanner<'a> {
         {
             return false;
         }
+
         self.copy(self.at + prefix.len() + content.len() - name.len() - "::: ".len());
         let message = "generating API documentation with `:::` is not supported, so only the name is shown";
         let problem = Problem::warning("unsupported", self.at..end, message.to_owned());
@@ -282,6 +298,7 @@ impl<'a> Scanner<'a> {
             ),
         );
         self.prepared.is_incomplete = true;
+
         self.insert(&format!("`{name}`\n"));
         let lines = self.prepared.source[end..].split_inclusive('\n');
         let options = lines.take_while(|line| column(line) > self.layout.margin + prefix.len());
@@ -293,31 +310,32 @@ impl<'a> Scanner<'a> {
     fn unknown_container<'b>(&mut self, content: &'b str) -> Option<Opening<'b>> {
         let name = content.strip_prefix(":::")?.trim_start_matches(':').trim();
         let is_name = name.starts_with(|first: char| first.is_alphabetic() || matches!(first, '{' | '.'));
-        (is_name && self.at < self.containers.last_end).then(|| {
-            let place = self.at..self.at + 1;
-            let (name, behind) =
-                name.split_at(name.find([' ', '{', '[']).filter(|end| *end > 0).unwrap_or(name.len()));
-            let title = behind.split('{').next().unwrap_or_default().trim().trim_matches(['[', ']']);
-            let problem = Problem::warning("unsupported", place, format!("unknown admonition type `{name}`"));
-            let problem = problem.hint(&format!(
-                "its content is still shown; {}",
-                definition_hint(name.trim_matches(['{', '}', '.']))
-            ));
-            let is_typo = admonitions::style_of_name(name.trim_end_matches('s')).is_some();
-            // `::: div` and `::: section` only affect layout, so they are not reported.
-            let is_element = matches!(name, "div" | "section");
-            if !is_element {
-                self.prepared.problems.push(if is_typo { problem } else { problem.note() });
-            }
-            match title.is_empty() || title.contains('=') || is_element {
-                true => Opening { kind: ContainerKind::Group, title: "", end: End::Line(":::") },
-                false => Opening {
-                    kind: ContainerKind::Alert(AlertKind::Note, String::new()),
-                    title,
-                    end: End::Line(":::"),
-                },
-            }
-        })
+        if !is_name || self.at >= self.containers.last_end {
+            return None;
+        }
+
+        let name_end = name.find([' ', '{', '[']).filter(|end| *end > 0).unwrap_or(name.len());
+        let (name, rest) = name.split_at(name_end);
+        let title = rest.split('{').next().unwrap_or_default().trim().trim_matches(['[', ']']);
+
+        let place = self.at..self.at + 1;
+        let problem = Problem::warning("unsupported", place, format!("unknown admonition type `{name}`"));
+        let problem = problem.hint(&format!(
+            "its content is still shown; {}",
+            definition_hint(name.trim_matches(['{', '}', '.']))
+        ));
+        let is_typo = admonitions::style_of_name(name.trim_end_matches('s')).is_some();
+        // `::: div` and `::: section` only affect layout, so they are not reported.
+        let is_element = matches!(name, "div" | "section");
+        if !is_element {
+            self.prepared.problems.push(if is_typo { problem } else { problem.note() });
+        }
+
+        let end = End::Line(":::");
+        if title.is_empty() || title.contains('=') || is_element {
+            return Some(Opening { kind: ContainerKind::Group, title: "", end });
+        }
+        Some(Opening { kind: ContainerKind::Alert(AlertKind::Note, String::new()), title, end })
     }
 
     /// If the line closes a container, replaces it with an end marker and returns `true`.
@@ -327,6 +345,7 @@ impl<'a> Scanner<'a> {
         else {
             return false;
         };
+
         // Closing an outer container also closes the inner ones.
         for _ in ended + 1..self.containers.open.len() {
             self.insert_end(prefix);
@@ -335,6 +354,7 @@ impl<'a> Scanner<'a> {
         let has_colons = is_colons(&self.containers.open[ended]);
         self.containers.open.truncate(ended);
         self.mark(end, prefix, Marker::End);
+
         // As in VitePress and Docusaurus, a single `:::` line also closes the outer `:::` containers, unless they have
         // closing lines of their own.
         while has_colons
@@ -355,9 +375,9 @@ impl<'a> Scanner<'a> {
 
     /// Closes the indented containers that end because the current line starts at `column`.
     pub(super) fn close_indented_containers(&mut self, column: usize) {
-        let is_left = |open: &Open| open.end == End::Indented && column < open.column + INDENTATION;
-        while let Some(left) = self.containers.open.iter().position(is_left) {
-            while self.containers.open.len() > left {
+        let has_ended = |open: &Open| open.end == End::Indented && column < open.column + INDENTATION;
+        while let Some(outermost) = self.containers.open.iter().position(has_ended) {
+            while self.containers.open.len() > outermost {
                 let open = self.containers.open.pop();
                 let column = open.map_or(0, |open| open.column.saturating_sub(self.indentation()));
                 self.insert_end(&" ".repeat(column));
@@ -366,11 +386,11 @@ impl<'a> Scanner<'a> {
     }
 
     /// Replaces the current line with a marker.
-    pub(super) fn mark(&mut self, end: usize, prefix: &str, meaning: Marker) {
+    pub(super) fn mark(&mut self, end: usize, prefix: &str, marker: Marker) {
         self.copy(self.at + prefix.len());
         let number = self.prepared.boxes.len();
-        let words = self.prepared.source[self.at..end].trim_end().to_owned();
-        self.prepared.boxes.push((meaning, words));
+        let written = self.prepared.source[self.at..end].trim_end().to_owned();
+        self.prepared.boxes.push((marker, written));
         self.insert(&format!("{MARK}{number}-->\n"));
         self.at = end;
     }
@@ -459,7 +479,7 @@ fn last_end(source: &str) -> usize {
     0
 }
 
-/// For each `:::` line, its offset and the number of later lines that close containers opened before that line.
+/// For each `:::` line, its offset and the number of lines from there on that close containers opened before that line.
 fn spare_ends(source: &str) -> Vec<(usize, usize)> {
     let code = Code::find(source, 0, Nesting::Everywhere);
     let mut lines = Vec::new();
@@ -472,10 +492,11 @@ fn spare_ends(source: &str) -> Vec<(usize, usize)> {
         at += line.len();
     }
 
+    // Each count starts as 1 for a closing line and 0 for an opening line. Replace it with the total from the end.
     let mut spare = 0usize;
-    for (_, is_end) in lines.iter_mut().rev() {
-        spare = if *is_end == 1 { spare + 1 } else { spare.saturating_sub(1) };
-        *is_end = spare;
+    for (_, count) in lines.iter_mut().rev() {
+        spare = if *count == 1 { spare + 1 } else { spare.saturating_sub(1) };
+        *count = spare;
     }
     lines
 }

@@ -75,58 +75,74 @@ impl Choices {
     /// Returns the lettered lines in a question, or else its last list. A bulleted list is the last resort.
     pub(super) fn find(pieces: &[Piece], prompt: &[Block]) -> Option<Self> {
         // A list with one item is the numbered question itself.
-        let unwrapped = prompt.iter().filter(|block| !block.is_details(pieces)).flat_map(|block| match block
-            .items(pieces)
-            .as_slice()
-        {
-            [only] => only.inside(pieces),
-            _ => vec![block.clone()],
-        });
-        let prompt = Vec::from_iter(unwrapped);
+        let mut unwrapped: Vec<Block> = Vec::new();
+        for block in prompt.iter().filter(|block| !block.is_details(pieces)) {
+            match block.items(pieces).as_slice() {
+                [only] => unwrapped.extend(only.inside(pieces)),
+                _ => unwrapped.push(block.clone()),
+            }
+        }
+        let prompt = unwrapped;
+
         let lists = || {
             let lists = prompt.iter().filter_map(|block| Self::of_list(pieces, block));
             lists.max_by_key(|list| list.style != Style::Bulleted)
         };
         let mut choices = Self::of_lines(pieces, &prompt).or_else(lists)?;
+
         let Range { start, end } = choices.range;
         let outside = prompt.iter().filter(|block| block.start < start || block.start >= end);
-        let texts = outside.map(|block| (block.start >= end, block.text(pieces).to_lowercase()));
-        if let Some(question) = texts.rev().find(|(_, text)| text.contains(['?', '？'])) {
-            (choices.precedes_question, choices.question) = question;
+        for block in outside.rev() {
+            let text = block.text(pieces).to_lowercase();
+            if text.contains(['?', '？']) {
+                choices.precedes_question = block.start >= end;
+                choices.question = text;
+                break;
+            }
         }
-        let is_followed = prompt.iter().any(|it| it.start >= end && !it.text(pieces).trim().is_empty());
+
+        let is_followed =
+            prompt.iter().any(|block| block.start >= end && !block.text(pieces).trim().is_empty());
         choices.precedes_question |= is_followed && choices.style == Style::Bulleted;
         Some(choices)
     }
 
     /// Returns the choices, if there are at least two.
     fn new(items: Vec<Choice>, style: Style, range: Range<usize>) -> Option<Self> {
-        let choices =
-            Self { items, style, first_number: 1, range, question: String::new(), precedes_question: false };
-        (choices.items.len() > 1).then_some(choices)
+        if items.len() < 2 {
+            return None;
+        }
+        Some(Self { items, style, first_number: 1, range, question: String::new(), precedes_question: false })
     }
 
     fn of_list(pieces: &[Piece], list: &Block) -> Option<Self> {
         let items = list.items(pieces);
         let texts = Vec::from_iter(items.iter().map(|item| flattened(&pieces[item.start..item.end])));
-        let mark = |item: &Block| {
+        let checkbox = |item: &Block| {
             pieces[item.start..item.end].iter().take(3).find_map(|piece| match piece {
                 Piece::Markdown(Event::TaskListMarker(is_checked)) => Some(*is_checked),
                 _ => None,
             })
         };
-        let is_lettered =
-            texts.iter().enumerate().all(|(at, text)| lettered(text).is_some_and(|it| it.0 == at));
+
+        let is_lettered = texts
+            .iter()
+            .enumerate()
+            .all(|(at, text)| lettered(text).is_some_and(|(position, _)| position == at));
         let style = match pieces[list.start] {
             _ if is_lettered => Style::Lettered,
             Piece::Markdown(Event::Start(Tag::List(Some(_)))) => Style::Numbered,
-            _ if items.iter().all(|item| mark(item).is_some()) => Style::Tasks,
+            _ if items.iter().all(|item| checkbox(item).is_some()) => Style::Tasks,
             _ => Style::Bulleted,
         };
+
         let choices = items.iter().zip(&texts).map(|(item, text)| Choice {
             place: ChoicePlace::Item(item.start),
-            text: normalized(lettered(text).filter(|_| is_lettered).map_or(text.as_str(), |(_, text)| text)),
-            is_checked: mark(item) == Some(true),
+            text: normalized(match lettered(text) {
+                Some((_, rest)) if is_lettered => rest,
+                _ => text.as_str(),
+            }),
+            is_checked: checkbox(item) == Some(true),
         });
         let mut choices = Self::new(choices.collect(), style, list.start..list.end)?;
         if let Piece::Markdown(Event::Start(Tag::List(Some(first)))) = pieces[list.start] {
@@ -147,6 +163,7 @@ impl Choices {
                 }
             }
         }
+
         let choices = ranges.iter().map(|range| Choice {
             place: ChoicePlace::Lines(range.clone()),
             text: normalized(lettered(&flattened(&pieces[range.clone()])).map_or("", |(_, text)| text)),
@@ -169,10 +186,10 @@ impl Choices {
     /// Returns the choices that are checked, as in `- [x] Three`, if there are any.
     pub(super) fn checked(&self) -> Option<Selection> {
         let checked = self.positions(|choice| choice.is_checked);
-        (!checked.is_empty() && !self.precedes_question).then(|| Selection::of(checked))
+        if checked.is_empty() || self.precedes_question { None } else { Some(Selection::of(checked)) }
     }
 
-    /// Returns the choices that an answer refers to. `is_explained` tells whether the answer has a sentence about a
+    /// Returns the choices that an answer refers to. `is_explained` returns whether the answer has a sentence about a
     /// choice, such as "Option 2 is correct", which shows that its numbers are positions.
     pub(super) fn select(
         &self,
@@ -193,24 +210,30 @@ impl Choices {
 
         // In `B) Three`, the text either confirms the name or contradicts it.
         let repeated =
-            self.by_text(rest.trim_start_matches(|it: char| it.is_whitespace() || ".:,-–—(".contains(it)));
+            self.by_text(rest.trim_start_matches(|c: char| c.is_whitespace() || ".:,-–—(".contains(c)));
+
         let is_numeric = value.starts_with(|first: char| first.is_ascii_digit());
-        let is_shown = self.style == if is_numeric { Style::Numbered } else { Style::Lettered };
+        let matches_style = self.style == if is_numeric { Style::Numbered } else { Style::Lettered };
         let is_name = ends_name(rest) || value[..value.len() - rest.len()].ends_with(')');
         let sentence = rest.replace(BOLD_EDGE, "");
         let sentence = sentence.split(['.', '\n']).next().unwrap_or_default();
         let line = rest.split([BOLD_EDGE, '\n']).next().unwrap_or_default();
+
         match (by_text, repeated) {
             (Err(_), _) if is_name && self.names_another(sentence, &named) => Err(Ungraded::AmbiguousChoice),
+            // The text after the name confirms it.
             (_, Ok(repeated)) if repeated.choices == named.choices => Ok(named),
-            (Ok(by_text), _) if by_text.choices == named.choices || !is_shown || !is_name => Ok(by_text),
+            // The answer is a choice's text, and no name in the list's style contradicts it.
+            (Ok(by_text), _) if by_text.choices == named.choices || !matches_style || !is_name => Ok(by_text),
             _ if !is_name => Err(Ungraded::NoSuchChoice),
-            _ if may_reject(rest) || !is_shown && self.is_text_of_another(value, &named) => {
+            _ if may_reject(rest) || !matches_style && self.is_text_of_another(value, &named) => {
                 Err(Ungraded::AmbiguousChoice)
             }
             _ if named.choices.iter().all(|choice| is_explained(*choice)) => Ok(named),
+            // The answer is both the name of one choice and the text of another.
             (Ok(_), _) => Err(Ungraded::AmbiguousChoice),
             _ if self.names_another(line, &named) => Err(Ungraded::AmbiguousChoice),
+            // The text after the name belongs to another choice.
             (_, Ok(_)) if !rest.contains(BOLD_EDGE) && named.choices.len() == 1 => {
                 Err(Ungraded::AmbiguousChoice)
             }
@@ -232,8 +255,9 @@ impl Choices {
     /// named choice, such as `Node C`, doesn't count.
     fn names_another(&self, text: &str, named: &Selection) -> bool {
         let quoted =
-            named.choices.iter().flat_map(|at| self.items[*at].text.split(|it: char| !it.is_alphanumeric()));
+            named.choices.iter().flat_map(|at| self.items[*at].text.split(|c: char| !c.is_alphanumeric()));
         let ignored = Vec::from_iter(quoted.filter_map(letter).chain(named.choices.iter().copied()));
+
         text.match_indices(' ').any(|(space, _)| {
             let word = text[space + 1..].trim_start_matches('(');
             let mut cursor = Cursor(word);
@@ -245,7 +269,7 @@ impl Choices {
 
     /// Whether an answer starts with the letter that a choice outside `named` consists of, as `B` does for `B+`.
     fn is_text_of_another(&self, value: &str, named: &Selection) -> bool {
-        let is_mark = |it: char| !it.is_alphanumeric();
+        let is_mark = |c: char| !c.is_alphanumeric();
         let first = value.split(is_mark).next().and_then(letter);
         let matches =
             self.positions(|choice| first.is_some() && letter(choice.text.trim_matches(is_mark)) == first);
@@ -261,7 +285,9 @@ impl Choices {
             self.positions(|choice| !text.is_empty() && choice.text == text)
         };
         let found = |choices| Ok(Selection { is_by_text: true, ..Selection::of(choices) });
-        let mut matches = [value, line, sentence].map(equal).into_iter().find(|it| !it.is_empty());
+
+        let mut matches =
+            [value, line, sentence].map(equal).into_iter().find(|positions| !positions.is_empty());
         if matches.is_none() {
             let listed = sentence
                 .replace(" as well as ", ", ")
@@ -273,10 +299,13 @@ impl Choices {
                 return found(listed.concat())
                     .map(|all| Selection { is_any: sentence.contains(" or "), ..all });
             }
+
             // "Yes" is short for "Yes, because the keys have expired".
             let start = normalized(Cursor(value).clause());
-            matches = Some(self.positions(|it| !start.is_empty() && Cursor(&it.text).clause() == start));
+            matches =
+                Some(self.positions(|choice| !start.is_empty() && Cursor(&choice.text).clause() == start));
         }
+
         match matches.unwrap_or_default() {
             matches if matches.is_empty() => Err(Ungraded::NoSuchChoice),
             matches if matches.len() == 1 => found(matches),
@@ -297,7 +326,8 @@ fn names<'a>(value: &'a str, words: &Words) -> Option<(Selection, &'a str)> {
         let is_enclosed = cursor.skip(&["("]);
         let is_numeric = cursor.0.trim_start().starts_with(|first: char| first.is_ascii_digit());
         let choice = name(cursor)?;
-        (cursor.skip(&[")"]) || !is_enclosed).then_some((choice, is_numeric))
+        let is_closed = cursor.skip(&[")"]);
+        if is_enclosed && !is_closed { None } else { Some((choice, is_numeric)) }
     };
 
     let mut cursor = Cursor(value);
@@ -323,7 +353,7 @@ fn names<'a>(value: &'a str, words: &Words) -> Option<(Selection, &'a str)> {
         let is_listed = is_joined && continues_list(ahead) && (is_or || is_and || !ahead.sees(&["is"]));
 
         match named {
-            Some((choice, kind)) if is_listed && kind == is_numeric => choices.push(choice),
+            Some((choice, is_number)) if is_listed && is_number == is_numeric => choices.push(choice),
             _ => return Some((Selection { is_any, ..Selection::of(choices) }, cursor.0)),
         }
         cursor = ahead;
@@ -349,10 +379,12 @@ fn may_reject(rest: &str) -> bool {
     const APPROVALS: &[&str] =
         &["correct", "right", "true", "best", "enough", "sufficient", "the", "both", "all"];
     const DOUBTS: [&str; 5] = ["wrong", "incorrect", "tempting", "not", "too"];
+
     let mut rest = Cursor(rest);
     if !rest.skip(&["is", "are"]) {
         return false;
     }
+
     let clause = rest.clause();
     !rest.sees(APPROVALS)
         || clause.split_whitespace().any(|word| Cursor(word).sees(&DOUBTS))
@@ -362,11 +394,20 @@ fn may_reject(rest: &str) -> bool {
 /// Reads a choice's number or letter, and returns its 0-based position.
 pub(super) fn name(cursor: &mut Cursor<'_>) -> Option<usize> {
     let text = cursor.0.trim_start();
-    let (word, rest) = text.split_at(text.find(|it: char| !it.is_alphanumeric()).unwrap_or(text.len()));
-    let continues =
-        rest.strip_prefix(['.', '-', '–', '\'', '’']).is_some_and(|it| it.starts_with(char::is_alphanumeric));
-    let position = word.parse::<usize>().map_or_else(|_| letter(word), |number| number.checked_sub(1));
-    position.filter(|_| !continues).inspect(|_| cursor.0 = rest)
+    let (word, rest) = text.split_at(text.find(|c: char| !c.is_alphanumeric()).unwrap_or(text.len()));
+    let continues = rest
+        .strip_prefix(['.', '-', '–', '\'', '’'])
+        .is_some_and(|after| after.starts_with(char::is_alphanumeric));
+    if continues {
+        return None;
+    }
+
+    let position = match word.parse::<usize>() {
+        Ok(number) => number.checked_sub(1)?,
+        Err(_) => letter(word)?,
+    };
+    cursor.0 = rest;
+    Some(position)
 }
 
 fn letter(word: &str) -> Option<usize> {
@@ -382,7 +423,10 @@ pub(super) fn is_letter(value: &str) -> bool {
 /// Splits a line such as `B) Three` into the position of its letter and its text.
 fn lettered(line: &str) -> Option<(usize, &str)> {
     let (label, text) = line.trim_start().trim_start_matches('(').split_once([')', '.', ':'])?;
-    Some((letter(label.trim())?, text)).filter(|_| text.starts_with(char::is_whitespace))
+    if !text.starts_with(char::is_whitespace) {
+        return None;
+    }
+    Some((letter(label.trim())?, text))
 }
 
 /// Returns a text in lowercase, without quotes, check marks, repeated whitespace or a final period.

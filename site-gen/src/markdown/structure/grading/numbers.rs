@@ -15,7 +15,7 @@ const ACCEPT: &[&str] =
 const CURRENCIES: &[&str] = &["$", "€", "£", "¥", "₴", "₹"];
 
 /// The characters other than letters that a unit can start with.
-const UNIT_SIGNS: &str = "%‰°×$€£¥₴₹";
+const UNIT_SYMBOLS: &str = "%‰°×$€£¥₴₹";
 
 /// The number of words after a number beyond which they are a sentence, not a unit.
 const MAX_UNIT_WORDS: usize = 3;
@@ -63,7 +63,9 @@ struct Quantity<'a> {
 impl Quantity<'_> {
     /// Whether this may be `other` in another form, as `75%` is for `0.75`, and `1.5 s` for `1500 ms`.
     fn may_restate(self, other: Self) -> bool {
-        let plain = |it: Self| rounded(if it.unit == "%" { it.value / 100.0 } else { it.value });
+        let plain = |quantity: Self| {
+            rounded(if quantity.unit == "%" { quantity.value / 100.0 } else { quantity.value })
+        };
         let has_other_unit = !other.unit.is_empty()
             && !self.unit.is_empty()
             && !self.unit.contains(' ')
@@ -88,7 +90,7 @@ pub(super) fn read(value: &str, language: &str) -> Result<Accepted, Ungraded> {
     let last = reader.attempt(|reader| {
         let is_range =
             !reader.text.is_at_edge() && (reader.text.skip(TO) || has_from && reader.text.skip(AND));
-        is_range.then(|| reader.quantity())?
+        if is_range { reader.quantity() } else { None }
     });
     let range = match last {
         Some(last) => Some(ordered(first, last)?),
@@ -132,7 +134,7 @@ fn ordered(first: Quantity<'_>, last: Quantity<'_>) -> Result<(f64, f64), Ungrad
     // People write negative ranges in either order.
     let is_ordered = first.value <= last.value || first.value <= 0.0;
     let range = (first.value.min(last.value), first.value.max(last.value));
-    (has_one_unit && is_ordered).then_some(range).ok_or(Ungraded::InvalidRange)
+    if has_one_unit && is_ordered { Ok(range) } else { Err(Ungraded::InvalidRange) }
 }
 
 fn around(value: f64, tolerance: f64) -> (f64, f64) {
@@ -170,7 +172,7 @@ impl<'a> Reader<'a> {
     fn has_alternative(mut self, answer: Quantity<'_>) -> bool {
         self.text.skip(&["(", "[", "（", ",", ";", "—", "–", "- "]);
         let is_or = self.text.skip(OR);
-        let other = (is_or || self.text.skip(AND)).then(|| self.quantity()).flatten();
+        let other = if is_or || self.text.skip(AND) { self.quantity() } else { None };
         // "And 2 may fail" is an explanation.
         other.is_some_and(|other| (is_or || !other.unit.contains(' ')) && !other.may_restate(answer))
     }
@@ -187,13 +189,17 @@ impl<'a> Reader<'a> {
 
     /// Reads `± 3` or `± 5%`. A percentage is relative, unless the answer is a percentage too.
     fn tolerance(&mut self, answer: Quantity<'_>) -> Option<(f64, f64)> {
-        self.text.skip(PLUS_OR_MINUS).then_some(())?;
+        if !self.text.skip(PLUS_OR_MINUS) {
+            return None;
+        }
+        // Two of the phrases may be combined, as in `within ± 3`.
         self.text.skip(PLUS_OR_MINUS);
         let Quantity { value, unit, .. } = self.quantity()?;
+
         let is_relative = unit.starts_with('%') && !answer.unit.starts_with('%');
         let has_one_unit = answer.unit.is_empty() || unit.is_empty() || unit.starts_with(answer.unit);
         let tolerance = if is_relative { answer.value * value / 100.0 } else { value };
-        (is_relative || has_one_unit).then(|| around(answer.value, tolerance.abs()))
+        if is_relative || has_one_unit { Some(around(answer.value, tolerance.abs())) } else { None }
     }
 
     /// Reads a range that directly follows the answer, or that words such as "we accept" introduce.
@@ -202,17 +208,19 @@ impl<'a> Reader<'a> {
         self.text.skip(&[",", ";"]);
         let is_enclosed = self.text.skip(&["(", "[", "（"]);
         let is_adjacent = is_enclosed || !is_new_sentence;
+
         let mut is_introduced = false;
         for skipped in 0..=MAX_INTRODUCTION_WORDS {
             // The words that introduce a range in other languages are unknown.
             let is_expected =
                 is_introduced || is_adjacent && skipped == 0 || is_enclosed && self.language != "en";
             if let Some(range) = self.attempt(|reader| reader.tolerance(answer)) {
-                return is_expected.then_some(Ok(range));
+                return if is_expected { Some(Ok(range)) } else { None };
             }
             if let Some(first) = self.attempt(Self::quantity) {
-                return is_expected.then(|| self.range_from(first, answer))?;
+                return if is_expected { self.range_from(first, answer) } else { None };
             }
+
             is_introduced |= self.text.sees(ACCEPT) || is_adjacent && self.text.sees(FROM);
             let (word, rest) = self.text.0.trim_start().split_once(char::is_whitespace)?;
             if word.ends_with(['.', ')']) || self.text.sees(&["because", "since"]) {
@@ -230,18 +238,27 @@ impl<'a> Reader<'a> {
         answer: Quantity<'_>,
     ) -> Option<Result<(f64, f64), Ungraded>> {
         let is_doubtful = self.text.skip(&["- ", ",", ";"]) || self.text.skip(AND);
-        let last = (is_doubtful || self.text.skip(TO)).then(|| self.quantity())??;
-        let range = ordered(first, last).ok().filter(|(min, max)| (*min..=*max).contains(&answer.value));
-        (range.is_some() || !is_doubtful).then(|| range.ok_or(Ungraded::InvalidRange))
+        if !is_doubtful && !self.text.skip(TO) {
+            return None;
+        }
+        let last = self.quantity()?;
+
+        match ordered(first, last) {
+            Ok((min, max)) if (min..=max).contains(&answer.value) => Some(Ok((min, max))),
+            _ if is_doubtful => None,
+            _ => Some(Err(Ungraded::InvalidRange)),
+        }
     }
 
     fn quantity(&mut self) -> Option<Quantity<'a>> {
         let is_negative = self.text.skip(&["-", "−", "–"]);
         let currency = self.text.take(CURRENCIES);
         let mut value = self.signed()? * if is_negative { -1.0 } else { 1.0 };
+
         let mut rounding = 0.0;
         if let Some(divisor) = self.operand(&["/"]) {
             value /= divisor;
+            // A fraction with more than six decimal places may be off by 0.005 or 2%, whichever is less.
             if rounded(value * 1e6).fract() != 0.0 {
                 rounding = f64::min(0.005, value.abs() / 50.0);
             }
@@ -250,31 +267,47 @@ impl<'a> Reader<'a> {
         } else if let Some(exponent) = self.operand(&["e", "× 10^", "×10^", "x 10^", "x10^", "* 10^"]) {
             value = format!("{value}e{exponent}").parse().ok()?;
         }
-        let ellipsis = self.attempt(|reader| {
-            reader.text.0 = reader.text.0.strip_prefix("...").or_else(|| reader.text.0.strip_prefix('…'))?;
-            // In `1...5`, it joins the ends of a range.
-            let mut ahead = *reader;
-            ahead.signed().is_none().then_some(())
-        });
+
+        let is_truncated = self.skip_ellipsis();
         let unit = self.unit();
         // After a unit, an exclamation mark can't be a factorial.
         if !unit.is_empty() {
             self.text.0 = self.text.0.trim_start_matches('!');
         }
         let unit = if unit.is_empty() { currency.unwrap_or_default() } else { unit };
-        value.is_finite().then_some(Quantity { value, unit, rounding, is_truncated: ellipsis.is_some() })
+
+        if value.is_finite() { Some(Quantity { value, unit, rounding, is_truncated }) } else { None }
+    }
+
+    /// Skips an ellipsis that marks omitted digits, and returns whether there was one.
+    fn skip_ellipsis(&mut self) -> bool {
+        let text = self.text.0;
+        let Some(rest) = text.strip_prefix("...").or_else(|| text.strip_prefix('…')) else { return false };
+
+        // In `1...5`, it joins the ends of a range.
+        let mut ahead = Self { text: Cursor(rest), ..*self };
+        if ahead.signed().is_some() {
+            return false;
+        }
+
+        self.text.0 = rest;
+        true
     }
 
     fn operand(&mut self, operators: &[&str]) -> Option<f64> {
         // With a space before it, `e` is a conjunction.
-        let is_word = self.text.0.starts_with(" e");
-        self.attempt(|reader| (!is_word && reader.text.skip(operators)).then(|| reader.signed())?)
+        if self.text.0.starts_with(" e") {
+            return None;
+        }
+        self.attempt(|reader| if reader.text.skip(operators) { reader.signed() } else { None })
     }
 
     fn signed(&mut self) -> Option<f64> {
         let sign =
             if self.text.take(&["-", "−", "+"]).is_some_and(|sign| sign != "+") { -1.0 } else { 1.0 };
         let text = self.text.0.trim_start();
+
+        // A period or comma needs a digit after it. Other separators need exactly three.
         let is_part = |(at, character): &(usize, char)| {
             let digits =
                 text[at + character.len_utf8()..].bytes().take(4).take_while(u8::is_ascii_digit).count();
@@ -284,17 +317,19 @@ impl<'a> Reader<'a> {
                 other => other.is_ascii_digit(),
             }
         };
-        let end = text.char_indices().find(|it| !is_part(it)).map_or(text.len(), |(at, _)| at);
+        let end = text.char_indices().find(|indexed| !is_part(indexed)).map_or(text.len(), |(at, _)| at);
+
         self.text.0 = &text[end..];
         Some(sign * decimal(&text[..end], self.language)?)
     }
 
     fn unit(&mut self) -> &'a str {
-        let text = self.text.0.trim_start_matches(|it: char| it.is_whitespace() && it != '\n');
+        let text = self.text.0.trim_start_matches(|c: char| c.is_whitespace() && c != '\n');
         let mut end = 0;
         while let Some(rest) = unit_word(text[end..].trim_start_matches(' ')) {
             end = text.len() - rest.len();
         }
+
         // After the bold part, only a single word is a unit.
         let is_outside = self.text.0[..self.text.0.len() - text.len()].contains(BOLD_EDGE);
         if end == 0
@@ -302,6 +337,7 @@ impl<'a> Reader<'a> {
         {
             return "";
         }
+
         self.text.0 = &text[end..];
         &text[..end]
     }
@@ -309,33 +345,43 @@ impl<'a> Reader<'a> {
 
 /// If a text starts with a word of a unit, returns the text after that word.
 fn unit_word(text: &str) -> Option<&str> {
-    let is_part = |it: char| it.is_alphanumeric() || UNIT_SIGNS.contains(it) || "/^·".contains(it);
-    let (word, rest) = text.split_at(text.find(|it| !is_part(it)).unwrap_or(text.len()));
+    let is_part = |c: char| c.is_alphanumeric() || UNIT_SYMBOLS.contains(c) || "/^·".contains(c);
+    let (word, rest) = text.split_at(text.find(|c| !is_part(c)).unwrap_or(text.len()));
+
     let mut ahead = Cursor(text);
-    let is_joint = [TO, AND, OR].into_iter().any(|words| ahead.skip(words))
-        && ahead.0.trim_start().starts_with(|it: char| !it.is_alphabetic());
-    let is_keyword = is_joint || Cursor(text).sees(EXPLANATION) || Cursor(text).sees(PLUS_OR_MINUS);
+    let is_conjunction = [TO, AND, OR].into_iter().any(|words| ahead.skip(words))
+        && ahead.0.trim_start().starts_with(|c: char| !c.is_alphabetic());
+    let is_keyword = is_conjunction || Cursor(text).sees(EXPLANATION) || Cursor(text).sees(PLUS_OR_MINUS);
+
     // A unit can end with a power, as in `m2`.
     let base = word.strip_suffix(['2', '3']).filter(|base| !matches!(*base, "x" | "×")).unwrap_or(word);
-    let is_unit = word.starts_with(|it: char| it.is_alphabetic() || UNIT_SIGNS.contains(it))
-        && !base.contains(|it: char| it.is_ascii_digit());
-    (is_unit && !is_keyword).then_some(rest)
+    let is_unit = word.starts_with(|c: char| c.is_alphabetic() || UNIT_SYMBOLS.contains(c))
+        && !base.contains(|c: char| c.is_ascii_digit());
+    if is_unit && !is_keyword { Some(rest) } else { None }
 }
 
 /// Parses digits with separators. Only a number such as `1,250` or `1.250` depends on the language.
 fn decimal(written: &str, language: &str) -> Option<f64> {
-    let text = written.replace(|it: char| !it.is_ascii_digit() && it != '.' && it != ',', "");
+    let text = written.replace(|c: char| !c.is_ascii_digit() && c != '.' && c != ',', "");
     let Some(at) = text.rfind(['.', ',']) else { return text.parse().ok() };
-    let (head, mark, tail) = (&text[..at], &text[at..=at], &text[at + 1..]);
+    let head = &text[..at];
+    let mark = &text[at..=at];
+    let tail = &text[at + 1..];
+
+    // The last separator either groups digits or starts the fraction.
     let groups_digits = mark.starts_with(group_separator(language)) || mark == "," && tail == "000";
     let may_be_group = tail.len() == 3 && (1..=3).contains(&head.len()) && !head.starts_with('0');
     let is_group = head.contains(mark) || may_be_group && groups_digits;
     let (whole, fraction) = if is_group { (text.as_str(), "0") } else { (head, tail) };
+
     // India groups all but the last three digits in pairs.
     let groups = Vec::from_iter(whole.split(['.', ',']));
     let is_valid = match groups.as_slice() {
         [_, middle @ .., last] => last.len() == 3 && middle.iter().all(|group| matches!(group.len(), 2 | 3)),
         _ => true,
     };
-    format!("{}.{fraction}", groups.concat()).parse().ok().filter(|_| is_valid)
+    if !is_valid {
+        return None;
+    }
+    format!("{}.{fraction}", groups.concat()).parse().ok()
 }
