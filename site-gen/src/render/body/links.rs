@@ -11,28 +11,29 @@ use crate::render::{image_backdrop, image_size};
 use crate::site::{AnchorState, Target, relative_url};
 
 enum Url {
-    Inside(String),
-    Outside(String),
+    Internal(String),
+    External(String),
     /// The URL of an external image that the Content Security Policy blocks.
     Blocked(String),
-    Nowhere,
+    Broken,
 }
 
 impl Writer<'_> {
     pub(super) fn link_start(&mut self, index: usize, following: &[Piece]) {
-        let own = match following.first() {
+        let own_class = match following.first() {
             Some(Piece::Html(html)) => {
                 html.strip_prefix(LINK_CLASS).and_then(|rest| rest.strip_suffix("-->"))
             }
             _ => None,
         };
-        let class = own.map_or(String::new(), |own| format!(" class=\"{own}\""));
+        let class = own_class.map_or(String::new(), |class| format!(" class=\"{class}\""));
         let title = &self.sheet.document.links[index].title;
         let title = if title.is_empty() { String::new() } else { format!(" title=\"{}\"", escaped(title)) };
+
         let (start, end) = match self.url(index) {
-            Url::Inside(url) => (format!("<a{class} href=\"{}\"{title}>", escaped(&url)), "</a>"),
-            Url::Outside(url) | Url::Blocked(url) => {
-                let class = own.unwrap_or("external");
+            Url::Internal(url) => (format!("<a{class} href=\"{}\"{title}>", escaped(&url)), "</a>"),
+            Url::External(url) | Url::Blocked(url) => {
+                let class = own_class.unwrap_or("external");
                 let bare = bare_attribute(&link_text(following), &url);
                 (
                     format!("<a class=\"{class}\" href=\"{}\" rel=\"external\"{title}{bare}>", escaped(&url)),
@@ -40,8 +41,9 @@ impl Writer<'_> {
                 )
             }
             // A broken link is shown as text.
-            Url::Nowhere => (format!("<span class=\"dead-link\"{title}>"), "</span>"),
+            Url::Broken => (format!("<span class=\"dead-link\"{title}>"), "</span>"),
         };
+
         self.links.push(end);
         self.inline(start);
     }
@@ -57,6 +59,7 @@ impl Writer<'_> {
             }
             _ => MediaKind::Image,
         };
+
         match kind {
             MediaKind::Image => self.image_element(index, alternative, attributes),
             MediaKind::Video => self.player("video", index, alternative, attributes),
@@ -66,7 +69,7 @@ impl Writer<'_> {
     }
 
     fn player(&mut self, element: &str, index: usize, alternative: &str, attributes: &str) {
-        let (Url::Inside(url) | Url::Outside(url)) = self.url(index) else { return };
+        let (Url::Internal(url) | Url::External(url)) = self.url(index) else { return };
         let Link { title, destination, .. } = &self.sheet.document.links[index];
         let class = scheme(destination).unwrap_or_default();
         let values =
@@ -86,6 +89,7 @@ impl Writer<'_> {
         if !self.links.is_empty() {
             return self.inline(text);
         }
+
         self.link_start(index, &[Piece::Html(text.clone())]);
         let end = self.links.pop().unwrap_or_default();
         self.inline(text + end);
@@ -97,6 +101,7 @@ impl Writer<'_> {
         let class = scheme.map_or(String::new(), |scheme| format!(" class=\"{scheme}\""));
         let scheme = scheme.map_or(String::new(), |scheme| format!(" {scheme}"));
         let title = if title.is_empty() { String::new() } else { format!(" title=\"{}\"", escaped(title)) };
+
         let backdrop = image_backdrop::attribute(self.sheet, index, alternative);
         let alternative = escaped(alternative);
         let size =
@@ -104,7 +109,7 @@ impl Writer<'_> {
         let size = size.map_or(String::new(), |size| size.missing_attributes(attributes));
 
         self.inline(match self.url(index) {
-            Url::Inside(url) | Url::Outside(url) => {
+            Url::Internal(url) | Url::External(url) => {
                 format!(
                     "<img{class} src=\"{}\" alt=\"{alternative}\"{title}{attributes}{size} loading=\"lazy\"{backdrop}>",
                     escaped(&url)
@@ -114,15 +119,16 @@ impl Writer<'_> {
                 let words = if alternative.trim().is_empty() { escaped(&url) } else { alternative };
                 let bare = bare_attribute(&words, &escaped(&url));
                 // Links can't be nested, so an image inside a link, such as a badge, becomes plain text.
-                match self.links.is_empty() {
-                    true => format!(
+                if self.links.is_empty() {
+                    format!(
                         "<a class=\"external{scheme}\" href=\"{}\" rel=\"external\"{title}{bare}>{words}</a>",
                         escaped(&url)
-                    ),
-                    false => words,
+                    )
+                } else {
+                    words
                 }
             }
-            Url::Nowhere => format!("<span class=\"dead-link\"{title}>{alternative}</span>"),
+            Url::Broken => format!("<span class=\"dead-link\"{title}>{alternative}</span>"),
         });
     }
 
@@ -139,14 +145,15 @@ impl Writer<'_> {
                 Value::Text(text) => text.replace('"', "&quot;").replace('<', "&lt;"),
                 Value::Files(files) => {
                     let files = files.iter().filter_map(|(link, size)| match self.url(*link) {
-                        Url::Inside(url) | Url::Outside(url) => {
+                        Url::Internal(url) | Url::External(url) => {
                             Some(format!("{} {size}", escaped(&url)).trim_end().to_owned())
                         }
-                        Url::Blocked(_) | Url::Nowhere => None,
+                        Url::Blocked(_) | Url::Broken => None,
                     });
                     files.collect::<Vec<_>>().join(", ")
                 }
             };
+
             if !value.is_empty() {
                 html.push_str(&format!(" {name}=\"{value}\""));
             }
@@ -155,28 +162,31 @@ impl Writer<'_> {
     }
 
     fn url(&self, index: usize) -> Url {
-        let inside = |target: &str| relative_url(&self.sheet.page.url, target);
+        let relative = |target: &str| relative_url(&self.sheet.page.url, target);
         match self.sheet.page.targets.get(index) {
             Some(Target::Page { page, anchor }) => {
                 let target = &self.sheet.site.pages[*page].url;
                 // A link with a dead anchor still leads to the right page, so only the anchor is dropped.
                 let anchor = anchor.as_ref().filter(|anchor| anchor.state != AnchorState::Dead);
                 let fragment = anchor.map_or(String::new(), |anchor| format!("#{}", anchor.id));
-                match (target == &self.sheet.page.url, fragment.is_empty()) {
-                    (true, false) => Url::Inside(fragment),
-                    _ => Url::Inside(inside(target) + &fragment),
+                if target == &self.sheet.page.url && !fragment.is_empty() {
+                    Url::Internal(fragment)
+                } else {
+                    Url::Internal(relative(target) + &fragment)
                 }
             }
             Some(Target::File(path)) => {
                 let destination = &self.sheet.document.links[index].destination;
-                let suffix =
-                    scheme(destination).is_none().then(|| self.sheet.site.link_suffix(path, destination));
-                Url::Inside(inside(path) + &suffix.unwrap_or_default())
+                let mut url = relative(path);
+                if scheme(destination).is_none() {
+                    url += &self.sheet.site.link_suffix(path, destination);
+                }
+                Url::Internal(url)
             }
-            Some(Target::External(url)) => Url::Outside(url.clone()),
+            Some(Target::External(url)) => Url::External(url.clone()),
             Some(Target::Blocked(url)) => Url::Blocked(url.clone()),
-            Some(Target::Other(url)) => Url::Inside(url.clone()),
-            Some(Target::Dead(_) | Target::Refused) | None => Url::Nowhere,
+            Some(Target::Other(url)) => Url::Internal(url.clone()),
+            Some(Target::Dead(_) | Target::Refused) | None => Url::Broken,
         }
     }
 }
@@ -193,8 +203,9 @@ fn link_text(pieces: &[Piece]) -> String {
 
 /// Returns the attribute of a link whose text is its URL, which then isn't repeated in print.
 fn bare_attribute(text: &str, destination: &str) -> &'static str {
-    let [text, destination] = [text, destination]
-        .map(|it| url::decoded(it.split_once("://").map_or(it, |(_, rest)| rest).trim_end_matches('/')));
+    let [text, destination] = [text, destination].map(|link| {
+        url::decoded(link.split_once("://").map_or(link, |(_, rest)| rest).trim_end_matches('/'))
+    });
     if text == destination { " data-bare" } else { "" }
 }
 

@@ -15,6 +15,13 @@ use super::source::{Prepared, Source};
 use super::svg::{is_bold, palette};
 use super::{COLUMN, Fault, Kind, font};
 
+/// The font size of a Gantt chart's tasks and sections, in pixels.
+const GANTT_FONT_SIZE: u32 = 13;
+/// The horizontal padding of a Gantt chart, in pixels. On the left, the widest section name is added to it.
+const GANTT_PADDING: u32 = 30;
+
+const MINUTE_MS: i64 = 60_000;
+
 /// The amount of space between the parts of a layout.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Spacing {
@@ -80,12 +87,15 @@ pub(super) fn render(
         if let Some(format) = axis_format(model) {
             config["gantt"]["axisFormat"] = json!(format);
         }
-        config["gantt"]["leftPadding"] = json!(widest * 13.0 + 30.0);
+        config["gantt"]["leftPadding"] =
+            json!(widest * f64::from(GANTT_FONT_SIZE) + f64::from(GANTT_PADDING));
     }
+
     let environment = SvgEnvironment::deterministic()
         .with_resource_policy(RenderResourcePolicy::interactive())
         .with_text_measurement_policy(measurement(prepared).ok_or_else(Fault::no_layout)?);
     let request = SvgRequest { environment, ..SvgRequest::default() };
+
     match renderer(config).render(RenderRequest::svg(&prepared.text, OperationControl::new(), request)) {
         Ok(RenderOutput::Svg(Some(svg))) => Ok(svg.into_parts().0),
         Ok(_) => Err(Fault::no_layout()),
@@ -100,10 +110,11 @@ fn axis_format(model: &Value) -> Option<&'static str> {
     match model::text(&model["dateFormat"]) {
         "X" => Some("%s"),
         "x" => Some("%Q"),
-        _ if last - first < 15 * 60_000 => Some("%H:%M:%S"),
+        _ if last - first < 15 * MINUTE_MS => Some("%H:%M:%S"),
         _ if last - first <= DAY_MS => Some("%H:%M"),
         _ if last - first < 6 * DAY_MS => Some("%b %d %H:%M"),
-        format => model::lacks_year(format).then_some("%b %d"),
+        format if model::lacks_year(format) => Some("%b %d"),
+        _ => None,
     }
 }
 
@@ -119,6 +130,7 @@ fn measurement(prepared: &Prepared) -> Option<TextMeasurementPolicy> {
             font::width(&stand_ins.restore(text), style.font_weight.as_deref().is_some_and(is_bold))
                 * style.font_size
         });
+
     let identity =
         TextMeasurementProfileIdentity::new(MeasurementProfileId::new("site-gen").ok()?, "1").ok()?;
     Some(TextMeasurementPolicy::uniform(TextMeasurementProfile::new(identity, measurer)))
@@ -149,19 +161,22 @@ fn config(source: &Source<'_>, spacing: Spacing) -> Value {
         json!({ "nodeSpacing": spacing.pick(24, 50, 110), "rankSpacing": spacing.pick(50, 60, 110) });
     config["er"] =
         json!({ "nodeSpacing": spacing.pick(40, 80, 160), "rankSpacing": spacing.pick(80, 80, 130) });
-    let has_figures = !source.line_where(|line| line.contains("actor ") || line.contains("@{")).is_empty();
+
+    let has_actor_symbols =
+        !source.line_where(|line| line.contains("actor ") || line.contains("@{")).is_empty();
     config["sequence"] = json!({
         "width": spacing.pick(80, 120, 150),
-        "height": if has_figures { 65 } else { 48 },
+        "height": if has_actor_symbols { 65 } else { 48 },
         "actorMargin": spacing.pick(20, 40, 70),
         "boxMargin": spacing.pick(10, 10, 16),
     });
+
     config["gantt"] = json!({
         "useWidth": spacing.pick(0.8, 1.0, 1.4) * COLUMN,
-        "fontSize": 13,
-        "sectionFontSize": 13,
+        "fontSize": GANTT_FONT_SIZE,
+        "sectionFontSize": GANTT_FONT_SIZE,
         "barHeight": 22,
-        "rightPadding": 30,
+        "rightPadding": GANTT_PADDING,
     });
     config["mindmap"] = json!({ "maxNodeWidth": spacing.pick(110, 200, 200) });
     config["xyChart"] = json!({ "width": spacing.pick(700, 700, 1100), "height": 420 });
@@ -184,11 +199,14 @@ fn fault(source: &Source<'_>, prepared: &Prepared, error: &RenderError) -> Fault
             if message.contains("Edge limit exceeded") {
                 return Fault::too_large(0..0, PARTS_MAX, "nodes and edges");
             }
+
             let span = diagnostic.terminal_diagnostic_details().span;
-            let before = span.and_then(|span| {
-                prepared.text.trim_end().get(..span.start).or(Some(prepared.text.trim_end()))
+            let at = span.map_or(0..0, |span| {
+                let text = prepared.text.trim_end();
+                let before = text.get(..span.start).unwrap_or(text);
+                source.line(before.matches('\n').count())
             });
-            let at = before.map_or(0..0, |before| source.line(before.matches('\n').count()));
+
             let reason = reason(&message);
             let is_orphan = reason == "event without a preceding task";
             let at = if is_orphan { source.line_where(|line| line.starts_with(':')) } else { at };
@@ -208,6 +226,7 @@ fn gantt_fault(source: &Source<'_>, reason: &str) -> Option<Fault> {
         let message = format!("`{date}` is not a date in the chart's `dateFormat`");
         return Some(Fault { at: source.line_where(|line| line.contains(date)), message });
     }
+
     let (id, _) = reason.strip_prefix("task `")?.split_once("` has unresolved")?;
     let is_task = |line: &str| {
         line.contains(':')
@@ -218,6 +237,7 @@ fn gantt_fault(source: &Source<'_>, reason: &str) -> Option<Fault> {
     let own_line = source.line_where(|line| line.split([':', ',']).skip(1).any(|field| field.trim() == id));
     let first_line = source.line_where(is_task);
     let first_has_start = source.line_where(|line| is_task(line) && line.contains("after ")) == first_line;
+
     Some(if (id == "task1" || own_line == first_line) && !first_has_start {
         Fault { at: first_line, message: "the first task needs a start date".to_owned() }
     } else {

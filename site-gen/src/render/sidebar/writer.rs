@@ -21,13 +21,21 @@ impl Writer<'_> {
     /// Writes the items of a list. `path` has the positions that lead to the current page, if it is among `nodes` or
     /// below them. `parent` is their group, or the home page.
     pub(super) fn items(&mut self, nodes: &[Node], path: &[usize], is_complete: bool, parent: &Node) {
-        let item = |writer: &mut Self, position: usize| {
-            let below = path.split_first().filter(|(next, _)| **next == position).map(|(_, below)| below);
+        let write_item = |writer: &mut Self, position: usize| {
+            let below = match path {
+                [next, below @ ..] if *next == position => Some(below),
+                _ => None,
+            };
             writer.item(&nodes[position], below, is_complete);
         };
+
         if nodes.len() <= COMPLETE_MAX {
-            return (0..nodes.len()).for_each(|position| item(self, position));
+            for position in 0..nodes.len() {
+                write_item(self, position);
+            }
+            return;
         }
+
         for row in ranges::rows(nodes.len(), path.first().copied().unwrap_or(0)) {
             match &nodes[row.clone()] {
                 range @ [first, .., last] if let Some(link) = range.iter().find_map(Node::first_page) => {
@@ -35,10 +43,17 @@ impl Writer<'_> {
                     self.link_item("<li class=\"range\">", link, &label);
                 }
                 // No page would show a range that has only other links, so it is written in full.
-                _ => row.for_each(|position| item(self, position)),
+                _ => {
+                    for position in row {
+                        write_item(self, position);
+                    }
+                }
             }
         }
-        if let Some(index) = parent.link.as_ref().filter(|_| parent.has_listing) {
+
+        if parent.has_listing
+            && let Some(index) = &parent.link
+        {
             let label = escaped(&self.all_pages.replace("{count}", &nodes.len().to_string()));
             self.link_item("<li>", index, &label);
         }
@@ -68,11 +83,13 @@ impl Writer<'_> {
         if !self.folds {
             return self.fixed_group(node, path.unwrap_or_default());
         }
+
         self.html.push_str("<li class=\"group\">");
         // A link can't be inside `<summary>`, which is a button. It goes before it, and the button is only an arrow.
         if node.link.is_some() {
             self.label(node, "");
         }
+
         let state = match (path, node.is_open) {
             (Some(_), _) => " data-current open",
             (None, Some(true)) => " open",
@@ -84,6 +101,7 @@ impl Writer<'_> {
             None => self.push(&[">", &node.label]),
         }
         self.html.push_str("</summary>");
+
         self.children(node, path.unwrap_or_default());
         self.html.push_str("</details></li>");
     }
@@ -105,9 +123,13 @@ impl Writer<'_> {
     /// Writes an entry without its children, as a link to its first page.
     pub(super) fn shortcut(&mut self, node: &Node, class: &str) {
         let start_tag = format!("<li class=\"{class}\">");
-        if let Some(link) = node.first_link().filter(|_| node.page.is_none() && !node.children.is_empty()) {
+        if node.page.is_none()
+            && !node.children.is_empty()
+            && let Some(link) = node.first_link()
+        {
             return self.link_item(&start_tag, link, &node.label);
         }
+
         self.html.push_str(&start_tag);
         self.label(node, "<span>");
         self.html.push_str("</li>");
@@ -116,6 +138,7 @@ impl Writer<'_> {
     /// Writes an entry's label as a link, or else in the `<span>` that `start_tag` opens.
     fn label(&mut self, node: &Node, start_tag: &str) {
         let Some(link) = &node.link else { return self.push(&[start_tag, &node.label, "</span>"]) };
+
         self.html.push_str("<a");
         self.href(link);
         if link.path == self.from && link.suffix.is_empty() {
@@ -138,9 +161,13 @@ impl Writer<'_> {
 /// Appends the HTML-escaped URL of `link`, relative to the encoded path `from`.
 pub(super) fn push_url(html: &mut String, from: &str, Link { path, suffix, .. }: &Link) {
     if !path.is_empty() {
+        // `shared` is the length of the folders that both paths start with.
         let same = from.bytes().zip(path.bytes()).take_while(|(from, to)| from == to).count();
         let shared = from.as_bytes()[..same].iter().rposition(|byte| *byte == b'/').map_or(0, |at| at + 1);
-        html.extend(from[shared..].matches('/').map(|_| "../"));
+
+        for _ in from[shared..].matches('/') {
+            html.push_str("../");
+        }
         // A colon in the first segment would be parsed as a scheme.
         if path[shared..].contains(':') && !from[shared..].contains('/') {
             html.push_str("./");

@@ -75,12 +75,14 @@ impl<'a> Source<'a> {
             at: line_range(written, header),
             message: format!("unsupported diagram type `{keyword}`"),
         })?;
+
         let mut source = Self { written, lines, header, kind, title, settings: Value::Null };
         source.check_size()?;
         if kind == Kind::Flowchart {
             flowchart::check_direction(source.lines[header])
                 .map_err(|message| Fault { at: source.line(header), message })?;
         }
+
         if written.contains("%%{") || written.trim_start().starts_with("---") {
             source.settings = library::author_settings(written);
         }
@@ -88,21 +90,24 @@ impl<'a> Source<'a> {
     }
 
     fn check_size(&self) -> Result<(), Fault> {
-        let limit = |limit, what, counts: &dyn Fn(&str) -> bool| {
+        let check_count = |limit, what, counts: &dyn Fn(&str) -> bool| {
             let excess = self.lines.iter().enumerate().filter(|(_, line)| counts(line.trim())).nth(limit);
             excess.map_or(Ok(()), |(index, _)| Err(Fault::too_large(self.line(index), limit, what)))
         };
-        let is_long = self.kind.is_graph() || self.kind == Kind::Sequence;
-        limit(if is_long { LINES_MAX } else { PARTS_MAX }, "lines", &|line| !line.is_empty())?;
+
+        let may_be_long = self.kind.is_graph() || self.kind == Kind::Sequence;
+        check_count(if may_be_long { LINES_MAX } else { PARTS_MAX }, "lines", &|line| !line.is_empty())?;
         if let Some(index) = self.lines.iter().position(|line| line.len() > LINE_MAX) {
             return Err(Fault::too_large(self.line(index), LINE_MAX, "bytes in a line"));
         }
+
         // `a & b --> c & d` creates an edge for every pair, so limit the `&` operators before parsing.
         let joins = |line: &&str| line.matches("& ").count();
         if self.kind == Kind::Flowchart && self.lines.iter().map(joins).sum::<usize>() > PARTS_MAX {
             return Err(Fault::too_large(0..0, PARTS_MAX, "nodes and edges"));
         }
-        limit(GROUPS_MAX, "groups", &|line| match self.kind {
+
+        check_count(GROUPS_MAX, "groups", &|line| match self.kind {
             Kind::Flowchart => line.starts_with("subgraph"),
             Kind::State => line.starts_with("state ") && line.ends_with('{'),
             Kind::Class => line.starts_with("namespace "),
@@ -131,13 +136,22 @@ impl<'a> Source<'a> {
                 styling::Action::Rewrite => protect(self.kind, line, is_repaired, &mut stand_ins),
             });
         }
+
         let (head, body) = lines.split_at_mut(self.header + 1);
         let header = &mut head[self.header];
         match self.kind {
             Kind::Flowchart => flowchart::rewrite(header, body, is_repaired, &mut stand_ins),
             Kind::Sequence => sequence::rewrite(body, is_repaired, spacing, &mut stand_ins),
-            Kind::State => body.iter_mut().for_each(|line| rewrite_state(line, is_repaired, &mut stand_ins)),
-            Kind::Er => body.iter_mut().for_each(quote_relationship),
+            Kind::State => {
+                for line in body {
+                    rewrite_state(line, is_repaired, &mut stand_ins);
+                }
+            }
+            Kind::Er => {
+                for line in body {
+                    quote_relationship(line);
+                }
+            }
             Kind::Class => class::rewrite(body, is_repaired, &mut stand_ins),
             Kind::Timeline if spacing == Spacing::Compact => {
                 "timeline TD".clone_into(header);
@@ -145,6 +159,7 @@ impl<'a> Source<'a> {
             }
             kind => chart::rewrite(kind, body, is_repaired, &mut stand_ins),
         }
+
         Prepared { text: lines.join("\n") + "\n", stand_ins }
     }
 }
@@ -173,6 +188,7 @@ fn rewrite_state(line: &mut String, is_repaired: bool, stand_ins: &mut StandIns)
     if is_repaired && !matches!(styling::first_word(line).0, "style" | "classDef") {
         *line = stand_ins.hide_in_words(line, '-');
     }
+
     let label = line.rsplit(":::").next().and_then(|tail| tail.split_once(':')).map(|(_, label)| label);
     if let Some(label) = label.filter(|label| !label.contains("-->")) {
         let start = line.len() - label.len();
@@ -188,6 +204,7 @@ fn quote_relationship(line: &mut String) {
         Some((relationship, label)) if !relationship.ends_with("::") => (relationship, label.trim()),
         _ => (line.as_str(), ""),
     };
+
     let unquoted: String = relationship.split('"').step_by(2).collect();
     if (unquoted.contains("--") || unquoted.contains("..")) && !label.contains('"') {
         *line = format!("{relationship} : \"{label}\"");
@@ -222,14 +239,18 @@ fn statements(source: &str) -> (Vec<&str>, Option<String>) {
         let mut is_hidden = true;
         match block_end {
             Some(end) => {
-                title = title.or_else(|| value("title").filter(|_| end == "---"));
-                block_end = block_end.filter(|end| !words.ends_with(end));
+                if end == "---" && title.is_none() {
+                    title = value("title");
+                }
+                if words.ends_with(end) {
+                    block_end = None;
+                }
             }
             None if words == "---" && !has_begun => block_end = Some("---"),
-            None if words.starts_with("%%{") => block_end = (!words.contains("}%%")).then_some("}%%"),
+            None if words.starts_with("%%{") && !words.contains("}%%") => block_end = Some("}%%"),
             None if words.starts_with("%%") || value("accDescr").is_some() => {}
             None if words.starts_with("accDescr") && words.contains('{') => {
-                block_end = (!words.contains('}')).then_some("}");
+                block_end = if words.contains('}') { None } else { Some("}") };
             }
             None if value("accTitle").is_some() => title = title.or_else(|| value("accTitle")),
             None => is_hidden = false,

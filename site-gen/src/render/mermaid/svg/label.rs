@@ -17,6 +17,15 @@ pub(super) const DEFAULT_SIZE: f64 = 16.0;
 const BASELINE: f64 = 0.35;
 /// The line height of Mermaid's HTML labels, in ems.
 const LINE_HEIGHT: f64 = 1.5;
+/// The bounds on the line height with which an HTML label is drawn, in ems.
+const LINE_STEP_MIN: f64 = 1.1;
+const LINE_STEP_MAX: f64 = 1.35;
+/// Half the height of a line's bounding rectangle, in ems.
+const HALF_HEIGHT: f64 = 0.45;
+/// The largest font size, in pixels.
+const SIZE_MAX: f64 = 200.0;
+/// The largest factor by which a label's measured width is increased for wrapping.
+const SLACK_MAX: f64 = 1.1;
 
 /// Whether a `font-weight` is bold.
 pub(in super::super) fn is_bold(weight: &str) -> bool {
@@ -80,6 +89,10 @@ impl Label {
             html_lines(node, size, stand_ins)
         };
         lines.retain(|line| !line.glyphs.is_empty());
+        if lines.is_empty() {
+            return None;
+        }
+
         let role = match kind {
             Kind::Gantt if node.is_within("tick") => Role::Optional,
             Kind::Pie if node.has("slice") => Role::Optional,
@@ -92,7 +105,7 @@ impl Label {
             Kind::Gantt if role == Role::Optional => "soft",
             _ => "ink",
         };
-        (!lines.is_empty()).then_some(Self { lines, matrix, size, anchor, class, role, position: 0 })
+        Some(Self { lines, matrix, size, anchor, class, role, position: 0 })
     }
 
     pub(in super::super) fn text(&self) -> String {
@@ -119,7 +132,9 @@ impl Label {
                 "end" => line.x - width,
                 _ => line.x - width / 2.0,
             };
-            Rect::new((left, line.middle), width, 0.0).grown(0.0, 0.45 * self.size).transformed(self.matrix)
+            Rect::new((left, line.middle), width, 0.0)
+                .grown(0.0, HALF_HEIGHT * self.size)
+                .transformed(self.matrix)
         })
     }
 
@@ -134,8 +149,9 @@ impl Label {
         let directions: Vec<bool> = letters
             .map(|(c, _)| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}'))
             .collect();
-        directions.first() == Some(&true)
-            || 2 * directions.iter().filter(|it| **it).count() > directions.len()
+
+        let right_to_left_count = directions.iter().filter(|is_right_to_left| **is_right_to_left).count();
+        directions.first() == Some(&true) || 2 * right_to_left_count > directions.len()
     }
 
     pub(super) fn write(&self, svg: &mut String) {
@@ -166,7 +182,7 @@ impl Label {
                 svg.push_str(" direction=\"rtl\"");
             }
 
-            let runs: Vec<_> = line.glyphs.chunk_by(|a, b| a.1 == b.1).collect();
+            let runs: Vec<_> = line.glyphs.chunk_by(|(_, emphasis), (_, next)| emphasis == next).collect();
             let _ = match runs.as_slice() {
                 [run] => write!(svg, "{}>{}</text>", attributes(run), escaped_text(&string(run))),
                 runs => write!(svg, ">{}</text>", runs.iter().map(|run| span(run)).collect::<String>()),
@@ -177,12 +193,18 @@ impl Label {
 
 fn attributes(run: &[Glyph]) -> String {
     let Emphasis { is_bold, is_italic, is_underlined } = run.first().map(|glyph| glyph.1).unwrap_or_default();
-    let attributes = [
-        (is_bold, " font-weight=\"700\""),
-        (is_italic, " font-style=\"italic\""),
-        (is_underlined, " text-decoration=\"underline\""),
-    ];
-    attributes.into_iter().filter_map(|(applies, attribute)| applies.then_some(attribute)).collect()
+
+    let mut attributes = String::new();
+    if is_bold {
+        attributes.push_str(" font-weight=\"700\"");
+    }
+    if is_italic {
+        attributes.push_str(" font-style=\"italic\"");
+    }
+    if is_underlined {
+        attributes.push_str(" text-decoration=\"underline\"");
+    }
+    attributes
 }
 
 fn span(run: &[Glyph]) -> String {
@@ -209,7 +231,9 @@ fn font_size(kind: Kind, node: Node<'_, '_>) -> f64 {
         Kind::Journey if !node.has("legend") => 14.0,
         _ => DEFAULT_SIZE,
     });
-    size.clamp(if kind == Kind::Gantt { 12.0 } else { 1.0 }, 200.0)
+
+    let min_size = if kind == Kind::Gantt { 12.0 } else { 1.0 };
+    size.clamp(min_size, SIZE_MAX)
 }
 
 fn anchor(node: Node<'_, '_>) -> &'static str {
@@ -232,17 +256,18 @@ fn glyphs(root: Node<'_, '_>, stand_ins: &StandIns) -> Vec<Glyph> {
             is_italic: is_in(["i", "em"]) || node.inherited("font-style") == Some("italic"),
             is_underlined: node.inherited("text-decoration") == Some("underline"),
         };
+
         let is_line_start = |glyphs: &[Glyph]| glyphs.last().is_none_or(|(c, _)| *c == '\n');
         let follows_paragraph = node.prev_sibling().is_some_and(|before| before.has_tag_name("p"))
             && node.text().is_some_and(|text| !text.trim().is_empty());
-        match node.tag_name().name() {
-            "br" => glyphs.push(('\n', emphasis)),
-            name if (name == "p" || name == "li" || follows_paragraph) && !is_line_start(&glyphs) => {
-                glyphs.push(('\n', emphasis))
-            }
-            _ => {}
+        let name = node.tag_name().name();
+        let starts_block = name == "p" || name == "li" || follows_paragraph;
+        if name == "br" || starts_block && !is_line_start(&glyphs) {
+            glyphs.push(('\n', emphasis));
         }
-        for c in stand_ins.restore(node.text().filter(|_| node.is_text()).unwrap_or_default()).chars() {
+
+        let text = if node.is_text() { node.text().unwrap_or_default() } else { "" };
+        for c in stand_ins.restore(text).chars() {
             match c {
                 '\u{200b}' => {}
                 c if !c.is_ascii_whitespace() => glyphs.push((c, emphasis)),
@@ -264,14 +289,17 @@ fn text_lines(text: Node<'_, '_>, size: f64, stand_ins: &StandIns) -> Vec<Line> 
     if rows.is_empty() {
         rows.push(text);
     }
+
     let length = |node: Node<'_, '_>, name| node.attribute(name).and_then(|length| pixels(length, size));
     let mut y = text.length("y");
     let mut lines = Vec::new();
     for row in rows {
-        let shift = length(row, "dy").or_else(|| length(text, "dy").filter(|_| lines.is_empty()));
+        let inherited_shift = || if lines.is_empty() { length(text, "dy") } else { None };
+        let shift = length(row, "dy").or_else(inherited_shift);
         y = length(row, "y").unwrap_or(y) + shift.unwrap_or_default();
-        let middle = match row.inherited("dominant-baseline").or_else(|| row.attribute("alignment-baseline"))
-        {
+
+        let baseline = row.inherited("dominant-baseline").or_else(|| row.attribute("alignment-baseline"));
+        let middle = match baseline {
             Some("central") => y,
             Some("middle") => y - 0.1 * size,
             Some("hanging" | "text-before-edge") => y + 0.5 * size,
@@ -289,6 +317,7 @@ fn html_lines(object: Node<'_, '_>, size: f64, stand_ins: &StandIns) -> (Vec<Lin
     let frame =
         Rect::new((object.length("x"), object.length("y")), object.length("width"), object.length("height"));
     let style = |name| object.descendants().find_map(|node| node.style(name));
+
     let glyphs = glyphs(object, stand_ins);
     let wrapped = |limit: f64| -> Vec<&[Glyph]> {
         glyphs.split(|(c, _)| *c == '\n').flat_map(|paragraph| wrap(paragraph, limit)).collect()
@@ -297,22 +326,25 @@ fn html_lines(object: Node<'_, '_>, size: f64, stand_ins: &StandIns) -> (Vec<Lin
     // Retry with slightly wider limits, because `merman` may have measured different text, such as a name before it was
     // made bold.
     let mut attempts =
-        [1.0, 1.04, 1.1].into_iter().map(|slack| wrapped((frame.width() * slack + 0.5) / size));
+        [1.0, 1.04, SLACK_MAX].into_iter().map(|slack| wrapped((frame.width() * slack + 0.5) / size));
     let rows = match style("white-space") {
         Some("nowrap") => wrapped(f64::MAX),
-        _ => attempts.find(fits).unwrap_or_else(|| wrapped(frame.width() * 1.1 / size)),
+        _ => attempts.find(fits).unwrap_or_else(|| wrapped(frame.width() * SLACK_MAX / size)),
     };
+
     let (x, anchor) = match style("text-align") {
         Some("start" | "left") => (frame.left, "start"),
         _ => (frame.left.midpoint(frame.right), "middle"),
     };
-    let step = (frame.height() / count(&rows)).clamp(1.1 * size, 1.35 * size);
+    let step = (frame.height() / count(&rows)).clamp(LINE_STEP_MIN * size, LINE_STEP_MAX * size);
     let mut middle = frame.top.midpoint(frame.bottom) - step * (count(&rows) + 1.0) / 2.0;
-    let lines = rows.into_iter().map(|row| {
+
+    let mut lines = Vec::with_capacity(rows.len());
+    for row in rows {
         middle += step;
-        Line::new(x, middle, row)
-    });
-    (lines.collect(), anchor)
+        lines.push(Line::new(x, middle, row));
+    }
+    (lines, anchor)
 }
 
 fn count(rows: &[&[Glyph]]) -> f64 {
@@ -325,18 +357,24 @@ fn wrap(paragraph: &[Glyph], limit: f64) -> Vec<&[Glyph]> {
     let mut rows = Vec::new();
     // `start` is the index of the line's first glyph. `end` is the glyph index of the last break opportunity, and
     // `offset` is its byte offset in `text`.
-    let (mut start, mut end, mut offset) = (0, 0, 0);
+    let mut start = 0;
+    let mut end = 0;
+    let mut offset = 0;
     let mut line_width = 0.0;
+
     for (next_offset, _) in linebreaks(&text) {
         let next = end + text[offset..next_offset].chars().count();
         let word = &paragraph[end..next];
         if end > start && line_width + width(trim_end(word)) > limit {
             rows.push(trim_end(&paragraph[start..end]));
-            (start, line_width) = (end, 0.0);
+            start = end;
+            line_width = 0.0;
         }
         line_width += width(word);
-        (end, offset) = (next, next_offset);
+        end = next;
+        offset = next_offset;
     }
+
     rows.push(trim_end(&paragraph[start..]));
     rows
 }

@@ -25,6 +25,13 @@ use shape::Outline;
 
 /// The free space around a drawing, in pixels.
 const MARGIN: f64 = 8.0;
+/// The space below the events of a vertical timeline's section, in pixels.
+const SECTION_GAP: f64 = 3.0 * MARGIN;
+/// The padding and the corner radius of an edge label's backdrop, in pixels.
+const BACKDROP_PADDING: f64 = 3.0;
+const BACKDROP_RADIUS: f64 = 3.0;
+/// The size of a Gantt milestone's diamond, relative to its rectangle.
+const MILESTONE_SCALE: f64 = 0.8;
 
 pub(super) struct Drawing {
     /// SVG elements, from back to front.
@@ -61,7 +68,9 @@ impl Drawing {
     /// Adds a value in parentheses to each entry of the legend.
     pub(super) fn extend_legend(&mut self, values: &[String]) {
         let entries = self.labels.iter_mut().filter(|label| label.role == Role::Legend);
-        entries.zip(values).for_each(|(entry, value)| entry.append(&format!(" ({value})")));
+        for (entry, value) in entries.zip(values) {
+            entry.append(&format!(" ({value})"));
+        }
     }
 
     pub(super) fn to_svg(&self, description: &str, scale: f64) -> String {
@@ -77,17 +86,23 @@ impl Drawing {
             font::FAMILY,
             label::DEFAULT_SIZE,
         );
+
         // Draw edges that cross a node last. Behind the node, such an edge would look like two separate edges.
         let crossing = self.crossing_edges();
         let others = (0..self.shapes.len()).filter(|index| !crossing.contains(index));
-        svg.extend(others.chain(crossing.iter().copied()).map(|index| self.shapes[index].as_str()));
-        let edge_labels = self.labels.iter().filter(|label| label.role == Role::Edge);
-        for backdrop in edge_labels
-            .filter_map(|label| Outline::rect(label.bounds().grown(3.0, 3.0), 3.0, Matrix::IDENTITY))
-        {
-            svg += &format!("<{} class=\"f-label\"/>", backdrop.markup);
+        for index in others.chain(crossing.iter().copied()) {
+            svg.push_str(&self.shapes[index]);
         }
-        self.labels.iter().for_each(|label| label.write(&mut svg));
+
+        for label in self.labels.iter().filter(|label| label.role == Role::Edge) {
+            let bounds = label.bounds().grown(BACKDROP_PADDING, BACKDROP_PADDING);
+            if let Some(backdrop) = Outline::rect(bounds, BACKDROP_RADIUS, Matrix::IDENTITY) {
+                svg += &format!("<{} class=\"f-label\"/>", backdrop.markup);
+            }
+        }
+        for label in &self.labels {
+            label.write(&mut svg);
+        }
         svg + "</g></svg>"
     }
 
@@ -104,6 +119,7 @@ pub(super) fn convert(svg: &str, kind: Kind, stand_ins: &StandIns) -> Option<Dra
     let root = document.root_element();
     let [left, top, width, height] = numbers(root.attribute("viewBox")?)[..] else { return None };
     let view_box = Rect::new((left, top), width, height);
+
     let drawing = Drawing {
         shapes: Vec::new(),
         labels: Vec::new(),
@@ -114,10 +130,18 @@ pub(super) fn convert(svg: &str, kind: Kind, stand_ins: &StandIns) -> Option<Dra
     };
     let markers = root.descendants().filter(|node| node.has_tag_name("marker")).collect();
     let mut converter = Converter { kind, stand_ins, markers, drawing };
-    match root.first_element_child().filter(|first| kind == Kind::Timeline && first.has("lineWrapper")) {
-        Some(axis) => converter.vertical_timeline(axis),
-        None => root.children().for_each(|child| converter.element(child, Matrix::IDENTITY)),
+
+    if kind == Kind::Timeline
+        && let Some(axis) = root.first_element_child()
+        && axis.has("lineWrapper")
+    {
+        converter.vertical_timeline(axis);
+    } else {
+        for child in root.children() {
+            converter.element(child, Matrix::IDENTITY);
+        }
     }
+
     if kind == Kind::XyChart {
         // As in Mermaid, a value beyond the range of an axis is cut off.
         converter.drawing.extent.retain(|point| view_box.intersects(Rect::around([*point])));
@@ -136,8 +160,16 @@ impl Converter<'_> {
     fn element(&mut self, node: Node<'_, '_>, outer: Matrix) {
         let matrix = outer.times(Matrix::parse(node.attribute("transform")));
         match node.tag_name().name() {
-            "g" | "a" => node.children().for_each(|child| self.element(child, matrix)),
-            "switch" => node.first_element_child().into_iter().for_each(|child| self.element(child, matrix)),
+            "g" | "a" => {
+                for child in node.children() {
+                    self.element(child, matrix);
+                }
+            }
+            "switch" => {
+                if let Some(child) = node.first_element_child() {
+                    self.element(child, matrix);
+                }
+            }
             "text" if self.is_title(node) => {}
             "text" | "foreignObject" => self.label(node, matrix),
             _ => self.shape(node, matrix),
@@ -152,16 +184,19 @@ impl Converter<'_> {
         for node in axis.next_siblings().skip(1) {
             if !node.has_attribute("class") && node.has_attribute("transform") {
                 let (_, top) = Matrix::parse(node.attribute("transform")).apply((0.0, 0.0));
-                shift = f64::max(shift, bottom(&self.drawing) + 3.0 * MARGIN - top);
+                shift = f64::max(shift, bottom(&self.drawing) + SECTION_GAP - top);
             }
             self.element(node, Matrix::translation((0.0, shift)));
         }
         self.drawing.view_box.bottom += shift;
+
+        // Stretch the axis past the last event, and move it behind the other shapes.
         let Some(line) = axis.first_element_child() else { return };
-        let (top, count) = (line.length("y1"), self.drawing.shapes.len());
-        let stretch = (bottom(&self.drawing) + 3.0 * MARGIN - top) / (line.length("y2") - top).max(1.0);
+        let top = line.length("y1");
+        let earlier_shapes = self.drawing.shapes.len();
+        let stretch = (bottom(&self.drawing) + SECTION_GAP - top) / (line.length("y2") - top).max(1.0);
         self.element(line, Matrix([1.0, 0.0, 0.0, stretch, 0.0, top - stretch * top]));
-        self.drawing.shapes.rotate_left(count);
+        self.drawing.shapes.rotate_left(earlier_shapes);
     }
 
     /// Whether a text element is the diagram's title, which is published as the figure's caption instead of being
@@ -185,29 +220,34 @@ impl Converter<'_> {
 
     fn shape(&mut self, node: Node<'_, '_>, mut matrix: Matrix) {
         if self.kind == Kind::Gantt && node.has("milestone") {
-            let (x, y) = (
-                node.length("x") + node.length("width") / 2.0,
-                node.length("y") + node.length("height") / 2.0,
-            );
-            let diamond = Matrix::rotation((0.8 * FRAC_1_SQRT_2, 0.8 * FRAC_1_SQRT_2));
+            // Rotate the rectangle by 45° around its center.
+            let x = node.length("x") + node.length("width") / 2.0;
+            let y = node.length("y") + node.length("height") / 2.0;
+            let diamond =
+                Matrix::rotation((MILESTONE_SCALE * FRAC_1_SQRT_2, MILESTONE_SCALE * FRAC_1_SQRT_2));
             matrix =
                 matrix.times(Matrix::translation((x, y))).times(diamond).times(Matrix::translation((-x, -y)));
         }
+
         let radius = if self.kind == Kind::State { 5.0 } else { 0.0 };
         let outline = self.widened_note(node, matrix).or_else(|| Outline::of(node, matrix, radius));
         let Some(outline) = outline else { return };
         let Some(paint) = paint::of_shape(self.kind, node) else { return };
+
         let is_cover =
             self.kind.is_graph() && node.has_tag_name("rect") && node.is_within("node") && paint.is_filled();
-        if let Some(corners) = outline.points.first_chunk().filter(|_| is_cover) {
+        if is_cover && let Some(corners) = outline.points.first_chunk() {
             self.drawing.covers.push((self.drawing.shapes.len(), Quad(*corners)));
         }
         if self.kind.is_graph() && node.is_within("edgePaths") {
             self.drawing.edges.push((self.drawing.shapes.len(), outline.points.clone()));
         }
+
         self.drawing.push(&outline, &paint);
         for (attribute, end) in [("marker-start", outline.start()), ("marker-end", outline.end())] {
-            if let Some((reference, end)) = node.attribute(attribute).zip(end) {
+            if let Some(reference) = node.attribute(attribute)
+                && let Some(end) = end
+            {
                 self.marker(reference, end, attribute == "marker-start", &paint);
             }
         }
@@ -219,17 +259,27 @@ impl Converter<'_> {
         if self.kind != Kind::Sequence || !node.has_tag_name("rect") || !node.has("note") {
             return None;
         }
-        let texts = node.next_siblings().skip(1).filter(Node::is_element).take_while(|it| it.has("noteText"));
+
+        let texts = node
+            .next_siblings()
+            .skip(1)
+            .filter(Node::is_element)
+            .take_while(|sibling| sibling.has("noteText"));
         let labels = texts.filter_map(|text| Label::of(text, self.kind, Matrix::IDENTITY, self.stand_ins));
         let needed = labels.map(|label| label.bounds().width()).fold(0.0, f64::max) + 2.0 * MARGIN;
+
         let rect =
             Rect::new((node.length("x"), node.length("y")), node.length("width"), node.length("height"));
-        let lacking = Some(needed - rect.width()).filter(|lacking| *lacking > 0.0)?;
-        Outline::rect(rect.grown(lacking / 2.0, 0.0), node.length("rx"), matrix)
+        let overflow = needed - rect.width();
+        if overflow > 0.0 {
+            Outline::rect(rect.grown(overflow / 2.0, 0.0), node.length("rx"), matrix)
+        } else {
+            None
+        }
     }
 
     /// Draws an arrowhead as ordinary shapes, because a `<marker>` would need an ID that is unique on the page.
-    fn marker(&mut self, reference: &str, (tip, (x, y)): (Point, Point), is_start: bool, edge: &Paint) {
+    fn marker(&mut self, reference: &str, (tip, (dx, dy)): (Point, Point), is_start: bool, edge: &Paint) {
         let id = reference.trim_start_matches("url(#").trim_end_matches(')');
         // Fall back to matching the end of the ID, because vertical timelines refer to their marker without its prefix.
         let find = |matches: &dyn Fn(&str) -> bool| {
@@ -238,6 +288,7 @@ impl Converter<'_> {
         let Some(marker) = find(&|known| known == id).or_else(|| find(&|known| known.ends_with(id))) else {
             return;
         };
+
         let mut scale = match marker.attribute("markerUnits") {
             Some("userSpaceOnUse") => 1.0,
             _ if self.kind.is_graph() => 1.0,
@@ -250,8 +301,9 @@ impl Converter<'_> {
         if is_start && marker.attribute("orient") == Some("auto-start-reverse") {
             scale = -scale;
         }
+
         let matrix = Matrix::translation(tip)
-            .times(Matrix::rotation((x * scale, y * scale)))
+            .times(Matrix::rotation((dx * scale, dy * scale)))
             .times(Matrix::translation((-marker.length("refX"), -marker.length("refY"))));
         for node in marker.descendants() {
             if let Some(outline) = Outline::of(node, matrix, 0.0) {
