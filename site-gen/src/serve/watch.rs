@@ -27,6 +27,9 @@ const SNAPSHOT_INTERVAL: Duration = Duration::from_secs(2);
 /// The time between snapshots, if they are the only way to notice a change.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
+/// The maximum number of watched paths that are named in the terminal.
+const DESCRIBED_MAX: usize = 5;
+
 /// A group of file changes that together trigger one rebuild.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Batch {
@@ -67,30 +70,36 @@ impl Watcher {
     /// Creates a watcher that watches nothing yet.
     pub(super) fn new(options: &BuildOptions, sender: Sender<Event>) -> Result<Self, Error> {
         let watcher = Self::polling(options, sender);
-        let (filter, changes) = (Arc::clone(&watcher.sources), watcher.sender.clone());
+        let shared_sources = Arc::clone(&watcher.sources);
+        let changes = watcher.sender.clone();
+
         let system = notify::recommended_watcher(move |event: notify::Result<notify::Event>| {
             let Some(event) = event.ok().filter(|event| !event.need_rescan()) else {
                 let _ = changes.send(Event::Lost);
                 return;
             };
-            if !writes(event.kind) {
+            if !is_modification(event.kind) {
                 return;
             }
-            let is_structural =
-                !matches!(event.kind, EventKind::Modify(kind) if !matches!(kind, ModifyKind::Name(_)));
-            let sources = filter.read().unwrap_or_else(PoisonError::into_inner);
+
+            let is_structural = match event.kind {
+                EventKind::Modify(kind) => matches!(kind, ModifyKind::Name(_)),
+                _ => true,
+            };
+            let sources = shared_sources.read().unwrap_or_else(PoisonError::into_inner);
             for path in event.paths.into_iter().filter(|path| sources.are_affected_by(path, is_structural)) {
                 // The receiver is gone while the server is stopping.
                 let _ = changes.send(Event::Changed(path));
             }
         });
+
         let system = Some(system.map_err(|error| cannot_watch(&error))?);
         Ok(Self { system, snapshot: cfg!(windows).then(Snapshot::default), ..watcher })
     }
 
     /// Like [`Watcher::new`], but only compares snapshots, for file systems that send no events.
     pub(super) fn polling(options: &BuildOptions, sender: Sender<Event>) -> Self {
-        let workspace = (!demos::are_embedded(options)).then(|| demos::checkout(options.root()));
+        let workspace = if demos::are_embedded(options) { None } else { demos::checkout(options.root()) };
         Self {
             system: None,
             sender,
@@ -100,7 +109,7 @@ impl Watcher {
             build_start: SystemTime::now(),
             has_renewed_all: false,
             snapshot: Some(Snapshot::default()),
-            demos: workspace.flatten().map(|workspace| workspace.join("demos-wasm")),
+            demos: workspace.map(|workspace| workspace.join("demos-wasm")),
         }
     }
 
@@ -110,28 +119,34 @@ impl Watcher {
 
     /// Lists the configuration file and the first few source folders, for display in the terminal.
     pub(super) fn describe(&self, options: &BuildOptions) -> String {
-        let (root, sources) = (real_path(options.root()), self.sources());
+        let root = real_path(options.root());
+        let sources = self.sources();
+
         let folders = sources.folders.iter().filter(|folder| folder.is_dir());
         let names = folders.map(|folder| match folder.strip_prefix(&root) {
             Ok(inside) if inside == Path::new("") => Path::new("."),
             inside => inside.unwrap_or(folder),
         });
         let names = std::iter::once(options.config.as_path()).chain(names);
-        super::abridged(names.map(displayed), 5)
+        super::abridged(names.map(displayed), DESCRIBED_MAX)
     }
 
     /// Waits for the next batch of changes. Returns `None` if the server should stop.
     pub(super) fn wait(&mut self, events: &Receiver<Event>) -> Option<Batch> {
-        let (sources, is_polling) = (self.sources(), self.system.is_none());
+        let sources = self.sources();
+        let is_polling = self.system.is_none();
+
         while let Some(snapshot) = &mut self.snapshot {
             match events.recv_timeout(if is_polling { POLL_INTERVAL } else { SNAPSHOT_INTERVAL }) {
                 Ok(first) => return collect_batch(first, events),
                 Err(RecvTimeoutError::Disconnected) => return None,
                 Err(RecvTimeoutError::Timeout) => {}
             }
+
             match snapshot.refresh(&sources) {
                 paths if paths.is_empty() => {}
                 paths if is_polling => return Some(Batch { paths, ..Batch::default() }),
+                // The sources changed, but no event arrived.
                 _ => return collect_batch(Event::Lost, events),
             }
         }
@@ -141,10 +156,12 @@ impl Watcher {
     /// Records that a build is starting in response to the changes in `batch`.
     pub(super) fn begin_build(&mut self, batch: &Batch) {
         self.build_start = SystemTime::now();
+
         // If events were lost, a new folder may be unwatched, so renew all watches. Renewing them on a very large tree
         // can itself overflow the event queue, so an overflow alone must not trigger a second renewal.
         let renews_all = batch.has_lost_events && !(self.has_renewed_all && batch.paths.is_empty());
         self.has_renewed_all = renews_all;
+
         // The operating system drops the watch on a removed folder even if a new folder takes its name, so that watch
         // must be recreated.
         // A symbolic link to a folder shares its watch with that folder, so removing the link ends both.
@@ -157,11 +174,14 @@ impl Watcher {
         for (folder, _) in replaced {
             unwatch(&mut self.system, &folder);
         }
+
         let sources = self.sources.read().unwrap_or_else(PoisonError::into_inner);
         let is_watched = |file: &&PathBuf| {
             let folder = file.parent().unwrap_or(file);
             self.watches.contains_key(folder)
-                || folder.ancestors().any(|it| self.watches.get(it) == Some(&RecursiveMode::Recursive))
+                || folder
+                    .ancestors()
+                    .any(|ancestor| self.watches.get(ancestor) == Some(&RecursiveMode::Recursive))
         };
         self.known = sources.entries().filter(is_watched).cloned().collect();
     }
@@ -170,6 +190,7 @@ impl Watcher {
     pub(super) fn watch_project(&mut self, found: &Found, options: &BuildOptions) -> Result<(), Error> {
         let mut sources = Sources::of(found, options, self.demos.as_deref());
         sources.inherit_requested(&self.sources());
+
         match &mut self.snapshot {
             // Keep what the last poll saw, because this build has already read the configuration.
             Some(snapshot) if self.system.is_none() => snapshot.add_new(Snapshot::of(&sources)),
@@ -194,9 +215,11 @@ impl Watcher {
         let wanted = sources.watches();
         let unknown: Vec<_> = sources.entries().filter(|file| !self.known.contains(*file)).cloned().collect();
         *self.sources.write().unwrap_or_else(PoisonError::into_inner) = sources;
+
         for (folder, _) in self.watches.extract_if(.., |folder, mode| wanted.get(folder) != Some(&*mode)) {
             unwatch(&mut self.system, &folder);
         }
+
         let mut outcome = Ok(());
         for (folder, mode) in wanted {
             if self.watches.contains_key(&folder) {
@@ -210,6 +233,7 @@ impl Watcher {
                 Err(_) => {}
             }
         }
+
         self.report_missed(unknown);
         outcome
     }
@@ -219,8 +243,10 @@ impl Watcher {
     fn report_missed(&mut self, files: Vec<PathBuf>) {
         let unwatched = self.build_start..=SystemTime::now();
         for file in files {
-            let modified = file.metadata().ok().filter(|it| it.is_file()).and_then(|it| it.modified().ok());
-            if modified.is_some_and(|time| unwatched.contains(&time)) {
+            if let Ok(metadata) = file.metadata()
+                && metadata.is_file()
+                && metadata.modified().is_ok_and(|time| unwatched.contains(&time))
+            {
                 let _ = self.sender.send(Event::Changed(file.clone()));
             }
             self.known.insert(file);
@@ -241,7 +267,7 @@ fn cannot_watch(error: &notify::Error) -> Error {
 
 /// Returns whether an event may have changed a file's content or name. The watcher also reports reads and metadata
 /// changes, which must be ignored.
-fn writes(kind: EventKind) -> bool {
+fn is_modification(kind: EventKind) -> bool {
     match kind {
         EventKind::Create(_) | EventKind::Remove(_) | EventKind::Any => true,
         EventKind::Modify(kind) => !matches!(kind, ModifyKind::Metadata(_)),
@@ -251,8 +277,10 @@ fn writes(kind: EventKind) -> bool {
 
 /// Collects the changes that follow `first` until the debounce interval passes. Returns `None` if the server should stop.
 fn collect_batch(first: Event, events: &Receiver<Event>) -> Option<Batch> {
-    let (mut batch, mut event) = (Batch::default(), first);
+    let mut batch = Batch::default();
+    let mut event = first;
     let deadline = Instant::now() + MAX_DEBOUNCE;
+
     loop {
         match event {
             Event::Changed(path) => batch.paths.push(path),
@@ -260,13 +288,15 @@ fn collect_batch(first: Event, events: &Receiver<Event>) -> Option<Batch> {
             Event::Job(report) => batch.reports.push(report),
             Event::Stop => return None,
         }
-        let Some(left) = deadline.checked_duration_since(Instant::now()) else { break };
-        event = match events.recv_timeout(DEBOUNCE.min(left)) {
+
+        let Some(remaining) = deadline.checked_duration_since(Instant::now()) else { break };
+        event = match events.recv_timeout(DEBOUNCE.min(remaining)) {
             Ok(event) => event,
             Err(RecvTimeoutError::Disconnected) => return None,
             Err(RecvTimeoutError::Timeout) => break,
         };
     }
+
     batch.paths.sort_unstable();
     batch.paths.dedup();
     Some(batch)
