@@ -53,10 +53,16 @@ impl Site {
             wants_advice: config.wants_advice,
             ..Self::default()
         };
-        let hidden = config.wiki_links.then(|| super::hidden_texts(&documents, &BTreeMap::new(), config));
+
+        let hidden = if config.wiki_links {
+            super::hidden_texts(&documents, &BTreeMap::new(), config)
+        } else {
+            Vec::new()
+        };
         let mut problems = site.take_drafts(&mut documents, config);
         documents.retain(|document| !site.selection.withholds_snippet(&document.path));
         site.beside = missing_targets::beside(&site.selection, config);
+
         let widgets: Vec<&str> = config.widgets.keys().map(String::as_str).collect();
         documents = documents.into_iter().map(|page| page.with_widgets(&widgets, &mut problems)).collect();
         let exercises = config.enabled_exercises();
@@ -69,6 +75,7 @@ impl Site {
         let mut navigations = Navigations::take(&mut documents, config, |path| site.selection.allows(path));
         site.summaries.retain(|summary| navigations.all().any(|contents| contents.is_from(&summary.path)));
         problems.append(&mut navigations.notes);
+
         // Drop the withheld documents. Any that remain at this point were kept only because they define the navigation.
         documents.retain(|document| site.selection.allows(&document.path));
         if project.navigation.nests_by_parent && navigations.main == Contents::default() {
@@ -79,6 +86,7 @@ impl Site {
             site.publish_public_folder();
         }
         site.mark_unconverted();
+
         if navigations.need_lookup(&documents) {
             // A summary orders and names the pages, but its links may be their URLs, so the pages are placed twice.
             let mut provisional = site.clone();
@@ -86,15 +94,17 @@ impl Site {
             navigations.look_up(&provisional, config);
         }
         problems.extend(site.add_pages(documents, &navigations, config));
-        let moved = site.resolve_links(config, hidden.unwrap_or_default(), &mut problems);
+        let redirects = site.resolve_links(config, hidden, &mut problems);
 
         for contents in navigations.all() {
             problems.extend(site.missing_summary_entries(contents, config));
         }
         if project.pages.summary_defines_pages {
-            problems.extend(site.unlisted_chapters(&navigations.main).filter(|_| config.unlisted_chapters));
+            if config.unlisted_chapters {
+                problems.extend(site.unlisted_chapters(&navigations.main));
+            }
         } else {
-            site.omitted_by_summary = navigations.omitted(&site);
+            site.omitted_by_summary = navigations.not_found_targets(&site);
         }
         if project.pages.public_folder {
             site.finish_public_folder();
@@ -104,7 +114,7 @@ impl Site {
         site.drop_unlinked_files(|selection, path| {
             path.starts_with(OUTSIDE) || selection.verdict(path) == Some(&Verdict::IfLinked)
         });
-        problems.extend(site.resolve_url_conflicts(project, moved));
+        problems.extend(site.resolve_url_conflicts(project, redirects));
         if project.pages.summary_defines_pages {
             site.start_at_first_chapter(&navigations.main);
         }
@@ -122,13 +132,16 @@ impl Site {
         navigations: &Navigations,
         config: &Config,
     ) -> Vec<Diagnostic> {
+        // Assign the documents to languages. A language's home is its root folder.
         let (placed, homes) = languages::placed(documents, &self.selection, config);
-        let own = homes.iter().find(|(_, tag)| tag.eq_ignore_ascii_case(&config.language));
-        self.own_home = own.map(|(home, _)| home.clone()).unwrap_or_default();
+        let default_language = homes.iter().find(|(_, tag)| tag.eq_ignore_ascii_case(&config.language));
+        self.own_home = default_language.map(|(home, _)| home.clone()).unwrap_or_default();
         self.homes = homes;
         if !config.project.has_tool() {
             self.opening_with_section = titles::opening_with_section(&placed);
         }
+
+        // Create the folders and their pages, starting at the root.
         let mut problems = Vec::new();
         let mut grouped = folders::group_by_folder(placed, &self.selection.includers, config, &mut problems);
         if config.project.has_tool() {
@@ -136,6 +149,8 @@ impl Site {
         }
         problems.extend(self.take_categories(&mut grouped));
         self.add_folder("", &IndexLinks::default(), config, navigations, &mut grouped);
+
+        // Follow the conventions of the project's original generator.
         if config.project.navigation.theme_builds_menu {
             self.list_hidden_sections();
         }
@@ -150,6 +165,12 @@ impl Site {
         self.listed = navigations.listed(self);
         problems.extend(navigations.main.added_pages(self));
         problems.extend(navigations.untranslated(self));
+        self.record_pages_in_navigation(navigations, config);
+        problems
+    }
+
+    /// Sets `in_navigation` to the pages that count as reachable without a link in another page's text.
+    fn record_pages_in_navigation(&mut self, navigations: &Navigations, config: &Config) {
         let has_sidebar = config.project.navigation.sidebar.is_some();
         let is_listed = |page: &Page| {
             has_sidebar
@@ -157,6 +178,7 @@ impl Site {
                 || navigations.of(self.home(&page.folder)).place(page.file()).is_some()
         };
         self.in_navigation = (0..self.pages.len()).filter(|index| is_listed(&self.pages[*index])).collect();
+
         // Readers find a folder's pages if its index lists them, or if the sidebar is a tree of the folders.
         let is_tree =
             |index: &Page| config.frame.has_tree() && !self.listed.contains_key(self.home(&index.folder));
@@ -165,14 +187,17 @@ impl Site {
             is_tree(index) || self.lists_children(index, &config.frame)
         };
         let children: Vec<_> =
-            self.folders.values().filter(lists_pages).flat_map(|it| it.children.clone()).collect();
+            self.folders.values().filter(lists_pages).flat_map(|folder| folder.children.clone()).collect();
         self.in_navigation.extend(children);
-        problems
     }
 
     /// Reports navigation entries that have no page, if the navigation is defined by a page such as `SUMMARY.md`.
     fn missing_summary_entries(&self, contents: &Contents, config: &Config) -> Vec<Diagnostic> {
-        let problems = if *contents == config.contents { Vec::new() } else { contents.missing(self) };
+        if *contents == config.contents {
+            return Vec::new();
+        }
+        let problems = contents.missing(self);
+
         // If the summary defines the site's pages, it may list chapters that aren't written yet, so a missing page is
         // only a note.
         let allows_drafts = config.project.pages.summary_defines_pages;
@@ -187,22 +212,25 @@ impl Site {
         hidden: Vec<HiddenText>,
         problems: &mut Vec<Diagnostic>,
     ) -> Vec<(String, PageIndex)> {
-        let named = links::LinkIndex::of(self, &config.project);
+        let link_index = links::LinkIndex::of(self, &config.project);
         let targets: Vec<Vec<Target>> =
-            parallel::map(&self.pages, |page| links::targets(self, page, config, &named));
-        let (moves, invalid_moves) = moved_content::read(self, config, &named);
-        let mut menus = Menus::resolve(self, config, &named);
+            parallel::map(&self.pages, |page| links::targets(self, page, config, &link_index));
+        let (moves, invalid_moves) = moved_content::read(self, config, &link_index);
+        let mut menus = Menus::resolve(self, config, &link_index);
         // Like the menus' diagnostics, those of redirects refer to a configuration file.
-        let moved = links::moved(self, config, &named, &mut menus.problems);
-        let omitted = self.not_found.as_ref().map(|page| links::targets(self, page, config, &named));
+        let redirects = links::moved(self, config, &link_index, &mut menus.problems);
+        let not_found_targets =
+            self.not_found.as_ref().map(|page| links::targets(self, page, config, &link_index));
+
         let mut listed = self.listed.clone();
         for (page, id) in listed.values_mut().flatten().filter_map(|entry| entry.section.as_mut()) {
-            *id = named.anchor(self, *page, id).map(|anchor| anchor.id).unwrap_or_default();
+            *id = link_index.anchor(self, *page, id).map(|anchor| anchor.id).unwrap_or_default();
         }
         self.listed = listed;
+
         self.in_navigation.extend(menus.pages());
         self.menus = menus;
-        self.set_not_found_targets(omitted.unwrap_or_default());
+        self.set_not_found_targets(not_found_targets.unwrap_or_default());
         for (page, targets) in self.pages.iter_mut().zip(targets) {
             page.targets = targets;
         }
@@ -213,13 +241,14 @@ impl Site {
 
         self.moves = moves;
         problems.extend(invalid_moves.into_iter().chain(self.follow_moved_anchors()));
+
         let has_files = |path: &&str| {
             let inside = format!("{path}/");
             self.files.range(inside.clone()..).next().is_some_and(|(file, _)| file.starts_with(&inside))
         };
         self.only_files = self.dead_link_targets().into_iter().filter(has_files).map(str::to_owned).collect();
         self.absent.extend(missing_targets::absent(self, &config.project));
-        moved
+        redirects
     }
 
     /// Warns about reStructuredText, AsciiDoc and Jupyter files, which are not converted to pages. A file that a page
@@ -228,13 +257,13 @@ impl Site {
         let linked = linked_files(self.pages.iter().chain(&self.not_found));
         let unlinked =
             self.files.keys().filter(|file| !linked.contains(file.as_str()) && !file.starts_with(OUTSIDE));
+
         let unread = unlinked.filter_map(|file| {
-            let ending = [".rst", ".adoc", ".ipynb"].into_iter().find(|ending| file.ends_with(ending))?;
-            let message = format!("`{ending}` files are not Markdown and are not converted to pages");
-            Some(
-                Diagnostic::warning("unsupported", file.as_str(), message)
-                    .hint("convert it to Markdown, or link to it to offer it as a download"),
-            )
+            let extension =
+                [".rst", ".adoc", ".ipynb"].into_iter().find(|extension| file.ends_with(extension))?;
+            let message = format!("`{extension}` files are not Markdown and are not converted to pages");
+            let hint = "convert it to Markdown, or link to it to offer it as a download";
+            Some(Diagnostic::warning("unsupported", file.as_str(), message).hint(hint))
         });
         unread.collect()
     }

@@ -241,22 +241,27 @@ impl Config {
         self.branding
             .fill_from(std::mem::take(&mut project.branding), |key| self.branding_keys.contains_key(key));
         std::mem::take(&mut self.content_keys).apply(&mut project);
-        let language = project.metadata.language.clone().filter(|_| !self.has_language);
+
+        if self.title.is_empty() {
+            self.title = project.metadata.title.clone().unwrap_or_default();
+        }
+        if self.description.is_empty() {
+            self.description = project.metadata.description.clone().unwrap_or_default();
+        }
+        let detected_footer = self.branding.footer.take();
+        if self.footer.is_empty() {
+            self.footer = detected_footer.unwrap_or_default();
+        }
+        if !self.has_language
+            && let Some(language) = &project.metadata.language
+        {
+            self.language.clone_from(language);
+            self.has_language = true;
+        }
+
         Self {
-            title: if self.title.is_empty() {
-                project.metadata.title.clone().unwrap_or_default()
-            } else {
-                self.title
-            },
-            footer: self.branding.footer.take().filter(|_| self.footer.is_empty()).unwrap_or(self.footer),
             frame: self.frame.or(std::mem::take(&mut project.frame), |key| self.frame_keys.contains_key(key)),
-            description: Some(self.description)
-                .filter(|own| !own.is_empty())
-                .or_else(|| project.metadata.description.clone())
-                .unwrap_or_default(),
             wants_advice: !project.is_foreign(),
-            has_language: self.has_language || language.is_some(),
-            language: language.unwrap_or(self.language),
             contents: project.navigation.contents.clone(),
             dialect: project.dialect,
             project,
@@ -331,8 +336,10 @@ impl Reader<'_> {
     fn language(&mut self, config: &mut Config, value: &Value<'_>) {
         config.has_language = true;
         self.text_into(&mut config.language, "language", value);
-        let invalid = language::check(&config.language, "config", self.file);
-        self.problems.extend(invalid.map(|problem| problem.at(self.text, value.span())));
+
+        if let Some(problem) = language::check(&config.language, "config", self.file) {
+            self.problems.push(problem.at(self.text, value.span()));
+        }
         config.language.truncate(config.language.floor_char_boundary(language::TAG_MAX));
     }
 
@@ -353,6 +360,7 @@ impl Reader<'_> {
             let message = "`ignore_access_rules` must be a list of paths, such as `[\"/staff/*\"]`";
             return self.problem(value.span(), message.to_owned());
         };
+
         for (path, place) in paths {
             let message = format!("`{path}` matches no access rule or public file");
             let unused =
@@ -370,6 +378,7 @@ impl Reader<'_> {
                 "`external` must be a table that maps path prefixes to URLs".to_owned(),
             );
         };
+
         for (prefix, url) in table {
             if let Some(url) = self.url(prefix.get_ref(), url) {
                 let prefix = prefix.get_ref().trim_start_matches("./").trim_end_matches('/');
@@ -383,6 +392,7 @@ impl Reader<'_> {
             let message = "`withhold` must be a table of lists, as in `withhold.private = [\"notes/\"]`";
             return self.problem(value.span(), message.to_owned());
         };
+
         for (name, list) in table {
             let name: &str = name.get_ref();
             let texts = list.get_ref().as_array().and_then(|items| {
@@ -391,6 +401,7 @@ impl Reader<'_> {
                     .map(|item| item.get_ref().as_str().map(str::to_owned))
                     .collect::<Option<Vec<_>>>()
             });
+
             match texts.map(|texts| Patterns::new(PatternSyntax::Gitignore, texts)) {
                 Some(Ok(patterns)) => drop(config.withhold.insert(name.to_owned(), patterns)),
                 Some(Err(PatternError { pattern, reason })) => {
@@ -411,6 +422,7 @@ impl Reader<'_> {
                 "`rules` must be a table that maps rule names to severities".to_owned(),
             );
         };
+
         for (rule, level) in table {
             let name: &str = rule.get_ref();
             if !RULES.contains(&name) {
@@ -418,6 +430,7 @@ impl Reader<'_> {
                 self.problems.push(problem.did_you_mean(name, RULES.iter().copied()));
                 continue;
             }
+
             let level = match level.get_ref().as_str() {
                 Some("error") => Level::Error,
                 Some("warning") => Level::Warning,
@@ -442,7 +455,7 @@ impl Reader<'_> {
     fn nonempty_text(&mut self, key: &str, value: &Value<'_>) -> Option<String> {
         let mut text = String::new();
         self.text_into(&mut text, key, value);
-        Some(text).filter(|text| !text.is_empty())
+        if text.is_empty() { None } else { Some(text) }
     }
 
     fn flag_into(&mut self, field: &mut bool, key: &str, value: &Value<'_>) {

@@ -46,8 +46,11 @@ impl<'a> AccessRules<'a> {
         let mut audiences = Audiences::new();
         for position in positions {
             let rule = &self.rules.all[position];
-            let audience = rule.audience.as_deref().filter(|_| !self.ignored.contains_key(&rule.name));
-            audiences.extend(audience.map(|audience| (audience, position)));
+            if let Some(audience) = rule.audience.as_deref()
+                && !self.ignored.contains_key(&rule.name)
+            {
+                audiences.insert(audience, position);
+            }
             if rule.is_final {
                 break;
             }
@@ -63,11 +66,20 @@ impl<'a> AccessRules<'a> {
 
     /// Returns a path at which `file` is served without one of the `needed` restrictions, and the rule for that one.
     pub(super) fn gap(&self, file: &str, needed: &Audiences<'_>) -> Option<(String, usize)> {
-        request_paths(file).into_iter().filter(|_| !needed.is_empty()).find_map(|path| {
+        if needed.is_empty() {
+            return None;
+        }
+
+        for path in request_paths(file) {
             let enforced = self.audiences(|list| self.rules.enforced(list, &path));
-            let (_, position) = needed.iter().find(|(audience, _)| !enforced.contains_key(**audience))?;
-            (!enforced.contains_key(DENIED)).then_some((path, *position))
-        })
+            let missing = needed.iter().find(|(audience, _)| !enforced.contains_key(**audience));
+            if let Some((_, position)) = missing
+                && !enforced.contains_key(DENIED)
+            {
+                return Some((path, *position));
+            }
+        }
+        None
     }
 }
 
@@ -106,20 +118,26 @@ impl Site {
         if rules.all.iter().all(|rule| rule.audience.is_none()) {
             return Vec::new();
         }
+
         let access = AccessRules { rules, ignored: &config.ignore_access_rules };
         let needs = self.needs(&access, original_urls);
-        let (mut problems, mut omitted) = (Vec::new(), BTreeMap::<usize, Vec<&str>>::new());
-        for (index, (page, needed)) in
-            self.pages.iter().zip(&needs).enumerate().filter(|(_, (_, it))| !it.is_empty())
-        {
+        let mut problems = Vec::new();
+        // The URLs of the pages that the site-wide files must omit, by the position of their rule.
+        let mut omitted = BTreeMap::<usize, Vec<&str>>::new();
+
+        for (index, (page, needed)) in self.pages.iter().zip(&needs).enumerate() {
+            if needed.is_empty() {
+                continue;
+            }
+
             for folder in [page.folder.clone(), self.home(&page.folder).to_owned()] {
                 if config.one_page && access.gap(&Self::printable_url(&folder), needed).is_some() {
                     self.restrictions.unprintable.entry(folder).or_default().insert(page.url.clone());
                 }
             }
 
-            let copy =
-                (config.markdown_copies && page.document.is_some()).then(|| page.url.replace(".html", ".md"));
+            let has_copy = config.markdown_copies && page.document.is_some();
+            let copy = if has_copy { Some(page.url.replace(".html", ".md")) } else { None };
             let spellings =
                 self.other_spellings.iter().filter(|(_, target)| **target == index).map(|(url, _)| url);
             let mut files = [&page.url].into_iter().chain(&copy).chain(spellings);
@@ -130,18 +148,22 @@ impl Site {
             } else {
                 continue;
             }
+
             let hashes = needed.keys().map(|audience| blake3::hash(audience.as_bytes()).into());
             self.restrictions.pages.insert(page.url.clone(), hashes.collect());
         }
+
         // A theme's files are published below `assets/`, and not at their own paths. If the site as a whole is protected,
         // the owner may have exempted that folder.
         let everywhere = access.needed("index.html");
         for (name, _) in theme.statics.iter().filter(|(name, bytes)| !is_built_in(name, bytes)) {
             let mut needed = access.needed(name);
             needed.retain(|audience, _| !everywhere.contains_key(audience));
-            let gap = access.gap(&format!("assets/{name}"), &needed);
-            problems.extend(gap.map(|(path, position)| exposure(rules, position, name, &path)));
+            if let Some((path, position)) = access.gap(&format!("assets/{name}"), &needed) {
+                problems.push(exposure(rules, position, name, &path));
+            }
         }
+
         problems.extend(omitted.into_iter().map(|(position, urls)| omission(rules, position, &urls)));
         problems.extend(self.missed_urls(&access, config));
         problems.extend(super::github_pages::ignored_rules(&access, &config.project.host_files));
@@ -158,10 +180,13 @@ impl Site {
             let files = original_urls[index].iter().chain([&self.pages[index].url]);
             files.flat_map(|file| access.needed(file)).collect::<Audiences<'a>>()
         };
+
         let pages = self.pages.iter().enumerate().map(|(index, page)| {
-            let source =
-                page.document.as_ref().filter(|_| page.is_borrowed).and_then(|it| self.page_of(&it.path));
-            source.into_iter().chain([index]).flat_map(own).collect()
+            let original = match &page.document {
+                Some(document) if page.is_borrowed => self.page_of(&document.path),
+                _ => None,
+            };
+            original.into_iter().chain([index]).flat_map(own).collect()
         });
         pages.collect()
     }
@@ -170,7 +195,9 @@ impl Site {
 /// Returns the error for the text of `source`, which `rule` protects but which is served at `path`.
 fn exposure(rules: &HostRules<'_>, position: usize, source: &str, path: &str) -> Diagnostic {
     let rule = &rules.all[position];
-    let (name, version) = (&rule.name, rules.version_folder(rule.list));
+    let name = &rule.name;
+    let version = rules.version_folder(rule.list);
+
     let (cause, remedy) = if !rule.file.is_deployed {
         let remedy = format!("move this file to `static/{}`, next to `site.toml`", rule.file.url);
         ("this file is not published".to_owned(), remedy)
@@ -183,6 +210,7 @@ fn exposure(rules: &HostRules<'_>, position: usize, source: &str, path: &str) ->
         let remedy = format!("add the same rule for everything in `{root}{folder}` or in a folder above it");
         ("the rule does not match that URL".to_owned(), remedy)
     };
+
     let root = version.map_or("/", String::as_str);
     let message = format!(
         "the access rule for `{name}` would not protect `{source}` at `{root}{path}`, because {cause}"
@@ -197,8 +225,10 @@ fn exposure(rules: &HostRules<'_>, position: usize, source: &str, path: &str) ->
 
 /// Returns the note for the pages at `urls`. It names a URL to try, because only the host can show that a rule works.
 fn omission(rules: &HostRules<'_>, position: usize, urls: &[&str]) -> Diagnostic {
-    let (rule, count) = (&rules.all[position], urls.len());
+    let rule = &rules.all[position];
+    let count = urls.len();
     let root = rules.version_folder(rule.list).map_or("/", String::as_str);
+
     let pages = if count == 1 { "1 page is".to_owned() } else { format!("{count} pages are") };
     let message = format!(
         "{pages} omitted from search, the sitemap and the `llms` files because of the access rule for `{}`, but \
@@ -219,6 +249,7 @@ pub(super) fn unused_exceptions(site: &Site, rules: &HostRules<'_>, config: &Con
         rules.all.iter().any(|rule| rule.audience.is_some() && rule.name == name)
             || files.clone().any(|file| declares_public(name, file))
     };
+
     config
         .ignore_access_rules
         .iter()

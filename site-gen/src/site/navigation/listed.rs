@@ -31,8 +31,14 @@ pub struct Listed {
     translations: Translations,
 }
 
-/// An entry that a folder contributes: its page, label and indentation, and whether its group starts expanded.
-type Added<'a> = (Option<PageIndex>, &'a str, usize, Option<bool>);
+/// An entry that a folder contributes.
+struct Added<'a> {
+    page: Option<PageIndex>,
+    name: &'a str,
+    indent: usize,
+    /// Whether its group starts expanded.
+    is_open: Option<bool>,
+}
 
 impl Contents {
     /// Returns the navigation entries of each language, keyed by the language's root folder. A language without listed
@@ -72,16 +78,21 @@ impl Contents {
         };
 
         // A summary also covers its pages at the root if every language has a folder.
-        let root = (self.has_bare_names && listed_homes.contains("") && !site.homes.contains_key(""))
-            .then(String::new);
-        let by_home = site.homes.keys().chain(&root).map(|home| {
+        let covers_root = self.has_bare_names && listed_homes.contains("") && !site.homes.contains_key("");
+        let root = if covers_root { Some(String::new()) } else { None };
+
+        let mut by_home = BTreeMap::new();
+        for home in site.homes.keys().chain(&root) {
             let mut entries = if *home == site.own_home {
                 original.clone()
             } else if listed_homes.contains(home.as_str()) {
-                let rest = Entry { is_folder: true, path: home.clone(), ..Entry::default() };
+                let mut own = all.clone();
                 let has_rest = self.has("/") && site.own_home.is_empty() && !self.has(&format!("{home}/"));
-                let rest = self.shown(site, &rest).into_iter().filter(|_| has_rest);
-                let mut own: Vec<_> = all.iter().cloned().chain(rest).collect();
+                if has_rest {
+                    let rest = Entry { is_folder: true, path: home.clone(), ..Entry::default() };
+                    own.extend(self.shown(site, &rest));
+                }
+
                 // A language's own sidebar gets no pages in another language.
                 for entry in own.iter_mut().filter(|entry| is_sidebar && entry.is_added) {
                     entry.page.take_if(|page| site.pages[*page].is_borrowed);
@@ -99,9 +110,9 @@ impl Contents {
                     translated.clone_into(name);
                 }
             }
-            (home.clone(), nested(site, home, entries))
-        });
-        by_home.collect()
+            by_home.insert(home.clone(), nested(site, home, entries));
+        }
+        by_home
     }
 
     /// Returns the entries of a summary that belongs to the language whose root folder is `home`.
@@ -124,7 +135,7 @@ impl Contents {
         site: &Site,
         Entry { is_folder, path, name, translations, indent, style, role, future_url, .. }: &Entry,
     ) -> Vec<Listed> {
-        let added = |(page, name, depth, is_open): Added<'_>| Listed {
+        let added = |Added { page, name, indent: depth, is_open }: Added<'_>| Listed {
             page,
             name: name.to_owned(),
             address: None,
@@ -141,18 +152,16 @@ impl Contents {
         if *is_folder {
             let index = site.folders.get(path).map(|folder| folder.index);
             let index = index.filter(|index| site.pages[*index].document.is_some()).filter(is_new);
-            return [(index, "", *indent, None)]
-                .into_iter()
-                .chain(self.unlisted(site, path, *indent))
-                .map(added)
-                .collect();
+            let index_entry = Added { page: index, name: "", indent: *indent, is_open: None };
+            return [index_entry].into_iter().chain(self.unlisted(site, path, *indent)).map(added).collect();
         }
 
         // A path with a trailing slash, such as `api/` in MkDocs, expands to the folder's index and pages.
         if let Some((path, folder)) = path.strip_suffix('/').and_then(|path| site.folders.get_key_value(path))
         {
             let name = name.as_ref().unwrap_or(&site.pages[folder.index].title);
-            let index_entry = (Some(folder.index).filter(is_new), name.as_str(), *indent, style.is_open);
+            let page = Some(folder.index).filter(is_new);
+            let index_entry = Added { page, name: name.as_str(), indent: *indent, is_open: style.is_open };
             return [index_entry]
                 .into_iter()
                 .chain(self.unlisted(site, path, indent + 1))
@@ -160,7 +169,7 @@ impl Contents {
                 .collect();
         }
 
-        let url = is_address(path).then(|| path.clone()).or_else(|| listed_file(site, path));
+        let url = if is_address(path) { Some(path.clone()) } else { listed_file(site, path) };
         let url = url.or_else(|| future_url.clone());
         if url.is_none() && self.unresolved.iter().any(|(other, _)| other == path) {
             return Vec::new();
@@ -188,24 +197,31 @@ impl Contents {
         let mut entries = Vec::new();
         let Some(folder) = site.folders.get(folder) else { return entries };
         let is_new = |index: &PageIndex| !self.has(site.pages[*index].file());
+
         for index in &folder.children {
             let page = &site.pages[*index];
             if page.is_index() && self.has(&format!("{}/", page.folder)) {
                 continue;
             }
+
             let mut below =
                 if page.is_index() { self.unlisted(site, &page.folder, indent + 1) } else { Vec::new() };
             let opening = site.folders.get(&page.folder).and_then(|folder| folder.opening);
-            let own = page
-                .document
-                .as_ref()
-                .map(|_| *index)
-                .or(opening.filter(|_| !below.is_empty()))
-                .filter(is_new);
-            below.retain(|(other, ..)| own.is_none() || *other != own);
+            let own = if page.document.is_some() {
+                Some(*index)
+            } else if below.is_empty() {
+                None
+            } else {
+                opening
+            };
+            let own = own.filter(is_new);
+            if own.is_some() {
+                below.retain(|entry| entry.page != own);
+            }
+
             if own.is_some() || !below.is_empty() {
-                let is_open = site.starts_open(&page.folder).filter(|_| page.is_index());
-                entries.push((own, page.title.as_str(), indent, is_open));
+                let is_open = if page.is_index() { site.starts_open(&page.folder) } else { None };
+                entries.push(Added { page: own, name: page.title.as_str(), indent, is_open });
                 entries.extend(below);
             }
         }
@@ -223,9 +239,15 @@ fn moved_to(site: &Site, home: &str, entries: &[Listed]) -> Vec<Listed> {
 /// suffix of the default language.
 pub(super) fn listed_page(site: &Site, path: &str) -> Option<PageIndex> {
     let path = SourcePath::new(path);
+    if let Some(page) = site.page_of(&path) {
+        return Some(page);
+    }
+    if !path.is_markdown() || site.homes.is_empty() {
+        return None;
+    }
+
     let name = if path.is_index() { "" } else { path.stem() };
-    let by_place = || site.by_place.get(&join(&site.own_home, &join(path.folder(), name))).copied();
-    site.page_of(&path).or_else(|| by_place().filter(|_| path.is_markdown() && !site.homes.is_empty()))
+    site.by_place.get(&join(&site.own_home, &join(path.folder(), name))).copied()
 }
 
 /// Returns the published or generated file that an entry refers to.
@@ -239,22 +261,26 @@ pub(super) fn listed_file(site: &Site, path: &str) -> Option<String> {
 /// If a group has the same name as an index page that was added under it, links the group to that page instead of
 /// listing both.
 fn with_indexes(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
-    let (mut result, mut above) = (Vec::<Listed>::new(), Vec::<usize>::new());
+    let mut result = Vec::<Listed>::new();
+    // The positions in `result` of the current entry's ancestors.
+    let mut ancestors = Vec::<usize>::new();
+
     for entry in entries {
-        while above.pop_if(|place| result[*place].depth >= entry.depth).is_some() {}
+        while ancestors.pop_if(|position| result[*position].depth >= entry.depth).is_some() {}
+
         // An index page that was added for a folder entry is recognized by its empty name. It has no children, so it
         // can be merged into its group.
-        let index = entry.page.filter(|_| entry.is_added && entry.name.is_empty());
-        match (above.last().map(|place| &mut result[*place]), index) {
-            (Some(part @ Listed { page: None, .. }), Some(index))
-                if part.name == *site.pages[index].label.as_ref().unwrap_or(&site.pages[index].title) =>
-            {
-                part.page = Some(index);
-            }
-            _ => {
-                above.push(result.len());
-                result.push(entry);
-            }
+        if entry.is_added
+            && entry.name.is_empty()
+            && let Some(index) = entry.page
+            && let Some(&group) = ancestors.last()
+            && result[group].page.is_none()
+            && result[group].name == *site.pages[index].label.as_ref().unwrap_or(&site.pages[index].title)
+        {
+            result[group].page = Some(index);
+        } else {
+            ancestors.push(result.len());
+            result.push(entry);
         }
     }
     result
@@ -276,11 +302,11 @@ fn joined(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
 
         // If a folder and an author's group are merged, the author's group determines the position, even if the folder
         // comes first.
-        let is_folder = |first: &usize| groups[*first][0].is_added && groups[*first][0].page.is_none();
-        if let Some(first) = by_name
-            .get(&name)
-            .copied()
-            .filter(|first| !head.is_added && !children.is_empty() && is_folder(first))
+        let is_folder = |entry: &Listed| entry.is_added && entry.page.is_none();
+        if !head.is_added
+            && !children.is_empty()
+            && let Some(first) = by_name.get(&name).copied()
+            && is_folder(&groups[first][0])
         {
             let added = std::mem::take(&mut groups[first]);
             by_name.insert(name, groups.len());
@@ -309,23 +335,27 @@ fn joined(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
 /// Keeps only the navigation entries for the pages that `is_kept` accepts, along with their enclosing groups and the
 /// external links that follow them.
 fn only(all: &[Listed], is_kept: impl Fn(PageIndex) -> bool) -> Vec<Listed> {
-    let (mut result, mut parts) = (Vec::new(), Vec::<&Listed>::new());
-    let mut is_ours = false;
+    let mut result = Vec::new();
+    // The enclosing groups that are not in `result` yet.
+    let mut parts = Vec::<&Listed>::new();
+    let mut is_last_page_kept = false;
+
     for entry in all {
         // A part's chapters are not indented.
         let encloses = |part: &Listed| {
             part.depth < entry.depth || part.role == Role::Part && entry.role == Role::Chapter
         };
         while parts.pop_if(|part| !encloses(part)).is_some() {}
+
         match entry.page.or(entry.section.as_ref().map(|(page, _)| *page)) {
-            Some(page) => is_ours = is_kept(page),
+            Some(page) => is_last_page_kept = is_kept(page),
             None if entry.address.is_some() => {}
             None => {
                 parts.push(entry);
                 continue;
             }
         }
-        if is_ours {
+        if is_last_page_kept {
             result.extend(parts.drain(..).chain([entry]).cloned());
         }
     }
@@ -338,12 +368,13 @@ fn without_empty(entries: impl DoubleEndedIterator<Item = Listed>) -> Vec<Listed
     // The depth of the nearest kept entry below the current one. If it is deeper, the current entry has children.
     let mut below = 0;
     for entry in entries.rev() {
-        let leads_on = entry.page.is_some() || entry.address.is_some() || entry.section.is_some();
-        if leads_on || entry.is_bare || below > entry.depth {
+        let has_link = entry.page.is_some() || entry.address.is_some() || entry.section.is_some();
+        if has_link || entry.is_bare || below > entry.depth {
             below = entry.depth;
             result.push(entry);
         }
     }
+
     result.reverse();
     result
 }
@@ -356,6 +387,7 @@ fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
     let mut open: Vec<usize> = Vec::new();
     let is_shown =
         |entry: &Listed| if entry.page.is_some() { entry.page != home } else { !entry.name.is_empty() };
+
     for entry in without_empty(entries.into_iter().filter(is_shown)) {
         while open.pop_if(|indent| *indent >= entry.depth).is_some() {}
         open.push(entry.depth);
@@ -368,10 +400,14 @@ fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
 /// page is not listed.
 pub(super) fn trail(listed: &[Listed], page: PageIndex) -> Vec<usize> {
     let Some(current) = listed.iter().position(|entry| entry.page == Some(page)) else { return Vec::new() };
-    (0..current).rev().fold(vec![current], |mut ancestors, place| {
-        if ancestors.last().is_some_and(|below| listed[place].depth < listed[*below].depth) {
-            ancestors.push(place);
+
+    let mut ancestors = vec![current];
+    let mut depth = listed[current].depth;
+    for (position, entry) in listed[..current].iter().enumerate().rev() {
+        if entry.depth < depth {
+            ancestors.push(position);
+            depth = entry.depth;
         }
-        ancestors
-    })
+    }
+    ancestors
 }

@@ -97,6 +97,7 @@ impl Sidebar {
             missing: Vec::new(),
         };
         resolver.add_all(&self.items, 0);
+
         let missing =
             resolver.missing.into_iter().take(MISSING_MAX).map(|(link, path)| (path, self.missing(link)));
         resolver.contents.into_sidebar(self.unlisted, missing.collect()).ok_or_else(|| {
@@ -129,6 +130,7 @@ fn pages_by_url(documents: &[Arc<Document>]) -> HashMap<String, &str> {
         let id = front_matter.extra.get("id").and_then(|id| id.as_str());
         let names = [Some(path.stem()), id, path.is_index().then_some("")];
         let urls = names.into_iter().flatten().map(|name| normal(path.folder(), name));
+
         for url in urls.chain(front_matter.slug.iter().map(|slug| normal("", slug))) {
             pages.entry(without_numbers(&url).to_lowercase()).or_insert(path.as_str());
             pages.insert(url.to_lowercase(), path.as_str());
@@ -161,6 +163,7 @@ impl<'a> Resolver<'a> {
                     // loses the link.
                     let path = link.as_ref().map(|link| self.claim(link));
                     let path = path.or_else(|| self.own_folder(children.as_deref()?)).unwrap_or_default();
+
                     let is_shown = !path.is_empty() || label.is_some() && children.is_some();
                     if is_shown {
                         self.contents.add(path, label.clone(), indent);
@@ -185,10 +188,12 @@ impl<'a> Resolver<'a> {
     /// Returns the path of the page that a tab opens, if it names one that exists.
     fn start(&mut self, children: &'a [SidebarItem]) -> Option<String> {
         let [SidebarItem::Start(link), ..] = children else { return None };
+
+        // `path` records a link that matches no page. Undo that.
         let missing = self.missing.len();
         let path = self.path(link);
         self.missing.truncate(missing);
-        Some(path).filter(|path| !path.is_empty())
+        if path.is_empty() { None } else { Some(path) }
     }
 
     /// Returns the folder of a group that asks for an index, with a trailing slash. Returns `None` unless the group holds
@@ -201,14 +206,20 @@ impl<'a> Resolver<'a> {
                 let mut listed = BTreeSet::new();
                 self.collect_pages(items, &mut listed);
                 self.missing.truncate(missing);
+
                 let holds_all =
                     |folder: &&str| listed.iter().all(|page| page.starts_with(&format!("{folder}/")));
                 let folder = folders_above(listed.first()?).find(holds_all)?;
                 let mut pages = self.pages.values().filter(|page| page.starts_with(&format!("{folder}/")));
-                pages.all(|page| listed.contains(*page)).then(|| folder.to_owned())?
+                if !pages.all(|page| listed.contains(*page)) {
+                    return None;
+                }
+                folder.to_owned()
             }
         };
-        Some(format!("{folder}/")).filter(|path| !folder.is_empty() && !self.contents.has(path))
+
+        let path = format!("{folder}/");
+        if folder.is_empty() || self.contents.has(&path) { None } else { Some(path) }
     }
 
     fn collect_pages(&mut self, items: &'a [SidebarItem], pages: &mut BTreeSet<String>) {
@@ -218,9 +229,13 @@ impl<'a> Resolver<'a> {
                 SidebarItem::Entry { link, children, .. } => (link.as_ref(), children.as_deref()),
                 _ => continue,
             };
-            pages.extend(
-                link.map(|link| self.path(link)).filter(|path| !path.is_empty() && !path.contains("://")),
-            );
+
+            if let Some(link) = link {
+                let path = self.path(link);
+                if !path.is_empty() && !path.contains("://") {
+                    pages.insert(path);
+                }
+            }
             self.collect_pages(children.unwrap_or_default(), pages);
         }
     }
@@ -230,14 +245,17 @@ impl<'a> Resolver<'a> {
     fn claim(&mut self, link: &'a SidebarLink) -> String {
         let path = self.path(link);
         let is_inside = path.starts_with(link.scope.trim_start_matches('/'));
-        let rank = if is_inside && link.is_root_scope {
+        let rank = if !is_inside {
+            0
+        } else if link.is_root_scope {
             usize::MAX
         } else {
-            link.scope.len() * usize::from(is_inside)
+            link.scope.len()
         };
         if self.contents.has(&path) && self.ranks.get(&path).is_none_or(|first| *first >= rank) {
             return String::new();
         }
+
         self.contents.remove(&path);
         self.ranks.insert(path.clone(), rank);
         path
@@ -250,15 +268,21 @@ impl<'a> Resolver<'a> {
         if url.contains("://") {
             return url.clone();
         }
+
         let (written, fragment) = url.split_once('#').unwrap_or((url, ""));
         let exact = decoded(&normal("", &format!("{base}{written}")));
         let path = exact.to_lowercase();
-        let routed =
-            self.routes.iter().fold(Path::new(&path), |rest, route| rest.strip_prefix(route).unwrap_or(rest));
+
+        // Try the path as written, without its route prefixes, and below the base, each also in the language's folder.
+        let mut routed = Path::new(&path);
+        for route in self.routes {
+            routed = routed.strip_prefix(route).unwrap_or(routed);
+        }
         let below_base = normal(base, written).to_lowercase();
         let candidates = [&path, &*routed.to_string_lossy(), &below_base]
             .map(|path| [path.to_owned(), normal(&self.language.to_lowercase(), path)]);
         let find = |path: &String| self.pages.get(path.trim_end_matches(".md").trim_end_matches(".html"));
+
         match candidates.iter().flatten().find_map(find) {
             Some(page) if fragment.is_empty() => (*page).to_owned(),
             Some(page) => format!("{page}#{}", decoded(fragment)),
@@ -266,10 +290,14 @@ impl<'a> Resolver<'a> {
                 // Don't report an empty path, a template expression or an email link as missing. An empty path means
                 // the home page, which is always shown above the navigation.
                 let is_page = !path.is_empty() && !url.contains("${") && !url.starts_with("mailto:");
-                self.missing.extend(is_page.then(|| (link, exact.clone())));
-                let is_file =
-                    [".txt", ".pdf", ".xml", ".json", ".zip", ".epub"].iter().any(|end| path.ends_with(end));
-                if is_page && is_file { exact } else { String::new() }
+                if !is_page {
+                    return String::new();
+                }
+
+                self.missing.push((link, exact.clone()));
+                let extensions = [".txt", ".pdf", ".xml", ".json", ".zip", ".epub"];
+                let is_file = extensions.iter().any(|extension| path.ends_with(extension));
+                if is_file { exact } else { String::new() }
             }
         }
     }

@@ -45,7 +45,7 @@ pub(in crate::site) type Moves = BTreeMap<PageIndex, MovedContent>;
 pub(in crate::site) fn read<'a>(
     site: &'a Site,
     config: &'a Config,
-    named: &LinkIndex<'a>,
+    link_index: &LinkIndex<'a>,
 ) -> (Moves, Vec<Diagnostic>) {
     let mut moves = Moves::new();
     let mut problems = Vec::new();
@@ -58,7 +58,7 @@ pub(in crate::site) fn read<'a>(
         };
 
         for value in values {
-            let resolve = |path: &str| links::from_page(site, page, &document.path, config, named, path);
+            let resolve = |path: &str| links::from_page(site, page, &document.path, config, link_index, path);
             match former_page(value, index, resolve) {
                 Ok(former) => moves.entry(former).or_default().pages.push(index),
                 // The original page reports the problem.
@@ -94,6 +94,7 @@ fn former_page(
         let hint = "remove the `#` and the text after it; every anchor that has moved is forwarded";
         return Err((format!("`{KEY}` must name a whole page, but `{path}` has an anchor"), hint));
     }
+
     match resolve(path) {
         Target::Page { page, .. } if page == own => Err((format!("`{KEY}` names this page itself"), example)),
         Target::Page { page, .. } => Ok(page),
@@ -109,10 +110,14 @@ fn span(document: &Document, value: &Value) -> Range<usize> {
     let front_matter = &document.text[..document.start];
     let Some(key) = front_matter.find(KEY) else { return 0..0 };
     let end = key + KEY.len();
-    let text = value.as_str().filter(|text| !text.trim().is_empty());
-    let found =
-        text.and_then(|text| front_matter[end..].find(text).map(|at| end + at..end + at + text.len()));
-    found.unwrap_or(key..end)
+
+    if let Some(text) = value.as_str()
+        && !text.trim().is_empty()
+        && let Some(at) = front_matter[end..].find(text)
+    {
+        return end + at..end + at + text.len();
+    }
+    key..end
 }
 
 /// Maps the anchors that the page `former` lacks to their locations. The first page that has an anchor gets it.
@@ -121,22 +126,26 @@ fn forwarded_anchors(site: &Site, former: PageIndex, pages: &[PageIndex]) -> BTr
     let mut add = |id: String, location| {
         anchors.entry(id).or_insert(location);
     };
+
     for &page in pages {
         for id in written_ids(&site.pages[page]) {
             add(id.to_owned(), Location { page, id: id.to_owned() });
         }
     }
+
     // The ids of questions and figures are positions, which change when they move.
     let former_key = site.original_url(&site.pages[former]);
     for &page in [former].iter().chain(pages) {
         let key = site.original_url(&site.pages[page]);
         for question in site.pages[page].document.iter().flat_map(|document| &document.question_ids) {
-            let was = question.was.as_ref().filter(|was| was.page.as_deref().unwrap_or(key) == former_key);
-            if let Some(was) = was {
+            if let Some(was) = &question.was
+                && was.page.as_deref().unwrap_or(key) == former_key
+            {
                 add(format!("_{}", was.position), Location { page, id: format!("_{}", question.position) });
             }
         }
     }
+
     let own_figures = figures(site, former);
     let mut figure_ids = FigureIds::of(&site.pages[former]);
     let moved_figures: Vec<_> = pages.iter().flat_map(|page| figures(site, *page)).collect();
@@ -144,6 +153,7 @@ fn forwarded_anchors(site: &Site, former: PageIndex, pages: &[PageIndex]) -> BTr
         add(figure_ids.next(&figure.fence.id), figure.location.clone());
     }
 
+    // An anchor that the former page still has is not forwarded.
     let questions = site.pages[former].document.iter().flat_map(|document| &document.questions);
     let present = written_ids(&site.pages[former])
         .map(str::to_owned)
@@ -184,7 +194,8 @@ impl FigureIds {
     }
 
     pub(crate) fn next(&mut self, name: &str) -> String {
-        let (mut id, mut count) = (name.to_owned(), 1);
+        let mut id = name.to_owned();
+        let mut count = 1;
         while !self.0.insert(id.clone()) {
             count += 1;
             id = format!("{name}-{count}");
@@ -198,21 +209,24 @@ impl Site {
     /// `None` if no content has moved from the page.
     pub(crate) fn moved_content(&self, page: &Page) -> Option<(&MovedContent, Vec<Figure<'_>>)> {
         let (former, moved) = self.moves.iter().find(|(former, _)| self.pages[**former].url == page.url)?;
-        Some((
-            moved,
-            [former].into_iter().chain(&moved.pages).flat_map(|page| figures(self, *page)).collect(),
-        ))
+        let pages = [former].into_iter().chain(&moved.pages);
+        Some((moved, pages.flat_map(|page| figures(self, *page)).collect()))
     }
 
     /// Points the site's own links at the current locations of forwarded anchors, with a note for each.
     pub(in crate::site) fn follow_moved_anchors(&mut self) -> Vec<Diagnostic> {
-        let (mut followed, mut notes) = (Vec::new(), Vec::new());
+        let mut followed = Vec::new();
+        let mut notes = Vec::new();
         for (index, page) in self.pages.iter().enumerate() {
             let Some(document) = page.document.as_deref() else { continue };
             for (position, (link, target)) in document.links.iter().zip(&page.targets).enumerate() {
                 let Target::Page { page: former, anchor: Some(anchor) } = target else { continue };
                 let moved = self.moves.get(former).and_then(|moved| moved.anchors.get(&anchor.id));
-                let Some(location) = moved.filter(|_| anchor.state == AnchorState::Dead) else { continue };
+                let Some(location) = moved else { continue };
+                if anchor.state != AnchorState::Dead {
+                    continue;
+                }
+
                 followed.push((index, position, location.clone()));
                 if !page.is_borrowed {
                     let file = relative_url(document.path.as_str(), self.pages[location.page].file());
@@ -223,6 +237,7 @@ impl Site {
                 }
             }
         }
+
         for (index, position, Location { page, id }) in followed {
             let anchor = Some(Anchor { id, state: AnchorState::Found });
             self.pages[index].targets[position] = Target::Page { page, anchor };

@@ -18,6 +18,9 @@ use super::rules::{List, NOBODY, Rule};
 /// The maximum number of nested sections, and of conditions for one `RewriteRule`, that are evaluated.
 const CONDITIONS_MAX: usize = 50;
 
+/// Added to the rank of a section's authorization, so that it exceeds the rank of any folder.
+const SECTION_RANK: usize = 1 << 16;
+
 /// The directives about authorization in one section, or outside all sections.
 struct Block {
     /// The offset of the first directive.
@@ -46,22 +49,28 @@ struct Parser<'a> {
 pub(super) fn rules<'a>(file: &'a HostFile, folder: &str) -> Vec<Rule<'a>> {
     let find = |words: &[&str]| {
         let mut lines = directives(&file.text).map(|(_, line)| line);
-        lines.find(|line| words.iter().all(|it| line.to_lowercase().contains(it)))
+        lines.find(|line| words.iter().all(|word| line.to_lowercase().contains(word)))
     };
+
+    // With `InheritDown`, a subfolder's rewrite rules don't replace these.
+    let inherits_down = find(&["rewriteoptions", "inheritdown"]).is_some();
     let mut parser = Parser {
         file,
         folder: format!("/{folder}"),
         sections: Vec::new(),
         rewrite_conditions: Vec::new(),
         authorization: BTreeMap::new(),
-        // With `InheritDown`, a subfolder's rewrite rules don't replace these.
-        rewrites: find(&["rewriteoptions", "inheritdown"])
-            .map_or(List::Rewrites, |_| List::InheritedRewrites),
+        rewrites: if inherits_down { List::InheritedRewrites } else { List::Rewrites },
         has_path_variables: find(&["setenvif", "request_uri"]).is_some(),
     };
-    let rules = directives(&file.text)
-        .filter_map(|(offset, line)| Some(Rule { offset: Some(offset), ..parser.directive(offset, line)? }));
-    let mut rules: Vec<_> = rules.collect();
+
+    let mut rules = Vec::new();
+    for (offset, line) in directives(&file.text) {
+        if let Some(rule) = parser.directive(offset, line) {
+            rules.push(Rule { offset: Some(offset), ..rule });
+        }
+    }
+
     let has_rewrites = directives(&file.text).any(|(_, line)| line.to_lowercase().starts_with("rewrite"));
     if has_rewrites && find(&["rewriteoptions", "inherit"]).is_none() {
         // The rewrite rules of the parent folders don't apply.
@@ -147,9 +156,11 @@ impl<'a> Parser<'a> {
     }
 
     fn add_authorization(&mut self, offset: usize, directive: String, scope: Vec<Condition>) {
-        let section = self.sections.iter().take(CONDITIONS_MAX).rfind(|(_, it)| *it != Condition::Always);
+        let section =
+            self.sections.iter().take(CONDITIONS_MAX).rfind(|(_, condition)| *condition != Condition::Always);
         let block = self.authorization.entry(section.map(|(start, _)| *start));
         let block = block.or_insert(Block { offset, scope: Vec::new(), directives: Vec::new() });
+
         // If one directive depends on the URL in an unknown way, so does the whole block.
         if scope.len() > block.scope.len() {
             block.scope = scope;
@@ -162,13 +173,12 @@ impl<'a> Parser<'a> {
         let mut rules = Vec::new();
         for Block { offset, scope, directives } in self.authorization.values() {
             for (list, audience) in authorization::audiences(directives, accounts) {
-                rules.extend(self.rule(list, scope).map(|rule| Rule {
-                    offset: Some(*offset),
-                    audience,
-                    ..rule
-                }));
+                if let Some(rule) = self.rule(list, scope) {
+                    rules.push(Rule { offset: Some(*offset), audience, ..rule });
+                }
             }
         }
+
         rules.sort_by_key(|rule| std::cmp::Reverse((!rule.is_exact, rule.offset)));
         rules
     }
@@ -179,13 +189,16 @@ impl<'a> Parser<'a> {
 
     /// Returns the conditions of the open sections, and `own`.
     fn scope(&self, own: Condition) -> Vec<Condition> {
-        let all = self.sections.iter().take(CONDITIONS_MAX).map(|(_, it)| it.clone()).chain([own]);
+        let all =
+            self.sections.iter().take(CONDITIONS_MAX).map(|(_, condition)| condition.clone()).chain([own]);
         all.filter(|condition| *condition != Condition::Always).collect()
     }
 
     /// Creates a rule for the requests that satisfy all `conditions`.
     fn rule(&self, list: List, conditions: &[Condition]) -> Option<Rule<'a>> {
-        let (mut lookaheads, mut is_exact, mut selects_files) = (String::new(), true, false);
+        let mut lookaheads = String::new();
+        let mut is_exact = true;
+        let mut selects_files = false;
         for condition in conditions {
             match condition {
                 Condition::Always => {}
@@ -195,15 +208,19 @@ impl<'a> Parser<'a> {
             }
             selects_files |= matches!(condition, Condition::File(_));
         }
+
         let compile = if selects_files { Pattern::files } else { Pattern::regex };
         let folder = escaped(&self.folder);
         let exact = compile(&format!("^{lookaheads}{folder}"));
         let is_exact = is_exact && exact.is_some();
         let scope = exact.or_else(|| Pattern::regex(&format!("^{folder}")))?;
+
         // A subfolder overrides its parents, and a section overrides every folder's authorization.
         let depth = self.folder.matches('/').count();
         let rank = match list {
-            List::Authorization | List::Addresses if !lookaheads.is_empty() || !is_exact => depth + (1 << 16),
+            List::Authorization | List::Addresses if !lookaheads.is_empty() || !is_exact => {
+                depth + SECTION_RANK
+            }
             List::Authorization | List::Addresses | List::Rewrites => depth,
             _ => 0,
         };
