@@ -104,7 +104,7 @@ impl Site {
                 problems.extend(site.unlisted_chapters(&navigations.main));
             }
         } else {
-            site.omitted_by_summary = navigations.not_found_targets(&site);
+            site.omitted_by_summary = navigations.omitted(&site);
         }
         if project.pages.public_folder {
             site.finish_public_folder();
