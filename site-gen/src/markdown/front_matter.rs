@@ -53,20 +53,17 @@ impl FrontMatter {
             }
             Some(text.split_whitespace().collect::<Vec<_>>().join(" "))
         };
-        let within = |table| {
-            let mut keys = key.split('.');
-            let first = match table {
-                Some(table) => self.extra.get(table)?.get(keys.next()?),
-                None => self.extra.get(keys.next()?),
-            };
-            keys.try_fold(first?, |value, key| value.get(key))
+        let lookup = |table: Option<&str>| {
+            let mut names = key.split('.');
+            let first = table.or_else(|| names.next())?;
+            names.try_fold(self.extra.get(first)?, |value, name| value.get(name))
         };
 
         match key {
             "title" => on_one_line(self.title.as_ref()?),
             "description" => on_one_line(self.description.as_ref()?),
             // Hugo keeps custom keys in the `params` table.
-            _ => match within(None::<&str>).or_else(|| within(Some("params")))? {
+            _ => match lookup(None).or_else(|| lookup(Some("params")))? {
                 Value::String(text) => on_one_line(text),
                 value @ (Value::Number(_) | Value::Bool(_)) => Some(value.to_string()),
                 Value::Null | Value::Array(_) | Value::Object(_) => None,

@@ -176,6 +176,8 @@ impl Loader {
             .compiled
             .get(folder)
             .filter(|(cached_profile, wasm)| *cached_profile == profile && Stamp::read(wasm) == Some(stamp));
+
+        // The committed module is current if its stamp has the hash of either selection of the source files.
         let committed = fs::read(folder.join(COMMITTED)).ok();
         let mut recorded = committed.as_deref().and_then(Stamp::read);
         if let Some(recorded) = &mut recorded

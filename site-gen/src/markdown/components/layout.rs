@@ -292,10 +292,9 @@ fn on_one_line(text: &str) -> String {
         joined.extend([separator, line]);
 
         // The last tag in the line decides. Without one, the state is unchanged.
-        let leaves_open = |start_tag: &str, end_tag: &str| match (line.rfind(start_tag), line.rfind(end_tag))
-        {
+        let leaves_open = |start: &str, end: &str| match (line.rfind(start), line.rfind(end)) {
             (None, None) => None,
-            (start, end) => Some(start > end),
+            (last_start, last_end) => Some(last_start > last_end),
         };
         is_in_pre = leaves_open("<pre", "</pre").unwrap_or(is_in_pre);
         is_in_script = leaves_open("<script", "</script").unwrap_or(is_in_script);

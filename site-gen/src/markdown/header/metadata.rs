@@ -175,9 +175,11 @@ fn table(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize
     let label = |cell: &Vec<Located>| text(cell).trim().trim_end_matches(':').to_owned();
     let named = |label: String, value: &Vec<Located>| RawField { label, value: without_strong(value) };
     let fields: Vec<RawField> = match rows.as_slice() {
+        // A row of labels above a row of values.
         [head, values] if head.len() > 2 || (head.len() == 2 && !is_known(&label(&values[0]))) => {
             head.iter().zip(values).map(|(head, value)| named(label(head), value)).collect()
         }
+        // A label and its value in each row.
         rows if rows.iter().all(|row| row.len() == 2) => {
             // Skip the header row if it only names the columns. Every other row must become a field, or the table is
             // not treated as metadata.
@@ -205,6 +207,7 @@ fn table(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize
     if labels_known && !lists_modules && is_metadata(&fields) { Some((fields, start..end)) } else { None }
 }
 
+/// Splits a block's events at paragraphs, line breaks and the separators between fields.
 fn split(events: &[Located]) -> Vec<Segment> {
     let mut segments = vec![Segment::default()];
     let mut depth = 0;

@@ -98,6 +98,7 @@ impl Walker<'_> {
         }
 
         let tokens = html::tokens(&raw.text);
+        // A component, text or comment counts as `<p>`, so that it isn't taken for a placeholder below.
         let first_tag = tokens.iter().find_map(|(token, _)| match token {
             Token::Open(tag) if self.is_component(tag) => Some("p"),
             Token::Open(tag) => Some(tag.name.as_str()),
@@ -214,12 +215,8 @@ impl Walker<'_> {
             }
             Some((Marker::End, _)) => {
                 let depth = self.html.depth;
-                let opened = self
-                    .html
-                    .open
-                    .iter()
-                    .rposition(|open| open.depth == depth && open.name.starts_with(CONTAINER));
-                let Some(opened) = opened else { return };
+                let is_container = |open: &Open| open.depth == depth && open.name.starts_with(CONTAINER);
+                let Some(opened) = self.html.open.iter().rposition(is_container) else { return };
                 for open in self.html.open.split_off(opened).into_iter().rev() {
                     self.body.pieces.extend(open.end);
                 }

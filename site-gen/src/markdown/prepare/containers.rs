@@ -282,21 +282,17 @@ impl<'a> Scanner<'a> {
         let Some(name) = content.trim_start_matches(['#', ' ']).strip_prefix("::: ") else { return false };
         let is_name = name.starts_with(char::is_alphabetic)
             && name.chars().all(|c| c.is_alphanumeric() || "._-".contains(c));
-        if !is_name
-            || !name.contains('.')
-                && (self.at < self.containers.last_end || admonitions::opening(content).is_some())
-        {
+        let may_be_container =
+            || self.at < self.containers.last_end || admonitions::opening(content).is_some();
+        if !is_name || !name.contains('.') && may_be_container() {
             return false;
         }
 
         self.copy(self.at + prefix.len() + content.len() - name.len() - "::: ".len());
         let message = "generating API documentation with `:::` is not supported, so only the name is shown";
         let problem = Problem::warning("unsupported", self.at..end, message.to_owned());
-        self.prepared.problems.push(
-            problem.hint(
-                "write the documentation in Markdown; until then, links to it go to the top of the page",
-            ),
-        );
+        let hint = "write the documentation in Markdown; until then, links to it go to the top of the page";
+        self.prepared.problems.push(problem.hint(hint));
         self.prepared.is_incomplete = true;
 
         self.insert(&format!("`{name}`\n"));

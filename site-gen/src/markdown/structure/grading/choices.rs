@@ -286,9 +286,11 @@ impl Choices {
         };
         let found = |choices| Ok(Selection { is_by_text: true, ..Selection::of(choices) });
 
+        // Compare the whole answer, then its first line, then its first sentence.
         let mut matches =
             [value, line, sentence].map(equal).into_iter().find(|positions| !positions.is_empty());
         if matches.is_none() {
+            // The sentence may list the texts of several choices.
             let listed = sentence
                 .replace(" as well as ", ", ")
                 .replace(" and ", ", ")

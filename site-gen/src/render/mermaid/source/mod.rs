@@ -102,8 +102,8 @@ impl<'a> Source<'a> {
         }
 
         // `a & b --> c & d` creates an edge for every pair, so limit the `&` operators before parsing.
-        let joins = |line: &&str| line.matches("& ").count();
-        if self.kind == Kind::Flowchart && self.lines.iter().map(joins).sum::<usize>() > PARTS_MAX {
+        let ampersand_count = |line: &&str| line.matches("& ").count();
+        if self.kind == Kind::Flowchart && self.lines.iter().map(ampersand_count).sum::<usize>() > PARTS_MAX {
             return Err(Fault::too_large(0..0, PARTS_MAX, "nodes and edges"));
         }
 

@@ -32,6 +32,8 @@ const BACKDROP_PADDING: f64 = 3.0;
 const BACKDROP_RADIUS: f64 = 3.0;
 /// The size of a Gantt milestone's diamond, relative to its rectangle.
 const MILESTONE_SCALE: f64 = 0.8;
+/// How far an edge must reach into a node to count as crossing it, in pixels.
+const CROSSING_DEPTH: f64 = 6.0;
 
 pub(super) struct Drawing {
     /// SVG elements, from back to front.
@@ -56,8 +58,9 @@ impl Drawing {
 
     /// The edges that run across a node, as indexes into `shapes`.
     pub(super) fn crossing_edges(&self) -> Vec<usize> {
-        let crosses =
-            |ends: &[Point]| self.covers.iter().any(|(_, node)| node.is_crossed(ends[0], ends[1], 6.0));
+        let crosses = |ends: &[Point]| {
+            self.covers.iter().any(|(_, node)| node.is_crossed(ends[0], ends[1], CROSSING_DEPTH))
+        };
         self.edges
             .iter()
             .filter(|(_, points)| points.windows(2).any(crosses))
