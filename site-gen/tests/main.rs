@@ -3,51 +3,30 @@
 
 #![allow(clippy::unwrap_used, reason = "a test fails if it cannot be set up")]
 
-mod adapters;
-mod branding;
-mod builder;
-mod built;
-mod cases;
-mod command_line;
 mod commands;
-mod compat_command;
 mod components;
-mod exposure;
-mod fast_demos;
-mod hostile;
-mod init;
-mod layouts;
-mod markdown_passes;
-mod markdown_syntax;
-mod new_demo;
-mod notes_folder;
+mod course;
+mod demos;
+mod diagnostics;
+mod hosts;
+mod languages;
+mod links;
+mod markdown;
+mod migration;
+mod navigation;
+mod output;
 mod packs;
-mod plain_markdown;
-pub mod project;
-mod projects;
-mod publishing;
+mod publication;
 mod real_generators;
+mod releases;
+mod security;
 mod serve;
-mod translated_sites;
-mod widget_tools;
-mod written;
+mod settings;
+pub mod support;
+mod theme;
+mod urls;
+mod widgets;
 
-use std::path::Path;
-use std::process::Command;
-
-/// Returns a command that runs `site-gen` in `folder`, without a cache.
-fn program(folder: impl AsRef<Path>) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_site-gen"));
-    command.current_dir(folder).env("SITE_GEN_CACHE", "");
-    command
-}
-
-impl project::Project {
-    /// Returns a command that runs `site-gen` in the project, with the project's own cache.
-    fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = program(self);
-        command.args(arguments).env("SITE_GEN_CACHE", self.join("../cache"));
-        command.env_remove("SOURCE_DATE_EPOCH").env_remove("CARGO_TARGET_DIR");
-        command
-    }
-}
+/// The global allocator, which is the same one that the `site-gen` binary uses.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -3,27 +3,19 @@
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 
-mod book;
+mod book_content;
+mod book_output;
 mod color_roles;
 mod commonmark;
+mod content_counts;
 mod contrast;
-mod counts;
-mod exercises;
 mod fuzz;
-mod generator_bad_input;
-mod generator_dialects;
-mod generator_markdown;
-mod generator_playground;
-mod generator_site;
 mod layering;
-mod markdown_features;
 mod mission_links;
-mod moved_content;
-mod question_ids;
+mod playground;
 mod search;
-mod site;
 mod tutorial;
-mod widgets;
+mod widget_scaffold;
 
 use site_gen::DemoMode;
 use whole_site_tests::static_book as built_book;

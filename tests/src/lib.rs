@@ -4,12 +4,14 @@ pub mod author;
 #[cfg(all(unix, feature = "browser"))]
 pub mod browser;
 pub mod counts;
+#[path = "../../site-gen/tests/support/exercises.rs"]
 pub mod exercises;
 pub mod links;
 pub mod plain_html;
-#[path = "../../site-gen/tests/project.rs"]
+#[path = "../../site-gen/tests/support/project.rs"]
 mod project;
 pub mod tutorial;
+#[path = "../../site-gen/tests/support/widgets.rs"]
 pub mod widgets;
 
 use std::fs;
@@ -142,22 +144,4 @@ pub fn brotli(bytes: &[u8]) -> usize {
     let mut writer = brotlic::CompressorWriter::new(Vec::new());
     writer.write_all(bytes).expect("compressed in memory");
     writer.into_inner().expect("compressed in memory").len()
-}
-
-/// Removes the notes about feeds, the sitemap, the print page and unsupported keys, which are routinely reported for
-/// other generators' projects.
-///
-/// The `publishing` tests of `site-gen` cover those notes.
-#[must_use]
-pub fn without_standard_notes(mut site: site_gen::Generated) -> site_gen::Generated {
-    let subjects = [
-        "further pages of long lists",
-        "the sitemap is not written",
-        "`print.html` and its anchors",
-        "these settings are not supported",
-        "these front matter keys are ignored",
-        "this page is added to the sidebar",
-    ];
-    site.report.diagnostics.retain(|found| !subjects.iter().any(|subject| found.message.contains(subject)));
-    site
 }

@@ -3,10 +3,10 @@
 #![allow(clippy::unwrap_used, reason = "a test fails if it cannot be set up")]
 
 mod authoring;
+#[path = "../sites/book_output.rs"]
+mod book_output;
 mod budget;
 mod bundle;
-#[path = "../sites/site.rs"]
-mod site;
 mod tutorial;
 mod wasm_pack;
 

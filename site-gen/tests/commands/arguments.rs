@@ -1,8 +1,13 @@
-//! Tests the folder argument, short options, and the hints for unknown commands.
+//! Tests arguments, usage errors, `--version`, and shell completions.
 
-use super::run;
-use crate::built::assert_contains;
-use crate::project::Project;
+use std::fs;
+use std::path::Path;
+
+use super::{run_in, stdout};
+use crate::support::Project;
+use crate::support::built::assert_contains;
+use crate::support::program::{exit_code, output_of, run};
+use crate::support::samples::site_with_readme;
 
 #[test]
 fn a_folder_argument_builds_the_same_site_as_running_in_that_folder() {
@@ -43,5 +48,37 @@ fn another_generators_command_gets_a_hint() {
         ("notes", "site-gen build FOLDER"),
     ] {
         assert_contains(&run(&site, command, 2), &[hint]);
+    }
+}
+
+#[test]
+fn the_version_is_that_of_the_package() {
+    let printed = String::from_utf8(output_of(Path::new("."), &["--version"]).stdout).unwrap();
+    let words: Vec<&str> = printed.split_whitespace().collect();
+    assert_eq!(words[..2], ["site-gen", env!("CARGO_PKG_VERSION")]);
+    if let Some(commit) = words.get(2) {
+        let revision = option_env!("BUILT_REVISION").unwrap_or_default();
+        assert!(revision.starts_with(commit.trim_matches(['(', ')'])), "{printed}");
+    }
+}
+
+#[test]
+fn usage_and_environment_errors_exit_with_code_two() {
+    let site = site_with_readme("# Home\n");
+    assert_eq!(exit_code(&output_of(site.path(), &["bulid"])), 2);
+    assert_eq!(exit_code(&output_of(site.path(), &["build", "--config", "missing.toml"])), 2);
+    assert_eq!(exit_code(&output_of(site.path(), &["check", "--content", "missing"])), 2);
+    fs::create_dir(site.join("dist")).unwrap();
+    fs::write(site.join("dist/mine.txt"), "mine").unwrap();
+    let refused = output_of(site.path(), &["build", "--demos", "none"]);
+    assert_eq!(exit_code(&refused), 2);
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("was not created by site-gen"));
+}
+
+#[test]
+fn completions_list_the_commands_for_every_shell() {
+    for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
+        let script = stdout(run_in(Path::new("."), &format!("completions {shell}")));
+        assert!(script.contains("renew") && script.contains("base-url"), "{shell}");
     }
 }

@@ -1,11 +1,12 @@
 //! Tests the aliases `cargo book` and `cargo site-gen`, whose hints must work in the clone.
 
-use crate::built::{assert_contains, assert_lacks};
-use crate::project::Project;
+use crate::support::Project;
+use crate::support::built::{assert_contains, assert_lacks};
+use crate::support::program::program;
 
 /// Runs the program as the aliases do, and returns what it printed.
 fn run_alias(clone: &Project, line: &str) -> String {
-    let mut program = crate::program(clone);
+    let mut program = program(clone);
     let output = program.env("SITE_GEN_CARGO_ALIAS", "1").args(line.split(' ')).output().unwrap();
     String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
 }

@@ -1,22 +1,44 @@
-//! Tests that commands publish what the author meant, wherever they are typed.
+//! Tests the commands other than `serve`.
 
 mod arguments;
+mod build_and_check;
 mod cargo_alias;
+mod compat;
 mod demo_list;
-mod hints;
-mod include_root;
-mod inferred_settings;
-mod messages;
-mod misplaced_settings;
-mod other_configs;
+mod files;
+mod init;
+mod init_workflow;
+mod new_demo;
+mod renew;
+mod template;
 
 use std::path::Path;
+use std::process::Output;
 
-/// Runs the program in `folder`, checks its exit code, and returns what it printed.
-#[track_caller]
-fn run(folder: impl AsRef<Path>, line: &str, code: i32) -> String {
-    let output = crate::program(folder).args(line.split_whitespace()).output().unwrap();
-    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
-    assert_eq!(output.status.code(), Some(code), "site-gen {line}: {text}");
-    text
+use crate::support::Project;
+use crate::support::program::program;
+
+const WORKFLOW: &str = ".github/workflows/pages.yml";
+
+fn run_in(folder: &Path, arguments: &str) -> Output {
+    program(folder).args(arguments.split(' ')).output().unwrap()
+}
+
+fn stdout(output: Output) -> String {
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).unwrap()
+}
+
+fn hosted_repository() -> Project {
+    let site = Project::of(&[]);
+    for arguments in ["init -q -b trunk", "remote add origin git@github.com:ann/notes.git"] {
+        stdout(
+            std::process::Command::new("git")
+                .args(arguments.split(' '))
+                .current_dir(site.path())
+                .output()
+                .unwrap(),
+        );
+    }
+    site
 }

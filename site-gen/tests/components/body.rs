@@ -2,7 +2,8 @@
 
 use site_gen::Severity;
 
-use super::{Project, assert_shows, files_with, reported, site};
+use crate::support::Project;
+use crate::support::generated::{article, assert_shows, files_with, reported, site};
 
 const STAFF: (&str, &str) = ("staff.html", "{% if params.staff %}{{ body }}{% endif %}");
 
@@ -85,7 +86,7 @@ fn page_holds_cascaded_values_in_pages_and_in_their_includes() {
         ("part.md", "Part {{< lot >}}\n"),
     ]);
     let site = project.generate();
-    let html = super::article(&site, "old/a/index.html");
+    let html = article(&site, "old/a/index.html");
     assert!(html.contains("Page rye/2/c") && html.contains("Part rye/2/c"), "{html}");
 }
 

@@ -2,7 +2,7 @@
 
 use site_gen::{Generated, Severity};
 
-use super::{assert_shows, files_with, reported, site};
+use crate::support::generated::{assert_shows, files_with, reported, site};
 
 fn trusting(page: &str, template: &str) -> Generated {
     site("trust_raw_html = true", page, &[("use.html", template)])

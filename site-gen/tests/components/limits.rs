@@ -2,7 +2,7 @@
 
 use site_gen::Severity;
 
-use super::{assert_shows, reported, site};
+use crate::support::generated::{assert_shows, reported, site};
 
 #[test]
 fn calls_nest_32_levels_deep() {

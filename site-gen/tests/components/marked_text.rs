@@ -8,7 +8,8 @@ use std::ops::Range;
 use proptest::prelude::RngExt as _;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 
-use super::{Project, article};
+use crate::support::Project;
+use crate::support::generated::article;
 
 const TEMPLATES: [(&str, &str); 10] = [
     ("panel.html", "<section>\n  <b>{{ title }}</b>\n  {{ body }}\n</section>\n"),
@@ -24,6 +25,7 @@ const TEMPLATES: [(&str, &str); 10] = [
 ];
 
 const HIDING: [&str; 2] = ["Staff", "Remark"];
+
 const HIDDEN: &str = "zzhidden";
 
 /// Generates one page and the files that it includes.

@@ -2,7 +2,9 @@
 
 use site_gen::Severity;
 
-use super::{Project, article, assert_shows, files_with, reported, site};
+use crate::support::Project;
+use crate::support::built::{assert_contains, line, plain_site};
+use crate::support::generated::{article, assert_shows, files_with, reported, site};
 
 const LABEL: (&str, &str) = ("label.html", "<b>{{ text | default(value=\"\") }}{{ body }}</b>");
 
@@ -182,4 +184,25 @@ fn a_misspelled_key_gets_a_suggestion() {
     assert!(hint(Severity::Warning, "`fluor`").starts_with("did you mean `flour`?"));
     assert!(hint(Severity::Warning, "`water`").starts_with("check the spelling"));
     assert!(hint(Severity::Error, "`szie`").starts_with("did you mean `size`?"));
+}
+
+#[test]
+fn a_call_in_a_template_is_reported() {
+    let built = plain_site(&[
+        ("templates/components/since.md", "Added in <Pill text=\"2.0\" />."),
+        ("templates/components/pill.html", "<span class=\"pill\">{{ text }}</span>"),
+        ("templates/components/tip.md", "::: tip\nWrite `<Pill />`.\n:::"),
+        ("content/index.md", "# Orchard\n\n{{< since >}}\n\n{{< tip >}}\n"),
+    ]);
+    let found = built.of_rule("template");
+    assert_eq!((found.len(), line(found[0]), found[0].severity), (1, 3, Severity::Warning));
+    assert_contains(&found[0].message, &["`Pill`", "since.md"]);
+}
+
+#[test]
+fn an_undefined_component_in_a_title_is_treated_as_in_text() {
+    let page = "# Orchard\n\n::: warning Careful <Since>2.1</Since>\nText.\n:::\n";
+    let site = Project::of(&[(".vitepress/config.mts", "export default {}"), ("index.md", page)]).built();
+    assert_contains(&site.words("index.html"), &["Careful 2.1"]);
+    assert_eq!(line(site.problem("`<Since>`")), 3);
 }

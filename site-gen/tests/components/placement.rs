@@ -1,6 +1,7 @@
 //! A call leaves the table, heading or footnote around it intact.
 
-use super::{Project, article, assert_shows, files_with, site};
+use crate::support::Project;
+use crate::support::generated::{article, assert_shows, files_with, site};
 
 const TEMPLATES: [(&str, &str); 5] = [
     ("chip.html", "<div>new</div>\n"),

@@ -4,7 +4,7 @@ use demos::demos::{FAMILIES, REGISTRY, family};
 
 use super::module::Module;
 use super::site::CONFIG;
-use crate::project::Project;
+use crate::support::Project;
 
 fn count(site: &Project, part: &str) -> usize {
     site.files("dist").keys().filter(|name| name.contains(part)).count()

@@ -2,7 +2,7 @@
 
 use super::module::{Module, ok};
 use super::site::CONFIG;
-use crate::project::Project;
+use crate::support::Project;
 
 fn ring() -> Module {
     Module::new("ring", "first picture")

@@ -3,7 +3,7 @@
 use std::fs;
 
 use super::site::CONFIG;
-use crate::project::Project;
+use crate::support::Project;
 
 const LIBRARY: &str = r#"
 static mut REQUEST: [u8; 4096] = [0; 4096];

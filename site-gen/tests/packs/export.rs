@@ -2,7 +2,7 @@
 
 use super::module::{Behavior, Module};
 use super::site::CONFIG;
-use crate::project::Project;
+use crate::support::Project;
 
 const EXPORT: [&str; 4] = ["export", "ring", "--out", "static/demos"];
 

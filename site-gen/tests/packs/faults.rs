@@ -1,7 +1,7 @@
 //! Tests how failures in a demo pack are reported.
 
 use super::module::{Behavior, Module, ok};
-use crate::project::Project;
+use crate::support::Project;
 
 fn ring() -> Module {
     Module::new("ring", "good picture")

@@ -1,7 +1,7 @@
 //! Tests that `site-gen check` reports a pack's findings for the runs that pages show.
 
 use super::module::{Behavior, Module, ok};
-use crate::project::Project;
+use crate::support::Project;
 
 fn site(inspection: Behavior) -> Project {
     let module = Module::new("ring", "picture").on("manifest", ok(&["demo", "ring", "inspection", "true"]));

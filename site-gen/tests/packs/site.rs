@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use crate::project::Project;
+use crate::support::Project;
 
 pub(crate) const CONFIG: &str = "emit_demos = \"used\"\n[packs.my-pack]\npath = \"ring.wasm\"\n";
 

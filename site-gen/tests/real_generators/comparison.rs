@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use site_gen::{Build, Generated, Silent};
 use tempfile::TempDir;
 
-use crate::project::{Project, files_in};
+use crate::support::{Project, files_in};
 
 /// The fixed date at which both generators build, so that they agree on which pages are scheduled or expired.
 pub(crate) const DATE: &str = "2030-06-15T12:00:00Z";

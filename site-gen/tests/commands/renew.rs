@@ -1,0 +1,62 @@
+//! Tests `site-gen renew`, which regenerates saved runs.
+
+use std::fs;
+
+use serde_json::Value;
+
+use crate::support::Project;
+use crate::support::program::{exit_code, json_lines, output_of, program};
+use crate::support::samples::site_with_readme;
+
+#[test]
+fn a_saved_run_of_another_version_gets_a_note_until_it_is_renewed() {
+    let page = "\u{feff}# Home\n\n> ```demo\n> id = \"raft-election\"\n> run = \"#demo:raft:seed=5;one-vote=false;v=0;do=3.5.c1\"\n> ```\n";
+    let site = site_with_readme(page);
+    let built = output_of(site.path(), &["build", "--strict", "--demos", "none"]);
+    assert_eq!(exit_code(&built), 0);
+    assert!(String::from_utf8_lossy(&built.stderr).contains("site-gen renew"));
+    let checked = output_of(site.path(), &["check", "--format", "json"]);
+    let problem = &json_lines(&checked)[0];
+    assert_eq!((&problem["line"], &problem["column"]), (&Value::from(5), &Value::from(9)));
+    assert!(problem["severity"] == "note" && problem["rule"] == "saved-run", "{problem}");
+    assert!(problem["hint"].as_str().unwrap().contains("site-gen renew"), "{problem}");
+
+    let renewed = output_of(site.path(), &["renew"]);
+    let told = String::from_utf8_lossy(&renewed.stderr).into_owned();
+    assert_eq!(exit_code(&renewed), 0, "{told}");
+    assert!(told.contains("content/README.md:5: saved run of `raft-election`: updated"), "{told}");
+    assert_eq!(
+        json_lines(&output_of(site.path(), &["check", "--format", "json"])).len(),
+        1,
+        "only the summary is left"
+    );
+    let text = fs::read_to_string(site.join("content/README.md")).unwrap();
+    let (before, after) = text.split_once("run = \"#demo:raft-election:").unwrap();
+    assert!(
+        page.starts_with(before) && after.contains("one-vote=false") && after.ends_with("\"\n> ```\n"),
+        "{text}"
+    );
+    assert_eq!(exit_code(&output_of(site.path(), &["renew"])), 0, "and there is nothing more to do");
+    assert_eq!(fs::read_to_string(site.join("content/README.md")).unwrap(), text);
+}
+
+#[test]
+fn a_run_that_cannot_be_regenerated_is_kept_and_reported() {
+    let page = "# Home\n\n```demo\nid = \"raft-election\"\nrun = \"#demo:raft:seed=5;do=3.5.g900\"\n```\n";
+    let site = site_with_readme(page);
+    let renewed = output_of(site.path(), &["renew"]);
+    let told = String::from_utf8_lossy(&renewed.stderr).into_owned();
+    assert_eq!(exit_code(&renewed), 1, "{told}");
+    assert!(
+        told.contains("README.md:5: saved run of `raft-election`: could not be updated; recreate it"),
+        "{told}"
+    );
+    assert_eq!(fs::read_to_string(site.join("content/README.md")).unwrap(), page);
+}
+
+#[test]
+fn renew_refuses_a_project_whose_configuration_cannot_be_read() {
+    let site = Project::of(&[("mkdocs.yml", "nav: [\n"), ("docs/index.md", "# Home\n")]);
+    let output = program(&site).arg("renew").output().unwrap();
+    assert_eq!(output.status.code(), Some(2));
+}

@@ -1,0 +1,112 @@
+//! Tests a module's reading time, and the times that its text states.
+
+use site_gen::Severity;
+
+use crate::support::built::{Built, assert_contains, native};
+use crate::support::generated::{only, place};
+use crate::support::samples::sandbox;
+
+const SENTENCE: &str = "Check each rope and coil it before the tide turns.\n";
+
+fn module(opening: &str, label: &str, line: &str) -> Built {
+    let page = format!("# Ropes\n\n{opening}\n\n```{label}\n{}```\n", line.repeat(99));
+    native("", "[Ropes](module-1.md)", &[("content/module-1.md", &page)])
+}
+
+#[test]
+fn prose_in_a_plain_block_counts_but_code_and_logs_do_not() {
+    let log = "2024-05-01 10:00:03 GET /ropes/7 200 in 13 ms\n";
+    for (label, line, minutes) in
+        [("text", SENTENCE, 5), ("", SENTENCE, 5), ("sh", SENTENCE, 1), ("", log, 1)]
+    {
+        assert_contains(
+            module("Read.", label, line).text("module-1/index.html"),
+            &[&format!("about {minutes} min")],
+        );
+    }
+}
+
+#[test]
+fn a_stated_time_that_only_plain_blocks_exceed_gets_a_note() {
+    let site = module("> **Time to Complete**: 2 minutes", "text", SENTENCE).passing_strict();
+    assert_eq!(site.problem("takes about 5 min").rule, "promised-time");
+}
+
+#[test]
+fn a_promised_time_that_the_page_contradicts_is_reported_with_its_parts() {
+    let told = |time: &str, text: &str| {
+        let module = format!("# Module 1\n\n> **Time to Complete**: {time}\n\n{text}\n");
+        let index = ("content/README.md", "# Home\n\n[1](module-1-x.md)\n");
+        let report = sandbox(&[index, ("content/module-1-x.md", &module)]).build_to_disk();
+        report.diagnostics.into_iter().map(|diagnostic| (place(&diagnostic), diagnostic.message)).next()
+    };
+    // Reading times assume 200 words a minute.
+    let words = |minutes: usize| "word ".repeat(200 * minutes - 50);
+    let message =
+        |promised: &str, what: &str| format!("this module's stated time is {promised} minutes, but {what}");
+    let open = message("15 to 20", "its content outside collapsed sections takes about 21 min: text 21 min");
+    assert_eq!(told("15-20 min", &words(21)), Some(((3, 25), open)));
+    let all = message("90", "its entire content takes about 29 min: text 29 min");
+    assert_eq!(told("~1.5 hours", &words(29)), Some(((3, 25), all)));
+    assert_eq!(told("15-20 min", &words(20)), None);
+    assert_eq!(told("15-20 min", &words(5)), None);
+    assert_eq!(told("two weeks", "word"), None);
+
+    let question = "Why?\n\n<details>\n<summary>Answer</summary>\n\n**Correct answer: 1**\n\n</details>\n\n";
+    let both = format!("{}\n\n{}", words(19), question.repeat(3));
+    let parts = message(
+        "15 to 20",
+        "its content outside collapsed sections takes about 21 min: text 19 min, questions 2 min",
+    );
+    assert_eq!(told("15-20 min", &both), Some(((3, 25), parts)));
+    let folded = format!("{}\n\n<details>\n<summary>More</summary>\n\n{}\n\n</details>", words(19), words(9));
+    assert_eq!(told("15-20 min", &folded), None);
+    let marked = folded.replace("More", "More (9 minutes)");
+    assert_eq!(told("15-20 min", &marked), None);
+    let less = message("20 to 25", "its content outside collapsed sections takes about 19 min: text 19 min");
+    assert_eq!(told("20-25 min", &marked), Some(((3, 25), less)));
+    let exercise = format!("{}\n\n## Exercise\n\n### Do it (9 minutes)\n\n{}", words(19), words(9));
+    assert_eq!(told("15-20 min", &exercise), None);
+}
+
+#[test]
+fn a_stated_time_that_the_former_rates_accept_is_only_a_note() {
+    let severities = |file: &str, page: &str, words: usize| {
+        let page = page.replace("TEXT", &"word ".repeat(words));
+        let report = sandbox(&[("content/README.md", "# Home\n"), (file, &page)]).build_to_disk();
+        let found = report.diagnostics.iter().filter(|found| found.rule == "promised-time");
+        found.map(|found| found.severity).collect::<Vec<_>>()
+    };
+    let timed = "# A\n\n> **Time to Complete**: 20 minutes\n\nTEXT\n";
+    let collapsed = "# A\n\n<details>\n<summary>More (20 minutes)</summary>\n\nTEXT\n\n</details>\n";
+    for page in [timed, collapsed] {
+        assert_eq!(severities("content/module-1-a.md", page, 200 * 20), []);
+        assert_eq!(severities("content/module-1-a.md", page, 220 * 20), [Severity::Note]);
+        assert_eq!(severities("content/module-1-a.md", page, 220 * 22), [Severity::Warning]);
+    }
+    // Pages other than modules were not checked.
+    assert_eq!(severities("content/a.md", timed, 200 * 20), []);
+    assert_eq!(severities("content/a.md", timed, 200 * 30), [Severity::Note]);
+    assert_eq!(severities("content/a.md", timed, 200 * 10), [Severity::Note]);
+    assert_eq!(severities("content/a.md", &timed.replace("to Complete", "to bake"), 200 * 10), []);
+}
+
+#[test]
+fn a_wrong_duration_on_a_collapsed_section_is_reported_at_its_summary() {
+    let page = |time: &str| {
+        let words = "word ".repeat(200 * 4);
+        let text =
+            format!("# Home\n\n<details>\n<summary>Deeper ({time})</summary>\n\n{words}\n\n</details>\n");
+        sandbox(&[("content/README.md", &text)]).build_to_disk()
+    };
+    let report = page("2 minutes");
+    let told = only(&report, "promised-time");
+    assert_eq!(place(told), (4, 1));
+    assert_eq!(
+        told.message,
+        "this collapsible section's stated time is 2 minutes, but it takes about 4 min: text 4 min"
+    );
+    assert_eq!(told.hint.as_deref(), Some("change the stated time to `(4 minutes)`"));
+    assert_eq!(page("4 min").diagnostics, []);
+    assert_eq!(page("ask Ann").diagnostics, []);
+}

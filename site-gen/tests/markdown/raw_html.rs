@@ -1,0 +1,96 @@
+//! Tests HTML tags and comments in Markdown, and the text around them.
+
+use crate::support::Project;
+use crate::support::minimal_theme::{MDX_PAGE, MKDOCS_PAGE, check, check_in, page, project};
+use crate::support::page::{PLAIN, Page, VITEPRESS_CONFIG};
+
+#[test]
+fn a_placeholder_that_resembles_a_component_is_text() {
+    Page::build(&[PLAIN], "Dear <Your Name>, hello.").has(&["&lt;Your Name&gt;"]);
+    Page::build(&[VITEPRESS_CONFIG], "A List<String> of names.").has(&["List&lt;String&gt;"]);
+}
+
+#[test]
+fn an_unclosed_comment_is_reported() {
+    Page::build(&[PLAIN], "Text.\n\n<!-- note ->\n\nMore.").reports(&["3: this comment is never closed"]);
+}
+
+#[test]
+fn a_script_ends_at_its_end_tag_whatever_it_contains() {
+    let text = "<div><script>if (a <b && c) d('<!--')</script>After</div>";
+    Page::build(&[PLAIN], text)
+        .has(&["After"])
+        .lacks("&&")
+        .reports(&["`<script>` is not allowed and was removed"]);
+    Page::build(&[("site.toml", "trust_raw_html = true")], text).has(&[text]);
+}
+
+#[test]
+fn a_closing_br_tag_breaks_the_line() {
+    let site = Project::of(&[("README.md", "# Home\n\none</br>two\n")]).generate();
+    assert!(String::from_utf8_lossy(&site.output.files["index.html"]).contains("one<br>two"));
+}
+
+#[test]
+fn html_that_says_so_holds_markdown() {
+    check(
+        "<figure markdown>\n    ![a](a.png)\n</figure>\n\n<div markdown=\"1\">\n- b\n</div>\n\n<p>*c*</p>",
+        &["<img", "<li>b", "*c*"],
+        &[],
+        &[],
+    );
+}
+
+#[test]
+fn a_tag_that_is_opened_in_the_head_of_a_page_ends_there() {
+    for head in ["# A <b>title", "# <div>", "# A\n\n> **Complexity**: <b>low\n>\n> **Track**: one"] {
+        let html = page(&project(&[("README.md", &format!("{head}\n\nText.\n"))]), "");
+        assert!(html.trim_end().ends_with("<p>Text.</p>"), "{head}: {html}");
+    }
+}
+
+#[test]
+fn tags_end_as_their_own_tools_let_them() {
+    check("<div style=\"text-align: center;\">a</div>", &["align=\"center"], &[], &[]);
+    check(
+        "{{<hint info>}}\na\n{{</hint>}}\n\n<div v-pre />\n\n## B { data-toc-label=\"<b>k</b>\" }",
+        &["id=\"b\""],
+        &["{"],
+        &[],
+    );
+    check("import A from 'a'\n\n<A b={\"{\"}>\n\nkept\n\n<A b={\"}\"}>", &["kept"], &[], &[]);
+}
+
+#[test]
+fn a_table_or_a_list_right_under_a_tag_is_one_where_the_tool_reads_it() {
+    check_in(MKDOCS_PAGE, "<div id=\"a\"></div>\n| b |\n|-|\n| c |\n", &["<td>c"], &[], &[]);
+    check_in(MDX_PAGE, "<div>\n- a\n- b\n</div>\n", &["<li>a"], &[], &[]);
+}
+
+#[test]
+fn markdown_goes_on_under_a_line_of_html_and_a_lone_icon_says_yes_or_no() {
+    check_in(MKDOCS_PAGE, "a\n\n<h3>H</h3>\n* *b*\n\n<br>\n*c*\n", &["<li><em>b", "<em>c"], &[], &[]);
+    check_in(
+        MKDOCS_PAGE,
+        "|a|b|\n|-|-|\n|:material-check:|c {: .red }|\n",
+        &["✓", ">c<"],
+        &["red"],
+        &["icons"],
+    );
+}
+
+#[test]
+fn a_url_in_html_is_escaped_once() {
+    for (tag, expected_messages) in [
+        ("<iframe src=\"https://a.org/?b=1&amp;c=2\"></iframe>", &["`allow.frames`"][..]),
+        ("<a href=\"https://a.org/?b=1&amp;c=2\">a</a>", &[]),
+    ] {
+        check_in(
+            MKDOCS_PAGE,
+            tag,
+            &["href=\"https://a.org/?b=1&amp;c=2\""],
+            &["&amp;amp;"],
+            expected_messages,
+        );
+    }
+}

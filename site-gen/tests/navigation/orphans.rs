@@ -1,0 +1,52 @@
+//! Tests the diagnostics for pages that nothing links to.
+
+use std::path::Path;
+
+use crate::support::generated::only;
+use crate::support::minimal_theme::{project, rules};
+use crate::support::samples::sandbox;
+
+#[test]
+fn a_page_that_nothing_links_to_is_reported_and_one_in_a_generated_index_is_not() {
+    let site = sandbox(&[
+        ("content/README.md", "# Home\n\n[a](a/README.md)\n"),
+        ("content/a/README.md", "# A\n\n[self](README.md)\n"),
+        ("content/a/lost.md", "# Lost\n\n[self](#lost) [home](../README.md)\n"),
+        ("content/b/found.md", "# Found\n"),
+    ]);
+    let report = site.build_to_disk();
+    let orphan = only(&report, "orphan-page");
+    assert!(Path::new(&orphan.file).ends_with("content/a/lost.md"), "{orphan:?}");
+    assert!(orphan.hint.as_deref().unwrap().contains("`a/README.md`"), "{orphan:?}");
+}
+
+#[test]
+fn a_module_that_its_index_leaves_out_is_reported_once_and_with_the_row_to_add() {
+    let site = sandbox(&[
+        ("content/README.md", "# Home\n\n| Module |\n|---|\n| [One](module-1-one.md) |\n"),
+        ("content/module-1-one.md", "# One\n"),
+        ("content/module-2-two.md", "# Two\n"),
+    ]);
+    let report = site.build_to_disk();
+    assert_eq!(report.diagnostics.len(), 1, "{:#?}", report.diagnostics);
+    let unlisted = only(&report, "unlisted-module");
+    assert!(unlisted.file.ends_with("module-2-two.md") && unlisted.message.contains("`README.md`"));
+    assert!(unlisted.hint.as_deref().unwrap().contains("`module-2-two.md`"));
+}
+
+#[test]
+fn listed_pages_and_headings_that_repeat_by_design_are_no_mistakes() {
+    let overloads = "# B\n## Takes\n## Returns\n## Takes\n## Returns\n";
+    let site = project(&[
+        ("mkdocs.yml", "nav:\n- b.md"),
+        ("docs/index.md", "[a](a.md)"),
+        ("docs/a.md", ""),
+        ("docs/b.md", overloads),
+    ]);
+    assert_eq!(rules(&site), [""; 0]);
+}
+
+#[test]
+fn hugo_has_no_orphans() {
+    assert_eq!(rules(&project(&[("_index.md", "[a](a.md)"), ("a.md", ""), ("b.md", "")])), [""; 0]);
+}

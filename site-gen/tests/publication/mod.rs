@@ -1,0 +1,13 @@
+//! Tests which pages, files, and text are published, and which stay private.
+
+mod attachment_names;
+mod attachments;
+mod drafts;
+mod hidden_text;
+mod hidden_text_near_code;
+mod migrated_exclusions;
+mod page_selection;
+mod privacy_flags;
+mod static_files;
+mod unlisted_pages;
+mod withhold;

@@ -1,0 +1,56 @@
+//! Tests this repository's release workflow, tags, and line endings.
+
+use std::fs;
+#[cfg(unix)]
+use std::path::Path;
+use std::process::Command;
+
+#[cfg(unix)]
+use crate::support::program::exit_code;
+use crate::support::{Project, repository_file};
+
+#[test]
+fn a_windows_checkout_of_this_repository_keeps_its_line_feeds() {
+    let project =
+        Project::of(&[(".gitattributes", &repository_file(".gitattributes")), ("a.css", "a {\n}\n")]);
+    let git = |arguments: &[&str]| {
+        let mut command = Command::new("git");
+        let output = command
+            .args(["-c", "core.autocrlf=true"])
+            .args(arguments)
+            .current_dir(project.path())
+            .output()
+            .unwrap();
+        assert!(output.status.success(), "{output:?}");
+    };
+    git(&["init"]);
+    git(&["add", "."]);
+    fs::remove_file(project.join("a.css")).unwrap();
+    git(&["checkout", "--", "a.css"]);
+    assert_eq!(project.read("a.css"), "a {\n}\n");
+}
+
+#[test]
+#[cfg(unix)]
+fn a_release_tag_must_match_the_version() {
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../.ci/check-tag");
+    let check = |tag: &str| std::process::Command::new("bash").arg(&script).arg(tag).output().unwrap();
+    let version = env!("CARGO_PKG_VERSION");
+    assert_eq!(exit_code(&check(&format!("v{version}"))), 0);
+    for tag in ["v0.0.1", "v", version, &format!("v{version}-rc1")] {
+        let output = check(tag);
+        let message = String::from_utf8_lossy(&output.stderr);
+        assert!(
+            exit_code(&output) == 1 && message.contains(&format!("tag the commit as v{version}")),
+            "{tag}"
+        );
+    }
+}
+
+#[test]
+fn a_manual_run_of_the_release_workflow_does_not_publish() {
+    let workflow = repository_file(".github/workflows/release.yml");
+    let job = workflow.split_once("\n  release:\n").unwrap().1;
+    let condition = job.lines().find_map(|line| line.strip_prefix("    if: ")).unwrap();
+    assert!(condition.split(" && ").any(|term| term == "github.event_name == 'push'"), "{condition}");
+}

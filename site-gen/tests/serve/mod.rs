@@ -1,0 +1,10 @@
+//! Tests `site-gen serve`, from end to end.
+
+#[cfg(unix)]
+mod compiling_demos;
+mod drafts_preview;
+mod host_and_poll;
+mod output_folder;
+mod responses;
+mod start_and_stop;
+mod watching;

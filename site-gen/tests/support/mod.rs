@@ -1,0 +1,49 @@
+//! Helpers that the tests of several subjects share. The package `whole-site-tests` includes `exercises`, `project`,
+//! and `widgets` too.
+
+pub(crate) mod built;
+pub(crate) mod code_samples;
+pub mod exercises;
+pub(crate) mod generated;
+pub(crate) mod layouts;
+pub(crate) mod migrated;
+pub(crate) mod minimal_theme;
+pub(crate) mod navigation_theme;
+pub(crate) mod page;
+pub(crate) mod program;
+mod project;
+pub(crate) mod samples;
+pub(crate) mod server;
+#[cfg(unix)]
+pub(crate) mod toolchain;
+pub mod widgets;
+pub(crate) mod written;
+
+use std::path::Path;
+
+pub use project::Project;
+pub(crate) use project::files_in;
+
+/// Reads a text file of this repository, with LF line endings.
+pub(crate) fn repository_file(name: &str) -> String {
+    std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(name))
+        .unwrap()
+        .replace('\r', "")
+}
+
+/// Removes the notes about feeds, the sitemap, the print page and unsupported keys, which are routinely reported for
+/// other generators' projects.
+///
+/// The `migration` tests cover those notes.
+fn without_standard_notes(mut site: site_gen::Generated) -> site_gen::Generated {
+    let subjects = [
+        "further pages of long lists",
+        "the sitemap is not written",
+        "`print.html` and its anchors",
+        "these settings are not supported",
+        "these front matter keys are ignored",
+        "this page is added to the sidebar",
+    ];
+    site.report.diagnostics.retain(|found| !subjects.iter().any(|subject| found.message.contains(subject)));
+    site
+}
