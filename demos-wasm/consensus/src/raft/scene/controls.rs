@@ -26,14 +26,15 @@ const CHANGE_SIZE: i64 = 44;
 /// The last client is at the ring's upper left, so its buttons go in that corner, and those of other clients go below.
 /// On a phone, two clients share the top row. Without clients, writes go to the latest leader, which the button names.
 pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, button: Button<'_>) -> Rect {
-    let own =
+    let request_buttons =
         |id| Vec::from_iter([button(id, WRITE, "Write"), button(id, READ, "Read")].into_iter().flatten());
-    let named = |id: NodeId| {
-        let buttons = Some(own(id)).filter(|it| !it.is_empty())?;
-        Some(
-            Part::row(parts![Token::text(id.to_string()).bold(), Part::row(buttons).gap(BUTTON_GAP)])
-                .gap(BUTTON_GAP),
-        )
+    let named_row = |id: NodeId| {
+        let buttons = request_buttons(id);
+        if buttons.is_empty() {
+            return None;
+        }
+        let name = Token::text(id.to_string()).bold();
+        Some(Part::row(parts![name, Part::row(buttons).gap(BUTTON_GAP)]).gap(BUTTON_GAP))
     };
 
     let mut clients: Vec<NodeId> = cluster.world.ids().filter(|id| id.is_client()).collect();
@@ -43,43 +44,53 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
             let leader = latest_leader(cluster);
             Vec::from_iter(button(leader, WRITE, &format!("Write\nto {leader}")))
         }
-        Some(id) if clients.is_empty() => own(id),
-        Some(id) => Vec::from_iter(named(id)),
+        Some(id) if clients.is_empty() => request_buttons(id),
+        Some(id) => Vec::from_iter(named_row(id)),
     };
-    if drawing.pick(false, clients.len() == 1) {
-        corner.extend(clients.pop().and_then(named).map(|it| it.align(Align::End, Align::Center).grow(1)));
+    let shares_top_row = drawing.pick(false, clients.len() == 1);
+    if shares_top_row && let Some(row) = clients.pop().and_then(named_row) {
+        corner.push(row.align(Align::End, Align::Center).grow(1));
     }
-    let side = if cluster.focus == Focus::Membership && !corner.is_empty() {
+
+    // Leave room beside the ring for the buttons of `draw_changes`.
+    let side_margin = if cluster.focus == Focus::Membership && !corner.is_empty() {
         CHANGE_SIZE - drawing.pick(6, 18)
     } else {
         0
     };
 
     let corner = Part::row(corner).gap(BUTTON_GAP);
-    let below = Part::row(clients.into_iter().rev().filter_map(named))
+    let below = Part::row(clients.into_iter().rev().filter_map(named_row))
         .gap(BUTTON_GAP)
         .align(Align::Start, Align::Center);
-    let [top, bottom] = [&corner, &below].map(|part| drawing.size_within(area.width, part).1);
+    let (_, corner_height) = drawing.size_within(area.width, &corner);
+    let (_, below_height) = drawing.size_within(area.width, &below);
+
     drawing.arrange_in(
-        Rect::new(area.x, area.y + drawing.pick(4, -2), area.width, top),
+        Rect::new(area.x, area.y + drawing.pick(4, -2), area.width, corner_height),
         corner.align(Align::Start, Align::Start),
     );
-    drawing.arrange_in(Rect::new(area.x, area.bottom() - bottom - 2, area.width, bottom), below);
+    drawing.arrange_in(Rect::new(area.x, area.bottom() - below_height - 2, area.width, below_height), below);
 
-    let top = if is_crowded { top } else { 0 };
-    Rect::new(area.x + side, area.y + top, area.width - 2 * side, area.height - top - bottom)
+    let top_margin = if is_crowded { corner_height } else { 0 };
+    let ring_width = area.width - 2 * side_margin;
+    let ring_height = area.height - top_margin - below_height;
+    Rect::new(area.x + side_margin, area.y + top_margin, ring_width, ring_height)
 }
 
 fn latest_leader(cluster: &Cluster<'_>) -> NodeId {
-    cluster.ghost.leaders().iter().max_by_key(|it| it.term).map_or(NodeId(0), |it| it.id)
+    cluster.ghost.leaders().iter().max_by_key(|leader| leader.term).map_or(NodeId(0), |leader| leader.id)
 }
 
 /// In a membership scene, puts a button on the outer side of each server, which asks the leader to add, promote, or remove it.
 pub(super) fn draw_changes(drawing: &mut Drawing, cluster: &Cluster<'_>, button: Button<'_>) {
-    let Some(top) = drawing.area(NodeId(0)).filter(|_| cluster.focus == Focus::Membership) else { return };
+    if cluster.focus != Focus::Membership {
+        return;
+    }
+    let Some(top_server) = drawing.area(NodeId(0)) else { return };
     let leader = latest_leader(cluster);
 
-    let change = |id| {
+    let change_button = |id| {
         let configuration = cluster.server(leader)?.configuration;
         let (change, label) = if configuration.voters.has(id) {
             (Reconfiguration::Remove(id), "−")
@@ -92,16 +103,16 @@ pub(super) fn draw_changes(drawing: &mut Drawing, cluster: &Cluster<'_>, button:
     };
 
     for id in cluster.world.servers() {
-        let Some((body, part)) = drawing.area(id).zip(change(id)) else { continue };
+        let Some((body, part)) = drawing.area(id).zip(change_button(id)) else { continue };
         let distance = (body.width + CHANGE_SIZE) / 2 + CHANGE_GAP;
         let center = match body.center() {
             // A crowded ring has room only above its top server.
-            center if body == top && cluster.world.nodes().len() > CORNER_NODES_MAX => {
+            center if body == top_server && cluster.world.nodes().len() > CORNER_NODES_MAX => {
                 center.offset(0, -distance)
             }
             // In a flat ring, a level button would cover the link to the next server.
-            center if body == top => center.offset(distance, drawing.pick(0, -4)),
-            center => center.offset(if body.x < top.x { -distance } else { distance }, 0),
+            center if body == top_server => center.offset(distance, drawing.pick(0, -4)),
+            center => center.offset(if body.x < top_server.x { -distance } else { distance }, 0),
         };
         drawing.arrange_in(Rect::around(center, CHANGE_SIZE, CHANGE_SIZE), part);
     }

@@ -20,10 +20,10 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
 
     for server in cluster.running() {
         let role = ring::role_name(cluster, server);
-        let tally = Tally::of(cluster, server).map(|it| format!(", {} {}", it.count(), it.unit()));
+        let tally = Tally::of(cluster, server).map(|tally| format!(", {} {}", tally.count(), tally.unit()));
         let timer = ring::timer(cluster, server).filter(|_| cluster.view == View::Votes);
         let timer = timer.map(|(left, _)| format!(", {} left", duration(left)));
-        let details: String = [tally, timer, log(server)].into_iter().flatten().collect();
+        let details: String = [tally, timer, log_summary(server)].into_iter().flatten().collect();
         drawing.describe(format!("{}: {role} in term {}{details}", server.id, server.term()));
     }
     if cluster.last_index().0 > 0 {
@@ -43,24 +43,24 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
         drawing.describe(format!("The {} is {voters}, with a majority of {size}", title.trim_start()));
     }
 
-    if let Some(sentence) = cluster.recent().find_map(|it| match it.event {
-        Event::Deleted(_, entry) => Some(format!("{} deleted {entry}", it.node)),
-        _ => None,
-    }) {
-        drawing.describe(sentence);
+    for logged in cluster.recent() {
+        if let Event::Deleted(_, entry) = logged.event {
+            drawing.describe(format!("{} deleted {entry}", logged.node));
+            break;
+        }
     }
     if let Some(change) = members::rejected_change(cluster) {
         drawing.describe(format!("The leader rejected {change}"));
     }
 
-    if let Some(evidence) =
-        cluster.ghost.breaches().first().and_then(|it| breach(cluster.ghost, it.property()))
+    if let Some(violation) = cluster.ghost.breaches().first()
+        && let Some(evidence) = breach(cluster.ghost, violation.property())
     {
         drawing.describe(capital(evidence));
     }
 }
 
-fn log(server: &Server) -> Option<String> {
+fn log_summary(server: &Server) -> Option<String> {
     let last = server.log().last_index();
     let end = match server.log().get(last) {
         Some(entry) => tokens::entry_label(server, last, entry),

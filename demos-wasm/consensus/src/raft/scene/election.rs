@@ -18,12 +18,18 @@ const TIMEOUT_SEARCH_DEPTH: usize = 128;
 /// The number of heartbeat intervals that the first band shows.
 const BEATS: u64 = 5;
 
+/// The width of a band's title in a narrow drawing.
+const TITLE_WIDTH: i64 = 46;
+
+/// The maximum sum of the scales of the tokens in a band, in percent.
+const TOTAL_SCALE_MAX: i64 = 1_050;
+
 pub(super) struct Election<'a> {
     drawing: &'a Drawing,
     cluster: &'a Cluster<'a>,
     tally: Option<Tally<'a>>,
     /// The leading candidate, or the server that has just won, if its timer was the first to expire.
-    first: Option<&'a Server>,
+    first_to_time_out: Option<&'a Server>,
     /// The leader whose heartbeats the first band shows, even if they have stopped.
     leader: Option<&'a Server>,
     /// Whether the bands explain an election, which they do only if the timeout followed the last heartbeat.
@@ -32,11 +38,14 @@ pub(super) struct Election<'a> {
 
 pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>) -> Part {
     let election = Election::new(drawing, cluster);
-    let heading = drawing
-        .pick(election.heartbeats(), election.labeled("", election.slots(|it| name(cluster, it).into())));
-    let headline =
-        Part::from(Headline::of(cluster).map(|it| it.line(drawing))).min_size((0, drawing.pick(42, 24)));
+    let names = election.labeled("", election.slots(|server| name(cluster, server).into()));
+    let heading = drawing.pick(election.heartbeats(), names);
     let bands = [heading, election.timers(), election.votes()].into_iter().chain(election.write());
+
+    let headline_height = drawing.pick(42, 24);
+    let headline = Headline::of(cluster).map(|headline| headline.line(drawing));
+    let headline = Part::from(headline).min_size((0, headline_height));
+
     // On a phone, the spare room goes above the bands, for the captions of the lowest servers.
     let column = Part::column(bands.chain([headline])).gap(drawing.pick(10, 5));
     column.align(Align::Center, drawing.pick(Align::Center, Align::End))
@@ -48,45 +57,63 @@ fn name(cluster: &Cluster<'_>, server: &Server) -> Token {
 
 /// The time since which a leader's heartbeats have reached no server, and what happens to them.
 fn silence(cluster: &Cluster<'_>, leader: &Server) -> Option<(u64, &'static str)> {
-    cluster.silent_since(leader.id).map(|since| (since, "stop")).or_else(|| {
-        let links = cluster.log.scheduler().links();
-        let is_cut_off = cluster.running().all(|it| it.id == leader.id || !links.get(leader.id, it.id).up);
-        let mut actions = cluster.log.interventions().iter().filter(|_| is_cut_off);
-        let cut =
-            actions.rfind(|it| matches!(it.what, Intervention::Partition(_) | Intervention::Cut(..)))?;
-        Some((cut.at.0, "are lost"))
-    })
+    if let Some(since) = cluster.silent_since(leader.id) {
+        return Some((since, "stop"));
+    }
+
+    let links = cluster.log.scheduler().links();
+    let is_isolated =
+        cluster.running().all(|server| server.id == leader.id || !links.get(leader.id, server.id).up);
+    if !is_isolated {
+        return None;
+    }
+
+    let mut actions = cluster.log.interventions().iter();
+    let partition =
+        actions.rfind(|action| matches!(action.what, Intervention::Partition(_) | Intervention::Cut(..)))?;
+    Some((partition.at.0, "are lost"))
+}
+
+/// The time at which a running candidate timed out, if it was the first of its term to do so and the vote isn't split.
+fn timed_out_first(cluster: &Cluster<'_>, candidate: &Server) -> Option<u64> {
+    if !cluster.world.is_up(candidate.id) || cluster.is_split() {
+        return None;
+    }
+
+    // The events are listed latest first.
+    let events = cluster.events().take(TIMEOUT_SEARCH_DEPTH);
+    let timeouts: Vec<_> =
+        events.filter(|logged| *logged.event == Event::TimedOut(candidate.term())).collect();
+    let earliest = timeouts.last()?;
+
+    let is_tied = matches!(timeouts[..], [.., second, first] if second.at == first.at);
+    if earliest.node == candidate.id && !is_tied { Some(earliest.at.0) } else { None }
 }
 
 impl<'a> Election<'a> {
     pub(super) fn new(drawing: &'a Drawing, cluster: &'a Cluster<'a>) -> Self {
         let tally = Tally::focal(cluster).filter(Tally::is_election);
-        let candidate = tally.filter(|it| it.kind == Kind::Votes && (it.is_fresh || !it.has_succeeded));
-        let timeout =
-            candidate.map(|it| it.server).filter(|it| cluster.world.is_up(it.id)).and_then(|server| {
-                let this_term = cluster
-                    .events()
-                    .take(TIMEOUT_SEARCH_DEPTH)
-                    .filter(|it| *it.event == Event::TimedOut(server.term()));
-                let timeouts: Vec<_> = this_term.collect();
-                let is_tied = matches!(timeouts[..], [.., second, first] if second.at == first.at);
-                timeouts.last().copied().filter(|it| it.node == server.id && !is_tied && !cluster.is_split())
-            });
-        let first = timeout.and_then(|it| cluster.server(it.node));
+        let candidate = tally
+            .filter(|tally| tally.kind == Kind::Votes && (tally.is_fresh || !tally.has_succeeded))
+            .map(|tally| tally.server);
+        let timeout = candidate.and_then(|candidate| timed_out_first(cluster, candidate));
+        let first_to_time_out = if timeout.is_some() { candidate } else { None };
 
-        let winner = first.filter(|it| it.is_leader());
+        // Just after an election, the first band still shows the winner's predecessor.
+        let winner = first_to_time_out.filter(|server| server.is_leader());
         let mut leaders = cluster
             .ghost
             .leaders()
             .iter()
             .rev()
-            .filter(|it| winner.is_none_or(|winner| it.term < winner.term()));
-        let leader = leaders.next().and_then(|it| cluster.server(it.id)).filter(|it| it.is_leader());
+            .filter(|elected| winner.is_none_or(|winner| elected.term < winner.term()));
+        let leader =
+            leaders.next().and_then(|elected| cluster.server(elected.id)).filter(|server| server.is_leader());
 
         let is_explained = timeout.is_some_and(|timeout| {
-            leader.is_none_or(|it| silence(cluster, it).is_some_and(|(since, _)| since <= timeout.at.0))
+            leader.is_none_or(|leader| silence(cluster, leader).is_some_and(|(since, _)| since <= timeout))
         });
-        Self { drawing, cluster, tally, first, leader, is_explained }
+        Self { drawing, cluster, tally, first_to_time_out, leader, is_explained }
     }
 
     /// Numbers a band's title while the bands explain an election.
@@ -101,12 +128,13 @@ impl<'a> Election<'a> {
     /// Puts a title above a band in a wide drawing, and before it in a narrow one.
     fn labeled(&self, title: impl Into<Token>, band: Part) -> Part {
         let title = Part::from(title.into().bold().scaled(self.drawing.pick(112, 100)));
-        let title = title.align(Align::Start, Align::Center).min_size((46, 0));
+        let title = title.align(Align::Start, Align::Center).min_size((TITLE_WIDTH, 0));
         Part::cross_flow([title, band.grow(self.drawing.pick(0, 1))]).gap(4)
     }
 
-    fn band(&self, (title, word): (String, &str), (color, style): (Color, Style), slots: Part) -> Part {
-        let title = Token::text(self.drawing.pick(title, word.to_owned()));
+    /// Frames and labels a row of slots. A narrow drawing uses `short_title`.
+    fn band(&self, title: String, short_title: &str, (color, style): (Color, Style), slots: Part) -> Part {
+        let title = Token::text(self.drawing.pick(title, short_title.to_owned()));
         let title = title.color(if color == Color::Gray { Color::Ink } else { color });
         self.labeled(title, slots.framed(color, style).fill())
     }
@@ -118,7 +146,7 @@ impl<'a> Election<'a> {
 
     /// A row of large tokens, each above its server's name in a wide drawing.
     fn named_slots(&self, token: impl Fn(&Server, i64) -> Part) -> Part {
-        let scale = self.drawing.pick(175, 150).min(1_050 / self.cluster.size());
+        let scale = self.drawing.pick(175, 150).min(TOTAL_SCALE_MAX / self.cluster.size());
         self.slots(|server| {
             let slot = token(server, scale).min_size((0, self.drawing.pick(44, 32)));
             let name = self.drawing.pick(Some(name(self.cluster, server).into()), None);
@@ -128,72 +156,85 @@ impl<'a> Election<'a> {
 
     /// A heart for each recent round of heartbeats, and a dashed one for each interval without one.
     pub(super) fn heartbeats(&self) -> Part {
-        let (title, sent, missed) =
-            match self.leader.and_then(|it| Some((it, u64::from(it.leader()?.round.0)))) {
-                None if self.tally.is_some_and(|it| it.has_succeeded) => {
-                    ("no heartbeats arrived".to_owned(), 0, BEATS)
-                }
-                None => ("no heartbeats arrive".to_owned(), 0, BEATS),
-                Some((leader, rounds)) => match silence(self.cluster, leader) {
-                    None => (format!("{} sends heartbeats", leader.id), rounds.min(BEATS), 0),
-                    Some((since, fate)) => {
-                        let intervals = self.cluster.log.now().saturating_sub(since)
-                            / leader.config.heartbeat_interval.max(1);
-                        let missed = (intervals + 1).min(MISSED_BEATS_MAX);
-                        (format!("{}’s heartbeats {fate}", leader.id), rounds.min(BEATS - missed), missed)
-                    }
-                },
-            };
+        let (title, sent, missed) = self.heartbeat_summary();
 
-        let heart = |beat| {
+        let slot = |beat| {
             let heart = Token::icon(Icon::HEART).color(Color::Teal).scaled(130);
-            let heart = if beat < sent { heart } else { heart.color(Color::Gray).style(Style::Dashed) };
-            Part::from((beat < sent + missed).then_some(heart)).min_size((0, 32)).grow(1)
+            let token = if beat < sent {
+                Some(heart)
+            } else if beat < sent + missed {
+                Some(heart.color(Color::Gray).style(Style::Dashed))
+            } else {
+                None
+            };
+            Part::from(token).min_size((0, 32)).grow(1)
         };
-        let hearts = Part::row((0..BEATS).map(heart).chain([Token::note("time →").into()])).padding(12, 6);
-        self.band((self.step(1, title), ""), (Color::Gray, Style::Soft), hearts)
+
+        let hearts = Part::row((0..BEATS).map(slot).chain([Token::note("time →").into()])).padding(12, 6);
+        self.band(self.step(1, title), "", (Color::Gray, Style::Soft), hearts)
+    }
+
+    /// The title of the first band, and the numbers of sent and missed heartbeats that it shows.
+    fn heartbeat_summary(&self) -> (String, u64, u64) {
+        let Some((leader, state)) = self.leader.zip(self.leader.and_then(Server::leader)) else {
+            let has_winner = self.tally.is_some_and(|tally| tally.has_succeeded);
+            let title = if has_winner { "no heartbeats arrived" } else { "no heartbeats arrive" };
+            return (title.to_owned(), 0, BEATS);
+        };
+
+        let rounds = u64::from(state.round.0);
+        let Some((since, fate)) = silence(self.cluster, leader) else {
+            return (format!("{} sends heartbeats", leader.id), rounds.min(BEATS), 0);
+        };
+
+        let silent_time = self.cluster.log.now().saturating_sub(since);
+        let intervals = silent_time / leader.config.heartbeat_interval.max(1);
+        let missed = (intervals + 1).min(MISSED_BEATS_MAX);
+        (format!("{}’s heartbeats {fate}", leader.id), rounds.min(BEATS - missed), missed)
     }
 
     fn timers(&self) -> Part {
-        let cluster = self.cluster;
-        let (title, color) = self.first.map_or(("election timers".to_owned(), Color::Gray), |it| {
-            let title = format!("{} times out{}", it.id, if self.is_explained { " first" } else { "" });
-            (self.step(2, title), tokens::term_color(cluster, it.term()))
-        });
-        self.band(
-            (title, "timers"),
-            (color, Style::Soft),
-            self.named_slots(|it, scale| self.timer(it, scale)),
-        )
+        let (title, color) = match self.first_to_time_out {
+            Some(server) => {
+                let title =
+                    format!("{} times out{}", server.id, if self.is_explained { " first" } else { "" });
+                (self.step(2, title), tokens::term_color(self.cluster, server.term()))
+            }
+            None => ("election timers".to_owned(), Color::Gray),
+        };
+
+        let slots = self.named_slots(|server, scale| self.timer(server, scale));
+        self.band(title, "timers", (color, Style::Soft), slots)
     }
 
     /// A server's election timer as on the ring, or else the reason why it isn't running.
     pub(super) fn timer(&self, server: &Server, scale: i64) -> Part {
         let cluster = self.cluster;
-        let own = ring::color(cluster, server);
+        let color = ring::color(cluster, server);
         let is_up = cluster.world.is_up(server.id);
 
-        let token = match ring::timer(cluster, server).filter(|_| is_up) {
-            _ if self.first.is_some_and(|it| it.id == server.id) => {
-                Token::badge(Icon::CLOCK).color(tokens::term_color(cluster, server.term()))
-            }
-            Some((left, total)) => Token::gauge(left, total, "").color(own).scaled(92),
-            None if is_up && server.is_leader() && cluster.is_deposed(server) && !cluster.is_free => {
+        let token = if self.first_to_time_out.is_some_and(|first| first.id == server.id) {
+            Token::badge(Icon::CLOCK).color(tokens::term_color(cluster, server.term()))
+        } else if is_up && let Some((left, total)) = ring::timer(cluster, server) {
+            Token::gauge(left, total, "").color(color).scaled(92)
+        } else if is_up && server.is_leader() {
+            if cluster.is_deposed(server) && !cluster.is_free {
                 return Token::note("old\nleader").into();
             }
-            None if is_up && server.is_leader() => Token::icon(Icon::CROWN).color(own).scaled(85),
-            None => Token::icon(Icon::MINUS).color(Color::Gray).scaled(60),
+            Token::icon(Icon::CROWN).color(color).scaled(85)
+        } else {
+            Token::icon(Icon::MINUS).color(Color::Gray).scaled(60)
         };
         token.scaled(scale).into()
     }
 
     fn is_past(&self) -> bool {
-        self.tally.is_some_and(|it| !it.is_recent(self.cluster))
+        self.tally.is_some_and(|tally| !tally.is_recent(self.cluster))
     }
 
     fn is_won(&self) -> bool {
         !self.is_past()
-            && self.tally.is_some_and(|it| it.has_succeeded)
+            && self.tally.is_some_and(|tally| tally.has_succeeded)
             && self.cluster.ghost.breaches().is_empty()
     }
 
@@ -204,27 +245,30 @@ impl<'a> Election<'a> {
 
     /// A slot for each server's vote.
     fn votes(&self) -> Part {
-        let cluster = self.cluster;
-        let title = match self.tally.filter(|_| !cluster.is_split()) {
-            Some(it) if self.is_past() => format!("votes that elected {}", it.server.id),
-            Some(it) if self.is_won() => self.step(3, format!("a majority votes for {}", it.server.id)),
-            Some(it) => self.step(3, format!("{} for {}", it.unit(), it.server.id)),
+        let tally = if self.cluster.is_split() { None } else { self.tally };
+        let title = match tally {
+            Some(tally) if self.is_past() => format!("votes that elected {}", tally.server.id),
+            Some(tally) if self.is_won() => self.step(3, format!("a majority votes for {}", tally.server.id)),
+            Some(tally) => self.step(3, format!("{} for {}", tally.unit(), tally.server.id)),
             None => "votes".to_owned(),
         };
-        let word = match self.tally.filter(|_| !cluster.is_split()) {
-            Some(it) if it.kind == Kind::PreVotes => "pre-\nvotes".to_owned(),
-            Some(it) => format!("votes\nfor {}", it.server.id),
+        let short_title = match tally {
+            Some(tally) if tally.kind == Kind::PreVotes => "pre-\nvotes".to_owned(),
+            Some(tally) => format!("votes\nfor {}", tally.server.id),
             None => "votes".to_owned(),
         };
-        self.band((title, &word), self.votes_frame(), self.named_slots(|it, scale| self.vote(it, scale)))
+
+        let slots = self.named_slots(|server, scale| self.vote(server, scale));
+        self.band(title, &short_title, self.votes_frame(), slots)
     }
 
     pub(super) fn vote(&self, server: &Server, scale: i64) -> Part {
         let blank = Token::icon(tokens::BLANK_BALLOT).color(Color::Gray).style(Style::Dashed);
         let blank = blank.scaled(scale).key(format!("slot {}", server.id));
         let Some(tally) = self.tally else { return blank.into() };
-        Part::from(self.ballot(&tally, server, scale).unwrap_or(blank).faded(self.is_past()))
-            .held_by(tally.server.id)
+
+        let ballot = self.ballot(&tally, server, scale).unwrap_or(blank);
+        Part::from(ballot.faded(self.is_past())).held_by(tally.server.id)
     }
 
     /// The vote that the candidate has received from a server, the rival that got it, or the server's refusal.
@@ -244,23 +288,25 @@ impl<'a> Election<'a> {
         }
 
         let is_same_election = tally.kind == Kind::Votes && server.term() == candidate.term();
-        if let Some(choice) = server.persistent.voted_for.filter(|_| is_same_election) {
-            let is_rival = is_split || choice != candidate.id;
-            let words =
-                Token::text(if cluster.is_free { choice.to_string() } else { format!("for\n{choice}") });
-            let words = words
-                .bold()
-                .color(tokens::term_color(cluster, server.term()))
-                .key(format!("choice {}", server.id));
-            // The vote is late or lost, but an empty slot would say that the server never voted.
-            return if is_rival { Some(words) } else { cluster.is_free.then(|| Token::note("voted")) };
+        if is_same_election && let Some(choice) = server.persistent.voted_for {
+            if choice == candidate.id && !is_split {
+                // The vote is late or lost, but an empty slot would say that the server never voted.
+                return if cluster.is_free { Some(Token::note("voted")) } else { None };
+            }
+
+            let text = if cluster.is_free { choice.to_string() } else { format!("for\n{choice}") };
+            let color = tokens::term_color(cluster, server.term());
+            return Some(Token::text(text).bold().color(color).key(format!("choice {}", server.id)));
         }
 
-        let own = cluster.events().filter(|it| it.node == candidate.id);
-        let mut attempt = own.take_while(|it| *it.event != Event::Campaign);
+        let candidate_events = cluster.events().filter(|logged| logged.node == candidate.id);
+        let mut latest_campaign = candidate_events.take_while(|logged| *logged.event != Event::Campaign);
+        if !latest_campaign.any(|logged| *logged.event == Event::Denied(server.id)) {
+            return None;
+        }
+
         let denial = if cluster.is_free { Token::text("no") } else { Token::chip("no") };
-        let denial = denial.color(Color::Gray).style(Style::Outline).key(format!("denial {}", server.id));
-        attempt.any(|it| *it.event == Event::Denied(server.id)).then_some(denial)
+        Some(denial.color(Color::Gray).style(Style::Outline).key(format!("denial {}", server.id)))
     }
 
     /// The only write, which every server stores.
@@ -268,6 +314,6 @@ impl<'a> Election<'a> {
         let entry = self.cluster.writes().next()?;
         let chip = Token::chip(label(entry)).color(tokens::term_color(self.cluster, entry.term)).scaled(94);
         let slots = self.slots(|server| Part::from(chip.clone()).held_by(server.id));
-        Some(self.band(("committed in every log".to_owned(), "log"), (Color::Gray, Style::Soft), slots))
+        Some(self.band("committed in every log".to_owned(), "log", (Color::Gray, Style::Soft), slots))
     }
 }

@@ -48,19 +48,23 @@ pub(in crate::raft) fn facts(
     action: Action,
     change: &Change<Member>,
 ) -> Vec<Fact> {
-    let answers = change.sent.iter().filter_map(|sent| match sent.message {
-        Message::Response { serial, .. } => Some(Fact::event(sent.to, Event::Answered(serial))),
-        _ => None,
-    });
-    let mut facts: Vec<Fact> = answers.collect();
+    let mut facts = Vec::new();
+    for sent in &change.sent {
+        if let Message::Response { serial, .. } = sent.message {
+            facts.push(Fact::event(sent.to, Event::Answered(serial)));
+        }
+    }
 
     let after = change.node.filter(|&id| world.is_up(id)).and_then(|id| world.node(id).process.server());
     if let (Some(Member::Server(before)), Some(after)) = (&change.before, after)
         && !matches!(action, Action::Restart(_))
     {
-        let deleted = ghost.erased().entries.iter().map(|entry| Event::Deleted(entry.term, label(entry)));
-        let events = election(before, after, change).into_iter().chain(replication(before, after, change));
-        facts.extend(events.flatten().chain(deleted).map(|event| fact(after.id, event)));
+        let mut record = |event| facts.push(fact(after.id, event));
+        record_election(before, after, change, &mut record);
+        record_replication(before, after, change, &mut record);
+        for entry in &ghost.erased().entries {
+            record(Event::Deleted(entry.term, label(entry)));
+        }
     }
     facts
 }
@@ -71,50 +75,74 @@ fn fact(id: NodeId, event: Event) -> Fact {
     if is_stage { Fact::event(id, event).narrated() } else { Fact::event(id, event) }
 }
 
-fn election(before: &Server, after: &Server, change: &Change<Member>) -> [Option<Event>; 5] {
-    let voters = match (&before.role, &change.envelope) {
-        (Role::Candidate { votes }, Some(received)) => votes.with(received.from),
-        _ => Servers::only(after.id),
-    };
-
+fn record_election(before: &Server, after: &Server, change: &Change<Member>, record: &mut dyn FnMut(Event)) {
     let is_request =
         |message: &Message| matches!(message, Message::RequestVote { .. } | Message::RequestPreVote { .. });
-    let is_campaign = change.sent.iter().any(|sent| is_request(&sent.message));
-    let is_timeout = is_campaign && change.envelope.is_none() && change.command.is_none();
-    let is_polling = matches!(after.role, Role::PreCandidate { .. });
+    if change.sent.iter().any(|sent| is_request(&sent.message)) {
+        record(Event::Campaign);
 
-    let denial = change.envelope.as_ref().filter(|it| match (&it.message, &after.role) {
+        let is_timeout = change.envelope.is_none() && change.command.is_none();
+        if is_timeout {
+            // A pre-candidate hasn't incremented its term yet.
+            let is_pre_candidate = matches!(after.role, Role::PreCandidate { .. });
+            record(Event::TimedOut(Term(after.term().0 + u32::from(is_pre_candidate))));
+        }
+    }
+
+    if let Some(received) = &change.envelope
+        && is_denial(&received.message, after)
+    {
+        record(Event::Denied(received.from));
+    }
+
+    if after.is_leader() && !before.is_leader() {
+        let voters = match (&before.role, &change.envelope) {
+            (Role::Candidate { votes }, Some(received)) => votes.with(received.from),
+            _ => Servers::only(after.id),
+        };
+        record(Event::Elected(after.term(), voters));
+    }
+    if before.is_leader() && !after.is_leader() {
+        record(Event::SteppedDown);
+    }
+}
+
+/// Whether a message denies its receiver a vote in the current term, or a pre-vote while it is a pre-candidate.
+fn is_denial(message: &Message, receiver: &Server) -> bool {
+    match (message, &receiver.role) {
         (Message::Vote { granted: false, term }, Role::Candidate { .. } | Role::Leader(_)) => {
-            *term == after.term()
+            *term == receiver.term()
         }
         (Message::PreVote { granted: false, .. }, Role::PreCandidate { .. }) => true,
         _ => false,
-    });
-
-    [
-        is_campaign.then_some(Event::Campaign),
-        is_timeout.then(|| Event::TimedOut(Term(after.term().0 + u32::from(is_polling)))),
-        denial.map(|it| Event::Denied(it.from)),
-        (after.is_leader() && !before.is_leader()).then(|| Event::Elected(after.term(), voters)),
-        (before.is_leader() && !after.is_leader()).then_some(Event::SteppedDown),
-    ]
+    }
 }
 
-fn replication(before: &Server, after: &Server, change: &Change<Member>) -> [Option<Event>; 4] {
+fn record_replication(
+    before: &Server,
+    after: &Server,
+    change: &Change<Member>,
+    record: &mut dyn FnMut(Event),
+) {
     let last = after.log().last_index();
-    let index = after.commit_index;
     let is_no_op = after.log().get(last).is_some_and(|entry| entry.payload == Payload::NoOp);
-    let is_snapshot =
-        change.envelope.as_ref().is_some_and(|it| matches!(it.message, Message::InstallSnapshot { .. }));
+    if after.is_leader() && last > before.log().last_index() && !is_no_op {
+        record(Event::Appended);
+    }
 
-    [
-        (after.is_leader() && last > before.log().last_index() && !is_no_op).then_some(Event::Appended),
-        (after.is_leader() && index > before.commit_index).then(|| Event::Committed {
-            term: after.term(),
-            index,
-            holders: confirmed_by(after, |progress| progress.match_index >= index),
-        }),
-        (after.configuration != before.configuration).then_some(Event::Configured(after.configuration)),
-        (is_snapshot && index > before.commit_index).then_some(Event::Installed),
-    ]
+    let index = after.commit_index;
+    let has_committed = index > before.commit_index;
+    if after.is_leader() && has_committed {
+        let holders = confirmed_by(after, |progress| progress.match_index >= index);
+        record(Event::Committed { term: after.term(), index, holders });
+    }
+
+    if after.configuration != before.configuration {
+        record(Event::Configured(after.configuration));
+    }
+
+    let received = change.envelope.as_ref().map(|envelope| &envelope.message);
+    if has_committed && matches!(received, Some(Message::InstallSnapshot { .. })) {
+        record(Event::Installed);
+    }
 }

@@ -11,34 +11,42 @@ use demos_engine::order::in_order;
 use demos_engine::scene::drawing::Fate;
 use demos_engine::sim::{MessageId, NodeId};
 
-/// Selects at most one message for each direction of a link, and one that has ended for each remaining link.
+/// Selects the delayed and duplicated messages in flight, at most one other for each direction of a link, and at most one
+/// that has ended for each remaining link.
 pub(super) fn focus(cluster: &Cluster<'_>, messages: &[Sent<'_>]) -> Vec<MessageId> {
     let tally = Tally::focal(cluster);
-    let (flying, ended) = messages.split_at(messages.partition_point(|it| it.ended_step.is_none()));
-    let mut chosen: Vec<&Sent<'_>> = flying.iter().filter(|it| it.is_delayed || it.is_duplicate).collect();
+    let (in_flight, ended) =
+        messages.split_at(messages.partition_point(|transit| transit.ended_step.is_none()));
+    let mut chosen: Vec<&Sent<'_>> =
+        in_flight.iter().filter(|transit| transit.is_delayed || transit.is_duplicate).collect();
 
-    let can_arrive = |it: &&Sent<'_>| cluster.world.is_up(it.to) || it.from.is_client();
-    let is_busy = tally.is_some_and(|it| it.is_fresh)
-        || flying.iter().filter(can_arrive).any(|it| is_news(cluster, tally, it));
+    let can_arrive = |transit: &&Sent<'_>| cluster.world.is_up(transit.to) || transit.from.is_client();
+    let is_busy = tally.is_some_and(|tally| tally.is_fresh)
+        || in_flight.iter().filter(can_arrive).any(|transit| is_news(cluster, tally, transit));
 
     // Of a burst, the request with the most entries comes first.
-    let length =
-        |it: &&Sent<'_>| if let Message::AppendEntries(sent) = it.message { sent.entries.len() } else { 0 };
-    for transit in in_order(flying.iter().filter(can_arrive), |it| Reverse(length(it))) {
-        let is_wanted = is_news(cluster, tally, transit) || !is_busy && transit.message.is_heartbeat();
-        if is_wanted
-            && chosen.iter().all(|it| it.is_delayed || (it.from, it.to) != (transit.from, transit.to))
-        {
+    let entry_count = |transit: &&Sent<'_>| match transit.message {
+        Message::AppendEntries(sent) => sent.entries.len(),
+        _ => 0,
+    };
+    for transit in in_order(in_flight.iter().filter(can_arrive), |transit| Reverse(entry_count(transit))) {
+        let is_wanted = is_news(cluster, tally, transit) || (!is_busy && transit.message.is_heartbeat());
+        let direction = (transit.from, transit.to);
+        if is_wanted && chosen.iter().all(|other| other.is_delayed || (other.from, other.to) != direction) {
             chosen.push(transit);
         }
     }
 
-    let counted = ended.iter().filter(|it| is_counted(cluster, tally, it) == Some(true));
-    let causes = |fate| ended.iter().filter(move |it| it.fate == fate && explains_state(cluster, tally, it));
+    // Links that are still free show every counted reply, and then up to one delivery and two losses.
+    let counted = ended.iter().filter(|transit| is_counted(cluster, tally, transit));
+    let causes = |fate| {
+        ended.iter().filter(move |transit| transit.fate == fate && explains_state(cluster, tally, transit))
+    };
     add_on_free_links(&mut chosen, counted, usize::MAX);
     add_on_free_links(&mut chosen, causes(Fate::Delivered).take(1), 1);
     add_on_free_links(&mut chosen, causes(Fate::Lost), 2);
-    chosen.iter().map(|it| it.id).collect()
+
+    chosen.iter().map(|transit| transit.id).collect()
 }
 
 /// Adds up to `limit` of the candidates, each on a link that shows no other message.
@@ -47,11 +55,11 @@ fn add_on_free_links<'a, 'b>(
     candidates: impl Iterator<Item = &'a Sent<'b>>,
     limit: usize,
 ) {
-    let count = chosen.len();
+    let initial_count = chosen.len();
     for transit in candidates {
         let ends = [transit.from, transit.to];
-        if chosen.len() - count < limit
-            && !chosen.iter().any(|it| ends.contains(&it.from) && ends.contains(&it.to))
+        if chosen.len() - initial_count < limit
+            && !chosen.iter().any(|other| ends.contains(&other.from) && ends.contains(&other.to))
         {
             chosen.push(transit);
         }
@@ -60,7 +68,8 @@ fn add_on_free_links<'a, 'b>(
 
 /// Whether a server's heartbeats confirm its leadership for a pending read.
 pub(super) fn is_confirming(cluster: &Cluster<'_>, id: NodeId) -> bool {
-    cluster.server(id).and_then(|it| Tally::of(cluster, it)).is_some_and(|it| it.kind == Kind::Confirmations)
+    let tally = cluster.server(id).and_then(|server| Tally::of(cluster, server));
+    tally.is_some_and(|tally| tally.kind == Kind::Confirmations)
 }
 
 /// Whether a message would change its receiver. Retransmissions, late replies, and a rival's requests wouldn't.
@@ -71,91 +80,119 @@ fn is_news(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) 
     let term = transit.message.term();
     let log = receiver.log();
 
-    let is_running = |candidate: &Server, voter| match tally {
-        _ if members::is_contest(cluster) => candidate.term() == term && members::can_vote(voter, candidate),
-        _ if candidate.is_leader() || cluster.is_split() && cluster.running().count() > 3 => false,
-        Some(it)
-            if it.server.id != candidate.id && it.is_election() && it.server.term() >= candidate.term() =>
-        {
-            transit.message.grants() && candidate.term() == term
-        }
-        _ => Tally::of(cluster, candidate)
-            .is_some_and(|it| it.kind == Kind::PreVotes || candidate.term() == term),
-    };
-
     match transit.message {
         Message::AppendEntries(sent) if sent.entries.is_empty() => is_confirming(cluster, sender.id),
         Message::AppendEntries(sent) => {
             let index = sent.prev_log_index.plus(sent.entries.len());
             index > log.base_index() && log.get(index) != sent.entries.last()
         }
-        Message::Appended { agreement, .. } => {
-            receiver.is_leader()
-                && match *agreement {
-                    _ if term > receiver.term() => true,
-                    Agreement::Matches(index) => log.get(index).is_some_and(|entry| {
-                        let known = receiver.leader().map(|it| it.progress[sender.id.index()].match_index);
-                        known < Some(index)
-                            && !cluster.is_committed(index, entry)
-                            && cluster.view != View::Votes
-                    }),
-                    Agreement::Conflicts { .. } => {
-                        !cluster.holders(receiver, log.last_index()).has(sender.id)
-                    }
-                }
+        Message::Appended { .. } if !receiver.is_leader() => false,
+        Message::Appended { .. } if term > receiver.term() => true,
+        Message::Appended { agreement: Agreement::Matches(index), .. } => {
+            let Some(entry) = log.get(*index) else { return false };
+            let match_index = receiver.leader().map(|leader| leader.progress[sender.id.index()].match_index);
+            match_index < Some(*index) && !cluster.is_committed(*index, entry) && cluster.view != View::Votes
         }
-        Message::RequestVote { .. } | Message::RequestPreVote { .. } => is_running(sender, receiver),
-        Message::Vote { .. } | Message::PreVote { .. } => is_running(receiver, sender),
+        Message::Appended { agreement: Agreement::Conflicts { .. }, .. } => {
+            !cluster.holders(receiver, log.last_index()).has(sender.id)
+        }
+        Message::RequestVote { .. } | Message::RequestPreVote { .. } => {
+            affects_election(cluster, tally, transit.message, sender, receiver)
+        }
+        Message::Vote { .. } | Message::PreVote { .. } => {
+            affects_election(cluster, tally, transit.message, receiver, sender)
+        }
         _ => true,
     }
 }
 
-/// Whether a delivered reply counts in an open election, or has just decided an election or a commit.
-fn is_counted(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) -> Option<bool> {
-    let server = cluster.running().find(|it| it.id == transit.to && it.term() == transit.message.term());
-    let server = server.filter(|_| transit.fate == Fate::Delivered)?;
-    let tally = tally.filter(|it| it.server.id == server.id && it.members.has(transit.from));
-    let tally = tally.filter(|_| cluster.focus != Focus::Membership);
+/// Whether a message between a candidate and a voter matters to the election that the scene shows.
+fn affects_election(
+    cluster: &Cluster<'_>,
+    focal: Option<Tally<'_>>,
+    message: &Message,
+    candidate: &Server,
+    voter: &Server,
+) -> bool {
+    let is_current = candidate.term() == message.term();
+    if members::is_contest(cluster) {
+        return is_current && members::can_vote(voter, candidate);
+    }
+    if candidate.is_leader() || (cluster.is_split() && cluster.running().count() > 3) {
+        return false;
+    }
 
-    Some(match *transit.message {
-        Message::Vote { granted: false, .. } => members::is_deciding(cluster, cluster.server(transit.from)?),
+    let trails_rival = focal.is_some_and(|focal| {
+        focal.server.id != candidate.id && focal.is_election() && focal.server.term() >= candidate.term()
+    });
+    if trails_rival {
+        return message.grants() && is_current;
+    }
+
+    Tally::of(cluster, candidate).is_some_and(|tally| tally.kind == Kind::PreVotes || is_current)
+}
+
+/// Whether a delivered reply counts in an open election, or has just decided an election or a commit.
+fn is_counted(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) -> bool {
+    let Some(receiver) = cluster.running().find(|server| server.id == transit.to) else { return false };
+    if transit.fate != Fate::Delivered || transit.message.term() != receiver.term() {
+        return false;
+    }
+
+    // The tally matters only if it is the receiver's and includes the sender.
+    let tally = tally.filter(|tally| {
+        cluster.focus != Focus::Membership
+            && tally.server.id == receiver.id
+            && tally.members.has(transit.from)
+    });
+
+    match *transit.message {
+        Message::Vote { granted: false, .. } => {
+            cluster.server(transit.from).is_some_and(|voter| members::is_deciding(cluster, voter))
+        }
         Message::Vote { .. } => {
-            tally.is_some_and(|it| it.kind == Kind::Votes && (it.is_fresh || !it.has_succeeded))
+            tally.is_some_and(|tally| tally.kind == Kind::Votes && (tally.is_fresh || !tally.has_succeeded))
                 || members::is_contest(cluster)
-                || ring::has_rival(cluster, server)
+                || ring::has_rival(cluster, receiver)
         }
         Message::Appended { agreement, .. } => {
-            tally.is_some_and(|it| it.is_fresh && !it.is_election())
-                && agreement == Agreement::Matches(server.commit_index)
+            tally.is_some_and(|tally| tally.is_fresh && !tally.is_election())
+                && agreement == Agreement::Matches(receiver.commit_index)
                 && cluster.focus != Focus::Terms
                 && cluster.ghost.breaches().is_empty()
                 && !cluster.answers_heartbeat(transit)
         }
         _ => false,
-    })
+    }
 }
 
 /// Whether a delivery or a loss explains the current state. A message to a crashed server needs no mark.
 fn explains_state(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) -> bool {
     let world = cluster.world;
+    if !world.is_up(transit.from) || !world.is_up(transit.to) {
+        return false;
+    }
+
     let is_lost = transit.fate == Fate::Lost;
     let client = [transit.from, transit.to].into_iter().find_map(|id| world.node(id).process.client());
 
     match (transit.message, client) {
-        _ if !world.is_up(transit.from) || !world.is_up(transit.to) => false,
         (_, Some(client)) if is_lost => client.requests.pending().is_some(),
         (&Message::Request { serial, .. }, Some(client)) => {
             client.requests.waits_for(serial)
                 && cluster.server(transit.to).is_some_and(Server::is_leader)
-                && !cluster.recent().any(|it| it.node == client.id && *it.event == Event::Answered(serial))
+                && !cluster
+                    .recent()
+                    .any(|logged| logged.node == client.id && *logged.event == Event::Answered(serial))
         }
         (&Message::Response { serial, .. }, Some(client)) => client.requests.serial() == serial,
         (Message::InstallSnapshot { .. }, _) => true,
         // Servers retry for as long as a link is cut, and its wall already explains most of those losses.
         (Message::AppendEntries(_), _) if is_lost => {
-            let is_leader = cluster.leader().is_some_and(|it| it.id == transit.from);
-            (is_leader && world.nodes().len() <= 5 || tally.is_some_and(|it| it.kind == Kind::Confirmations))
-                && is_news(cluster, tally, transit)
+            let is_leader = cluster.leader().is_some_and(|leader| leader.id == transit.from);
+            let is_small_cluster = world.nodes().len() <= 5;
+            let is_read_pending = tally.is_some_and(|tally| tally.kind == Kind::Confirmations);
+            ((is_leader && is_small_cluster) || is_read_pending) && is_news(cluster, tally, transit)
         }
         (Message::Appended { .. }, _) => is_lost && is_news(cluster, tally, transit),
         _ => false,

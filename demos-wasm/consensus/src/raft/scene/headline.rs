@@ -27,9 +27,10 @@ impl Headline {
         if members::is_contest(cluster) {
             return None;
         }
+
         Self::violation(cluster)
             .or_else(|| Self::split_vote(cluster))
-            .or_else(|| Self::change(cluster).filter(|_| cluster.focus == Focus::Membership))
+            .or_else(|| Self::membership_change(cluster))
             .or_else(|| Self::count(cluster, &Tally::headline(cluster)?))
             .or_else(|| Self::leadership(cluster))
     }
@@ -48,12 +49,19 @@ impl Headline {
     }
 
     fn split_vote(cluster: &Cluster<'_>) -> Option<Self> {
-        let term = cluster.running().next().filter(|_| cluster.is_split())?.term();
+        if !cluster.is_split() {
+            return None;
+        }
+        let term = cluster.running().next()?.term();
         Some(Self::new("split vote", format!("in term {term}"), Color::Ink))
     }
 
     /// Describes the leader's latest membership change until a write follows it, and then its latest write.
-    fn change(cluster: &Cluster<'_>) -> Option<Self> {
+    fn membership_change(cluster: &Cluster<'_>) -> Option<Self> {
+        if cluster.focus != Focus::Membership {
+            return None;
+        }
+
         let server = cluster.leader()?;
         if let Some(change) = members::rejected_change(cluster) {
             return Some(Self::new(change, "rejected", Color::Red));
@@ -64,113 +72,151 @@ impl Headline {
 
         let log = server.log();
         let base = log.base_index();
-        let position = log.entries().iter().rposition(|it| it.payload != Payload::NoOp)?;
+        let position = log.entries().iter().rposition(|entry| entry.payload != Payload::NoOp)?;
         let index = base.plus(position + 1);
         let entry = &log.entries()[position];
 
-        let (detail, color) = match (cluster.is_committed(index, entry), server.configuration.is_joint()) {
-            (true, _) => ("committed", Color::Green),
-            (false, true) => ("needs both majorities", Color::Ink),
-            (false, false) => ("not committed", Color::Ink),
+        let (detail, color) = if cluster.is_committed(index, entry) {
+            ("committed", Color::Green)
+        } else if server.configuration.is_joint() {
+            ("needs both majorities", Color::Ink)
+        } else {
+            ("not committed", Color::Ink)
         };
         Some(Self::new(tokens::entry_label(server, index, entry), detail, color))
     }
 
+    /// Describes a tally, such as `2 of 5 votes for S1`.
     fn count(cluster: &Cluster<'_>, tally: &Tally<'_>) -> Option<Self> {
-        let server = tally.server;
-        let id = server.id;
-        let mut unit = tally.unit().to_owned();
-        // Naming the entry keeps its count from looking like the result of a later request.
-        let entry = Self::entry_prefix(cluster, server);
-
-        let (detail, color) = match (tally.kind, tally.has_succeeded) {
-            (Kind::Votes, true)
-                if !tally.is_recent(cluster) || !cluster.is_healthy_leader(server) && !tally.is_fresh =>
-            {
-                return None;
-            }
-            // Beside the logs, a green count would look like a commit.
-            (Kind::Votes, true) if cluster.view != View::Votes => {
-                return Some(Self::new(
-                    format!("{id} elected"),
-                    format!("{} {unit}", tally.count()),
-                    Color::Teal,
-                ));
-            }
-            (Kind::Votes, true) => {
-                unit = format!("votes elect {id}");
-                (String::new(), Color::Green)
+        match tally.kind {
+            Kind::Votes if tally.has_succeeded => Self::victory(cluster, tally),
+            Kind::Votes | Kind::PreVotes => Some(Self::campaign(cluster, tally)),
+            Kind::Confirmations => {
+                let unit = format!("confirm that {} leads", tally.server.id);
+                Some(Self {
+                    words: tally.count(),
+                    unit,
+                    detail: "the read waits".to_owned(),
+                    color: Color::Ink,
+                })
             }
             // The bands already count the copies.
-            (Kind::Copies, _) if cluster.focus == Focus::Membership => return None,
-            (Kind::Votes | Kind::PreVotes, _) => {
-                unit = format!("{unit} for {id}");
-                let leader = cluster.leader().filter(|it| cluster.is_healthy_leader(it));
-                let color = if tally.kind == Kind::Votes {
-                    tokens::candidate_color(cluster, server)
-                } else {
-                    Color::Ink
-                };
-                let detail = match leader {
-                    _ if !cluster.world.is_up(id) => format!("but {id} crashed"),
-                    Some(leader) => format!("{} still leads", leader.id),
-                    None => Self::rivals(cluster, server),
-                };
-                (detail, color)
-            }
-            (Kind::Confirmations, _) => {
-                unit = format!("confirm that {id} leads");
-                ("the read waits".to_owned(), Color::Ink)
-            }
-            (_, true) => (format!("{entry}committed"), Color::Green),
-            _ if server.configuration.decides(tally.members) => {
-                ("not committed: old term".to_owned(), Color::Ink)
-            }
-            _ => (format!("{entry}not committed"), Color::Ink),
+            Kind::Copies if cluster.focus == Focus::Membership => None,
+            Kind::Copies | Kind::Acknowledgments => Some(Self::replication(cluster, tally)),
+        }
+    }
+
+    /// Describes an election that was won recently.
+    fn victory(cluster: &Cluster<'_>, tally: &Tally<'_>) -> Option<Self> {
+        let is_relevant =
+            tally.is_recent(cluster) && (cluster.is_healthy_leader(tally.server) || tally.is_fresh);
+        if !is_relevant {
+            return None;
+        }
+
+        let id = tally.server.id;
+        if cluster.view != View::Votes {
+            // Beside the logs, a green count would look like a commit.
+            let detail = format!("{} {}", tally.count(), tally.unit());
+            return Some(Self::new(format!("{id} elected"), detail, Color::Teal));
+        }
+
+        let unit = format!("votes elect {id}");
+        Some(Self { words: tally.count(), unit, detail: String::new(), color: Color::Green })
+    }
+
+    /// Describes the votes or pre-votes of a candidate that hasn't won.
+    fn campaign(cluster: &Cluster<'_>, tally: &Tally<'_>) -> Self {
+        let candidate = tally.server;
+        let id = candidate.id;
+        let detail = if !cluster.world.is_up(id) {
+            format!("but {id} crashed")
+        } else if let Some(leader) = cluster.leader()
+            && cluster.is_healthy_leader(leader)
+        {
+            format!("{} still leads", leader.id)
+        } else {
+            Self::rivals(cluster, candidate)
         };
-        Some(Self { unit, ..Self::new(tally.count(), detail, color) })
+
+        let color =
+            if tally.kind == Kind::Votes { tokens::candidate_color(cluster, candidate) } else { Color::Ink };
+        Self { words: tally.count(), unit: format!("{} for {id}", tally.unit()), detail, color }
+    }
+
+    /// Describes the progress of the leader's last entry.
+    fn replication(cluster: &Cluster<'_>, tally: &Tally<'_>) -> Self {
+        // Naming the entry keeps its count from looking like the result of a later request.
+        let entry = Self::entry_prefix(cluster, tally.server);
+
+        let (detail, color) = if tally.has_succeeded {
+            (format!("{entry}committed"), Color::Green)
+        } else if tally.server.configuration.decides(tally.members) {
+            ("not committed: old term".to_owned(), Color::Ink)
+        } else {
+            (format!("{entry}not committed"), Color::Ink)
+        };
+        Self { words: tally.count(), unit: tally.unit().to_owned(), detail, color }
     }
 
     /// The name of a server's last entry, followed by a space. It is empty if the scene names no entry.
     fn entry_prefix(cluster: &Cluster<'_>, server: &Server) -> String {
+        if cluster.focus == Focus::Terms {
+            return String::new();
+        }
+
         let last = server.log().last_index();
-        let entry = server.log().get(last).filter(|_| cluster.focus != Focus::Terms);
-        match entry {
+        match server.log().get(last) {
             // The request's first entry may have committed already.
-            Some(it) if cluster.is_free && logs::is_retry(cluster, server, last, it) => "retry ".to_owned(),
-            Some(it) => tokens::entry_label(server, last, it) + " ",
+            Some(entry) if cluster.is_free && logs::is_retry(cluster, server, last, entry) => {
+                "retry ".to_owned()
+            }
+            Some(entry) => tokens::entry_label(server, last, entry) + " ",
             None => String::new(),
         }
     }
 
     /// Names the other candidates of a term, which the logs don't show.
     fn rivals(cluster: &Cluster<'_>, candidate: &Server) -> String {
-        let is_rival = |it: &&Server| {
-            matches!(it.role, Role::Candidate { .. })
-                && it.term() == candidate.term()
-                && it.id != candidate.id
+        if cluster.view == View::Votes {
+            return String::new();
+        }
+
+        let is_rival = |server: &&Server| {
+            matches!(server.role, Role::Candidate { .. })
+                && server.term() == candidate.term()
+                && server.id != candidate.id
         };
-        let rivals: Vec<String> = cluster.running().filter(is_rival).map(|it| it.id.to_string()).collect();
+        let rivals: Vec<String> =
+            cluster.running().filter(is_rival).map(|server| server.id.to_string()).collect();
+
         match rivals.len() {
-            _ if cluster.view == View::Votes => String::new(),
             0 => String::new(),
             1 | 2 => format!("split with {}", rivals.join(", ")),
             count => format!("split {} ways", count + 1),
         }
     }
 
-    /// Names the leader. Beside the logs, only a missing or helpless leader is worth a headline.
+    /// Says that there is no leader, or that it can't commit. Only a scene about elections names a healthy leader.
     fn leadership(cluster: &Cluster<'_>) -> Option<Self> {
         let Some(leader) = cluster.leader() else {
             let is_manual = cluster.has_manual_elections();
+            if cluster.focus == Focus::Terms && !is_manual {
+                return None;
+            }
             let detail = if is_manual && !cluster.log.shows_example() { "use Force timeout" } else { "" };
-            return (cluster.focus != Focus::Terms || is_manual)
-                .then(|| Self::new("no leader", detail, Color::Ink));
+            return Some(Self::new("no leader", detail, Color::Ink));
         };
+
         let words = format!("{} leads", leader.id);
         if cluster.is_healthy_leader(leader) {
-            return (cluster.focus == Focus::Elections).then(|| Self::new(words, "", Color::Teal));
+            return if cluster.focus == Focus::Elections {
+                Some(Self::new(words, "", Color::Teal))
+            } else {
+                None
+            };
         }
+
         let detail =
             if cluster.silent_since(leader.id).is_some() { "but is paused" } else { "without a majority" };
         Some(Self::new(words, detail, Color::Ink))
@@ -180,6 +226,7 @@ impl Headline {
         let unit = Token::text(&self.unit);
         let detail = Token::text(&self.detail).bold();
         let unit = if self.detail.is_empty() { unit.bold() } else { unit };
+
         let lines = [(&self.unit, unit), (&self.detail, detail)].into_iter();
         lines.filter(|(text, _)| !text.is_empty()).map(|(_, line)| line.color(self.color).scaled(105))
     }

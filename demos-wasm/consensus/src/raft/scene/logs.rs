@@ -15,6 +15,9 @@ use demos_engine::order::in_order;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Part, Rect, Style, Token};
 use demos_engine::sim::NodeId;
 
+/// The usual scale of the entries, in percent.
+const NORMAL_SCALE: i64 = 92;
+
 /// The scale of the entries of a short log that has room to spare, in percent.
 const ENLARGED_SCALE: i64 = 120;
 
@@ -23,6 +26,9 @@ const ENLARGED_ENTRIES_MAX: u32 = 4;
 
 /// The width of most headlines.
 const HEADLINE_WIDTH: i64 = 120;
+
+/// The space on each side of a legend.
+const LEGEND_PADDING: i64 = 6;
 
 /// The name of the column that labels terms.
 const TERMS: &str = "terms";
@@ -35,6 +41,15 @@ struct Column {
     heading: Token,
     tokens: Vec<Option<Token>>,
     width: i64,
+}
+
+/// How much detail remains in the ranges between the chosen columns.
+#[derive(Clone, Copy)]
+struct Folding {
+    /// From this index on, a range of one index shows its entries. With `None`, every range is folded.
+    unfolds_from: Option<u32>,
+    /// Whether a range is split where a server's knowledge of the commits ends.
+    splits_at_commit_index: bool,
 }
 
 struct Table<'a> {
@@ -89,7 +104,7 @@ pub(super) fn size(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
 
 pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, panel: Rect) {
     let tally = Tally::focal(cluster);
-    let (part, names) = Table { drawing, cluster, tally, scale: 92 }.part(panel.width);
+    let (part, names) = Table { drawing, cluster, tally, scale: NORMAL_SCALE }.part(panel.width);
     drawing.arrange_in(panel, part);
     terms::draw_dividers(drawing, cluster);
     outline(drawing, cluster, &names);
@@ -98,10 +113,12 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, panel: Rect) {
 /// Outlines the copies that the headline counts, and the entries that violate an invariant.
 pub(super) fn outline(drawing: &mut Drawing, cluster: &Cluster<'_>, columns: &[String]) {
     if let Some(tally) = Tally::headline(cluster)
-        .filter(|_| cluster.focus != Focus::Membership && cluster.ghost.breaches().is_empty())
+        && cluster.focus != Focus::Membership
+        && cluster.ghost.breaches().is_empty()
     {
         outline_copies(drawing, cluster, &tally, columns);
     }
+
     for (id, index) in cluster.violations() {
         if let Some(area) = drawing.area(cell(id, index)) {
             drawing.region(area, Color::Red, Style::Outline);
@@ -117,15 +134,15 @@ fn outline_copies(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: &Tally<'_
     }
 
     let last = tally.server.log().last_index().to_string();
-    let first =
-        columns.first().filter(|_| tally.has_succeeded && cluster.focus != Focus::Clients).unwrap_or(&last);
+    let includes_earlier = tally.has_succeeded && cluster.focus != Focus::Clients;
+    let first = if includes_earlier { columns.first().unwrap_or(&last) } else { &last };
 
     let members: Vec<NodeId> = tally.members.iter().collect();
     // Outlines around runs of neighbors would look like separate groups, so scattered copies get one each.
-    let is_one_run = members.windows(2).all(|it| it[0].0 + 1 == it[1].0);
+    let is_one_run = members.windows(2).all(|pair| pair[0].0 + 1 == pair[1].0);
     for run in members.chunk_by(|_, _| is_one_run) {
-        if let Some((from, to)) =
-            drawing.area(cell(run[0], first)).zip(drawing.area(cell(run[run.len() - 1], &last)))
+        if let Some(from) = drawing.area(cell(run[0], first))
+            && let Some(to) = drawing.area(cell(run[run.len() - 1], &last))
         {
             let color = if tally.has_succeeded { Color::Green } else { Color::Gray };
             let margin = if cluster.focus == Focus::Terms { drawing.pick(3, 1) } else { 0 };
@@ -158,20 +175,25 @@ pub(in crate::raft) fn is_retry(
 
 /// Whether the entry that is committed at `index` is a compare-and-swap that found another value, and changed nothing.
 pub(super) fn is_failed_swap(cluster: &Cluster<'_>, index: LogIndex) -> bool {
-    let deduplicate = cluster.servers().any(|it| it.config.rules.session_deduplication);
+    let deduplicate = cluster.servers().any(|server| server.config.rules.session_deduplication);
+    let Some(prefix) = cluster.ghost.committed().get(..index.0 as usize) else { return false };
+
+    // Replay the committed log, and keep the outcome of the entry at `index`.
     let mut store = Rc::default();
-    let committed = cluster.ghost.committed().get(..index.0 as usize);
-    let outcome = committed.into_iter().flatten().fold(None, |_, it| match &it.entry.payload {
-        Payload::Request(request) => Store::apply(&mut store, request, deduplicate),
-        _ => None,
-    });
+    let mut outcome = None;
+    for committed in prefix {
+        outcome = match &committed.entry.payload {
+            Payload::Request(request) => Store::apply(&mut store, request, deduplicate),
+            _ => None,
+        };
+    }
     outcome == Some(Outcome::Mismatch)
 }
 
 /// The index of the latest write that a leader appended or committed, which the narration names.
 fn narrated_index(cluster: &Cluster<'_>) -> Option<LogIndex> {
-    cluster.events().find_map(|it| match *it.event {
-        Event::Appended => Some(cluster.server(it.node)?.log().last_index()),
+    cluster.events().find_map(|logged| match *logged.event {
+        Event::Appended => Some(cluster.server(logged.node)?.log().last_index()),
         Event::Committed { index, .. } => Some(index),
         _ => None,
     })
@@ -179,11 +201,16 @@ fn narrated_index(cluster: &Cluster<'_>) -> Option<LogIndex> {
 
 /// The latest few terms of the entries in the logs, if their colors need a legend.
 fn labeled_terms(cluster: &Cluster<'_>) -> Vec<Term> {
-    let runs = cluster.servers().flat_map(|it| it.log().entries().chunk_by(|a, b| a.term == b.term));
+    if cluster.log.shows_manual_elections() || cluster.servers().all(|server| server.term().0 <= 1) {
+        return Vec::new();
+    }
+
+    let runs = cluster.servers().flat_map(|server| server.log().entries().chunk_by(|a, b| a.term == b.term));
     let mut terms = in_order(runs.map(|run| run[0].term), |term| term.0);
     terms.dedup();
-    terms.retain(|_| !cluster.log.shows_manual_elections() && cluster.servers().any(|it| it.term().0 > 1));
-    terms.split_off(terms.len().saturating_sub(if cluster.is_free { 4 } else { 3 }))
+
+    let terms_max = if cluster.is_free { 4 } else { 3 };
+    terms.split_off(terms.len().saturating_sub(terms_max))
 }
 
 fn width(columns: &[Column]) -> i64 {
@@ -195,59 +222,86 @@ impl Table<'_> {
     fn part(mut self, panel_width: i64) -> (Part, Vec<String>) {
         let drawing = self.drawing;
         let cluster = self.cluster;
-        let Heights { heading, row, legend, headline: footer } = heights(drawing, cluster);
+        let heights = heights(drawing, cluster);
 
-        let word = if cluster.last_index().0 > 1 { "index" } else { "" };
-        let names = self.column("name", Token::note(word).min_size(drawing.pick(34, 26), 0), |server| {
-            let name = Token::text(server.id.to_string()).bold().color(ring::role_color(cluster, server));
-            Some(name.faded(!cluster.world.is_up(server.id)))
-        });
-
+        let names = self.server_names();
         let asides = self.asides();
         let room = panel_width - names.width - width(&asides);
         let mut logs = self.logs(room);
-        if row >= drawing.pick(48, 32)
-            && cluster.last_index().0 <= ENLARGED_ENTRIES_MAX
-            && width(&logs) * 125 / 92 <= room
+
+        let has_tall_rows = heights.row >= drawing.pick(48, 32);
+        let enlarged_width_estimate = width(&logs) * 125 / NORMAL_SCALE;
+        if has_tall_rows && cluster.last_index().0 <= ENLARGED_ENTRIES_MAX && enlarged_width_estimate <= room
         {
             self.scale = ENLARGED_SCALE;
             logs = self.logs(room);
         }
 
-        let headline = Headline::of(cluster);
-        let is_membership = cluster.focus == Focus::Membership;
-        let beside = headline.as_ref().filter(|_| !is_membership).map(Headline::stack);
-        let free = room - width(&logs) - if asides.is_empty() { 10 } else { 30 };
-        // Reserving a minimum keeps the headline from changing places with every change of its words.
-        let beside = beside.filter(|it| drawing.size_within(panel_width, it).0.max(HEADLINE_WIDTH) <= free);
-        let below = headline.filter(|_| beside.is_none()).map(|it| it.line(drawing));
+        let headline_margin = if asides.is_empty() { 10 } else { 30 };
+        let spare_width = room - width(&logs) - headline_margin;
+        let (headline_beside, headline_below) = self.headline(panel_width, spare_width);
 
-        let part = |column: &Column, is_held: bool| {
-            let cells = cluster.servers().zip(&column.tokens).map(|(server, token)| {
-                let cell = Part::stack(token.clone())
-                    .min_size((column.width, row))
-                    .named(cell(server.id, &column.name));
-                if is_held { cell.held_by(server.id) } else { cell }
-            });
-            Part::column([Part::from(column.heading.clone()).min_size((0, heading))].into_iter().chain(cells))
-                .gap(0)
-        };
-        let middle = [Part::from(beside).grow(1)];
-        let columns = [part(&names, false)].into_iter().chain(logs.iter().map(|it| part(it, true)));
-        let table = Part::row(columns.chain(middle).chain(asides.iter().map(|it| part(it, false)))).gap(0);
+        let mut columns = vec![self.column_part(&names, &heights, false)];
+        for column in &logs {
+            columns.push(self.column_part(column, &heights, true));
+        }
+        columns.push(Part::from(headline_beside).grow(1));
+        for column in &asides {
+            columns.push(self.column_part(column, &heights, false));
+        }
 
-        let key = self.key(panel_width);
-        let rows = [table, key.min_size((0, legend)), Part::from(below).min_size((0, footer))];
-        (
-            Part::column(rows).gap(0),
-            logs.into_iter().filter(|it| it.name != TERMS).map(|it| it.name).collect(),
-        )
+        let rows = [
+            Part::row(columns).gap(0),
+            self.legend(panel_width).min_size((0, heights.legend)),
+            Part::from(headline_below).min_size((0, heights.headline)),
+        ];
+        let column_names = logs.into_iter().filter(|column| column.name != TERMS).map(|column| column.name);
+        (Part::column(rows).gap(0), column_names.collect())
+    }
+
+    fn server_names(&self) -> Column {
+        let cluster = self.cluster;
+        let heading = if cluster.last_index().0 > 1 { "index" } else { "" };
+        let min_width = self.drawing.pick(34, 26);
+
+        self.column("name", Token::note(heading).min_size(min_width, 0), |server| {
+            let name = Token::text(server.id.to_string()).bold().color(ring::role_color(cluster, server));
+            Some(name.faded(!cluster.world.is_up(server.id)))
+        })
+    }
+
+    /// Returns the headline to put beside the logs, and the one to put below them. At most one is `Some`.
+    fn headline(&self, panel_width: i64, spare_width: i64) -> (Option<Part>, Option<Part>) {
+        let Some(headline) = Headline::of(self.cluster) else { return (None, None) };
+
+        if self.cluster.focus != Focus::Membership {
+            let stack = headline.stack();
+            let (stack_width, _) = self.drawing.size_within(panel_width, &stack);
+            // Reserving a minimum keeps the headline from changing places with every change of its words.
+            if stack_width.max(HEADLINE_WIDTH) <= spare_width {
+                return (Some(stack), None);
+            }
+        }
+        (None, Some(headline.line(self.drawing)))
+    }
+
+    /// Puts a column's heading above its cells. If `is_held`, each cell's token belongs to the server of its row.
+    fn column_part(&self, column: &Column, heights: &Heights, is_held: bool) -> Part {
+        let heading = Part::from(column.heading.clone()).min_size((0, heights.heading));
+        let cells = self.cluster.servers().zip(&column.tokens).map(|(server, token)| {
+            let cell = Part::stack(token.clone())
+                .min_size((column.width, heights.row))
+                .named(cell(server.id, &column.name));
+            if is_held { cell.held_by(server.id) } else { cell }
+        });
+        Part::column([heading].into_iter().chain(cells)).gap(0)
     }
 
     /// The bands of a membership scene, or else the legend.
-    fn key(&self, panel_width: i64) -> Part {
+    fn legend(&self, panel_width: i64) -> Part {
         let drawing = self.drawing;
         let cluster = self.cluster;
+
         if cluster.focus == Focus::Membership {
             majorities::part(drawing, cluster, panel_width)
         } else if cluster.focus == Focus::Terms {
@@ -257,13 +311,21 @@ impl Table<'_> {
         }
     }
 
+    /// A column with `token` for each server, which is as wide as its widest token plus a margin.
     fn column(&self, name: &str, heading: Token, token: impl Fn(&Server) -> Option<Token>) -> Column {
         let tokens: Vec<Option<Token>> = self.cluster.servers().map(token).collect();
-        let widest =
-            tokens.iter().flatten().chain([&heading]).map(|it| self.drawing.size_of(it).0).max().unwrap_or(0);
+        let widest = tokens
+            .iter()
+            .flatten()
+            .chain([&heading])
+            .map(|token| self.drawing.size_of(token).0)
+            .max()
+            .unwrap_or(0);
+
+        let is_folded = name.ends_with('…');
         let margin = if self.cluster.focus == Focus::Terms || name == TERMS {
             self.drawing.pick(2, 1)
-        } else if name.ends_with('…') {
+        } else if is_folded {
             7
         } else {
             self.drawing.pick(13, 9) * self.scale / 100
@@ -273,8 +335,11 @@ impl Table<'_> {
 
     /// The column with the term of each log's last entry, if the logs need it.
     fn last_terms(&self) -> Option<Column> {
+        if !terms::are_marked(self.cluster) {
+            return None;
+        }
         let label = |server: &Server| terms::label(self.cluster, server);
-        terms::are_marked(self.cluster).then(|| self.column(TERMS, Token::note(terms::HEADING), label))
+        Some(self.column(TERMS, Token::note(terms::HEADING), label))
     }
 
     /// The columns of the logs that fit in `room`. Violations and the counted and narrated entries come first, then the
@@ -283,8 +348,8 @@ impl Table<'_> {
         let cluster = self.cluster;
         let violations = || cluster.violations().map(|(_, index)| index.0);
         let last = violations().fold(cluster.last_index().0.max(1), u32::max);
-        let counted = self.tally.map_or(last, |it| it.server.log().last_index().0);
-        let compacted = cluster.servers().map(|it| it.log().base_index().0).max().unwrap_or(0);
+        let counted = self.tally.map_or(last, |tally| tally.server.log().last_index().0);
+        let compacted = cluster.servers().map(|server| server.log().base_index().0).max().unwrap_or(0);
         let narrated = narrated_index(cluster).map_or(counted, |index| index.0.min(last));
         let essential = || violations().chain([counted, narrated]);
 
@@ -292,68 +357,86 @@ impl Table<'_> {
         let oldest = if cluster.focus == Focus::Membership { counted.saturating_sub(1).max(1) } else { 1 };
         let wanted = essential().chain([last]).chain((oldest..counted).rev()).chain((counted..last).rev());
 
+        // Add columns in order of priority, up to the first that overflows.
         let mut shown = Vec::<(u32, Column)>::new();
-        let mut used = 0;
+        let mut used_width = 0;
         for index in wanted.filter(|index| *index > compacted) {
-            if used <= room && shown.iter().all(|(other, _)| *other != index) {
+            if used_width <= room && shown.iter().all(|(other, _)| *other != index) {
                 let column = self.entries(LogIndex(index));
-                used += column.width;
+                used_width += column.width;
                 shown.push((index, column));
             }
         }
 
-        // Give up one detail at a time until the columns fit: optional entries, unfolded gaps, and then essential entries.
-        let mut unfolded = compacted + 1;
-        let mut is_detailed = true;
+        // Give up one detail at a time until the columns fit, starting with the optional entries.
+        let full_detail = Folding { unfolds_from: Some(compacted + 1), splits_at_commit_index: true };
+        let mut folding = full_detail;
         loop {
-            let mut columns = Vec::new();
-            let mut next = 1;
-            for (index, column) in in_order(shown.clone(), |(index, _)| u64::from(*index)) {
-                columns.extend(self.gap(next, index - 1, unfolded, is_detailed).into_iter().chain([column]));
-                next = index + 1;
-            }
-            columns.extend(self.gap(next, last, unfolded, is_detailed));
-            columns.extend(self.last_terms());
-
+            let columns = self.fill_gaps(&shown, last, folding);
             if width(&columns) <= room {
                 return columns;
-            } else if shown.last().is_some_and(|(index, _)| essential().all(|it| it != *index)) {
+            }
+
+            let is_last_optional =
+                shown.last().is_some_and(|(index, _)| essential().all(|other| other != *index));
+            if is_last_optional {
                 shown.pop();
-            } else if unfolded < u32::MAX {
-                unfolded = u32::MAX;
-            } else if is_detailed {
-                is_detailed = false;
+            } else if folding.unfolds_from.is_some() {
+                folding.unfolds_from = None;
+            } else if folding.splits_at_commit_index {
+                folding.splits_at_commit_index = false;
             } else if shown.len() > 1 {
                 shown.pop();
-                (unfolded, is_detailed) = (compacted + 1, true);
+                folding = full_detail;
             } else {
                 return columns;
             }
         }
     }
 
-    /// Folds a range of indexes. It is split where a log's committed entries end and, if `is_detailed`, where a server's
-    /// knowledge of them ends. A single index that is at least `unfolded` is not folded.
-    fn gap(&self, first: u32, last: u32, unfolded: u32, is_detailed: bool) -> Vec<Column> {
+    /// Sorts the `shown` columns by index, folds the other indexes up to `last`, and appends any labels of terms.
+    fn fill_gaps(&self, shown: &[(u32, Column)], last: u32, folding: Folding) -> Vec<Column> {
+        let mut columns = Vec::new();
+        let mut next = 1;
+        for (index, column) in in_order(shown.iter().cloned(), |(index, _)| u64::from(*index)) {
+            columns.extend(self.gap(next, index - 1, folding));
+            columns.push(column);
+            next = index + 1;
+        }
+
+        columns.extend(self.gap(next, last, folding));
+        columns.extend(self.last_terms());
+        columns
+    }
+
+    /// Folds a range of indexes. It is always split where a log's committed entries end.
+    fn gap(&self, first: u32, last: u32, folding: Folding) -> Vec<Column> {
         let cluster = self.cluster;
-        let is_tentative = |server: &Server, index| {
+        let is_uncommitted = |server: &Server, index| {
             server.log().get(index).is_some_and(|entry| !cluster.is_committed(index, entry))
         };
-        let is_end = |index: LogIndex| {
-            cluster.servers().any(|it| {
-                is_tentative(it, index.next()) && !is_tentative(it, index)
-                    || is_detailed && index == it.commit_index && is_unaware(cluster, it, index.next())
+        let splits_after = |index: LogIndex| {
+            cluster.servers().any(|server| {
+                let ends_commits = is_uncommitted(server, index.next()) && !is_uncommitted(server, index);
+                let ends_known_commits =
+                    index == server.commit_index && is_unaware(cluster, server, index.next());
+                ends_commits || (folding.splits_at_commit_index && ends_known_commits)
             })
         };
 
+        let mut columns = Vec::new();
         let mut start = first;
-        let column = |end| match std::mem::replace(&mut start, end + 1) {
-            start if start == end && end >= unfolded => self.entries(LogIndex(end)),
-            start => self.folded(start, end),
-        };
-        (first..=last).filter(|index| *index == last || is_end(LogIndex(*index))).map(column).collect()
+        for end in first..=last {
+            if end == last || splits_after(LogIndex(end)) {
+                let is_unfolded = start == end && folding.unfolds_from.is_some_and(|from| end >= from);
+                columns.push(if is_unfolded { self.entries(LogIndex(end)) } else { self.folded(start, end) });
+                start = end + 1;
+            }
+        }
+        columns
     }
 
+    /// The column with each server's entry at `index`.
     fn entries(&self, index: LogIndex) -> Column {
         let cluster = self.cluster;
         let heading = if cluster.last_index().0 > 1 { index.to_string() } else { "log".to_owned() };
@@ -362,19 +445,22 @@ impl Table<'_> {
 
         self.column(&index.to_string(), Token::note(heading), |server| {
             let Some(entry) = server.log().get(index) else {
-                let empty = Token::block(width, height).color(Color::Gray).style(Style::Outline).faded(true);
-                return (index.0 == 1 && cluster.focus != Focus::Terms).then_some(empty);
+                if index.0 != 1 || cluster.focus == Focus::Terms {
+                    return None;
+                }
+                // An empty log gets a placeholder.
+                return Some(
+                    Token::block(width, height).color(Color::Gray).style(Style::Outline).faded(true),
+                );
             };
 
-            let text = if is_retry(cluster, server, index, entry) {
-                Some("retry".to_owned())
-            } else {
+            let token = if is_retry(cluster, server, index, entry) {
+                tokens::styled(cluster, Token::chip("retry"), index, entry)
+            } else if is_mismatch && server.commit_index >= index {
                 // A server learns the outcome only by applying the entry.
-                (is_mismatch && server.commit_index >= index).then(|| format!("{} failed", label(entry)))
-            };
-            let token = match text {
-                Some(text) => tokens::styled(cluster, Token::chip(text), index, entry),
-                None => tokens::entry(cluster, server, index, entry),
+                tokens::styled(cluster, Token::chip(format!("{} failed", label(entry))), index, entry)
+            } else {
+                tokens::entry(cluster, server, index, entry)
             };
 
             let token = if is_unaware(cluster, server, index) { token.style(Style::Outline) } else { token };
@@ -387,16 +473,17 @@ impl Table<'_> {
     fn folded(&self, first: u32, last: u32) -> Column {
         let cluster = self.cluster;
         let range = |from: u32, to: u32| if from == to { from.to_string() } else { format!("{from}–{to}") };
+
         self.column(&format!("{first}…"), Token::note(range(first, last)), |server| {
             let log = server.log();
             let end = log.last_index().min(LogIndex(last));
             let is_hollow = is_unaware(cluster, server, end);
-            let known = server.commit_index.0;
+            let commit_index = server.commit_index.0;
 
             let text = match end.0 {
                 0 if first == 1 => return Some(Token::note("empty")),
                 end if end < first => return None,
-                end if is_hollow && known >= first => range(known + 1, end),
+                end if is_hollow && commit_index >= first => range(commit_index + 1, end),
                 end if end < last => range(first, end),
                 _ => "…".to_owned(),
             };
@@ -427,11 +514,11 @@ impl Table<'_> {
         let deleted =
             self.column("deleted", Token::note("deleted").color(Color::Red), |server| self.deletion(server));
 
-        let is_read = cluster.focus == Focus::Clients
-            && cluster.ghost.operations().operations().iter().any(|it| it.kind == Kind::Read);
+        let has_read = cluster.focus == Focus::Clients
+            && cluster.ghost.operations().operations().iter().any(|operation| operation.kind == Kind::Read);
         let state = self.column("state", Token::note("state"), |server| {
             let value = Token::text(format!("x={}", server.store.value(X).0)).bold();
-            (is_read && cluster.world.is_up(server.id)).then_some(value)
+            if has_read && cluster.world.is_up(server.id) { Some(value) } else { None }
         });
 
         [deleted, state].into_iter().filter(|column| column.tokens.iter().any(Option::is_some)).collect()
@@ -440,25 +527,23 @@ impl Table<'_> {
     /// The entry that a server has recently deleted, or the number of such entries.
     fn deletion(&self, server: &Server) -> Option<Token> {
         let cluster = self.cluster;
-        let mut own = cluster.recent().filter(|it| it.node == server.id).filter_map(|it| match it.event {
-            Event::Deleted(term, label) => Some((*term, label)),
-            _ => None,
-        });
-
-        Some(match (own.next()?, own.count()) {
-            ((term, label), 0) if cluster.focus != Focus::Terms => {
-                let chip = Token::chip(label)
-                    .color(tokens::term_color(cluster, term))
-                    .style(Style::Dashed)
-                    .scaled(92);
-                if cluster.size() <= self.drawing.pick(7, 3) {
-                    chip.with_badge(Icon::CROSS, Color::Red)
-                } else {
-                    chip
-                }
+        let mut deletions = cluster.recent().filter(|logged| logged.node == server.id).filter_map(|logged| {
+            match logged.event {
+                Event::Deleted(term, label) => Some((*term, label)),
+                _ => None,
             }
-            (_, more) => Token::text(format!("−{}", more + 1)).bold().color(Color::Red),
-        })
+        });
+        let (term, label) = deletions.next()?;
+
+        let count = 1 + deletions.count();
+        if count > 1 || cluster.focus == Focus::Terms {
+            return Some(Token::text(format!("−{count}")).bold().color(Color::Red));
+        }
+
+        let color = tokens::term_color(cluster, term);
+        let chip = Token::chip(label).color(color).style(Style::Dashed).scaled(NORMAL_SCALE);
+        let has_room_for_badge = cluster.size() <= self.drawing.pick(7, 3);
+        Some(if has_room_for_badge { chip.with_badge(Icon::CROSS, Color::Red) } else { chip })
     }
 }
 
@@ -472,7 +557,8 @@ pub(super) fn legend_items(drawing: &Drawing, cluster: &Cluster<'_>, tally: Opti
     let tentative = cluster.servers().find_map(|server| {
         let log = server.log();
         let index = log.last_index();
-        let is_counted = tally.is_some_and(|it| it.kind == TallyKind::Acknowledgments && !it.has_succeeded);
+        let is_counted =
+            tally.is_some_and(|tally| tally.kind == TallyKind::Acknowledgments && !tally.has_succeeded);
         let entry = log.get(index).filter(|entry| !is_counted && !cluster.is_committed(index, entry))?;
         Some(sample(tokens::term_color(cluster, entry.term), tokens::tentative(cluster), "not committed"))
     });
@@ -485,18 +571,18 @@ pub(super) fn legend_items(drawing: &Drawing, cluster: &Cluster<'_>, tally: Opti
         Some(sample(color, Style::Outline, "unaware of the commit"))
     });
 
-    let term = |term| {
+    let term_sample = |term| {
         let color = tokens::term_color(cluster, term);
         let swatch = Token::block(drawing.pick(12, 8), drawing.pick(18, 12)).style(Style::Solid);
         Token::row([swatch.color(color), Token::note(format!("term {term}")).bold().color(color)]).gap(3)
     };
-    labeled_terms(cluster).into_iter().map(term).chain(tentative).chain(hollow).collect()
+    labeled_terms(cluster).into_iter().map(term_sample).chain(tentative).chain(hollow).collect()
 }
 
 /// As many of a legend's items as fit in `width`.
 pub(super) fn legend_line(drawing: &Drawing, mut items: Vec<Token>, width: i64) -> Part {
     take_overflow(drawing, &mut items, width);
-    Part::row(items).gap(legend_gap(drawing)).padding(6, 0).align(Align::Start, Align::End)
+    Part::row(items).gap(legend_gap(drawing)).padding(LEGEND_PADDING, 0).align(Align::Start, Align::End)
 }
 
 fn legend_gap(drawing: &Drawing) -> i64 {
@@ -505,10 +591,13 @@ fn legend_gap(drawing: &Drawing) -> i64 {
 
 /// Removes and returns the items of a legend that don't fit in `width`.
 pub(super) fn take_overflow(drawing: &Drawing, items: &mut Vec<Token>, width: i64) -> Vec<Token> {
+    let line_width = |items: &[Token]| {
+        let row = Token::row(items.to_vec()).gap(legend_gap(drawing));
+        drawing.size_of(&row).0 + 2 * LEGEND_PADDING
+    };
+
     let mut count = items.len();
-    while count > 1
-        && drawing.size_of(&Token::row(items[..count].to_vec()).gap(legend_gap(drawing))).0 + 12 > width
-    {
+    while count > 1 && line_width(&items[..count]) > width {
         count -= 1;
     }
     items.split_off(count)

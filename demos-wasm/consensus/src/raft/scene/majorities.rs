@@ -20,16 +20,24 @@ struct Band<'a> {
     tally: Option<Tally<'a>>,
 }
 
+/// Pairs each configuration with the tally that its band shows.
 fn bands<'a>(cluster: &'a Cluster<'a>) -> Vec<Band<'a>> {
     let focal = Tally::focal(cluster);
     // A rival with the same configuration as the focal server would only replace its count.
     let mut tallies = members::candidates(cluster);
-    tallies.retain(|it| focal.is_none_or(|focal| it.server.configuration != focal.server.configuration));
+    tallies
+        .retain(|rival| focal.is_none_or(|focal| rival.server.configuration != focal.server.configuration));
     tallies.extend(focal);
+
     let band = |group: &'a Group| {
-        let own = tallies.iter().copied().filter(|it| group.is_used_by(it.server));
-        let tally = Tally::joint_commit(cluster).or_else(|| own.max_by_key(|it| it.members.count()));
-        Band { cluster, group, tally: tally.filter(|_| group.disjoint.is_none()) }
+        if group.disjoint.is_some() {
+            return Band { cluster, group, tally: None };
+        }
+
+        let in_group = tallies.iter().copied().filter(|tally| group.is_used_by(tally.server));
+        let tally =
+            Tally::joint_commit(cluster).or_else(|| in_group.max_by_key(|tally| tally.members.count()));
+        Band { cluster, group, tally }
     };
     cluster.groups.iter().map(band).collect()
 }
@@ -43,24 +51,28 @@ pub(super) fn height(drawing: &Drawing) -> i64 {
 pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>, width: i64) -> Part {
     let title_width = drawing.pick(64, 48);
     let slot_width = (width - title_width - VERDICT_WIDTH) / cluster.size();
+    let name_height = drawing.pick(24, 18);
+    let slot_height = drawing.pick(48, 28);
+    let row_height = drawing.pick(66, 32);
     let order = voters_in_band_order(cluster);
 
     let name = |id: &NodeId| {
-        let is_shared = cluster.server(*id).is_some_and(|it| members::is_deciding(cluster, it));
+        let is_shared = cluster.server(*id).is_some_and(|server| members::is_deciding(cluster, server));
         let name = if is_shared { Token::chip(id.to_string()) } else { Token::text(id.to_string()).bold() };
-        Part::from(name.scaled(90)).min_size((slot_width, drawing.pick(24, 18)))
+        Part::from(name.scaled(90)).min_size((slot_width, name_height))
     };
     let names =
         Part::row(parts![Part::space().min_size((title_width, 0)), Part::row(order.iter().map(name)).gap(0)]);
 
     let row = |band: &Band<'_>| {
-        let indent =
-            slot_width * super::units(order.iter().take_while(|id| !band.group.voters.has(**id)).count());
+        let skipped_slots = order.iter().take_while(|id| !band.group.voters.has(**id)).count();
+        let indent = slot_width * super::units(skipped_slots);
+
         let scale = drawing.pick(140, 100).min(slot_width * 7 / 2);
         let slots = order.iter().filter_map(|id| band.slot(*id, scale));
-        let slots = slots.map(|token| Part::from(token).min_size((slot_width, drawing.pick(48, 28))));
+        let slots = slots.map(|token| Part::from(token).min_size((slot_width, slot_height)));
         Part::row(parts![
-            Part::from(band.title(drawing)).min_size((title_width + indent, drawing.pick(66, 32))),
+            Part::from(band.title(drawing)).min_size((title_width + indent, row_height)),
             Part::row(slots).gap(0).framed(band.group.color, Style::Outline).padding(0, 0),
             Part::from(band.verdict(drawing)).padding(6, 0)
         ])
@@ -70,37 +82,43 @@ pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>, width: i64) -> Part
     let rows = [names]
         .into_iter()
         .chain(bands.iter().map(row))
-        .map(|it| it.gap(0).align(Align::Start, Align::Center));
+        .map(|row| row.gap(0).align(Align::Start, Align::Center));
     Part::column(rows).gap(1).align(Align::Start, Align::Center).min_size((0, height(drawing)))
 }
 
 /// Voters of both configurations go in the middle, so that each band is one box.
 fn voters_in_band_order(cluster: &Cluster<'_>) -> Vec<NodeId> {
     let groups = &cluster.groups;
-    let voters = cluster.world.servers().filter(|id| groups.iter().any(|it| it.voters.has(*id)));
-    let has = |group: Option<&Group>, id| group.is_some_and(|it| it.voters.has(id));
+    let voters = cluster.world.servers().filter(|id| groups.iter().any(|group| group.voters.has(*id)));
+    let has = |group: Option<&Group>, id| group.is_some_and(|group| group.voters.has(id));
     in_order(voters, |id| (!has(groups.first(), *id), has(groups.last(), *id)))
 }
 
 impl Band<'_> {
+    /// The voters whose slots are filled, or `None` if nothing is being counted.
     fn counted(&self) -> Option<Servers> {
-        self.group.disjoint.or(self.tally.map(|it| it.members.and(self.group.voters)))
+        self.group.disjoint.or(self.tally.map(|tally| tally.members.and(self.group.voters)))
     }
 
     /// A voter's slot, which is a plain dot if nothing is being counted.
     fn slot(&self, id: NodeId, scale: i64) -> Option<Token> {
+        if !self.group.voters.has(id) {
+            return None;
+        }
+
         let cluster = self.cluster;
         let color = self.group.color;
-        let voter = cluster.server(id).filter(|_| self.group.voters.has(id))?;
+        let voter = cluster.server(id)?;
+
         let Some(counted) = self.counted() else {
             return Some(Token::icon(Icon::DOT).color(color).scaled(scale / 2));
         };
 
-        let candidate = self.tally.filter(Tally::is_election).map(|it| it.server);
+        let candidate = self.tally.filter(Tally::is_election).map(|tally| tally.server);
         let has_refused = candidate.is_some_and(|candidate| {
             members::is_deciding(cluster, voter)
                 && voter.term() == candidate.term()
-                && voter.persistent.voted_for.is_some_and(|it| it != candidate.id)
+                && voter.persistent.voted_for.is_some_and(|choice| choice != candidate.id)
         });
 
         let has_voted = self.tally.is_some_and(|tally| {
@@ -127,7 +145,7 @@ impl Band<'_> {
 
     /// The count, such as `2 of 3`, if anything is counted.
     fn count(&self) -> Option<String> {
-        self.counted().map(|it| format!("{} of {}", it.count(), self.group.voters.count()))
+        self.counted().map(|counted| format!("{} of {}", counted.count(), self.group.voters.count()))
     }
 
     /// What the count means for the decision.
@@ -135,14 +153,17 @@ impl Band<'_> {
         let group = self.group;
         let needed = group.majority();
         let leader = self.cluster.leader();
-        let is_unused = || !self.cluster.running().any(|it| group.voters.has(it.id) && group.is_used_by(it));
-        let is_replaced = leader.map_or_else(is_unused, |it| !group.is_used_by(it));
+        let is_unused =
+            || !self.cluster.running().any(|server| group.voters.has(server.id) && group.is_used_by(server));
+        let is_replaced = leader.map_or_else(is_unused, |leader| !group.is_used_by(leader));
 
-        let words = match (self.counted(), self.tally.filter(|it| it.kind == Kind::Votes)) {
+        let words = match (self.counted(), self.tally.filter(|tally| tally.kind == Kind::Votes)) {
             (None, _) if is_replaced => "replaced".to_owned(),
             (None, _) => format!("majority: {needed}"),
-            (_, Some(it)) if it.has_succeeded => return (format!("{} elected", it.server.id), Color::Green),
-            (_, Some(it)) if leader.is_some_and(|leader| leader.term() == it.server.term()) => {
+            (_, Some(tally)) if tally.has_succeeded => {
+                return (format!("{} elected", tally.server.id), Color::Green);
+            }
+            (_, Some(tally)) if leader.is_some_and(|leader| leader.term() == tally.server.term()) => {
                 "no majority".to_owned()
             }
             _ if group.disjoint.is_some() => "could decide".to_owned(),
@@ -160,17 +181,22 @@ impl Band<'_> {
         } else {
             drawing.pick(format!("{name}\nvoters"), name.clone())
         };
-        let candidate =
-            self.tally.filter(Tally::is_election).map(|it| Token::text(format!("for {}", it.server.id)));
+
+        let candidate = self
+            .tally
+            .filter(Tally::is_election)
+            .map(|tally| Token::text(format!("for {}", tally.server.id)));
         Token::column([Token::text(title).bold()].into_iter().chain(candidate)).gap(0).color(self.group.color)
     }
 
     /// The label after the band.
     fn verdict(&self, drawing: &Drawing) -> Token {
         let (words, color) = self.outcome();
-        let count = self.count().map(|it| Token::text(it).bold().scaled(drawing.pick(140, 100)));
-        let unit = self.tally.filter(|it| drawing.pick(it.kind != Kind::Votes, false));
-        let unit = unit.map(|it| Token::text(it.unit()).scaled(90));
+        let count = self.count().map(|count| Token::text(count).bold().scaled(drawing.pick(140, 100)));
+        let is_wide = drawing.pick(true, false);
+        let unit = self.tally.filter(|tally| is_wide && tally.kind != Kind::Votes);
+        let unit = unit.map(|tally| Token::text(tally.unit()).scaled(90));
+
         let lines = count.into_iter().chain(unit).chain([Token::text(words).bold().scaled(94)]);
         Token::column(lines).gap(0).align_parts(Align::Start).color(color)
     }

@@ -37,24 +37,38 @@ pub(super) fn groups(cluster: &Cluster<'_>) -> Vec<Group> {
     if let Some(groups) = disjoint_quorums(cluster) {
         return groups.into();
     }
-    let newest =
-        || cluster.servers().max_by_key(|server| (server.log().last_term(), server.log().last_index()));
 
-    let candidates = cluster.running().filter(|it| matches!(it.role, Role::Candidate { .. }));
-    let latest = candidates.chain(cluster.leader().or_else(newest)).max_by_key(|it| it.configuration_index);
-    let Some(server) = latest else { return Vec::new() };
-    let group = |name: &str, voters, color| Group { name: name.to_owned(), voters, disjoint: None, color };
-    let configuration = server.configuration;
+    let most_up_to_date =
+        || cluster.servers().max_by_key(|server| (server.log().last_term(), server.log().last_index()));
+    let leader = cluster.leader().or_else(most_up_to_date);
+    let candidates = cluster.running().filter(|server| matches!(server.role, Role::Candidate { .. }));
+    let best_informed = candidates.chain(leader).max_by_key(|server| server.configuration_index);
+    let Some(server) = best_informed else { return Vec::new() };
+
     let new = server.configuration.voters;
-    let mut changes = cluster.events().take_while(|it| cluster.is_recent(it.at));
-    let is_current = changes.any(|it| matches!(it.event, Event::Configured(_)))
-        || cluster.ghost.committed().len() < server.configuration_index.0 as usize
-        || cluster.running().any(|it| new.has(it.id) && it.configuration.voters != new);
-    let old = if configuration.is_joint() { Some(configuration.outgoing) } else { previous_voters(server) };
-    match old.filter(|_| is_current || configuration.is_joint()) {
+    let old = if server.configuration.is_joint() {
+        Some(server.configuration.outgoing)
+    } else if is_change_current(cluster, server) {
+        previous_voters(server)
+    } else {
+        None
+    };
+
+    let group = |name: &str, voters, color| Group { name: name.to_owned(), voters, disjoint: None, color };
+    match old {
         Some(old) => vec![group("old", old, Color::Gold), group("new", new, Color::Purple)],
         None => vec![group("", new, Color::Gold)],
     }
+}
+
+/// Whether any server has switched configurations recently, or this server's is uncommitted or unknown to a running voter.
+fn is_change_current(cluster: &Cluster<'_>, server: &Server) -> bool {
+    let voters = server.configuration.voters;
+    let mut recent = cluster.events().take_while(|logged| cluster.is_recent(logged.at));
+
+    recent.any(|logged| matches!(logged.event, Event::Configured(_)))
+        || cluster.ghost.committed().len() < server.configuration_index.0 as usize
+        || cluster.running().any(|other| voters.has(other.id) && other.configuration.voters != voters)
 }
 
 /// The color of a configuration. It is black for a joint one, and `None` if the scene doesn't show its voters.
@@ -82,10 +96,12 @@ fn previous_voters(server: &Server) -> Option<Servers> {
 /// Two quorums that have no server in common, if the quorum overlap invariant was violated.
 fn disjoint_quorums(cluster: &Cluster<'_>) -> Option<[Group; 2]> {
     let Breach::Apart { one, other } = cluster.ghost.breach(Property::QuorumsOverlap)? else { return None };
+
+    // The configurations that a server has used, latest first.
     let initial = cluster.servers().next()?.config.first_configuration;
     let history = |id: NodeId| {
-        let changes = cluster.events().filter_map(move |it| match *it.event {
-            Event::Configured(configuration) if it.node == id => Some(configuration),
+        let changes = cluster.events().filter_map(move |logged| match *logged.event {
+            Event::Configured(configuration) if logged.node == id => Some(configuration),
             _ => None,
         });
         changes.chain([initial])
@@ -98,13 +114,23 @@ fn disjoint_quorums(cluster: &Cluster<'_>) -> Option<[Group; 2]> {
         color,
     };
 
+    // Find a way to split the servers so that each of the two has had a quorum on its own side.
     let all = set(cluster.world.servers());
-    history(one).flat_map(|a| history(other).map(move |b| (a, b))).find_map(|(a, b)| {
-        let mut sides = (0..=all.0).rev().map(Servers).filter(|side| side.has(one) && !side.has(other));
-        let side = sides.find(|&side| a.decides(side) && b.decides(all.except(side)))?;
-        let groups = [group(one, a, side, Color::Gold), group(other, b, all.except(side), Color::Purple)];
-        Some(groups)
-    })
+    for first in history(one) {
+        for second in history(other) {
+            // `Servers` is a bit set, so counting down visits every subset.
+            for side in (0..=all.0).rev().map(Servers) {
+                let rest = all.except(side);
+                if side.has(one) && !side.has(other) && first.decides(side) && second.decides(rest) {
+                    return Some([
+                        group(one, first, side, Color::Gold),
+                        group(other, second, rest, Color::Purple),
+                    ]);
+                }
+            }
+        }
+    }
+    None
 }
 
 /// Whether the server still considers itself a member although the leader has committed a later configuration without it.
@@ -119,7 +145,7 @@ pub(super) fn is_removed(cluster: &Cluster<'_>, server: &Server) -> bool {
 /// Whether some server has committed a later configuration in which `server` doesn't vote. Unlike [`is_removed`], this needs no
 /// leader.
 pub(in crate::raft) fn has_missed_its_removal(world: &World<Member>, server: &Server) -> bool {
-    world.nodes().iter().filter_map(|it| it.process.server()).any(|other| {
+    world.nodes().iter().filter_map(|node| node.process.server()).any(|other| {
         let (index, committed) = other.configuration_up_to(other.commit_index);
         index > server.configuration_index && !committed.electors().has(server.id)
     })
@@ -128,13 +154,21 @@ pub(in crate::raft) fn has_missed_its_removal(world: &World<Member>, server: &Se
 /// The change that the leader has just rejected, such as `add S4`. A rejection has no [`Event`], because the engine would
 /// then record a reader's rejected request, which uses up a number.
 pub(super) fn rejected_change(cluster: &Cluster<'_>) -> Option<String> {
-    let action =
-        cluster.log.interventions().iter().rfind(|it| matches!(it.what, Intervention::Request(..)))?;
+    let action = cluster
+        .log
+        .interventions()
+        .iter()
+        .rfind(|action| matches!(action.what, Intervention::Request(..)))?;
     let Intervention::Request(id, request) = action.what else { return None };
     let Command::Reconfigure(change) = requests::command(request, 0)? else { return None };
-    let mut since = cluster.events().take_while(|it| it.step >= action.step);
-    let is_over = since.any(|it| matches!(it.event, Event::Appended | Event::TimedOut(_)));
-    (cluster.leader()?.id == id && cluster.is_recent(action.at) && !is_over).then(|| match change {
+
+    let mut since = cluster.events().take_while(|logged| logged.step >= action.step);
+    let has_moved_on = since.any(|logged| matches!(logged.event, Event::Appended | Event::TimedOut(_)));
+    if cluster.leader()?.id != id || !cluster.is_recent(action.at) || has_moved_on {
+        return None;
+    }
+
+    Some(match change {
         Reconfiguration::Add(id) => format!("add {id}"),
         Reconfiguration::AddLearner(id) => format!("learner {id}"),
         Reconfiguration::Promote(id) => format!("promote {id}"),
@@ -147,32 +181,35 @@ pub(super) fn rejected_change(cluster: &Cluster<'_>) -> Option<String> {
 pub(super) fn candidates<'a>(cluster: &Cluster<'a>) -> Vec<Tally<'a>> {
     let term = cluster.running().map(Server::term).max();
     let latest = cluster.running().filter(|server| Some(server.term()) == term);
-    latest.filter_map(|server| Tally::of(cluster, server)).filter(|it| it.kind == Kind::Votes).collect()
+    latest.filter_map(|server| Tally::of(cluster, server)).filter(|tally| tally.kind == Kind::Votes).collect()
 }
 
 /// Whether candidates with different configurations compete. One that started after the other had won doesn't.
 pub(super) fn is_contest(cluster: &Cluster<'_>) -> bool {
-    cluster.focus == Focus::Membership
-        && cluster.ghost.breaches().is_empty()
-        && (cluster.leader().is_none()
-            || !cluster
-                .recent()
-                .take_while(|it| !matches!(it.event, Event::Elected(..)))
-                .any(|it| matches!(it.event, Event::TimedOut(_))))
-        && candidates(cluster).windows(2).any(|it| it[0].server.configuration != it[1].server.configuration)
+    if cluster.focus != Focus::Membership || !cluster.ghost.breaches().is_empty() {
+        return false;
+    }
+
+    let mut since_election =
+        cluster.recent().take_while(|logged| !matches!(logged.event, Event::Elected(..)));
+    if cluster.leader().is_some() && since_election.any(|logged| matches!(logged.event, Event::TimedOut(_))) {
+        return false;
+    }
+
+    candidates(cluster).windows(2).any(|pair| pair[0].server.configuration != pair[1].server.configuration)
 }
 
 /// Whether candidates with different configurations compete for this server's vote.
 pub(super) fn is_deciding(cluster: &Cluster<'_>, server: &Server) -> bool {
     cluster.world.is_up(server.id)
         && is_contest(cluster)
-        && candidates(cluster).iter().all(|it| can_vote(server, it.server))
+        && candidates(cluster).iter().all(|tally| can_vote(server, tally.server))
 }
 
 /// Whether the server is a follower among the candidate's voters, and its log is no more recent than the candidate's.
 pub(super) fn can_vote(server: &Server, candidate: &Server) -> bool {
-    let end = |it: &Server| (it.log().last_term(), it.log().last_index());
+    let last_entry = |server: &Server| (server.log().last_term(), server.log().last_index());
     matches!(server.role, Role::Follower { .. })
         && candidate.configuration.electors().has(server.id)
-        && end(candidate) >= end(server)
+        && last_entry(candidate) >= last_entry(server)
 }

@@ -70,7 +70,7 @@ enum View {
     Logs,
 }
 
-/// What the appearance of a reply depends on in the message that it answers.
+/// The details of a request that determine the appearance of its reply.
 pub(super) struct Origin {
     pub(super) is_heartbeat: bool,
     pub(super) sent_step: usize,
@@ -118,6 +118,7 @@ impl<'a> Cluster<'a> {
         let is_free = drawing.quiet(()).is_some();
         let term_colors = tokens::term_colors(self.world, self.log, focus);
         let mut cluster = Self { origin, focus, is_free, term_colors, ..self };
+
         if focus == Focus::Membership {
             cluster.groups = members::groups(&cluster);
         } else if focus == Focus::Elections && (is_free || cluster.has_trivial_logs()) {
@@ -155,7 +156,7 @@ impl<'a> Cluster<'a> {
 
     /// The latest leader, if it is running and hasn't stepped down.
     pub(super) fn leader(&self) -> Option<&'a Server> {
-        self.server(acting_leader(self.world)?).filter(|it| !self.is_deposed(it))
+        self.server(acting_leader(self.world)?).filter(|leader| !self.is_deposed(leader))
     }
 
     /// Whether an election timer is armed, but expires only when it is forced to.
@@ -172,17 +173,17 @@ impl<'a> Cluster<'a> {
 
     /// The time at which a node crashed or was paused, if it hasn't recovered.
     fn silent_since(&self, id: NodeId) -> Option<u64> {
-        self.log.outages(id).last().filter(|it| it.to.is_none()).map(|it| it.from.0)
+        self.log.outages(id).last().filter(|outage| outage.to.is_none()).map(|outage| outage.from.0)
     }
 
     /// The voters that would respond to a leader, including itself.
     pub(super) fn reach(&self, leader: &Server) -> Servers {
-        let responds = |it: &&Server| {
-            self.silent_since(it.id).is_none()
-                && (it.id == leader.id
-                    || it.term() <= leader.term() && self.log.is_connected(it.id, leader.id))
+        let responds = |server: &&Server| {
+            self.silent_since(server.id).is_none()
+                && (server.id == leader.id
+                    || server.term() <= leader.term() && self.log.is_connected(server.id, leader.id))
         };
-        set(self.running().filter(responds).map(|it| it.id)).and(leader.configuration.electors())
+        set(self.running().filter(responds).map(|server| server.id)).and(leader.configuration.electors())
     }
 
     /// Whether a server is a leader that can commit entries.
@@ -199,15 +200,18 @@ impl<'a> Cluster<'a> {
 
     /// Whether any server has committed `entry` at `index`.
     pub(super) fn is_committed(&self, index: LogIndex, entry: &Entry) -> bool {
-        self.ghost.committed().get(index.previous().0 as usize).is_some_and(|it| it.entry == *entry)
+        self.ghost
+            .committed()
+            .get(index.previous().0 as usize)
+            .is_some_and(|committed| committed.entry == *entry)
     }
 
     /// The servers that store the entry that `server` has at `index`, either in their log or in a snapshot.
     pub(super) fn holders(&self, server: &Server, index: LogIndex) -> Servers {
-        let has = |other: &&Server| {
+        let stores_entry = |other: &&Server| {
             other.log().base_index() >= index || other.log().term_at(index) == server.log().term_at(index)
         };
-        set(self.servers().filter(has).map(|other| other.id))
+        set(self.servers().filter(stores_entry).map(|other| other.id))
     }
 
     /// The places at which a server's entry, or its lack of one, violates an invariant.
@@ -223,7 +227,11 @@ impl<'a> Cluster<'a> {
 
     /// The committed entries other than no-ops.
     fn writes(&self) -> impl Iterator<Item = &'a Entry> + use<'a> {
-        self.ghost.committed().iter().map(|it| &it.entry).filter(|entry| entry.payload != Payload::NoOp)
+        self.ghost
+            .committed()
+            .iter()
+            .map(|committed| &committed.entry)
+            .filter(|entry| entry.payload != Payload::NoOp)
     }
 
     /// Whether the logs agree, and contain at most one write, which is short enough for a slot below a server's vote.
@@ -231,21 +239,23 @@ impl<'a> Cluster<'a> {
         let is_write = |entry: &&Entry| entry.payload != Payload::NoOp;
         self.writes().nth(1).is_none()
             && self.writes().all(|entry| label(entry).len() <= 3)
-            && self.servers().all(|it| it.log().entries().iter().filter(is_write).eq(self.writes()))
-            && !self.recent().any(|it| matches!(it.event, Event::Deleted(_, text) if text != "no-op"))
-            && self.ghost.breaches().iter().all(|it| matches!(it, Breach::TwoLeaders { .. }))
+            && self.servers().all(|server| server.log().entries().iter().filter(is_write).eq(self.writes()))
+            && !self.recent().any(|logged| matches!(logged.event, Event::Deleted(_, text) if text != "no-op"))
+            && self.ghost.breaches().iter().all(|breach| matches!(breach, Breach::TwoLeaders { .. }))
     }
 
     /// Whether at least three servers are running, and all of them are candidates in the same term.
     fn is_split(&self) -> bool {
         let term = self.running().next().map(Server::term);
         self.running().count() > 2
-            && self.running().all(|it| matches!(it.role, Role::Candidate { .. }) && Some(it.term()) == term)
+            && self
+                .running()
+                .all(|server| matches!(server.role, Role::Candidate { .. }) && Some(server.term()) == term)
     }
 
     /// Whether a message was sent in response to a heartbeat, which its content doesn't reveal.
     fn answers_heartbeat(&self, reply: &Transit<'_, Message>) -> bool {
-        self.cause(reply).is_some_and(|it| it.is_heartbeat)
+        self.cause(reply).is_some_and(|request| request.is_heartbeat)
     }
 
     /// The message whose arrival caused a reply.
@@ -256,7 +266,9 @@ impl<'a> Cluster<'a> {
 
     /// Whether something that happened at this time is still worth showing, which it is for one election timeout.
     fn is_recent(&self, at: Tick) -> bool {
-        self.servers().next().is_some_and(|it| at.0 + it.config.election_timeout.end() > self.log.now())
+        self.servers()
+            .next()
+            .is_some_and(|server| at.0 + server.config.election_timeout.end() > self.log.now())
     }
 
     /// All events, latest first.
@@ -266,12 +278,12 @@ impl<'a> Cluster<'a> {
 
     /// The events that are still worth showing, latest first. They expire with time, and when a leader appends an entry.
     fn recent(&self) -> impl Iterator<Item = Logged<'a, Event>> {
-        self.events().take_while(|it| *it.event != Event::Appended && self.is_recent(it.at))
+        self.events().take_while(|logged| *logged.event != Event::Appended && self.is_recent(logged.at))
     }
 
     /// Whether an event happened within the last half of a heartbeat interval, before the next heartbeats need the links.
     fn is_fresh(&self, event: Logged<'_, Event>) -> bool {
-        self.servers().any(|it| self.log.now() <= event.at.0 + it.config.heartbeat_interval / 2)
+        self.servers().any(|server| self.log.now() <= event.at.0 + server.config.heartbeat_interval / 2)
     }
 }
 
@@ -289,7 +301,8 @@ pub(super) fn draw<'a>(
     let size = if cluster.is_free { slots::size(&drawing, cluster) } else { logs::size(&drawing, cluster) };
     let panel = Part::space().min_size(size).named("panel");
     drawing.arrange(Part::flow([Part::space().named("ring").grow(1), panel]).gap(drawing.pick(22, 2)));
-    let [ring, panel] = ["ring", "panel"].map(|name| drawing.area(name).unwrap_or(drawing.bounds()));
+    let ring = drawing.area("ring").unwrap_or(drawing.bounds());
+    let panel = drawing.area("panel").unwrap_or(drawing.bounds());
 
     let ring = controls::draw(&mut drawing, cluster, ring, button);
     ring::draw(&mut drawing, cluster, ring);

@@ -21,7 +21,7 @@ use demos_engine::sim::world::place_of;
 
 /// Places all nodes on a ring, so that no link passes through a third node.
 pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect) {
-    let disc = match cluster.world.nodes().len() {
+    let diameter = match cluster.world.nodes().len() {
         ..=5 if cluster.is_free => drawing.pick(58, 38),
         ..=5 if cluster.focus == Focus::Elections => drawing.pick(66, 46),
         ..=5 => drawing.pick(62, 44),
@@ -31,8 +31,8 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect) {
     };
 
     let actor = |id| match cluster.server(id) {
-        Some(it) => server(drawing, cluster, it, disc),
-        None => client(drawing, cluster, id, disc * 4 / 5),
+        Some(server) => server_actor(drawing, cluster, server, diameter),
+        None => client_actor(drawing, cluster, id, diameter * 4 / 5),
     };
 
     // The margins are for the captions. On a phone, the bands of a guided run leave no room for one above the ring.
@@ -92,24 +92,29 @@ pub(super) fn timer(cluster: &Cluster<'_>, server: &Server) -> Option<(u64, u64)
 
 /// Whether all running servers are followers, which wait for an election timer to expire.
 fn is_waiting(cluster: &Cluster<'_>) -> bool {
-    cluster.running().all(|it| matches!(it.role, Role::Follower { .. }))
+    cluster.running().all(|server| matches!(server.role, Role::Follower { .. }))
 }
 
 /// The color of a server and its timer. A follower has the color of its configuration in a membership scene, and otherwise
 /// that of its term. Beside the votes, the follower that will time out first has the color of the next term.
 pub(super) fn color(cluster: &Cluster<'_>, server: &Server) -> Color {
-    let own = timer(cluster, server);
     let color = role_color(cluster, server);
-    match cluster.focus {
-        _ if color != Color::Ink || members::is_deciding(cluster, server) => color,
-        Focus::Membership if is_outsider(cluster, server) => Color::Gray,
-        Focus::Membership => members::color(cluster, server.configuration).unwrap_or(Color::Gray),
-        _ => {
-            let first = cluster.running().filter_map(|it| timer(cluster, it)).min();
-            let is_next = cluster.view == View::Votes && is_waiting(cluster) && own.is_some() && own == first;
-            tokens::term_color(cluster, Term(server.term().0 + u32::from(is_next)))
-        }
+    if color != Color::Ink || members::is_deciding(cluster, server) {
+        return color;
     }
+
+    if cluster.focus == Focus::Membership {
+        if is_outsider(cluster, server) {
+            return Color::Gray;
+        }
+        return members::color(cluster, server.configuration).unwrap_or(Color::Gray);
+    }
+
+    let own_timer = timer(cluster, server);
+    let shortest_timer = cluster.running().filter_map(|other| timer(cluster, other)).min();
+    let expires_first = own_timer.is_some() && own_timer == shortest_timer;
+    let starts_next_term = cluster.view == View::Votes && is_waiting(cluster) && expires_first;
+    tokens::term_color(cluster, Term(server.term().0 + u32::from(starts_next_term)))
 }
 
 /// Whether a server is a follower without a vote.
@@ -117,56 +122,85 @@ fn is_outsider(cluster: &Cluster<'_>, server: &Server) -> bool {
     matches!(role_name(cluster, server), "removed" | "joining" | "standby" | "learner")
 }
 
-fn server(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, disc: i64) -> Actor {
-    let is_race =
-        cluster.focus == Focus::Elections || cluster.leader().is_none_or(|it| !cluster.is_healthy_leader(it));
-    let timer = timer(cluster, server).and_then(|it| if is_race { Some(it) } else { drawing.quiet(it) });
+fn server_actor(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, diameter: i64) -> Actor {
+    let timers_matter = cluster.focus == Focus::Elections
+        || cluster.leader().is_none_or(|leader| !cluster.is_healthy_leader(leader));
+    let timer = timer(cluster, server)
+        .and_then(|timer| if timers_matter { Some(timer) } else { drawing.quiet(timer) });
 
     let is_follower = matches!(server.role, Role::Follower { .. });
-    let actor = Actor::of(server.id, Silhouette::Disc)
-        .size((disc, disc))
+    let mut actor = Actor::of(server.id, Silhouette::Disc)
+        .size((diameter, diameter))
         .color(color(cluster, server))
         .filled(server.is_leader() || matches!(server.role, Role::Candidate { .. }))
         .dashed(is_outsider(cluster, server))
         // A pale disc doesn't compete with its timer arc.
         .faded(is_follower && (timer.is_some() || is_outsider(cluster, server)))
         .timer(timer);
-    let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
+    if server.is_leader() {
+        actor = actor.icon(Icon::CROWN);
+    }
 
-    let term =
-        Token::text(format!("term {}", server.term())).color(tokens::term_color(cluster, server.term()));
+    for line in caption(drawing, cluster, server, timer.is_some()) {
+        actor = actor.status(line);
+    }
+    actor
+}
+
+/// The lines of a server's caption: its status and its term.
+fn caption(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, shows_timer: bool) -> Vec<Token> {
     let mut lines = Vec::from_iter(status(drawing, cluster, server));
+
     // A guided run names a term only where it is news.
-    let is_alone = cluster.servers().all(|it| it.id == server.id || it.term() != server.term());
-    let is_news = cluster.focus != Focus::Membership && !cluster.is_split() && (!is_follower || is_alone);
-    lines.extend(if is_news { Some(term) } else { drawing.quiet(term).filter(|_| server.term().0 > 0) });
-    if lines.is_empty() && timer.is_some() && server.id.0 == 0 && cluster.view == View::Votes {
-        lines.extend(drawing.pick(Some(Token::note("election timer")), None));
+    let term = server.term();
+    let term_label = Token::text(format!("term {term}")).color(tokens::term_color(cluster, term));
+    let is_follower = matches!(server.role, Role::Follower { .. });
+    let is_alone_in_term = cluster.servers().all(|other| other.id == server.id || other.term() != term);
+    let is_news =
+        cluster.focus != Focus::Membership && !cluster.is_split() && (!is_follower || is_alone_in_term);
+    if is_news {
+        lines.push(term_label);
+    } else if let Some(label) = drawing.quiet(term_label)
+        && term.0 > 0
+    {
+        lines.push(label);
+    }
+
+    let is_wide = drawing.pick(true, false);
+    let is_at_top = server.id.0 == 0;
+    if lines.is_empty() && shows_timer && is_at_top && is_wide && cluster.view == View::Votes {
+        lines.push(Token::note("election timer"));
     }
 
     // One line fits above or below the ring. A taller caption would lie beside the server, on its links.
-    let place = server.id.index();
-    let count = cluster.world.nodes().len();
-    if lines.len() > 1 && (place == 0 || (2 * place).abs_diff(count) <= drawing.pick(1, 0)) {
+    let node_count = cluster.world.nodes().len();
+    let is_at_bottom = (2 * server.id.index()).abs_diff(node_count) <= drawing.pick(1, 0);
+    if lines.len() > 1 && (is_at_top || is_at_bottom) {
         lines = vec![Token::row(lines).gap(6)];
     } else if cluster.focus == Focus::Membership && cluster.is_free {
         // The server's button takes the room beside it.
         lines.truncate(drawing.pick(2, 1));
     }
-    lines.into_iter().fold(actor, Actor::status)
+    lines
 }
 
 /// What a server's caption says besides its term. An ordinary follower needs nothing.
 fn status(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server) -> Option<Token> {
     let word = |text: &str| Token::text(text).bold();
-    let mut since_election = cluster.recent().take_while(|it| !matches!(it.event, Event::Elected(..)));
+    let mut since_election =
+        cluster.recent().take_while(|logged| !matches!(logged.event, Event::Elected(..)));
+
     match role_name(cluster, server) {
-        "follower" if since_election.any(|it| *it.event == Event::SteppedDown && it.node == server.id) => {
+        "follower"
+            if since_election
+                .any(|logged| *logged.event == Event::SteppedDown && logged.node == server.id) =>
+        {
             Some(word("stepped down").color(Color::Ink))
         }
         "follower" if members::is_deciding(cluster, server) => Some(word("one vote")),
         "follower" if cluster.focus == Focus::Membership => configuration(cluster, server).map(word),
-        "follower" => honors_lease(cluster, server).then(|| Token::note("won’t vote yet")),
+        "follower" if honors_lease(cluster, server) => Some(Token::note("won’t vote yet")),
+        "follower" => None,
         _ if cluster.is_split() => None,
         _ if server.holds_lease() => Some(lease(cluster, server)),
         "pre-candidate" => Some(word(drawing.pick("pre-candidate", "pre-vote"))),
@@ -176,10 +210,10 @@ fn status(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server) -> Option<T
 
 /// Whether a follower ignores a candidate of a later term, because a leader's lease may still be valid.
 fn honors_lease(cluster: &Cluster<'_>, server: &Server) -> bool {
-    let is_ignored = |it: &Server| {
-        matches!(it.role, Role::Candidate { .. })
-            && it.term() > server.term()
-            && cluster.log.is_connected(it.id, server.id)
+    let is_ignored = |other: &Server| {
+        matches!(other.role, Role::Candidate { .. })
+            && other.term() > server.term()
+            && cluster.log.is_connected(other.id, server.id)
     };
     server.config.reads == Reads::Lease && server.leader_is_fresh && cluster.running().any(is_ignored)
 }
@@ -187,12 +221,17 @@ fn honors_lease(cluster: &Cluster<'_>, server: &Server) -> bool {
 /// Names the configuration that a follower uses, while the voters disagree about it.
 fn configuration(cluster: &Cluster<'_>, server: &Server) -> Option<&'static str> {
     let [old, new] = &cluster.groups[..] else {
-        return cluster.groups.iter().all(|it| !it.is_used_by(server)).then_some("other config");
+        let is_shown = cluster.groups.iter().any(|group| group.is_used_by(server));
+        return if is_shown { None } else { Some("other config") };
     };
-    let is_agreed =
-        cluster.running().all(|it| is_outsider(cluster, it) || it.configuration == server.configuration);
+    if old.disjoint.is_some() {
+        return None;
+    }
+
+    let is_agreed = cluster
+        .running()
+        .all(|other| is_outsider(cluster, other) || other.configuration == server.configuration);
     match (old.is_used_by(server), new.is_used_by(server)) {
-        _ if old.disjoint.is_some() => None,
         (true, true) => Some("uses both"),
         (false, true) if !old.voters.has(server.id) => Some("added"),
         _ if is_agreed => None,
@@ -211,15 +250,15 @@ pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
         && cluster.focus == Focus::Elections
         && (is_waiting(cluster) || cluster.is_split());
     // The votes that have just won an election stand out more without the other links.
-    let is_hidden = cluster.view == View::Votes && tally.is_some_and(|it| it.is_fresh);
+    let is_hidden = cluster.view == View::Votes && tally.is_some_and(|tally| tally.is_fresh);
 
     let uses = |from: NodeId, to: NodeId| match &world.node(from).process {
         _ if is_hidden || !world.is_up(from) || !world.is_up(to) => false,
         Member::Client(client) => client.leader == to && client.requests.pending().is_some(),
         Member::Server(server) => {
-            let is_leading = cluster.leader().is_some_and(|it| it.id == from);
-            let is_active =
-                server.is_leader() || !cluster.is_split() && tally.is_some_and(|it| it.server.id == from);
+            let is_leading = cluster.leader().is_some_and(|leader| leader.id == from);
+            let is_active = server.is_leader()
+                || !cluster.is_split() && tally.is_some_and(|tally| tally.server.id == from);
             let is_serving = is_active && cluster.log.is_connected(from, to);
             (is_idle || is_leading || is_serving) && server.configuration.members().has(to)
         }
@@ -237,11 +276,16 @@ pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
 /// Marks the previous leader if it has crashed, until its successor is established.
 fn label_crashed_leader(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: Option<Tally<'_>>) {
     let world = cluster.world;
-    let is_vacant = cluster.leader().is_none() || tally.is_some_and(|it| it.is_election() && it.is_fresh);
-    let mut leaders =
-        cluster.ghost.leaders().iter().rev().filter(|it| cluster.leader().is_none_or(|now| now.id != it.id));
+    let is_vacant =
+        cluster.leader().is_none() || tally.is_some_and(|tally| tally.is_election() && tally.is_fresh);
+    let mut leaders = cluster
+        .ghost
+        .leaders()
+        .iter()
+        .rev()
+        .filter(|elected| cluster.leader().is_none_or(|current| current.id != elected.id));
 
-    if let Some(old) = leaders.next().and_then(|it| cluster.server(it.id))
+    if let Some(old) = leaders.next().and_then(|elected| cluster.server(elected.id))
         && is_vacant
         && old.is_leader()
         && !world.is_up(old.id)
@@ -250,31 +294,37 @@ fn label_crashed_leader(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: Opt
         && let Some(body) = drawing.area(old.id)
     {
         let words = Token::row([Token::icon(Icon::CROWN).scaled(75), Token::text("was leader").bold()]);
-        let side = if body.center().y < drawing.pick(100, 60) { Side::Left } else { Side::Above };
+        let is_at_top = body.center().y < drawing.pick(100, 60);
+        let side = if is_at_top { Side::Left } else { Side::Above };
         drawing.label(words.color(Color::Gray), body.grown(8), side);
     }
 }
 
+/// A gauge of the time left on the longest of a leader's confirmed leases.
 fn lease(cluster: &Cluster<'_>, server: &Server) -> Token {
-    let timers = server.leader().into_iter().flat_map(|it| it.leases.0).zip([Timer::Lease, Timer::NextLease]);
+    let timers =
+        server.leader().into_iter().flat_map(|leader| leader.leases.0).zip([Timer::Lease, Timer::NextLease]);
     let confirmed = timers.filter(|(round, _)| round.is_some_and(|round| round <= server.confirmed_round()));
     let countdowns =
         confirmed.filter_map(|(_, timer)| cluster.log.countdown(server.id, place_of::<Member>(timer)));
+
     let (left, total) = countdowns.max().unwrap_or_default();
     Token::row([Token::gauge(left, total, "").scaled(85), Token::text("lease").bold()])
 }
 
-fn client(drawing: &Drawing, cluster: &Cluster<'_>, id: NodeId, size: i64) -> Actor {
+fn client_actor(drawing: &Drawing, cluster: &Cluster<'_>, id: NodeId, size: i64) -> Actor {
     let actor = Actor::of(id, Silhouette::Person).size((size, size));
     let Some((request, status, color)) = latest_request(cluster, id) else { return actor };
-    let status = Token::text(status).bold().color(color);
-    let status = match cluster.log.countdown(id, place_of::<Member>(Timer::Retry)).filter(|_| cluster.is_free)
+
+    let mut status = Token::text(status).bold().color(color);
+    if cluster.is_free
+        && let Some((left, total)) = cluster.log.countdown(id, place_of::<Member>(Timer::Retry))
     {
-        Some((left, total)) => Token::row(
-            [Token::gauge(left, total, "").scaled(85)].into_iter().chain(drawing.pick(Some(status), None)),
-        ),
-        None => status,
-    };
+        let gauge = Token::gauge(left, total, "").scaled(85);
+        let text_if_wide = drawing.pick(Some(status), None);
+        status = Token::row([gauge].into_iter().chain(text_if_wide));
+    }
+
     if cluster.world.nodes().len() > 5 {
         return actor.status(status);
     }
@@ -287,17 +337,18 @@ pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<(Strin
     let mut operations = cluster.ghost.operations().operations().iter().enumerate();
     let (number, latest) = operations.rfind(|(_, operation)| operation.process == u32::from(id.0))?;
 
-    let answer = cluster.events().find(|it| it.node == id);
+    let response = cluster.events().find(|logged| logged.node == id);
     let mut in_flight = cluster.world.flights().iter().filter(|flight| flight.to == id);
-    let is_lost = answer.is_some_and(|it| *it.event == Event::Answered(client.requests.serial()))
-        && !in_flight.any(|it| matches!(it.message, Message::Response { .. }));
+    let is_lost = response.is_some_and(|logged| *logged.event == Event::Answered(client.requests.serial()))
+        && !in_flight.any(|flight| matches!(flight.message, Message::Response { .. }));
     let is_stale = latest.kind == Kind::Read
         && cluster.ghost.breach(Property::Linearizability) == Some(Breach::Unexplained { operation: number });
+
     // Beside a newer value, the result of a read would look stale.
     let is_overwritten = |value| {
-        cluster.leader().is_some_and(|it| {
-            it.commit_index.0 as usize == cluster.ghost.committed().len()
-                && it.store.value(latest.key) != value
+        cluster.leader().is_some_and(|leader| {
+            leader.commit_index.0 as usize == cluster.ghost.committed().len()
+                && leader.store.value(latest.key) != value
         })
     };
 

@@ -32,8 +32,10 @@ pub(in crate::raft) fn showcase<'a>(
 
     let showcase = Showcase::new(drawing, cluster.text());
     if cluster.running.len() < cluster.majority() {
-        showcase
-            .with_action("Restart the servers", cluster.crashed.iter().map(|it| Intervention::Restart(it.id)))
+        showcase.with_action(
+            "Restart the servers",
+            cluster.crashed.iter().map(|server| Intervention::Restart(server.id)),
+        )
     } else {
         showcase.with_action("Crash the leader", cluster.leader().map(Intervention::Crash))
     }
@@ -65,11 +67,11 @@ impl Cluster<'_> {
 
     /// The running servers in the latest term whose role matches.
     fn current(&self, is_wanted: fn(&Role) -> bool) -> Vec<NodeId> {
-        let latest = self.running.iter().map(|it| it.term()).max();
+        let latest = self.running.iter().map(|server| server.term()).max();
         self.running
             .iter()
-            .filter(|it| Some(it.term()) == latest && is_wanted(&it.role))
-            .map(|it| it.id)
+            .filter(|server| Some(server.term()) == latest && is_wanted(&server.role))
+            .map(|server| server.id)
             .collect()
     }
 
@@ -79,7 +81,7 @@ impl Cluster<'_> {
 
     fn actor(&self, id: NodeId) -> Actor {
         let actor = Actor::peer(id).color(Color::Gray);
-        match self.running.iter().find(|it| it.id == id).map(|it| &it.role) {
+        match self.running.iter().find(|server| server.id == id).map(|server| &server.role) {
             Some(Role::Leader(_)) => actor.color(Color::Teal).filled(true).icon(Icon::CROWN).status("leader"),
             Some(Role::Candidate { .. }) => actor.color(Color::Blue).filled(true).status("asks for votes"),
             _ => self.follower(actor, id),
@@ -89,12 +91,17 @@ impl Cluster<'_> {
     /// A follower with its timer. While no server leads or campaigns, the timers count down, and the shortest stands out.
     fn follower(&self, actor: Actor, id: NodeId) -> Actor {
         let left = |id| self.log.countdown(id, ELECTION).map(|(left, _)| left);
-        let longest = self.running.first().map(|it| *it.config.election_timeout.end());
+        let longest = self.running.first().map(|server| *server.config.election_timeout.end());
         let actor = actor.timer(left(id).zip(longest));
-        let is_race = self.current(|role| !matches!(role, Role::Follower { .. })).is_empty();
-        let Some(own) = left(id).filter(|_| is_race) else { return actor };
+
+        let are_all_followers = self.current(|role| !matches!(role, Role::Follower { .. })).is_empty();
+        if !are_all_followers {
+            return actor;
+        }
+
+        let Some(own) = left(id) else { return actor };
         let countdown = Token::text(format!("waits {own} ms"));
-        if self.running.iter().filter_map(|it| left(it.id)).all(|other| own <= other) {
+        if self.running.iter().filter_map(|server| left(server.id)).all(|other| own <= other) {
             actor.color(Color::Blue).status(countdown.bold())
         } else {
             actor.status(countdown)
@@ -103,10 +110,14 @@ impl Cluster<'_> {
 
     /// Says what the reader did last, and what has come of it.
     fn text(&self) -> String {
-        let is_readers = |step: usize| {
-            self.log.interventions().iter().any(|it| it.what == Intervention::TakeOver && it.step < step)
+        let is_after_takeover = |step: usize| {
+            self.log
+                .interventions()
+                .iter()
+                .any(|action| action.what == Intervention::TakeOver && action.step < step)
         };
-        let mut actions = self.log.interventions().iter().rev().take_while(|it| is_readers(it.step));
+        let mut actions =
+            self.log.interventions().iter().rev().take_while(|action| is_after_takeover(action.step));
 
         let Some(last) = actions.next() else {
             let state = match self.leader() {
@@ -120,12 +131,16 @@ impl Cluster<'_> {
 
         let is_restart = |what| matches!(what, Intervention::Restart(_));
         let action = match last.what {
-            Intervention::Crash(id) if self.crashed.iter().any(|it| it.id == id && it.is_leader()) => {
+            Intervention::Crash(id)
+                if self.crashed.iter().any(|server| server.id == id && server.is_leader()) =>
+            {
                 format!("You crashed {id}, the leader.")
             }
             Intervention::Crash(id) => format!("You crashed {id}."),
             Intervention::Restart(id)
-                if actions.next().is_none_or(|it| it.at < last.at || !is_restart(it.what)) =>
+                if actions
+                    .next()
+                    .is_none_or(|previous| previous.at < last.at || !is_restart(previous.what)) =>
             {
                 format!("You restarted {id}.")
             }
@@ -159,8 +174,9 @@ impl Cluster<'_> {
             };
         };
 
-        let is_new =
-            self.log.records()[since..].iter().any(|it| it.action == Some(Action::Fire(leader, ELECTION)));
+        let is_new = self.log.records()[since..]
+            .iter()
+            .any(|record| record.action == Some(Action::Fire(leader, ELECTION)));
         let state = if is_new {
             format!("The servers voted, and {leader} is the new leader.")
         } else {

@@ -31,6 +31,12 @@ const CAPTION_GAP: i64 = 2;
 /// The height of a line of text in a wide drawing.
 const LINE_HEIGHT: i64 = 18;
 
+/// The height of a row in a crowded, narrow drawing.
+const ROW_HEIGHT_MIN: i64 = 19;
+
+/// The height of a row in a wide drawing that has room to spare.
+const ROW_HEIGHT_MAX: i64 = 50;
+
 /// What the box of an entry shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Content {
@@ -48,8 +54,10 @@ type Span = RangeInclusive<u32>;
 struct Table<'a> {
     drawing: &'a Drawing,
     cluster: &'a Cluster<'a>,
-    /// The width and height of a slot, including its margin.
-    slot: (i64, i64),
+    /// The width of a slot, including its margin.
+    slot_width: i64,
+    /// The height of a slot, including its margin.
+    slot_height: i64,
     content: Content,
     spans: Vec<Span>,
 }
@@ -57,12 +65,16 @@ struct Table<'a> {
 /// The heights of a row and of the legend or the bands below the table.
 fn heights(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
     let logs::Heights { row, legend, .. } = logs::heights(drawing, cluster);
-    let narrow_row = (105 / cluster.size()).clamp(19, 26);
-    match cluster.focus {
-        Focus::Membership => (drawing.pick(row, 19), legend),
-        Focus::Elections => drawing.pick(((230 / cluster.size()).min(50), 48), (narrow_row, 34)),
-        Focus::Clients | Focus::Terms => drawing.pick((row.min(50), 48), (narrow_row, 34)),
-    }
+    let narrow_row = (105 / cluster.size()).clamp(ROW_HEIGHT_MIN, 26);
+    let wide_row = match cluster.focus {
+        Focus::Membership => return (drawing.pick(row, ROW_HEIGHT_MIN), legend),
+        Focus::Elections => 230 / cluster.size(),
+        Focus::Clients | Focus::Terms => row,
+    };
+
+    let row_height = drawing.pick(wide_row.min(ROW_HEIGHT_MAX), narrow_row);
+    let legend_height = drawing.pick(48, 34);
+    (row_height, legend_height)
 }
 
 /// The smallest size of the panel. In the other direction, it fills the drawing.
@@ -82,6 +94,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, panel: Rect) {
     drawing.arrange_in(panel, part);
     terms::draw_dividers(drawing, cluster);
     logs::outline(drawing, cluster, &[]);
+
     if let Some(index) = (1..=cluster.last_index().0).find(|index| is_conflict(cluster, *index)) {
         drawing.require(format!("index {index}"));
     }
@@ -89,7 +102,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, panel: Rect) {
 
 /// Whether two logs have entries of different terms at an index.
 fn is_conflict(cluster: &Cluster<'_>, index: u32) -> bool {
-    let mut terms = cluster.servers().filter_map(|it| Some(it.log().get(LogIndex(index))?.term));
+    let mut terms = cluster.servers().filter_map(|server| Some(server.log().get(LogIndex(index))?.term));
     terms.next().is_some_and(|first| terms.any(|term| term != first))
 }
 
@@ -103,8 +116,12 @@ fn forks(cluster: &Cluster<'_>) -> Vec<u32> {
     let mut forks = Vec::new();
     for (place, a) in cluster.servers().map(Server::log).enumerate() {
         for b in cluster.servers().map(Server::log).take(place) {
-            let mut indexes = a.base_index().max(b.base_index()).0 + 1..=a.last_index().max(b.last_index()).0;
-            forks.extend(indexes.find(|it| a.term_at(LogIndex(*it)) != b.term_at(LogIndex(*it))));
+            let first = a.base_index().max(b.base_index()).0 + 1;
+            let last = a.last_index().max(b.last_index()).0;
+            let differs = |index: &u32| a.term_at(LogIndex(*index)) != b.term_at(LogIndex(*index));
+            if let Some(fork) = (first..=last).find(differs) {
+                forks.push(fork);
+            }
         }
     }
     in_order(forks, |index| u64::from(*index))
@@ -114,10 +131,12 @@ fn forks(cluster: &Cluster<'_>) -> Vec<u32> {
 fn spans(last: u32, wanted: &[u32], limit: usize) -> Vec<Span> {
     let mut spans = vec![1..=last];
     for &index in wanted {
-        let Some(place) = spans.iter().position(|it| it.contains(&index)) else { continue };
-        let mut pieces =
-            vec![*spans[place].start()..=index - 1, index..=index, index + 1..=*spans[place].end()];
-        pieces.retain(|it| !it.is_empty());
+        let Some(place) = spans.iter().position(|span| span.contains(&index)) else { continue };
+        let before = *spans[place].start()..=index - 1;
+        let after = index + 1..=*spans[place].end();
+        let mut pieces = vec![before, index..=index, after];
+        pieces.retain(|piece| !piece.is_empty());
+
         if spans.len() + pieces.len() - 1 <= limit {
             spans = [&spans[..place], &pieces, &spans[place + 1..]].concat();
         }
@@ -128,9 +147,11 @@ fn spans(last: u32, wanted: &[u32], limit: usize) -> Vec<Span> {
 /// Chooses the columns. Violations and the places where logs diverge come before the latest entries.
 fn columns(cluster: &Cluster<'_>, limit: usize) -> Vec<Span> {
     let mut wanted: Vec<u32> = cluster.violations().map(|(_, index)| index.0).collect();
-    let last = wanted.iter().fold(cluster.last_index().0.max(1), |a, b| a.max(*b));
+    let last_violation = wanted.iter().copied().max().unwrap_or(0);
+    let last = cluster.last_index().0.max(last_violation).max(1);
     let forks = forks(cluster);
-    wanted.extend(super::tally::Tally::focal(cluster).map(|it| it.server.log().last_index().0));
+
+    wanted.extend(super::tally::Tally::focal(cluster).map(|tally| tally.server.log().last_index().0));
     wanted.extend(forks.iter().filter(|index| is_conflict(cluster, **index)));
     wanted.push(last);
     wanted.extend(forks);
@@ -147,8 +168,11 @@ fn columns(cluster: &Cluster<'_>, limit: usize) -> Vec<Span> {
 
 /// The one or two characters that stand for an entry, and their explanation in the legend.
 fn symbol(cluster: &Cluster<'_>, server: &Server, index: LogIndex, entry: &Entry) -> (String, &'static str) {
+    if cluster.focus == Focus::Terms {
+        return (entry.term.to_string(), "");
+    }
+
     let (text, meaning) = match entry.payload {
-        _ if cluster.focus == Focus::Terms => return (entry.term.to_string(), ""),
         Payload::NoOp => ("·", "· no-op"),
         Payload::Configuration(new) if new.is_joint() => ("±", ""),
         Payload::Configuration(new) => {
@@ -157,10 +181,8 @@ fn symbol(cluster: &Cluster<'_>, server: &Server, index: LogIndex, entry: &Entry
             let added = new.voters.except(voters).or(new.learners.except(old.learners));
             let removed = old.members().except(new.members());
             let (sign, changed) = if added.count() > 0 { ('+', added) } else { ('−', removed) };
-            return (
-                changed.iter().next().map(|id| format!("{sign}{}", id.number())).unwrap_or_default(),
-                "",
-            );
+            let text = changed.iter().next().map(|id| format!("{sign}{}", id.number()));
+            return (text.unwrap_or_default(), "");
         }
         Payload::Request(request) => match request.operation.kind {
             _ if logs::is_retry(cluster, server, index, entry) => ("=", "=: retry"),
@@ -183,7 +205,8 @@ fn command(symbol: String) -> String {
 /// Chooses what the entries show, and the number of slots in a log.
 fn layout(cluster: &Cluster<'_>) -> (Content, i64) {
     let greatest = greatest_number(cluster);
-    let slots_max = SLOTS * 2 / i64::from(greatest.max(10).ilog10() + 1);
+    let digits = i64::from(greatest.max(10).ilog10() + 1);
+    let slots_max = SLOTS * 2 / digits;
 
     if cluster.focus == Focus::Terms {
         (Content::Symbol, slots_max)
@@ -207,24 +230,32 @@ fn greatest_number(cluster: &Cluster<'_>) -> u32 {
         },
         _ => 0,
     };
-    cluster.servers().flat_map(|it| it.log().entries()).map(number).fold(cluster.last_index().0, u32::max)
+    cluster
+        .servers()
+        .flat_map(|server| server.log().entries())
+        .map(number)
+        .fold(cluster.last_index().0, u32::max)
 }
 
 impl<'a> Table<'a> {
+    /// The whole panel: the table above its legend and the headline. A wide scene about elections adds the heartbeats.
     fn part(drawing: &'a Drawing, cluster: &'a Cluster<'a>, width: i64) -> Part {
-        let election = (cluster.focus == Focus::Elections).then(|| Election::new(drawing, cluster));
-        let (row, legend) = heights(drawing, cluster);
+        let election =
+            if cluster.focus == Focus::Elections { Some(Election::new(drawing, cluster)) } else { None };
+        let (row_height, legend_height) = heights(drawing, cluster);
         let name_width = drawing.pick(28, 22);
         let aside_width = drawing.pick(44, 35);
         let state_width = if cluster.focus == Focus::Clients { drawing.pick(52, 42) } else { 0 };
-        let room = width - name_width - state_width - if election.is_some() { 2 * aside_width } else { 0 };
+        let election_width = if election.is_some() { 2 * aside_width } else { 0 };
+        let logs_width = width - name_width - state_width - election_width;
 
         let (content, slots) = layout(cluster);
         let slot_count = usize::try_from(slots).unwrap_or(1);
         let table = Self {
             drawing,
             cluster,
-            slot: (room / slots, row),
+            slot_width: logs_width / slots,
+            slot_height: row_height,
             content,
             spans: columns(cluster, slot_count),
         };
@@ -235,38 +266,44 @@ impl<'a> Table<'a> {
         })];
 
         if let Some(election) = &election {
-            let scale = drawing.pick(row * 3, (row * 9 / 2).min(105));
+            let scale = drawing.pick(row_height * 3, (row_height * 9 / 2).min(105));
             let (color, style) = election.votes_frame();
-            let votes =
-                table.column(Token::note("vote"), aside_width - VOTES_GAP, &|it| election.vote(it, scale));
-            parts.push(table.column(Token::note("timer"), aside_width, &|it| election.timer(it, scale)));
+            let votes = table
+                .column(Token::note("vote"), aside_width - VOTES_GAP, &|server| election.vote(server, scale));
+            parts.push(
+                table.column(Token::note("timer"), aside_width, &|server| election.timer(server, scale)),
+            );
             parts.extend([votes.framed(color, style).padding(0, 0), Part::space().min_size((VOTES_GAP, 0))]);
         }
 
-        let logs = Part::row(table.spans.iter().map(|it| table.entries(it)))
+        let logs = Part::row(table.spans.iter().map(|span| table.entries(span)))
             .gap(0)
             .align(Align::Start, Align::Center);
-        parts.push(Part::stack([table.tracks(table.slot.0 * slots), logs, table.last_terms()]));
-        parts.extend((state_width > 0).then(|| table.states(state_width)));
+        parts.push(Part::stack([table.tracks(table.slot_width * slots), logs, table.last_terms()]));
+        if state_width > 0 {
+            parts.push(table.states(state_width));
+        }
 
-        let key = match cluster.focus {
+        let legend = match cluster.focus {
             Focus::Membership => majorities::part(drawing, cluster, width),
             _ => table.legend(width),
         };
-        let headline = Part::from(Headline::of(cluster).map(|it| it.line(drawing)));
+        let headline = Part::from(Headline::of(cluster).map(|headline| headline.line(drawing)));
         let rows = [
-            Part::from(drawing.pick(election, None).map(|it| it.heartbeats().padding(0, 5))),
+            Part::from(drawing.pick(election, None).map(|election| election.heartbeats().padding(0, 5))),
             Part::row(parts).gap(0).align(Align::Start, Align::Center),
-            key.min_size((0, legend)),
+            legend.min_size((0, legend_height)),
             headline.min_size((0, logs::heights(drawing, cluster).headline)),
         ];
         Part::column(rows).gap(0)
     }
 
     fn column(&self, heading: Token, width: i64, cell: &dyn Fn(&Server) -> Part) -> Part {
-        let mut cells =
-            vec![Part::from(heading).min_size((width, logs::heights(self.drawing, self.cluster).heading))];
-        cells.extend(self.cluster.servers().map(|it| cell(it).min_size((width, self.slot.1))));
+        let heading_height = logs::heights(self.drawing, self.cluster).heading;
+        let mut cells = vec![Part::from(heading).min_size((width, heading_height))];
+        for server in self.cluster.servers() {
+            cells.push(cell(server).min_size((width, self.slot_height)));
+        }
         Part::column(cells).gap(0)
     }
 
@@ -274,22 +311,23 @@ impl<'a> Table<'a> {
     fn states(&self, width: i64) -> Part {
         self.column(Token::note("state"), width, &|server| {
             let value = Token::text(format!("x={}", server.store.value(X).0)).bold().scaled(94);
-            self.cluster.world.is_up(server.id).then_some(value).into()
+            Part::from(if self.cluster.world.is_up(server.id) { Some(value) } else { None })
         })
     }
 
     /// Whether commands go below their terms, as in Figure 6 of the Raft paper, instead of beside them.
     fn has_two_lines(&self) -> bool {
-        self.content == Content::Term && self.slot.1 >= 2 * LINE_HEIGHT + 8
+        self.content == Content::Term && self.slot_height >= 2 * LINE_HEIGHT + 8
     }
 
     /// The size of a slot without its margin.
     fn entry_size(&self) -> (i64, i64) {
-        let height = self.slot.1 - self.drawing.pick(4, 2);
-        (self.slot.0 - self.drawing.pick(3, 2), if self.has_two_lines() { height } else { height.min(30) })
+        let width = self.slot_width - self.drawing.pick(3, 2);
+        let height = self.slot_height - self.drawing.pick(4, 2);
+        (width, if self.has_two_lines() { height } else { height.min(30) })
     }
 
-    /// The room for each log.
+    /// The gray background of each log.
     fn tracks(&self, width: i64) -> Part {
         let track = Part::space()
             .min_size((width, self.entry_size().1))
@@ -303,20 +341,20 @@ impl<'a> Table<'a> {
         if !terms::are_marked(self.cluster) {
             return Part::space();
         }
-        let label = |it: &Server| Part::from(terms::label(self.cluster, it)).held_by(it.id);
-        let labels = self.column(Token::note(terms::HEADING), self.slot.0, &label);
+        let label = |server: &Server| Part::from(terms::label(self.cluster, server)).held_by(server.id);
+        let labels = self.column(Token::note(terms::HEADING), self.slot_width, &label);
         Part::row([labels]).align(Align::End, Align::Center)
     }
 
     /// The column for a span of indexes. Its heading is red if the logs conflict in it, even if it is folded.
     fn entries(&self, span: &Span) -> Part {
-        let index = (span.start() == span.end()).then_some(*span.start());
-        let is_red = span.clone().any(|it| is_conflict(self.cluster, it));
-        let ellipsis = if is_red || self.content == Content::Term { "…" } else { "" };
+        let index = if span.start() == span.end() { Some(*span.start()) } else { None };
+        let has_conflict = span.clone().any(|index| is_conflict(self.cluster, index));
+        let ellipsis = if has_conflict || self.content == Content::Term { "…" } else { "" };
         let heading = Token::note(index.map_or(ellipsis.to_owned(), |index| index.to_string()));
-        let heading = if is_red { heading.bold().color(Color::Red) } else { heading };
+        let heading = if has_conflict { heading.bold().color(Color::Red) } else { heading };
 
-        let column = self.column(heading, self.slot.0, &|server| {
+        let column = self.column(heading, self.slot_width, &|server| {
             let slot = match self.entry(server, span) {
                 Some(chip) => {
                     let caption = index.and_then(|index| self.caption(server, LogIndex(index)));
@@ -352,23 +390,30 @@ impl<'a> Table<'a> {
 
     /// The width of a label, estimated from its length so that `x=1` and `x=2` fit in the same slots.
     fn label_width(&self, label: &str) -> i64 {
-        units(label.chars().count()) * self.drawing.pick(26, 22) / 3
+        let three_characters_width = self.drawing.pick(26, 22);
+        units(label.chars().count()) * three_characters_width / 3
     }
 
     /// The smallest width of a box that has a caption beside it.
     fn term_width(&self) -> i64 {
         let latest = self.cluster.servers().map(|server| server.log().last_term()).max();
-        (self.label_width(&self.term_label(latest.unwrap_or(Term(0)))) + 4).max(self.drawing.pick(20, 16))
+        let padded_width = self.label_width(&self.term_label(latest.unwrap_or(Term(0)))) + 4;
+        padded_width.max(self.drawing.pick(20, 16))
     }
 
     /// The command of an entry whose box shows its term, if the slot has room for both.
     fn caption(&self, server: &Server, index: LogIndex) -> Option<Token> {
-        let entry = server.log().get(index).filter(|_| self.content == Content::Term)?;
+        if self.content != Content::Term {
+            return None;
+        }
+
+        let entry = server.log().get(index)?;
         let text = command(symbol(self.cluster, server, index, entry).0);
         let taken = if self.has_two_lines() { 0 } else { self.term_width() + CAPTION_GAP };
         if taken + self.label_width(&text) > self.entry_size().0 {
             return None;
         }
+
         Some(Token::note(text).color(Color::Ink).durable().key(format!("command {index} {}", entry.term)))
     }
 
@@ -377,7 +422,11 @@ impl<'a> Table<'a> {
         let cluster = self.cluster;
         let log = server.log();
         let first = LogIndex(*span.start());
-        let index = Some(log.last_index().min(LogIndex(*span.end()))).filter(|it| *it >= first)?;
+        let index = log.last_index().min(LogIndex(*span.end()));
+        if index < first {
+            return None;
+        }
+
         let Some(entry) = log.get(index) else {
             return Some(Token::chip("s").color(Color::Gray).key(format!("snapshot {first}")));
         };
@@ -397,14 +446,21 @@ impl<'a> Table<'a> {
         Some(if logs::is_unaware(cluster, server, index) { chip.style(Style::Outline) } else { chip })
     }
 
-    /// Two lines: the meaning of the symbols, or else a recent deletion, and that of the colors and styles.
-    fn legend(&self, width: i64) -> Part {
+    /// The explanations of the symbols that are visible, starting from the right.
+    fn symbol_meanings(&self) -> Vec<&'static str> {
         let cluster = self.cluster;
-        let numbers = if cluster.focus == Focus::Terms { "logs show terms" } else { "logs show values of x" };
-        let mut meanings = Vec::from_iter((self.content == Content::Symbol).then_some(numbers));
-        for index in
-            self.spans.iter().rev().filter(|it| it.start() == it.end()).map(|it| LogIndex(*it.start()))
-        {
+        let mut meanings = Vec::new();
+        if self.content == Content::Symbol {
+            meanings.push(if cluster.focus == Focus::Terms {
+                "logs show terms"
+            } else {
+                "logs show values of x"
+            });
+        }
+
+        let unfolded = self.spans.iter().rev().filter(|span| span.start() == span.end());
+        for span in unfolded {
+            let index = LogIndex(*span.start());
             for server in cluster.servers() {
                 let Some(entry) = server.log().get(index) else { continue };
                 let (_, meaning) = symbol(cluster, server, index, entry);
@@ -414,17 +470,26 @@ impl<'a> Table<'a> {
                 }
             }
         }
+        meanings
+    }
 
+    /// Two lines. The first reports a recent deletion and explains the symbols; the second explains colors and styles.
+    fn legend(&self, width: i64) -> Part {
+        let cluster = self.cluster;
+        let meanings = self.symbol_meanings();
         let mut styles = logs::legend_items(self.drawing, cluster, None);
         if self.content == Content::Term && cluster.last_index().0 > 0 {
             styles.insert(0, Token::note("boxed numbers are terms"));
         }
+
+        // The styles that don't fit on their line move to the first one.
         let overflow = logs::take_overflow(self.drawing, &mut styles, width);
         let symbols = deletion(cluster)
             .into_iter()
             .chain(meanings.into_iter().map(Token::note))
             .chain(overflow)
             .collect();
+
         let line = |items| logs::legend_line(self.drawing, items, width).grow(1);
         Part::column([line(symbols), line(styles)]).gap(0)
     }
@@ -432,12 +497,13 @@ impl<'a> Table<'a> {
 
 /// Says which entries a follower has recently deleted.
 fn deletion(cluster: &Cluster<'_>) -> Option<Token> {
-    let mut deleted = cluster.recent().filter_map(|it| match it.event {
-        Event::Deleted(_, label) => Some((it.node, label)),
+    let mut deleted = cluster.recent().filter_map(|logged| match logged.event {
+        Event::Deleted(_, label) => Some((logged.node, label)),
         _ => None,
     });
     let (id, label) = deleted.next()?;
-    let what = match deleted.filter(|it| it.0 == id).count() {
+
+    let what = match deleted.filter(|(node, _)| *node == id).count() {
         0 => label.clone(),
         more => count(more + 1),
     };

@@ -1,6 +1,6 @@
 //! The votes or acknowledgments that a candidate or leader has collected toward a majority.
 
-use super::{Cluster, Event, Focus, View, set};
+use super::{Cluster, Event, Focus, View};
 use crate::raft::node::configuration::Servers;
 use crate::raft::node::log::Payload;
 use crate::raft::node::server::{Progress, Role, Server};
@@ -35,11 +35,19 @@ pub(super) struct Tally<'a> {
 
 /// The leader and the servers whose replication progress meets `condition`.
 pub(in crate::raft) fn confirmed_by(server: &Server, condition: impl Fn(&Progress) -> bool) -> Servers {
-    let progress = server.leader().into_iter().flat_map(|it| it.progress.iter().zip(0..));
-    set(progress.filter(|(it, _)| condition(it)).map(|(_, id)| NodeId(id))).with(server.id)
+    let mut servers = Servers::only(server.id);
+    if let Some(leader) = server.leader() {
+        for (progress, id) in leader.progress.iter().zip(0..) {
+            if condition(progress) {
+                servers = servers.with(NodeId(id));
+            }
+        }
+    }
+    servers
 }
 
 impl<'a> Tally<'a> {
+    /// A tally that hasn't succeeded, which counts only the voters among `members`.
     fn open(server: &'a Server, kind: Kind, members: Servers) -> Self {
         let members = members.and(server.configuration.electors());
         Self { server, kind, members, has_succeeded: false, is_fresh: false }
@@ -56,74 +64,98 @@ impl<'a> Tally<'a> {
         };
 
         let mut requests =
-            cluster.world.nodes().iter().filter_map(|it| it.process.client()?.requests.pending());
-        let is_awaited = requests.any(|it| it.kind == linearizability::Kind::Read);
-        if let Some(read) = leader.reads.first().filter(|_| is_awaited) {
-            let members = confirmed_by(server, |it| it.round >= read.round);
+            cluster.world.nodes().iter().filter_map(|node| node.process.client()?.requests.pending());
+        let is_awaited = requests.any(|operation| operation.kind == linearizability::Kind::Read);
+        if is_awaited && let Some(read) = leader.reads.first() {
+            let members = confirmed_by(server, |progress| progress.round >= read.round);
             return Some(Self::open(server, Kind::Confirmations, members));
         }
 
         if cluster.view == View::Votes {
             return Self::election(cluster, server);
         }
-        Self::replication(cluster, server, server.log().last_index() >= leader.first_index).or_else(|| {
-            // Beside the logs, a past election matters only while it is recent and they differ.
-            let last = server.log().last_index();
-            let is_level = cluster.last_index() == last
-                && i64::from(cluster.holders(server, last).count()) == cluster.size();
-            let is_subject = cluster.focus == Focus::Elections || server.term().0 > 1 && !is_level;
-            Self::election(cluster, server).filter(|it| is_subject && it.is_recent(cluster))
-        })
+
+        let last = server.log().last_index();
+        let is_from_own_term = last >= leader.first_index;
+        if let Some(tally) = Self::replication(cluster, server, is_from_own_term) {
+            return Some(tally);
+        }
+
+        // Beside the logs, a past election matters only while it is recent and they differ.
+        let logs_agree = cluster.last_index() == last
+            && i64::from(cluster.holders(server, last).count()) == cluster.size();
+        let is_subject = cluster.focus == Focus::Elections || (server.term().0 > 1 && !logs_agree);
+        Self::election(cluster, server).filter(|tally| is_subject && tally.is_recent(cluster))
     }
 
+    /// The votes that elected `server` in its current term.
     fn election(cluster: &Cluster<'_>, server: &'a Server) -> Option<Self> {
-        cluster.events().find_map(|it| match *it.event {
-            Event::Elected(term, voters) if (it.node, term) == (server.id, server.term()) => Some(Self {
+        cluster.events().find_map(|logged| match *logged.event {
+            Event::Elected(term, voters) if (logged.node, term) == (server.id, server.term()) => Some(Self {
                 has_succeeded: true,
-                is_fresh: cluster.is_fresh(it),
+                is_fresh: cluster.is_fresh(logged),
                 ..Self::open(server, Kind::Votes, voters)
             }),
             _ => None,
         })
     }
 
-    /// The progress of the leader's last entry. An entry from an earlier term is counted only while it is uncommitted.
-    fn replication(cluster: &Cluster<'_>, server: &'a Server, is_own: bool) -> Option<Self> {
+    /// The progress of the leader's last entry. An entry from an earlier term is counted only until just after its commit.
+    fn replication(cluster: &Cluster<'_>, server: &'a Server, is_from_own_term: bool) -> Option<Self> {
         let last = server.log().last_index();
-        let acknowledged =
-            Self::open(server, Kind::Acknowledgments, confirmed_by(server, |it| it.match_index >= last));
+        let acknowledged = Self::open(
+            server,
+            Kind::Acknowledgments,
+            confirmed_by(server, |progress| progress.match_index >= last),
+        );
         if server.log().get(last).is_some_and(|entry| !cluster.is_committed(last, entry)) {
-            return (is_own || acknowledged.members.count() > 1).then_some(acknowledged);
+            let is_replicating = is_from_own_term || acknowledged.members.count() > 1;
+            return if is_replicating { Some(acknowledged) } else { None };
         }
 
-        let commit = cluster.events().take_while(|it| cluster.is_fresh(*it)).find_map(|it| match *it.event {
-            Event::Committed { index, holders, .. } if (it.node, index) == (server.id, last) => Some(holders),
+        let mut fresh = cluster.events().take_while(|logged| cluster.is_fresh(*logged));
+        let holders_at_commit = fresh.find_map(|logged| match *logged.event {
+            Event::Committed { index, holders, .. } if logged.node == server.id && index == last => {
+                Some(holders)
+            }
             _ => None,
         });
-        let tally = match commit.filter(|_| cluster.focus == Focus::Clients) {
-            Some(holders) => Self::open(server, Kind::Acknowledgments, holders),
-            None => Self::open(server, Kind::Copies, cluster.holders(server, last)),
-        };
+        let is_fresh = holders_at_commit.is_some();
 
         // An old commit would suggest that a leader without a majority makes progress.
-        (is_own && cluster.is_healthy_leader(server) || commit.is_some()).then_some(Self {
-            has_succeeded: true,
-            is_fresh: commit.is_some(),
-            ..tally
-        })
+        let is_shown = is_fresh || (is_from_own_term && cluster.is_healthy_leader(server));
+        if !is_shown {
+            return None;
+        }
+
+        let tally = match holders_at_commit {
+            Some(holders) if cluster.focus == Focus::Clients => {
+                Self::open(server, Kind::Acknowledgments, holders)
+            }
+            _ => Self::open(server, Kind::Copies, cluster.holders(server, last)),
+        };
+        Some(Self { has_succeeded: true, is_fresh, ..tally })
     }
 
     /// The acknowledgments that have just committed a joint configuration, which the leader replaced in the same step.
     pub(super) fn joint_commit(cluster: &Cluster<'a>) -> Option<Self> {
         let server = cluster.leader()?;
-        let mut fresh = cluster.events().take_while(|it| cluster.is_fresh(*it));
-        let (index, members) = fresh.find_map(|it| match *it.event {
+        let mut fresh = cluster.events().take_while(|logged| cluster.is_fresh(*logged));
+        let (index, members) = fresh.find_map(|logged| match *logged.event {
             Event::Committed { term, index, holders } if term == server.term() => Some((index, holders)),
             _ => None,
         })?;
-        matches!(server.log().get(index)?.payload, Payload::Configuration(it) if it.is_joint()).then_some(
-            Self { server, kind: Kind::Acknowledgments, members, has_succeeded: true, is_fresh: true },
-        )
+
+        match server.log().get(index)?.payload {
+            Payload::Configuration(configuration) if configuration.is_joint() => Some(Self {
+                server,
+                kind: Kind::Acknowledgments,
+                members,
+                has_succeeded: true,
+                is_fresh: true,
+            }),
+            _ => None,
+        }
     }
 
     /// The tally that the scene emphasizes: that of a pending read, or else the leading tally of the
@@ -132,15 +164,23 @@ impl<'a> Tally<'a> {
         let active = cluster.running().filter(|server| !matches!(server.role, Role::Follower { .. }));
         let ranked = active.filter_map(|server| {
             let tally = Self::of(cluster, server);
-            let is_reading = tally.is_some_and(|it| it.kind == Kind::Confirmations);
-            let is_polling = matches!(server.role, Role::PreCandidate { .. });
+            let is_reading = tally.is_some_and(|tally| tally.kind == Kind::Confirmations);
+            if !is_reading && server.is_leader() && cluster.is_deposed(server) {
+                return None;
+            }
+
+            let is_pre_candidate = matches!(server.role, Role::PreCandidate { .. });
             let is_serving = cluster.view != View::Votes && cluster.is_healthy_leader(server);
-            let term = server.term().0 + u32::from(is_polling);
-            let count = tally.map(|it| it.members.count());
-            let rank = (is_reading, is_serving, term, server.is_leader(), !is_polling, count);
-            (is_reading || !server.is_leader() || !cluster.is_deposed(server)).then_some((rank, tally))
+            let term = server.term().0 + u32::from(is_pre_candidate);
+            let count = tally.map(|tally| tally.members.count());
+
+            // The criteria, from most to least important.
+            let rank = (is_reading, is_serving, term, server.is_leader(), !is_pre_candidate, count);
+            Some((rank, tally))
         });
-        ranked.max_by_key(|(rank, _)| *rank)?.1
+
+        let (_, tally) = ranked.max_by_key(|(rank, _)| *rank)?;
+        tally
     }
 
     /// The tally that the headline counts. With manual elections, an old entry that a majority stores without committing
@@ -160,7 +200,7 @@ impl<'a> Tally<'a> {
 
     /// Whether an election is in progress or was won [recently](Cluster::recent).
     pub(super) fn is_recent(&self, cluster: &Cluster<'_>) -> bool {
-        !self.has_succeeded || cluster.recent().any(|it| matches!(it.event, Event::Elected(..)))
+        !self.has_succeeded || cluster.recent().any(|logged| matches!(logged.event, Event::Elected(..)))
     }
 
     pub(super) fn is_election(&self) -> bool {

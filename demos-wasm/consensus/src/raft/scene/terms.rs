@@ -21,19 +21,28 @@ pub(super) fn are_in_cells(cluster: &Cluster<'_>) -> bool {
 /// Whether the logs need marks: some entry is from a term after the first, and not every entry shows its own term.
 pub(super) fn are_marked(cluster: &Cluster<'_>) -> bool {
     let has_snapshot = cluster.servers().any(|server| server.log().snapshot().is_some());
-    (has_snapshot || !are_in_cells(cluster)) && cluster.servers().any(|it| it.log().last_term() > Term(1))
+    (has_snapshot || !are_in_cells(cluster))
+        && cluster.servers().any(|server| server.log().last_term() > Term(1))
 }
 
 /// The term of a server's last entry, such as `t2`.
 pub(super) fn label(cluster: &Cluster<'_>, server: &Server) -> Option<Token> {
-    let term = Some(server.log().last_term()).filter(|it| *it > Term(0))?;
+    let term = server.log().last_term();
+    if term == Term(0) {
+        return None;
+    }
     Some(Token::note(format!("t{term}")).color(tokens::term_color(cluster, term)).durable().key("last term"))
 }
 
 /// Draws a line before each visible entry whose term differs from that of the previous entry.
 pub(super) fn draw_dividers(drawing: &mut Drawing, cluster: &Cluster<'_>) {
-    for server in cluster.servers().filter(|_| are_marked(cluster)) {
+    if !are_marked(cluster) {
+        return;
+    }
+
+    for server in cluster.servers() {
         let log = server.log();
+        // `index` is that of the pair's second entry.
         for (pair, index) in log.entries().windows(2).zip(log.base_index().0 + 2..) {
             if pair[0].term != pair[1].term
                 && let Some(area) = drawing.area(cell(server.id, index))

@@ -41,27 +41,32 @@ pub(super) fn term_colors(world: &World<Member>, log: EventLog<'_>, focus: Focus
     };
     let mut palette = palette.iter().copied().cycle();
     let mut colors = [&[Color::Gray], initial].concat();
-    let mut taken = [Color::Gray; 2];
+
+    // Returns a term's color, after assigning one to every term up to it.
     let mut assign = |term: Term, taken: [Color; 2]| {
         while colors.len() <= term.0 as usize {
-            colors.extend(palette.find(|it| !taken.contains(it)));
+            colors.extend(palette.find(|color| !taken.contains(color)));
         }
         colors[term.0 as usize]
     };
 
+    // The colors of the last two terms that added entries, oldest first.
+    let mut taken = [Color::Gray; 2];
     // The color of each server's latest campaign.
-    let mut own = vec![Color::Gray; world.nodes().len()];
-    for it in log.events::<Event>() {
-        match *it.event {
-            Event::TimedOut(term) | Event::Elected(term, _) => own[it.node.index()] = assign(term, taken),
-            Event::Appended | Event::Committed { .. } if own[it.node.index()] != taken[1] => {
-                taken = [taken[1], own[it.node.index()]]
+    let mut campaign_colors = vec![Color::Gray; world.nodes().len()];
+    for logged in log.events::<Event>() {
+        match *logged.event {
+            Event::TimedOut(term) | Event::Elected(term, _) => {
+                campaign_colors[logged.node.index()] = assign(term, taken)
+            }
+            Event::Appended | Event::Committed { .. } if campaign_colors[logged.node.index()] != taken[1] => {
+                taken = [taken[1], campaign_colors[logged.node.index()]]
             }
             _ => {}
         }
     }
 
-    for server in world.nodes().iter().filter_map(|it| it.process.server()) {
+    for server in world.nodes().iter().filter_map(|node| node.process.server()) {
         assign(server.term().next(), taken);
     }
     colors
@@ -88,7 +93,7 @@ pub(super) fn pre_vote(voter: NodeId) -> Token {
 /// A server's snapshot, which glows if the server has just installed it.
 pub(super) fn snapshot(cluster: &Cluster<'_>, server: &Server) -> Option<Token> {
     let value = server.log().snapshot()?.store.value(X).0;
-    let is_new = cluster.recent().any(|it| *it.event == Event::Installed && it.node == server.id);
+    let is_new = cluster.recent().any(|logged| *logged.event == Event::Installed && logged.node == server.id);
     let is_roomy = cluster.size() <= 3;
     let text = if is_roomy { format!("snapshot x={value}") } else { "snapshot".to_owned() };
     Some(Token::chip(text).color(Color::Gray).key("snapshot").highlighted(is_new))
@@ -121,8 +126,12 @@ pub(super) fn tentative(cluster: &Cluster<'_>) -> Style {
 
 /// The color of an entry's term, unless the entry holds one of the configurations that the scene shows.
 pub(super) fn entry_color(cluster: &Cluster<'_>, entry: &Entry) -> Color {
-    let own = if let Payload::Configuration(it) = entry.payload { members::color(cluster, it) } else { None };
-    own.unwrap_or(term_color(cluster, entry.term))
+    if let Payload::Configuration(configuration) = entry.payload
+        && let Some(color) = members::color(cluster, configuration)
+    {
+        return color;
+    }
+    term_color(cluster, entry.term)
 }
 
 /// Returns the label of a log entry, such as `x=3` or `add S4`.
@@ -130,6 +139,7 @@ pub(in crate::raft) fn entry_label(server: &Server, index: LogIndex, entry: &Ent
     let Payload::Configuration(new) = entry.payload else { return label(entry) };
     let (_, old) = server.configuration_up_to(index.previous());
     let first = |servers: Servers| servers.iter().next();
+
     if new.is_joint() {
         "old+new".to_owned()
     } else if old.is_joint() {

@@ -21,6 +21,7 @@ pub(super) fn draw<'a>(
     let messages: Vec<Sent<'a>> = messages.collect();
     let focus = guided::focus(cluster, &messages);
     let is_narrow = drawing.pick(false, true);
+
     drawing.messages(messages, 0, |transit| {
         style(cluster, transit, is_narrow).in_focus(focus.contains(&transit.id))
     });
@@ -31,8 +32,10 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
     let scale = if is_narrow { 105 } else { 120 };
     let color = tokens::term_color(cluster, term);
 
-    let candidate = |id| cluster.server(id).filter(|_| cluster.focus == Focus::Membership);
-    let side = |id| candidate(id).map_or(color, |it| tokens::candidate_color(cluster, it));
+    let candidate_color = |id| match cluster.server(id) {
+        Some(candidate) if cluster.focus == Focus::Membership => tokens::candidate_color(cluster, candidate),
+        _ => color,
+    };
     let badge = |icon, color, label| Token::badge(icon).color(color).scaled(scale - 10).message_label(label);
     let refusal = |label| MessageStyle::reply(badge(Icon::MINUS, Color::Gray, label).scaled(90));
     let chip = |text, color| Token::chip(text).color(color);
@@ -47,14 +50,15 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
             None => {
                 let is_subject = cluster.view == View::Votes || guided::is_confirming(cluster, transit.from);
                 let heart = Token::icon(Icon::HEART).color(Color::Teal).message_label("heartbeat");
-                MessageStyle::routine().color(color).with_guided_token(is_subject.then_some(heart))
+                let guided_token = if is_subject { Some(heart) } else { None };
+                MessageStyle::routine().color(color).with_guided_token(guided_token)
             }
         },
 
         Message::Appended { agreement: Agreement::Matches(_), .. }
             if cluster
                 .cause(transit)
-                .is_some_and(|it| it.is_heartbeat || is_resent(cluster, it.sent_step)) =>
+                .is_some_and(|request| request.is_heartbeat || is_resent(cluster, request.sent_step)) =>
         {
             MessageStyle::routine_reply().color(color)
         }
@@ -72,13 +76,16 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
         }
 
         Message::RequestVote { .. } => {
-            MessageStyle::payload(badge(Icon::QUESTION, side(transit.from), "vote?"))
+            MessageStyle::payload(badge(Icon::QUESTION, candidate_color(transit.from), "vote?"))
         }
         Message::RequestPreVote { .. } => {
             MessageStyle::payload(badge(Icon::QUESTION, Color::Gray, "pre-vote?"))
         }
         Message::Vote { granted: true, .. } => MessageStyle::reply(
-            tokens::vote(transit.from, term).color(side(transit.to)).scaled(scale).message_label("vote"),
+            tokens::vote(transit.from, term)
+                .color(candidate_color(transit.to))
+                .scaled(scale)
+                .message_label("vote"),
         ),
         Message::PreVote { granted: true, .. } => {
             MessageStyle::reply(tokens::pre_vote(transit.from).message_label("pre-vote"))
@@ -111,7 +118,7 @@ fn is_futile(cluster: &Cluster<'_>, transit: &Sent<'_>) -> bool {
 }
 
 fn is_periodic(cluster: &Cluster<'_>, step: usize) -> bool {
-    cluster.log.records().get(step).is_some_and(|it| it.happening == EventKind::Timeout)
+    cluster.log.records().get(step).is_some_and(|record| record.happening == EventKind::Timeout)
 }
 
 /// Whether free play draws the entries sent in a step as retransmissions. Every heartbeat repeats the unacknowledged entries.
@@ -123,21 +130,22 @@ fn is_resent(cluster: &Cluster<'_>, step: usize) -> bool {
 fn resent(cluster: &Cluster<'_>, transit: &Sent<'_>, sent: &Entries) -> MessageStyle {
     let index = sent.prev_log_index.plus(sent.entries.len());
     let last = sent.entries.last();
-    let is_underway = cluster.world.flights().iter().any(|it| {
-        it.to == transit.to
-            && it.id < transit.id
-            && matches!(&it.message, Message::AppendEntries(earlier) if earlier.entries.last() == last)
+    let is_underway = cluster.world.flights().iter().any(|flight| {
+        flight.to == transit.to
+            && flight.id < transit.id
+            && matches!(&flight.message, Message::AppendEntries(earlier) if earlier.entries.last() == last)
     });
-    let is_missing = cluster.running().any(|it| it.id == transit.to && it.log().get(index) != last);
+    let is_missing =
+        cluster.running().any(|server| server.id == transit.to && server.log().get(index) != last);
 
-    last.filter(|_| is_missing && !is_underway)
-        .map(|it| {
-            Token::block(14, 18)
-                .color(tokens::entry_color(cluster, it))
-                .style(Style::Outline)
-                .message_label("resent")
-        })
-        .into()
+    let token = match last {
+        Some(entry) if is_missing && !is_underway => {
+            let color = tokens::entry_color(cluster, entry);
+            Some(Token::block(14, 18).color(color).style(Style::Outline).message_label("resent"))
+        }
+        _ => None,
+    };
+    token.into()
 }
 
 /// The last entry of an `AppendEntries` request, with a count if others precede it. `None` for a heartbeat.

@@ -37,17 +37,15 @@ fn client_view(client: &Client, is_up: bool) -> NodeView {
 
 fn server_view(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
     let (style, name) = role(server);
-    let all = server.configuration.electors().count();
-    let tally = |votes: &Servers| (format!("{name} {}/{all}", votes.count()), votes.count());
+    let voters = server.configuration.electors().count();
+    let with_count = |votes: &Servers| format!("{name} {}/{voters}", votes.count());
 
     let (caption, spoken) = match &server.role {
         Role::PreCandidate { votes } => {
-            let (caption, votes) = tally(votes);
-            (caption, format!("pre-candidate with {votes} of {all} pre-votes"))
+            (with_count(votes), format!("pre-candidate with {} of {voters} pre-votes", votes.count()))
         }
         Role::Candidate { votes } => {
-            let (caption, votes) = tally(votes);
-            (caption, format!("{name} with {votes} of {all} votes"))
+            (with_count(votes), format!("{name} with {} of {voters} votes", votes.count()))
         }
         Role::Follower { .. } if style == NodeStyle::Outside => (name.to_owned(), name.to_owned()),
         Role::Follower { leader: Some(leader) } => (name.to_owned(), format!("{name} of {leader}")),
@@ -56,13 +54,12 @@ fn server_view(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
     };
 
     let commit_index = if is_up { server.commit_index } else { LogIndex(0) };
+    let description =
+        if is_up { format!("{spoken}, {disk}, commit index {commit_index}") } else { disk.to_string() };
+
     NodeView::new(style, &caption)
         .inside(format!("term {}", disk.current_term))
-        .with_description(if is_up {
-            format!("{spoken}, {disk}, commit index {commit_index}")
-        } else {
-            disk.to_string()
-        })
+        .with_description(description)
         .durable("term", disk.current_term)
         .durable("vote", disk.voted_for.map_or("none".to_owned(), |chosen| chosen.to_string()))
         .with_log(log(disk, commit_index))
@@ -85,8 +82,11 @@ pub(in crate::raft) fn role(server: &Server) -> (NodeStyle, &'static str) {
 /// Returns a node's lane in the timeline. The lane omits vote counts, because each vote would otherwise appear as a
 /// state change.
 pub(in crate::raft) fn lane(node: &Node<Member>) -> Lane {
+    if !node.up {
+        return Lane { class: "crashed", label: "crashed".to_owned() };
+    }
+
     let (style, label) = match &node.process {
-        _ if !node.up => return Lane { class: "crashed", label: "crashed".to_owned() },
         Member::Client(client) if client.requests.pending().is_some() => {
             (NodeStyle::Client, "waiting".to_owned())
         }
@@ -110,15 +110,16 @@ fn log(disk: &Persistent, commit_index: LogIndex) -> Vec<Block> {
         group: snapshot.last_term.0.saturating_sub(1),
     });
 
-    let entries = disk.log.entries().iter().map(|entry| {
+    let mut blocks = Vec::from_iter(snapshot);
+    for entry in disk.log.entries() {
         index = index.next();
-        if index <= commit_index {
+        blocks.push(if index <= commit_index {
             block(index, entry, BlockState::Committed, "committed")
         } else {
             block(index, entry, BlockState::Stored, "not known to be committed")
-        }
-    });
-    snapshot.into_iter().chain(entries).collect()
+        });
+    }
+    blocks
 }
 
 fn block(index: LogIndex, entry: &Entry, state: BlockState, status: &str) -> Block {
@@ -162,14 +163,16 @@ pub(super) fn outcome_label(outcome: Outcome) -> String {
 /// Returns the label, style and description with which a message is displayed.
 pub(in crate::raft) fn message(message: &Message) -> MessageView {
     let (view, words) = match message {
-        Message::RequestVote { term, last_log_index: index, last_log_term: of, .. } => (
+        Message::RequestVote { term, last_log_index: index, last_log_term: last_term, .. } => (
             MessageView::request("vote?"),
-            format!("a RequestVote for term {term}; the last log entry is at index {index}, from term {of}"),
+            format!(
+                "a RequestVote for term {term}; the last log entry is at index {index}, from term {last_term}"
+            ),
         ),
-        Message::RequestPreVote { term, last_log_index: index, last_log_term: of } => (
+        Message::RequestPreVote { term, last_log_index: index, last_log_term: last_term } => (
             MessageView::request("pre-vote?"),
             format!(
-                "a pre-vote request in term {term}; the last log entry is at index {index}, from term {of}"
+                "a pre-vote request in term {term}; the last log entry is at index {index}, from term {last_term}"
             ),
         ),
         Message::PreVote { term, granted: true } => {
@@ -238,9 +241,10 @@ fn entries(sent: &Entries) -> (MessageView, String) {
         [one] => MessageView::data(label(one)),
         more => MessageView::data(count(more.len())),
     };
+
     let what = match entries.len() {
         0 => format!("a heartbeat for term {term}"),
-        some => format!("{} from the leader of term {term}", count(some)),
+        length => format!("{} from the leader of term {term}", count(length)),
     };
     let words = format!(
         "{what}; previous index {prev_log_index} (term {prev_log_term}), commit index {leader_commit}"
