@@ -37,7 +37,9 @@ enum Topic {
 impl Topic {
     fn of(index: LogIndex, entry: &Entry) -> Self {
         match entry.payload {
-            Payload::Request(it) if it.client.is_client() => Self::Request(it.client, it.serial),
+            Payload::Request(request) if request.client.is_client() => {
+                Self::Request(request.client, request.serial)
+            }
             _ => Self::Entry(entry.term, index),
         }
     }
@@ -52,8 +54,9 @@ impl Topic {
     }
 
     fn decode(topic: u64) -> Self {
-        let [client, a, b, c, term @ ..] = topic.to_le_bytes();
-        match (u32::from_le_bytes(term), u32::from_le_bytes([a, b, c, 0])) {
+        let [client, low, middle, high, term @ ..] = topic.to_le_bytes();
+        let index_or_serial = u32::from_le_bytes([low, middle, high, 0]);
+        match (u32::from_le_bytes(term), index_or_serial) {
             (0, 0) => Self::Cluster,
             (0, serial) => Self::Request(NodeId(client), serial),
             (term, index) => Self::Entry(Term(term), LogIndex(index)),
@@ -74,14 +77,14 @@ pub(super) fn beats(
     let Some(step) = Step::of(world, action, change) else { return Vec::new() };
     match (step.before, step.after) {
         (Member::Client(before), Member::Client(after)) => {
-            Vec::from_iter(client(world, ghost, &step, before, after, change))
+            Vec::from_iter(client_beat(world, ghost, &step, before, after, change))
         }
         (Member::Server(before), Member::Server(after)) => {
-            let mut beats = Vec::from_iter(request(&step, before, after, change));
-            commits(step.from, before, after, ghost, change, &mut beats);
-            beats.extend(election(world, &step, before, after));
+            let mut beats = Vec::from_iter(request_beat(&step, before, after, change));
+            add_commit_beats(step.from, before, after, ghost, change, &mut beats);
+            beats.extend(election_beat(world, &step, before, after));
             beats.extend(refusals::beat(world, &step, before, after));
-            beats.extend(repair(&step, before, after, ghost));
+            beats.extend(repair_beat(&step, before, after, ghost));
             beats
         }
         _ => Vec::new(),
@@ -91,13 +94,14 @@ pub(super) fn beats(
 /// An entry's name in a sentence.
 fn name(server: &Server, index: LogIndex, entry: &Entry) -> String {
     match entry.payload {
-        Payload::Request(it) if it.operation.kind == Kind::Read => "the read".to_owned(),
-        Payload::Request(it) => operation_label(it.operation),
+        Payload::Request(request) if request.operation.kind == Kind::Read => "the read".to_owned(),
+        Payload::Request(request) => operation_label(request.operation),
         _ => format!("“{}”", entry_label(server, index, entry)),
     }
 }
 
-fn client(
+/// The beat of a client that finishes, retries, or starts a request.
+fn client_beat(
     world: &World<Member>,
     ghost: &GhostState,
     step: &Step<'_, Member>,
@@ -131,17 +135,25 @@ fn client(
         return Some(Beat::outcome(text).topic(topic.encode()));
     }
 
+    // Any other step has a beat only if the client sent its request.
     step.sent?;
-    Some(topic.beat(match operation.kind {
-        _ if step.is_timeout => match last_missing_voter(world, before) {
+    let text = if step.is_timeout {
+        match last_missing_voter(world, before) {
             Some(voter) => format!("{id} retries while {} waits for {voter}", before.leader),
             None => format!("{id} times out, and tries another server"),
-        },
-        _ if step.received.is_some() => format!("{} redirects {id} to {}", step.from, after.leader),
-        Kind::Read => format!("{id} reads {key}"),
-        Kind::Write(_) => format!("{id} writes {label}"),
-        Kind::CompareAndSwap { from, to } => format!("{id} asks to swap {key} from {} to {}", from.0, to.0),
-    }))
+        }
+    } else if step.received.is_some() {
+        format!("{} redirects {id} to {}", step.from, after.leader)
+    } else {
+        match operation.kind {
+            Kind::Read => format!("{id} reads {key}"),
+            Kind::Write(_) => format!("{id} writes {label}"),
+            Kind::CompareAndSwap { from, to } => {
+                format!("{id} asks to swap {key} from {} to {}", from.0, to.0)
+            }
+        }
+    };
+    Some(topic.beat(text))
 }
 
 fn is_client_writing(world: &World<Member>, key: Key) -> bool {
@@ -152,33 +164,49 @@ fn is_client_writing(world: &World<Member>, key: Key) -> bool {
 /// The indexes at which a server's log has a client's pending request. Each retry may add one.
 fn request_indexes(server: &Server, client: &Client) -> impl Iterator<Item = LogIndex> {
     let log = server.log();
-    (log.base_index().0 + 1..=log.last_index().0).map(LogIndex).filter(move |index| {
-        let payload = log.get(*index).map(|it| it.payload);
-        matches!(payload, Some(Payload::Request(it)) if it.client == client.id && client.requests.waits_for(it.serial))
+    let indexes = (log.base_index().0 + 1..=log.last_index().0).map(LogIndex);
+    indexes.filter(move |index| match log.get(*index).map(|entry| entry.payload) {
+        Some(Payload::Request(request)) => {
+            request.client == client.id && client.requests.waits_for(request.serial)
+        }
+        _ => false,
     })
 }
 
 /// The only running voter that has yet to acknowledge a client's uncommitted request, if that would commit it.
 fn last_missing_voter(world: &World<Member>, client: &Client) -> Option<NodeId> {
-    let leader =
-        world.node(client.leader).process.server().filter(|it| it.is_leader() && world.is_up(it.id))?;
+    let leader = world
+        .node(client.leader)
+        .process
+        .server()
+        .filter(|server| server.is_leader() && world.is_up(server.id))?;
     let index = request_indexes(leader, client).find(|index| *index > leader.commit_index)?;
-    let confirmed = confirmed_by(leader, |it| it.match_index >= index);
-    let missing = leader.configuration.electors().except(confirmed);
+    let acknowledged = confirmed_by(leader, |progress| progress.match_index >= index);
+    let missing = leader.configuration.electors().except(acknowledged);
+
     let mut running = missing.iter().filter(|id| world.is_up(*id));
-    running.next().filter(|id| running.next().is_none() && leader.configuration.decides(confirmed.with(*id)))
+    let voter = running.next()?;
+    let is_only_one = running.next().is_none();
+    if is_only_one && leader.configuration.decides(acknowledged.with(voter)) { Some(voter) } else { None }
 }
 
 /// Lists the servers that acknowledged a retried write, if the leader needed every one of them. The retries leave no
 /// room in the episode for the beat of the commit.
 fn bare_majority(world: &World<Member>, leader: NodeId, client: &Client) -> Option<String> {
     let is_first_attempt = client.requests.may_retry(2);
-    let leader = world.node(leader).process.server().filter(|_| !is_first_attempt)?;
+    if is_first_attempt {
+        return None;
+    }
+
+    let leader = world.node(leader).process.server()?;
     let index = request_indexes(leader, client).next()?;
-    let servers = confirmed_by(leader, |it| it.match_index >= index);
+    let servers = confirmed_by(leader, |progress| progress.match_index >= index);
+    if !is_minimal_quorum(leader.configuration, servers) {
+        return None;
+    }
 
     let names: Vec<String> = servers.iter().map(|id| id.to_string()).collect();
-    is_minimal_quorum(leader.configuration, servers).then(|| names.join(", "))
+    Some(names.join(", "))
 }
 
 /// Whether `servers` are a quorum that needs every one of them.
@@ -187,57 +215,58 @@ fn is_minimal_quorum(configuration: Configuration, servers: Servers) -> bool {
 }
 
 /// What a server does about a request, other than committing it.
-fn request(
+fn request_beat(
     step: &Step<'_, Member>,
     before: &Server,
     after: &Server,
     change: &Change<Member>,
 ) -> Option<Beat> {
     let id = step.id;
-    let last = after.log().last_index();
     if change.command == Some(Command::TakeSnapshot) {
-        return Some(Beat::outcome(format!(
-            "{id}’s snapshot covers {}",
-            count(after.log().base_index().0 as usize)
-        )));
+        let entries = count(after.log().base_index().0 as usize);
+        return Some(Beat::outcome(format!("{id}’s snapshot covers {entries}")));
     }
 
-    let earlier = before.leader()?;
-    let leader = after.leader()?;
-    if let Some(entry) = after.log().get(last).filter(|_| last > before.log().last_index()) {
+    let leader_before = before.leader()?;
+    let leader_after = after.leader()?;
+
+    let last = after.log().last_index();
+    if last > before.log().last_index()
+        && let Some(entry) = after.log().get(last)
+    {
         let appends = format!("{id} appends {}", name(after, last, entry));
         let beat = Topic::of(last, entry).beat(format!("{appends} and sends copies"));
         return Some(if step.sent.is_some() { beat } else { beat.shown_as(appends) });
     }
 
-    if let Some(read) =
-        earlier.reads.iter().find(|it| it.round <= after.confirmed_round() && !leader.reads.contains(it))
-    {
-        return Some(
-            Topic::Request(read.client, read.serial).beat(format!("A majority confirms that {id} leads")),
-        );
+    for read in &leader_before.reads {
+        if read.round <= after.confirmed_round() && !leader_after.reads.contains(read) {
+            let topic = Topic::Request(read.client, read.serial);
+            return Some(topic.beat(format!("A majority confirms that {id} leads")));
+        }
     }
 
-    if leader.transferee != earlier.transferee {
-        return Some(Beat::new(match leader.transferee {
+    if leader_after.transferee != leader_before.transferee {
+        return Some(Beat::new(match leader_after.transferee {
             Some(to) => format!("{id} offers its leadership to {to}"),
             None => format!("{id} abandons the transfer"),
         }));
     }
 
     let &Message::Request { serial, .. } = step.received? else { return None };
-    Some(Topic::Request(step.from, serial).beat(match step.sent? {
+    let text = match step.sent? {
         Message::Response { .. } if after.holds_lease() => {
             format!("{id} holds a lease, so it replies at once")
         }
         Message::Response { .. } => format!("{id} replies without checking that it leads"),
         Message::Redirect { .. } => return None,
         _ => format!("{id} checks that it still leads"),
-    }))
+    };
+    Some(Topic::Request(step.from, serial).beat(text))
 }
 
 /// Adds a beat for each entry that a leader has committed on hearing from `from`, latest first.
-fn commits(
+fn add_commit_beats(
     from: NodeId,
     before: &Server,
     after: &Server,
@@ -245,30 +274,37 @@ fn commits(
     change: &Change<Member>,
     beats: &mut Vec<Beat>,
 ) {
-    let electors = before.configuration.electors();
-    let is_leader = before.is_leader() && before.term() == after.term();
+    if !before.is_leader() || before.term() != after.term() {
+        return;
+    }
 
-    for index in (before.commit_index.0 + 1..=after.commit_index.0).rev().map(LogIndex).filter(|_| is_leader)
-    {
-        let Some(entry) = before.log().get(index).filter(|it| it.payload != Payload::NoOp) else { continue };
+    let electors = before.configuration.electors();
+    for index in (before.commit_index.0 + 1..=after.commit_index.0).rev().map(LogIndex) {
+        let Some(entry) = before.log().get(index) else { continue };
+        if entry.payload == Payload::NoOp {
+            continue;
+        }
+
         // A new leader's commit index may lag behind what its predecessor committed.
         let first_commit = ghost.committed().get(index.previous().0 as usize);
-        if first_commit.is_some_and(|it| it.entry == *entry && it.term < after.term()) {
+        if first_commit.is_some_and(|committed| committed.entry == *entry && committed.term < after.term()) {
             continue;
         }
 
         let topic = Topic::of(index, entry);
         let name = name(before, index, entry);
-        let known = confirmed_by(before, |it| it.match_index >= index);
-        let copies = known.with(from).and(electors).count();
+        let acknowledged = confirmed_by(before, |progress| progress.match_index >= index);
+        let copies = acknowledged.with(from).and(electors).count();
 
-        beats.push(topic.beat(if is_deduplicated(before, ghost, index, entry) {
+        let text = if is_deduplicated(before, ghost, index, entry) {
             format!("The retry commits; {name} applies only once")
         } else if before.configuration.is_joint() {
             format!("Both majorities acknowledge {name}, so it commits")
         } else {
             format!("{from}’s acknowledgment makes {copies} of {}, so {name} commits", electors.count())
-        }));
+        };
+        beats.push(topic.beat(text));
+
         if change.replies.contains(&Reply::Done { index, outcome: Outcome::Done }) {
             beats.push(
                 Beat::outcome(format!("{} applies {name} and replies OK", after.id)).topic(topic.encode()),
@@ -285,12 +321,17 @@ fn is_deduplicated(server: &Server, ghost: &GhostState, index: LogIndex, entry: 
         && earlier.any(|committed| committed.entry.payload == entry.payload)
 }
 
-fn election(world: &World<Member>, step: &Step<'_, Member>, before: &Server, after: &Server) -> Option<Beat> {
+/// The beat of a server that steps down, wins an election, or times out.
+fn election_beat(
+    world: &World<Member>,
+    step: &Step<'_, Member>,
+    before: &Server,
+    after: &Server,
+) -> Option<Beat> {
     let id = step.id;
     let term = after.term();
     let electors = after.configuration.electors();
     let is_campaign = step.is_timeout && step.sent.is_some();
-
     let mut servers = world.nodes().iter().filter_map(|node| node.process.server());
 
     let text = match (&before.role, &after.role) {
@@ -306,16 +347,15 @@ fn election(world: &World<Member>, step: &Step<'_, Member>, before: &Server, aft
         }
         (Role::Leader(_), _) if step.is_timeout => format!("{id} hears from no majority, and steps down"),
         (Role::Leader(_), _) => format!("{id} steps down"),
+
         (Role::Candidate { votes }, Role::Leader(_)) => {
             // The preceding beat may be the start of a later election.
             let is_outdated = servers.any(|server| server.term() > term);
             let which = if is_outdated { format!(" in the earlier term {term}") } else { String::new() };
-            format!(
-                "{id} wins {} of {} votes{which}",
-                votes.with(step.from).and(electors).count(),
-                electors.count()
-            )
+            let vote_count = votes.with(step.from).and(electors).count();
+            format!("{id} wins {vote_count} of {} votes{which}", electors.count())
         }
+
         _ if is_campaign && has_missed_its_removal(world, after) => {
             return Some(Topic::Cluster.beat(format!("{id}, unaware of its removal, asks for votes")));
         }
@@ -325,7 +365,7 @@ fn election(world: &World<Member>, step: &Step<'_, Member>, before: &Server, aft
         (Role::Follower { .. }, Role::Candidate { .. }) if is_campaign => {
             let text = format!("{id} times out awaiting a heartbeat and asks for votes");
             // The episode of a request skips a term's later candidates, which leaves room for the winner.
-            if servers.any(|it| it.id != id && it.term() == term) {
+            if servers.any(|server| server.id != id && server.term() == term) {
                 return Some(Topic::Cluster.beat(text).notable());
             }
             text
@@ -351,8 +391,8 @@ fn defers_to_lease(step: &Step<'_, Member>, after: &Server) -> bool {
     step.is_timeout && after.may_stand() && after.leader_is_fresh && after.config.reads == Reads::Lease
 }
 
-/// A follower's discarding of conflicting entries, or its catching up on committed ones or those of an earlier term.
-fn repair(step: &Step<'_, Member>, before: &Server, after: &Server, ghost: &GhostState) -> Option<Beat> {
+/// The beat of a follower that discards conflicting entries, or catches up on committed ones or those of an earlier term.
+fn repair_beat(step: &Step<'_, Member>, before: &Server, after: &Server, ghost: &GhostState) -> Option<Beat> {
     let id = step.id;
     let erased = ghost.erased();
     let last = before.log().last_index();
@@ -363,8 +403,13 @@ fn repair(step: &Step<'_, Member>, before: &Server, after: &Server, ghost: &Ghos
         return Some(Beat::new(format!("{id} discards {what} to match {}’s log", step.from)).notable());
     }
 
-    let is_inherited = after.log().term_at(last.plus(1)).is_some_and(|term| term < after.term());
-    let text = match step.received.filter(|_| after.commit_index > last || is_inherited)? {
+    let is_from_earlier_term = after.log().term_at(last.plus(1)).is_some_and(|term| term < after.term());
+    let is_catching_up = after.commit_index > last || is_from_earlier_term;
+    if !is_catching_up {
+        return None;
+    }
+
+    let text = match step.received? {
         Message::InstallSnapshot { .. } => format!("{id} catches up from {}’s snapshot", step.from),
         Message::AppendEntries(_) => {
             format!("{id} catches up on {}", count(after.log().last_index().since(last)))

@@ -34,16 +34,21 @@ pub(super) fn beat(
 
     // The first wording identifies the beat, and the second follows the voters' names.
     let candidate = step.from;
-    let (reason, shown_reason) = match voter.persistent.voted_for {
-        _ if is_behind => ("its log is behind".to_owned(), format!("{candidate}’s log is behind")),
-        _ if term < voter.term() => ("its term is stale".to_owned(), format!("{candidate}’s term is stale")),
-        Some(rival) if !is_pre_vote && step.sent.is_some() => {
-            let spent = format!("it already went to {rival}");
-            let shown = if rules.one_vote_per_term { spent.clone() } else { "they are rivals".to_owned() };
-            (spent, shown)
-        }
-        _ => ("a leader was just active".to_owned(), "a leader was just active".to_owned()),
+    let (reason, shown_reason) = if is_behind {
+        ("its log is behind".to_owned(), format!("{candidate}’s log is behind"))
+    } else if term < voter.term() {
+        ("its term is stale".to_owned(), format!("{candidate}’s term is stale"))
+    } else if let Some(rival) = voter.persistent.voted_for
+        && !is_pre_vote
+        && step.sent.is_some()
+    {
+        let spent = format!("it already went to {rival}");
+        let shown = if rules.one_vote_per_term { spent.clone() } else { "they are rivals".to_owned() };
+        (spent, shown)
+    } else {
+        ("a leader was just active".to_owned(), "a leader was just active".to_owned())
     };
+
     let denial = format!("{candidate} is denied a {}", if is_pre_vote { "pre-vote" } else { "vote" });
     let beat = Topic::Cluster.beat(format!("{denial}: {reason}"));
 

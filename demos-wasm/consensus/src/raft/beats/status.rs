@@ -16,12 +16,13 @@ use demos_engine::sim::{Intervention, NodeId};
 
 impl<'a> Cluster<'a> {
     pub(in crate::raft) fn status(&self) -> Option<Beat> {
-        match self.log.episode()?.topic().map_or(Topic::Cluster, Topic::decode) {
+        let topic = self.log.episode()?.topic().map_or(Topic::Cluster, Topic::decode);
+        let topic_status = match topic {
             Topic::Request(id, _) => self.client_wait(self.world.node(id).process.client()?),
             Topic::Entry(term, index) => self.entry_status(term, index),
             Topic::Cluster => None,
-        }
-        .or_else(|| self.cluster_status())
+        };
+        topic_status.or_else(|| self.cluster_status())
     }
 
     fn is_active(&self, id: NodeId) -> bool {
@@ -29,7 +30,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn active(&self) -> impl Iterator<Item = &'a Server> {
-        self.servers().filter(|it| self.is_active(it.id))
+        self.servers().filter(|server| self.is_active(server.id))
     }
 
     fn can_talk(&self, a: NodeId, b: NodeId) -> bool {
@@ -44,7 +45,8 @@ impl<'a> Cluster<'a> {
     /// Counts the voters that store the entry that `server` has at `index`.
     fn copies(&self, server: &Server, index: LogIndex) -> String {
         let electors = server.configuration.electors();
-        let is_retry = server.log().get(index).is_some_and(|it| logs::is_retry(self, server, index, it));
+        let is_retry =
+            server.log().get(index).is_some_and(|entry| logs::is_retry(self, server, index, entry));
         let stored = if is_retry { "Retry stored" } else { "Stored" };
         format!("{stored} on {} of {}", self.holders(server, index).and(electors).count(), electors.count())
     }
@@ -56,11 +58,14 @@ impl<'a> Cluster<'a> {
             return Beat::waiting(format!("{copies}, but can’t commit until {id} writes in its own term"));
         }
 
-        let need = match leader.configuration.decides(self.holders(leader, index)) {
-            true => "acknowledgments",
-            false if leader.configuration.is_joint() => "both majorities",
-            false => "a majority",
+        let need = if leader.configuration.decides(self.holders(leader, index)) {
+            "acknowledgments"
+        } else if leader.configuration.is_joint() {
+            "both majorities"
+        } else {
+            "a majority"
         };
+
         Beat::waiting(match self.awaited_voter(leader, index) {
             Some(voter) => format!("{copies}; {id} waits for {voter}"),
             None => format!("{copies}; {id} needs {need}"),
@@ -69,88 +74,91 @@ impl<'a> Cluster<'a> {
 
     /// The only voter whose acknowledgment can still commit the entry at `index`, if there is just one.
     fn awaited_voter(&self, leader: &Server, index: LogIndex) -> Option<NodeId> {
-        let missing = self.reach(leader).except(confirmed_by(leader, |it| it.match_index >= index));
-        missing.iter().next().filter(|_| missing.count() == 1 && self.is_healthy_leader(leader))
+        let missing =
+            self.reach(leader).except(confirmed_by(leader, |progress| progress.match_index >= index));
+        if missing.count() == 1 && self.is_healthy_leader(leader) { missing.iter().next() } else { None }
     }
 
     /// What a client's pending request is waiting for. If the server can't answer it, that is the client's timeout.
     fn client_wait(&self, client: &Client) -> Option<Beat> {
-        client.requests.pending().filter(|_| self.is_active(client.id))?;
+        if client.requests.pending().is_none() || !self.is_active(client.id) {
+            return None;
+        }
+
         let id = client.id;
         let to = client.leader;
         let server = self.server(to)?;
 
-        // The server holds a request either as an uncommitted entry or as a pending read.
-        let index = request_indexes(server, client).find(|index| *index > server.commit_index);
-        let read = server.leader().and_then(|it| it.reads.iter().rfind(|read| read.client == id));
+        if let Some(obstacle) = self.obstacle(id, to) {
+            return Some(retry_wait(client, &obstacle));
+        }
 
-        let is_flying = |link| self.world.flights().iter().any(|it| (it.from, it.to) == link);
-        let reason = match (index, read) {
-            _ if !self.world.is_up(to) => format!("{to} is down"),
-            _ if !self.is_active(to) => format!("{to} is paused"),
-            _ if !self.log.scheduler().links().get(id, to).up => format!("{to} is unreachable"),
-            _ if !self.log.is_connected(id, to) => format!("{to}’s replies are lost"),
-            _ if is_flying((to, id)) => return Some(Beat::waiting(format!("{to}’s reply is on its way"))),
-            _ if is_flying((id, to)) => {
-                return Some(Beat::waiting(format!("The request is on its way to {to}")));
-            }
-            _ if !server.is_leader() => format!("{to} isn’t the leader"),
-            (Some(index), _) if self.is_healthy_leader(server) => {
-                return Some(self.commit_wait(server, index));
-            }
-            (Some(index), _) => self.copies(server, index),
-            (_, Some(read)) if read.index > server.commit_index && self.is_healthy_leader(server) => {
-                return Some(self.commit_wait(server, read.index));
-            }
-            (_, Some(read)) => {
-                let confirmations = confirmed_by(server, |it| it.round >= read.round).count();
-                let count = format!("{confirmations} of {} confirm", self.size());
-                if self.is_healthy_leader(server) {
-                    return Some(Beat::waiting(format!("{count}; {to} needs a majority")));
-                }
-                count
-            }
-            _ => "No reply".to_owned(),
+        let is_in_flight = |link| self.world.flights().iter().any(|flight| (flight.from, flight.to) == link);
+        if is_in_flight((to, id)) {
+            return Some(Beat::waiting(format!("{to}’s reply is on its way")));
+        }
+        if is_in_flight((id, to)) {
+            return Some(Beat::waiting(format!("The request is on its way to {to}")));
+        }
+
+        Some(self.server_wait(client, server))
+    }
+
+    /// The fault that keeps a client from getting a server's reply, if any.
+    fn obstacle(&self, client: NodeId, server: NodeId) -> Option<String> {
+        if !self.world.is_up(server) {
+            Some(format!("{server} is down"))
+        } else if !self.is_active(server) {
+            Some(format!("{server} is paused"))
+        } else if !self.log.scheduler().links().get(client, server).up {
+            Some(format!("{server} is unreachable"))
+        } else if !self.log.is_connected(client, server) {
+            Some(format!("{server}’s replies are lost"))
+        } else {
+            None
+        }
+    }
+
+    /// What a client's request is waiting for at a reachable server, with no message in flight between the two.
+    fn server_wait(&self, client: &Client, server: &Server) -> Beat {
+        let Some(leader) = server.leader() else {
+            return retry_wait(client, &format!("{} isn’t the leader", server.id));
         };
+        let can_commit = self.is_healthy_leader(server);
 
-        let next = if client.requests.may_retry(client.config.tries) { "retry" } else { "give up" };
-        Some(
-            Beat::waiting(format!("{reason}; {id} will {next}"))
-                .with_timer(id, place_of::<Member>(Timer::Retry)),
-        )
+        // The server holds a request either as an uncommitted entry or as a pending read.
+        if let Some(index) = request_indexes(server, client).find(|index| *index > server.commit_index) {
+            if can_commit {
+                return self.commit_wait(server, index);
+            }
+            return retry_wait(client, &self.copies(server, index));
+        }
+
+        let Some(read) = leader.reads.iter().rfind(|read| read.client == client.id) else {
+            return retry_wait(client, "No reply");
+        };
+        if can_commit && read.index > server.commit_index {
+            return self.commit_wait(server, read.index);
+        }
+
+        let confirmations = confirmed_by(server, |progress| progress.round >= read.round).count();
+        let count = format!("{confirmations} of {} confirm", self.size());
+        if can_commit {
+            Beat::waiting(format!("{count}; {} needs a majority", server.id))
+        } else {
+            retry_wait(client, &count)
+        }
     }
 
     /// The fate of an entry that the reader asked a leader to append.
     fn entry_status(&self, term: Term, index: LogIndex) -> Option<Beat> {
         let committed = self.ghost.committed();
-        let holders = self.servers().filter(|it| it.log().term_at(index) == Some(term));
-        let holder = holders.max_by_key(|it| (it.is_leader(), it.term(), it.commit_index));
+        let holders = self.servers().filter(|server| server.log().term_at(index) == Some(term));
+        let holder = holders.max_by_key(|server| (server.is_leader(), server.term(), server.commit_index));
 
-        let Some(entry) =
-            committed.get(index.previous().0 as usize).map(|it| it.entry).filter(|it| it.term == term)
-        else {
-            let is_lost = holder.is_none() || committed.last().is_some_and(|it| it.entry.term > term);
-            let is_replaced = |old: &Server| self.active().any(|it| it.is_leader() && it.term() > old.term());
-            return Some(match holder {
-                Some(it) if !is_lost && it.is_leader() && !is_replaced(it) => self.commit_wait(it, index),
-                Some(it) if !is_lost => {
-                    let fate = match self.leader() {
-                        Some(new) if new.log().last_index() < index && self.has_stale_entries(new, it) => {
-                            format!("{}’s next write will replace it", new.id)
-                        }
-                        _ => "a later leader decides its fate".to_owned(),
-                    };
-                    Beat::waiting(format!("{}; {fate}", self.copies(it, index)))
-                }
-                Some(holder)
-                    if holder.log().get(index.previous()).is_some_and(|entry| {
-                        entry.term == term && !self.is_committed(index.previous(), entry)
-                    }) =>
-                {
-                    Beat::outcome(format!("All of term {term}’s uncommitted entries are lost"))
-                }
-                _ => Beat::outcome("The entry is lost: it can never commit"),
-            });
+        let entry = match committed.get(index.previous().0 as usize) {
+            Some(commit) if commit.entry.term == term => commit.entry,
+            _ => return Some(self.uncommitted_status(holder, term, index)),
         };
 
         let server = holder?;
@@ -158,11 +166,11 @@ impl<'a> Cluster<'a> {
             Payload::Configuration(_) if server.configuration_index > server.commit_index => {
                 self.commit_wait(server, server.configuration_index)
             }
-            Payload::Configuration(it) => {
-                let voters = it.voters.count();
+            Payload::Configuration(configuration) => {
+                let voters = configuration.voters.count();
                 Beat::outcome(format!("The change is complete: a majority is {} of {voters}", voters / 2 + 1))
             }
-            // This may be told after a later entry's commit.
+            // This may be shown after a later entry's commit.
             _ if committed.len() > index.0 as usize => Beat::outcome(format!(
                 "The cluster committed {} before later entries",
                 name(server, index, &entry)
@@ -171,23 +179,60 @@ impl<'a> Cluster<'a> {
         })
     }
 
+    /// The fate of an entry that isn't committed. `holder` is a server that stores it, preferably a leader.
+    fn uncommitted_status(&self, holder: Option<&Server>, term: Term, index: LogIndex) -> Beat {
+        const LOST: &str = "The entry is lost: it can never commit";
+        let Some(holder) = holder else { return Beat::outcome(LOST) };
+
+        let has_later_term_committed =
+            self.ghost.committed().last().is_some_and(|commit| commit.entry.term > term);
+        if has_later_term_committed {
+            let previous = holder.log().get(index.previous());
+            if previous.is_some_and(|entry| entry.term == term && !self.is_committed(index.previous(), entry))
+            {
+                return Beat::outcome(format!("All of term {term}’s uncommitted entries are lost"));
+            }
+            return Beat::outcome(LOST);
+        }
+
+        let is_replaced = self.active().any(|server| server.is_leader() && server.term() > holder.term());
+        if holder.is_leader() && !is_replaced {
+            return self.commit_wait(holder, index);
+        }
+
+        let fate = match self.leader() {
+            Some(leader) if leader.log().last_index() < index && self.has_stale_entries(leader, holder) => {
+                format!("{}’s next write will replace it", leader.id)
+            }
+            _ => "a later leader decides its fate".to_owned(),
+        };
+        Beat::waiting(format!("{}; {fate}", self.copies(holder, index)))
+    }
+
+    /// The status of an election in progress, or else that of a healthy leader, or else the reason why there is none.
     fn cluster_status(&self) -> Option<Beat> {
-        let leader = self.leader().filter(|it| self.is_healthy_leader(it));
+        let leader = self.leader().filter(|leader| self.is_healthy_leader(leader));
         if let Some(wait) = self.vote_wait() {
             // The steps of published scripts wait even for a candidate whom the voters ignore.
-            let status = leader
-                .filter(|leader| self.is_protected(leader))
-                .and_then(|leader| self.leader_status(leader));
-            return Some(status.map_or(wait, Beat::provisional));
-        }
-        let Some(leader) = leader else {
-            if !self.active().any(|it| self.reaches_majority(it)) {
-                return Some(Beat::outcome("No server reaches a majority, so nothing can commit"));
+            if let Some(leader) = leader
+                && self.is_protected(leader)
+                && let Some(status) = self.leader_status(leader)
+            {
+                return Some(status.provisional());
             }
-            let wait = self.timeout_wait(&|it| self.reaches_majority(it)).or_else(|| self.manual_status());
-            return wait.or_else(|| Some(Beat::waiting("No leader hears from a majority")));
-        };
-        self.leader_status(leader)
+            return Some(wait);
+        }
+
+        if let Some(leader) = leader {
+            return self.leader_status(leader);
+        }
+        if !self.active().any(|server| self.reaches_majority(server)) {
+            return Some(Beat::outcome("No server reaches a majority, so nothing can commit"));
+        }
+
+        self.timeout_wait(&|server| self.reaches_majority(server))
+            .or_else(|| self.manual_status())
+            .or_else(|| Some(Beat::waiting("No leader hears from a majority")))
     }
 
     /// Whether a majority ignores vote requests because it hears from this leader (dissertation §4.2.3).
@@ -203,7 +248,7 @@ impl<'a> Cluster<'a> {
     /// The status of a cluster whose leader has a majority.
     fn leader_status(&self, leader: &Server) -> Option<Beat> {
         self.leader_wait(leader)
-            .or_else(|| self.world.nodes().iter().find_map(|it| self.client_wait(it.process.client()?)))
+            .or_else(|| self.world.nodes().iter().find_map(|node| self.client_wait(node.process.client()?)))
             .or_else(|| self.leadership(leader))
     }
 
@@ -230,13 +275,14 @@ impl<'a> Cluster<'a> {
 
         // Only an election in this episode is its outcome.
         let is_election = matches!(self.log.episode()?.action(), Some(Intervention::Hurry(..)));
-        let campaigns = self.active().filter(|_| is_election).filter_map(|server| match server.role {
+        let campaigns = self.active().filter_map(|server| match server.role {
             Role::Candidate { votes } => Some((server, votes, "votes")),
             Role::PreCandidate { votes } => Some((server, votes, "pre-votes")),
             _ => None,
         });
-        if let Some((best, votes, unit)) =
-            campaigns.max_by_key(|(server, votes, _)| (server.term(), votes.count()))
+        if is_election
+            && let Some((best, votes, unit)) =
+                campaigns.max_by_key(|(server, votes, _)| (server.term(), votes.count()))
         {
             let electors = best.configuration.electors();
             let count = format!("{} of {} {unit}", votes.and(electors).count(), electors.count());
@@ -253,23 +299,20 @@ impl<'a> Cluster<'a> {
 
     /// The votes of the leading candidate among the servers that reach a majority.
     fn vote_wait(&self) -> Option<Beat> {
-        let contenders = self.active().filter(|it| self.reaches_majority(it));
-        let votes = |it: &Server| {
-            if let Role::Candidate { votes } = it.role {
-                Some(votes.and(it.configuration.electors()).count())
-            } else {
-                None
-            }
+        let contenders = self.active().filter(|server| self.reaches_majority(server));
+        let votes = |server: &Server| match server.role {
+            Role::Candidate { votes } => Some(votes.and(server.configuration.electors()).count()),
+            _ => None,
         };
-        let best = contenders.max_by_key(|it| (it.term(), it.is_leader(), votes(it)))?;
+        let best = contenders.max_by_key(|server| (server.term(), server.is_leader(), votes(server)))?;
 
         let count =
             format!("{} has {} of {} votes", best.id, votes(best)?, best.configuration.electors().count());
-        if self.world.flights().iter().any(|it| it.from == best.id || it.to == best.id) {
+        if self.world.flights().iter().any(|flight| flight.from == best.id || flight.to == best.id) {
             return Some(Beat::waiting(count));
         }
 
-        let next = self.first_timeout(&|it| self.reaches_majority(it))?;
+        let next = self.first_timeout(&|server| self.reaches_majority(server))?;
         Some(Beat::waiting(format!("No winner; {next} will time out")).with_timer(next, ELECTION))
     }
 
@@ -277,14 +320,19 @@ impl<'a> Cluster<'a> {
     fn first_timeout(&self, is_wanted: &dyn Fn(&Server) -> bool) -> Option<NodeId> {
         let links = self.log.scheduler().links();
         let hears_leader = |server: &Server| {
-            self.active().any(|it| {
-                it.is_leader()
-                    && it.term() >= server.term()
-                    && (it.id == server.id || links.get(it.id, server.id).up)
+            self.active().any(|other| {
+                other.is_leader()
+                    && other.term() >= server.term()
+                    && (other.id == server.id || links.get(other.id, server.id).up)
             })
         };
-        let waiting = self.active().filter(|it| is_wanted(it) && !hears_leader(it));
-        waiting.filter_map(|it| Some((self.log.countdown(it.id, ELECTION)?.0, it.id))).min().map(|it| it.1)
+
+        let waiting = self.active().filter(|server| is_wanted(server) && !hears_leader(server));
+        let countdowns = waiting.filter_map(|server| {
+            let (time_left, _) = self.log.countdown(server.id, ELECTION)?;
+            Some((time_left, server.id))
+        });
+        countdowns.min().map(|(_, id)| id)
     }
 
     fn timeout_wait(&self, is_wanted: &dyn Fn(&Server) -> bool) -> Option<Beat> {
@@ -296,14 +344,15 @@ impl<'a> Cluster<'a> {
     fn followers(&self, leader: &Server) -> impl Iterator<Item = &'a Server> {
         let id = leader.id;
         let members = leader.configuration.members();
-        self.servers().filter(move |it| it.id != id && members.has(it.id) && self.can_talk(id, it.id))
+        self.servers()
+            .filter(move |server| server.id != id && members.has(server.id) && self.can_talk(id, server.id))
     }
 
     /// Whether a server in the leader's reach has entries after the end of the leader's log. Heartbeats don't conflict
     /// with them, so they stay until the next write.
     fn has_stale_entries(&self, leader: &Server, server: &Server) -> bool {
         server.log().last_index() > leader.log().last_index()
-            && self.followers(leader).any(|it| it.id == server.id)
+            && self.followers(leader).any(|follower| follower.id == server.id)
     }
 
     /// What a leader with a majority has yet to finish.
@@ -318,26 +367,33 @@ impl<'a> Cluster<'a> {
         }
 
         let holders = self.holders(leader, last);
-        let text = self.followers(leader).find_map(|it| match it.term() {
-            term if term > leader.term() => Some(format!("{id} has yet to see {}’s term {term}", it.id)),
-            term if term < leader.term() || it.known_leader() != Some(id) => {
-                Some(format!("Waiting for {id}’s heartbeats to arrive"))
+        for follower in self.followers(leader) {
+            let term = follower.term();
+            if term > leader.term() {
+                return Some(Beat::waiting(format!("{id} has yet to see {}’s term {term}", follower.id)));
             }
-            _ if holders.has(it.id) || has_lost_entries(leader, it) => None,
-            _ => Some(format!("Waiting for {} to catch up", it.id)),
-        });
-        text.map(Beat::waiting)
+            if term < leader.term() || follower.known_leader() != Some(id) {
+                return Some(Beat::waiting(format!("Waiting for {id}’s heartbeats to arrive")));
+            }
+            if !holders.has(follower.id) && !has_lost_entries(leader, follower) {
+                return Some(Beat::waiting(format!("Waiting for {} to catch up", follower.id)));
+            }
+        }
+        None
     }
 
     /// Names the leader, unless the same one still leads and a follower is about to challenge it.
     fn leadership(&self, leader: &Server) -> Option<Beat> {
         let start = self.log.episode()?.start();
-        let is_new =
-            self.events().take_while(|it| it.step >= start).any(|it| matches!(it.event, Event::Elected(..)));
-        let is_follower = |it: &Server| {
-            matches!(it.role, Role::Follower { .. }) && leader.configuration.electors().has(it.id)
+        let is_new = self
+            .events()
+            .take_while(|logged| logged.step >= start)
+            .any(|logged| matches!(logged.event, Event::Elected(..)));
+
+        let is_follower = |server: &Server| {
+            matches!(server.role, Role::Follower { .. }) && leader.configuration.electors().has(server.id)
         };
-        if let Some(wait) = self.timeout_wait(&is_follower).filter(|_| !is_new) {
+        if !is_new && let Some(wait) = self.timeout_wait(&is_follower) {
             return Some(wait);
         }
 
@@ -347,12 +403,13 @@ impl<'a> Cluster<'a> {
 
     /// Ends a sentence about a leader with the reason why a log still differs from its own, or else with its reach.
     fn follower_summary(&self, leader: &Server) -> String {
-        if let Some(it) = self.followers(leader).find(|it| has_lost_entries(leader, it)) {
-            return format!("; a new leader would resend what {} lost", it.id);
+        if let Some(follower) = self.followers(leader).find(|follower| has_lost_entries(leader, follower)) {
+            return format!("; a new leader would resend what {} lost", follower.id);
         }
-        if self.servers().any(|it| self.has_stale_entries(leader, it)) {
+        if self.servers().any(|server| self.has_stale_entries(leader, server)) {
             return "; its next write will replace stale entries".to_owned();
         }
+
         match leader.configuration.electors().count() {
             1 => ", and is the only voter".to_owned(),
             voters => format!(" and can reach {} of {voters} servers", self.reach(leader).count()),
@@ -360,10 +417,19 @@ impl<'a> Cluster<'a> {
     }
 }
 
+/// Says why a client gets no reply, and what it will do when it times out.
+fn retry_wait(client: &Client, reason: &str) -> Beat {
+    let id = client.id;
+    let next = if client.requests.may_retry(client.config.tries) { "retry" } else { "give up" };
+    Beat::waiting(format!("{reason}; {id} will {next}")).with_timer(id, place_of::<Member>(Timer::Retry))
+}
+
 /// Whether a follower has lost entries that it acknowledged. Raft assumes that disks keep their data, so this leader
 /// never sends them again, except in a later snapshot.
 fn has_lost_entries(leader: &Server, follower: &Server) -> bool {
     let last = follower.log().last_index();
-    confirmed_by(leader, |it| it.match_index > last && it.match_index >= leader.log().base_index())
-        .has(follower.id)
+    confirmed_by(leader, |progress| {
+        progress.match_index > last && progress.match_index >= leader.log().base_index()
+    })
+    .has(follower.id)
 }
