@@ -84,7 +84,9 @@ impl Client {
             out.reply(Reply::Busy);
             return;
         }
-        out.persist(Disk::Client(Session { serial: self.requests.begin(operation) }));
+
+        let serial = self.requests.begin(operation);
+        out.persist(Disk::Client(Session { serial }));
         self.send_request(format_args!(""), out);
     }
 

@@ -145,7 +145,7 @@ impl Configuration {
             }
         }
 
-        (target != self && !target.voters.is_empty()).then_some(target)
+        if target == self || target.voters.is_empty() { None } else { Some(target) }
     }
 }
 
@@ -160,8 +160,8 @@ impl fmt::Display for Configuration {
     }
 }
 
-fn has_majority(of: Servers, agreeing: Servers) -> bool {
-    of.and(agreeing).count() * 2 > of.count()
+fn has_majority(voters: Servers, agreeing: Servers) -> bool {
+    voters.and(agreeing).count() * 2 > voters.count()
 }
 
 /// A membership change that an administrator requests from a leader.

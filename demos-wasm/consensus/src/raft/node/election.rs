@@ -77,6 +77,7 @@ impl Server {
         explain!(routine, out, "requests pre-votes and stays in term {term}");
         self.role = Role::PreCandidate { votes: Servers::only(self.id) };
         self.reset_election_timer(out);
+
         let last_log_index = self.log().last_index();
         let last_log_term = self.log().last_term();
         self.send_to_electors(&Message::RequestPreVote { term, last_log_index, last_log_term }, out);
@@ -88,6 +89,7 @@ impl Server {
         self.persistent.current_term = self.term().next();
         self.persistent.voted_for = Some(self.id);
         self.save_vote(out);
+
         let term = self.term();
         if self.configuration.electors() == Servers::only(self.id) {
             explain!(routine, out, "votes for itself in term {term}");
@@ -203,6 +205,7 @@ impl Server {
         } else {
             explain!(routine, out, "refuses to vote for {from}: {}", self.vote_denial_reason(term, last));
         }
+
         out.send(from, Message::Vote { term: self.term(), granted });
     }
 
@@ -220,18 +223,23 @@ impl Server {
 
     /// Explains why this server denies a candidate its vote.
     fn vote_denial_reason(&self, term: Term, (last_term, last_index): LastEntry) -> String {
-        let is_behind = self.config.rules.up_to_date_check
-            && !self.log().is_at_most_as_up_to_date_as(last_term, last_index);
+        if term < self.term() {
+            return self.stale_term_reason(term);
+        }
+        if self.config.rules.up_to_date_check
+            && !self.log().is_at_most_as_up_to_date_as(last_term, last_index)
+        {
+            return "the candidate’s log is less up to date".to_owned();
+        }
+
         match self.persistent.voted_for {
-            _ if term < self.term() => self.stale_term_reason(term),
-            _ if is_behind => "the candidate’s log is less up to date".to_owned(),
             Some(other) if other != self.id => format!("it has already voted for {other} in term {term}"),
             Some(_) | None => format!("it has already voted for itself in term {term}"),
         }
     }
 
     pub(super) fn receive_vote(&mut self, from: NodeId, term: Term, granted: bool, out: &mut Out) {
-        let all = self.configuration.electors().count();
+        let voters = self.configuration.electors().count();
         if !granted {
             explain!(routine, out, "is denied a vote by {from}");
         } else if term == self.term()
@@ -241,7 +249,7 @@ impl Server {
             explain!(
                 routine,
                 out,
-                "receives a vote from {from} and now has {} of {all} votes",
+                "receives a vote from {from} and now has {} of {voters} votes",
                 votes.count()
             );
             self.count_votes(out);
@@ -264,21 +272,21 @@ impl Server {
         if granted {
             explain!(routine, out, "grants {from} a pre-vote");
         } else {
-            let why = if self.has_active_leader() {
+            let reason = if self.has_active_leader() {
                 "a leader has been in contact recently"
             } else if term < self.term() {
                 "the candidate’s term is stale"
             } else {
                 "the candidate’s log is less up to date"
             };
-            explain!(routine, out, "denies {from} a pre-vote: {why}");
+            explain!(routine, out, "denies {from} a pre-vote: {reason}");
         }
 
         out.send(from, Message::PreVote { term: self.term(), granted });
     }
 
     pub(super) fn receive_pre_vote(&mut self, from: NodeId, term: Term, granted: bool, out: &mut Out) {
-        let all = self.configuration.electors().count();
+        let voters = self.configuration.electors().count();
         if !granted {
             explain!(routine, out, "is denied a pre-vote by {from}");
         } else if term == self.term()
@@ -288,7 +296,7 @@ impl Server {
             explain!(
                 routine,
                 out,
-                "receives a pre-vote from {from} and now has {} of {all} pre-votes",
+                "receives a pre-vote from {from} and now has {} of {voters} pre-votes",
                 votes.count()
             );
             self.count_votes(out);
@@ -301,9 +309,9 @@ impl Server {
     pub(super) fn run_quorum_check(&mut self, out: &mut Out) {
         let id = self.id;
         let Some(leader) = self.leader_mut() else { return };
-        let answered = std::mem::take(&mut leader.answered).with(id);
+        let responders = std::mem::take(&mut leader.answered).with(id);
 
-        if self.configuration.decides(answered) {
+        if self.configuration.decides(responders) {
             explain!(
                 routine,
                 out,
@@ -329,15 +337,11 @@ impl Server {
     /// Starts a leadership transfer by bringing `target` up to date and then asking it to start an election
     /// immediately. Meanwhile, clients are redirected to `target` (dissertation §3.10).
     pub(in crate::raft) fn transfer(&mut self, target: NodeId, out: &mut Out) {
-        let refusal = if !self.configuration.electors().without(self.id).has(target) {
-            Some(Refusal::NoSuchChange)
-        } else if self.known_leader().is_some() {
-            Some(Refusal::HandingOver)
-        } else {
-            None
-        };
-        if let Some(refusal) = refusal {
-            return refuse(refusal, out);
+        if !self.configuration.electors().without(self.id).has(target) {
+            return refuse(Refusal::NoSuchChange, out);
+        }
+        if self.known_leader().is_some() {
+            return refuse(Refusal::HandingOver, out);
         }
 
         explain!(routine, out, "will transfer leadership as soon as {target} has caught up");
@@ -359,8 +363,9 @@ impl Server {
         if let Some(leader) = self.leader_mut()
             && leader.transferee == Some(follower)
             && leader.progress[follower.index()].match_index == last_index
-            && !std::mem::replace(&mut leader.is_told, true)
+            && !leader.is_told
         {
+            leader.is_told = true;
             leader.has_handed_over = true;
             explain!(routine, out, "tells {follower} to start an election");
             out.send(follower, Message::TimeoutNow { term });

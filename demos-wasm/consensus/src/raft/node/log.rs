@@ -225,8 +225,8 @@ impl Log {
             // Terms never decrease, so no earlier entry can match once a lower term is found.
             match self.term_at(index) {
                 Some(found) if found > term => {}
-                Some(found) => return (found == term).then_some(index),
-                None => return None,
+                Some(found) if found == term => return Some(index),
+                Some(_) | None => return None,
             }
         }
         None
@@ -237,9 +237,9 @@ impl Log {
     pub fn configuration_up_to(&self, end: LogIndex) -> Option<(LogIndex, Configuration)> {
         let base = self.base_index();
         let known = self.entries.len().min(end.since(base));
-        for place in (0..known).rev() {
-            if let Payload::Configuration(configuration) = self.entries[place].payload {
-                return Some((base.plus(place + 1), configuration));
+        for offset in (0..known).rev() {
+            if let Payload::Configuration(configuration) = self.entries[offset].payload {
+                return Some((base.plus(offset + 1), configuration));
             }
         }
         self.snapshot.as_ref().map(|snapshot| (snapshot.configuration_index, snapshot.configuration))

@@ -29,8 +29,8 @@ impl Server {
 
     /// Returns the first configuration to append for a membership change, or the reason to reject the change.
     fn target_of(&self, change: Reconfiguration) -> Result<Configuration, Refusal> {
-        let now = self.configuration;
-        let target = now.changed_by(change).ok_or(Refusal::NoSuchChange)?;
+        let current = self.configuration;
+        let target = current.changed_by(change).ok_or(Refusal::NoSuchChange)?;
         if target.members().iter().any(|member| member.0 >= self.config.servers) {
             return Err(Refusal::NoSuchChange);
         }
@@ -38,7 +38,7 @@ impl Server {
         if self.known_leader().is_some() {
             return Err(Refusal::HandingOver);
         }
-        if now.is_joint() || self.configuration_index > self.commit_index {
+        if current.is_joint() || self.configuration_index > self.commit_index {
             return Err(Refusal::ChangeUnderWay);
         }
         if let (Reconfiguration::Promote(learner), Some(leader)) = (change, self.leader())
@@ -48,13 +48,14 @@ impl Server {
         }
 
         // A change that affects only learners leaves every quorum as it is.
-        if target.voters == now.voters {
+        if target.voters == current.voters {
             return Ok(target);
         }
+
         match self.config.transition {
-            Transition::JointConsensus => Ok(Configuration { outgoing: now.voters, ..target }),
+            Transition::JointConsensus => Ok(Configuration { outgoing: current.voters, ..target }),
             Transition::SingleServer => {
-                let changed = target.voters.except(now.voters).or(now.voters.except(target.voters));
+                let changed = target.voters.except(current.voters).or(current.voters.except(target.voters));
                 let has_committed = self.log().term_at(self.commit_index) == Some(self.term());
                 if changed.count() > 1 {
                     Err(Refusal::MoreThanOneVoter)
@@ -69,11 +70,11 @@ impl Server {
 
     fn append_configuration(&mut self, configuration: Configuration, out: &mut Out) {
         let newcomers = configuration.members().except(self.configuration.members());
-        let end = self.log().last_index().next();
+        let next_index = self.log().last_index().next();
         if let Some(leader) = self.leader_mut() {
             // Reset the progress of new members, because they may have lost entries since the leader last tracked them.
             for newcomer in newcomers.iter() {
-                leader.progress[newcomer.index()] = Progress::unknown(end);
+                leader.progress[newcomer.index()] = Progress::unknown(next_index);
             }
         }
         self.append(Payload::Configuration(configuration), out);
@@ -85,6 +86,7 @@ impl Server {
         if !self.is_leader() || self.configuration_index > self.commit_index {
             return;
         }
+
         let configuration = self.configuration;
         if configuration.is_joint() {
             let outgoing = super::configuration::Servers::NONE;

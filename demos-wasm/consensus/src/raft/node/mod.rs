@@ -152,9 +152,9 @@ impl fmt::Display for Refusal {
 }
 
 /// Rejects an administrator's request and reports the reason.
-pub(super) fn refuse(why: Refusal, out: &mut Out) {
-    explain!(routine, out, "rejects the request: {why}");
-    out.reply(Reply::Refused(why));
+pub(super) fn refuse(reason: Refusal, out: &mut Out) {
+    explain!(routine, out, "rejects the request: {reason}");
+    out.reply(Reply::Refused(reason));
 }
 
 impl Member {

@@ -78,8 +78,10 @@ impl Server {
         let commit_index = self.commit_index;
         let needs_round = self.config.rules.read_confirmation && !self.holds_lease();
         let Some(leader) = self.leader_mut() else { return };
+
         let index = commit_index.max(leader.first_index);
         leader.reads.push(PendingRead { client, serial, key, index, round: leader.round.next() });
+
         if needs_round {
             explain!(routine, out, "sends heartbeats to confirm that it is still the leader");
             self.begin_round(out);
@@ -93,14 +95,14 @@ impl Server {
             return;
         }
 
-        let is_confirmed = !self.config.rules.read_confirmation || self.holds_lease();
-        let confirmed = self.confirmed_round();
+        let needs_no_round = !self.config.rules.read_confirmation || self.holds_lease();
+        let confirmed_round = self.confirmed_round();
         let commit_index = self.commit_index;
         let store = self.store.clone();
 
         let Some(leader) = self.leader_mut() else { return };
         leader.reads.retain(|read| {
-            let is_ready = read.index <= commit_index && (is_confirmed || read.round <= confirmed);
+            let is_ready = read.index <= commit_index && (needs_no_round || read.round <= confirmed_round);
             if is_ready {
                 let outcome = Outcome::Saw(store.value(read.key));
                 explain!(routine, out, "responds to {}: {}", read.client, told(outcome));
@@ -113,19 +115,19 @@ impl Server {
     /// Returns the latest heartbeat round that a quorum has acknowledged.
     pub(in crate::raft) fn confirmed_round(&self) -> Round {
         let Some(leader) = self.leader() else { return Round(0) };
-        let answered = |server: NodeId| {
+        let acknowledged_round = |server: NodeId| {
             if server == self.id { leader.round } else { leader.progress[server.index()].round }
         };
 
         let electors = self.configuration.electors();
         let mut confirmed = Round(0);
         for server in electors.iter() {
-            let round = answered(server);
-            let mut answering = Servers::NONE;
-            for other in electors.iter().filter(|&other| answered(other) >= round) {
-                answering = answering.with(other);
+            let round = acknowledged_round(server);
+            let mut responders = Servers::NONE;
+            for other in electors.iter().filter(|&other| acknowledged_round(other) >= round) {
+                responders = responders.with(other);
             }
-            if round > confirmed && self.configuration.decides(answering) {
+            if round > confirmed && self.configuration.decides(responders) {
                 confirmed = round;
             }
         }
@@ -147,23 +149,27 @@ impl Server {
         if self.config.reads != Reads::Lease {
             return;
         }
+
         let confirmed = self.confirmed_round();
         let lease = self.config.lease();
         let Some(leader) = self.leader_mut() else { return };
-        let round = leader.round;
-        let waits = leader.leases.0.iter().flatten().any(|&start_round| start_round > confirmed);
-        if !waits {
-            let place = usize::from(leader.leases.0[1] < leader.leases.0[0]);
-            leader.leases.0[place] = Some(round);
-            out.set_timer([Timer::Lease, Timer::NextLease][place], lease..=lease);
+        let is_awaiting_confirmation =
+            leader.leases.0.iter().flatten().any(|&start_round| start_round > confirmed);
+        if is_awaiting_confirmation {
+            return;
         }
+
+        // `None` sorts first, so this picks an idle timer if there is one, and otherwise that of the older lease.
+        let slot = usize::from(leader.leases.0[1] < leader.leases.0[0]);
+        leader.leases.0[slot] = Some(leader.round);
+        out.set_timer([Timer::Lease, Timer::NextLease][slot], lease..=lease);
     }
 
     /// Handles the expiration of a lease timer.
-    pub(super) fn expire_lease(&mut self, place: usize, out: &mut Out) {
+    pub(super) fn expire_lease(&mut self, slot: usize, out: &mut Out) {
         explain!(routine, out, "reaches the end of a lease");
         if let Some(leader) = self.leader_mut() {
-            leader.leases.0[place] = None;
+            leader.leases.0[slot] = None;
         }
     }
 }

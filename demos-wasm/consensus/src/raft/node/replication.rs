@@ -64,6 +64,7 @@ impl Server {
             explain!(routine, out, "rejects the message from {from}: {}", self.stale_term_reason(term));
             return false;
         }
+
         if self.is_leader() {
             explain!(routine, out, "steps down because {from} is also a leader of term {term}");
         }
@@ -87,7 +88,8 @@ impl Server {
                 explain!(routine, out, "follows {from}, the leader of term {}", sent.term);
             }
         }
-        let agreement = is_current.then(|| self.accept_entries(from, sent, out));
+
+        let agreement = if is_current { Some(self.accept_entries(from, sent, out)) } else { None };
         self.respond_to_leader(from, agreement, sent.round, out);
     }
 
@@ -101,7 +103,7 @@ impl Server {
         out: &mut Out,
     ) {
         let is_current = self.accept_leader(from, term, out);
-        let agreement = is_current.then(|| self.install(from, snapshot, out));
+        let agreement = if is_current { Some(self.install(from, snapshot, out)) } else { None };
         self.respond_to_leader(from, agreement, round, out);
     }
 
@@ -113,6 +115,7 @@ impl Server {
             // Reset the timer only now, because the new entries may change whether this server can become a candidate.
             self.reset_election_timer(out);
         }
+
         let round = if agreement.is_some() { round } else { Round(0) };
         let first_index = self.log().last_index().next();
         let agreement = agreement.unwrap_or(Agreement::Conflicts { term: None, first_index });
@@ -130,7 +133,8 @@ impl Server {
         let prev_log_index = prev_log_index.min(last_index);
         let last_new = prev_log_index.plus(entries.len());
         if let Some(first) = self.log().first_change(prev_log_index, entries) {
-            let [deleted, stored] = [last_index, last_new].map(|last| last.since(first.previous()));
+            let deleted = last_index.since(first.previous());
+            let stored = last_new.since(first.previous());
             if deleted > 0 {
                 // Playback pauses at this event, because a client's write is about to be lost.
                 explain!(
@@ -144,6 +148,7 @@ impl Server {
             } else {
                 explain!(routine, out, "stores {} from {from}", count(stored));
             }
+
             self.persistent.log.merge(prev_log_index, entries);
             self.log_changed(out);
         } else if !entries.is_empty() {
@@ -176,15 +181,16 @@ impl Server {
             return None;
         }
 
-        let refuses = self.config.rules.consistency_check;
-        let [word, because] = if refuses { ["rejects", "because"] } else { ["accepts", "although"] };
+        let is_enforced = self.config.rules.consistency_check;
+        let verb = if is_enforced { "rejects" } else { "accepts" };
+        let conjunction = if is_enforced { "because" } else { "although" };
         explain!(
             routine,
             out,
-            "{word} the AppendEntries request from {from} {because} their logs do not match at index \
+            "{verb} the AppendEntries request from {from} {conjunction} their logs do not match at index \
              {prev_log_index}"
         );
-        if !refuses {
+        if !is_enforced {
             return None;
         }
 
@@ -204,6 +210,7 @@ impl Server {
         if term != self.term() {
             return;
         }
+
         let Role::Leader(leader) = &mut self.role else { return };
         let leader = Rc::make_mut(leader);
         if self.config.additions.check_quorum {
@@ -225,15 +232,16 @@ impl Server {
                 follower.next_index = follower.next_index.max(follower.match_index.next());
                 self.transfer_when_ready(from, out);
             }
+
             Agreement::Conflicts { term, first_index } => {
                 // Back up past the follower's conflicting term in one step, but keep any entries from that term that
                 // the leader's log also has (end of §5.3).
                 let log = &self.persistent.log;
                 let shared = term.and_then(|term| log.last_of_term(term, follower.next_index.previous()));
-                let back = shared.map_or(first_index, LogIndex::next).max(follower.match_index.next());
-                if back < follower.next_index {
-                    explain!(routine, out, "resends its entries to {from}, starting at index {back}");
-                    follower.next_index = back;
+                let retry_from = shared.map_or(first_index, LogIndex::next).max(follower.match_index.next());
+                if retry_from < follower.next_index {
+                    explain!(routine, out, "resends its entries to {from}, starting at index {retry_from}");
+                    follower.next_index = retry_from;
                     self.replicate_to(from, out);
                 }
             }
@@ -248,7 +256,7 @@ impl Server {
     /// latest configuration doesn't count itself (§6).
     pub(super) fn advance_commit_index(&mut self, out: &mut Out) {
         let Some(leader) = self.leader() else { return };
-        let matched = |server: NodeId| {
+        let match_index = |server: NodeId| {
             if server == self.id {
                 self.log().last_index()
             } else {
@@ -257,28 +265,30 @@ impl Server {
         };
 
         let electors = self.configuration.electors();
-        let mut decided = self.commit_index;
+        let mut quorum_index = self.commit_index;
         // The highest index stored on a quorum must equal some server's match index, so only those indexes need to be
         // checked.
         for server in electors.iter() {
-            let index = matched(server);
-            if index > decided {
+            let index = match_index(server);
+            if index > quorum_index {
                 let mut replicated_on = Servers::NONE;
-                for other in electors.iter().filter(|&other| matched(other) >= index) {
+                for other in electors.iter().filter(|&other| match_index(other) >= index) {
                     replicated_on = replicated_on.with(other);
                 }
                 if self.configuration.decides(replicated_on) {
-                    decided = index;
+                    quorum_index = index;
                 }
             }
         }
 
         // An entry from an earlier term can be overwritten even if a majority stores it (§5.4.2).
-        let is_own = self.log().term_at(decided) == Some(self.term());
-        if decided > self.commit_index && (is_own || !self.config.rules.commit_current_term_only) {
+        let is_from_current_term = self.log().term_at(quorum_index) == Some(self.term());
+        if quorum_index > self.commit_index
+            && (is_from_current_term || !self.config.rules.commit_current_term_only)
+        {
             let both = if self.configuration.is_joint() { " of both configurations" } else { "" };
-            explain!(routine, out, "commits index {decided}, which a majority{both} has stored");
-            self.commit_up_to(decided, out);
+            explain!(routine, out, "commits index {quorum_index}, which a majority{both} has stored");
+            self.commit_up_to(quorum_index, out);
             self.finish_change(out);
         }
     }
@@ -301,6 +311,7 @@ impl Server {
                 if !self.is_leader() {
                     return;
                 }
+
                 if request.client.is_client() {
                     explain!(routine, out, "responds to {}: {}", request.client, told(outcome));
                     out.send(request.client, Message::Response { serial: request.serial, outcome });

@@ -147,6 +147,7 @@ impl Server {
     pub(in crate::raft) fn recover(&self, disk: &Persistent) -> Self {
         let mut fresh = Self::new(self.id, self.config.clone());
         fresh.persistent = disk.clone();
+
         // Assume recent contact with a leader, because a leader's lease may depend on an acknowledgment that this
         // server sent just before it crashed.
         fresh.leader_is_fresh = self.config.is_sticky();
@@ -154,6 +155,7 @@ impl Server {
             fresh.commit_index = snapshot.last_index;
             fresh.store = snapshot.store.clone();
         }
+
         fresh.look_up_configuration();
         fresh
     }
@@ -232,8 +234,8 @@ impl Server {
     /// Applies the rules that hold for every message (§5.1), and then dispatches it.
     fn handle_message(&mut self, from: NodeId, message: Message, out: &mut Out) {
         if self.should_ignore(&message) {
-            let why = if self.is_leader() { "is the leader" } else { "has recently heard from a leader" };
-            return explain!(routine, out, "{why}, so it ignores the vote request from {from}");
+            let reason = if self.is_leader() { "is the leader" } else { "has recently heard from a leader" };
+            return explain!(routine, out, "{reason}, so it ignores the vote request from {from}");
         }
 
         if message.term() > self.term() && !self.rejects_pre_vote(&message) {
@@ -272,10 +274,11 @@ impl Server {
             self.take_snapshot(out);
             return;
         }
-        let is_handing_over = self.known_leader().is_some();
+
+        let is_transferring = self.known_leader().is_some();
         match command {
             _ if !self.is_leader() => self.redirect_to_leader(out),
-            Command::Operate(_) if is_handing_over => self.redirect_to_leader(out),
+            Command::Operate(_) if is_transferring => self.redirect_to_leader(out),
             Command::Operate(operation) => self.append_request(self.id, 0, operation, out),
             Command::Transfer(target) => self.transfer(target, out),
             Command::Reconfigure(change) => self.reconfigure(change, out),
@@ -341,6 +344,7 @@ impl Server {
     pub(super) fn append(&mut self, payload: Payload, out: &mut Out) {
         let term = self.term();
         let index = self.persistent.log.append(Entry { term, payload });
+
         // Skip the narration for a configuration entry, which `log_changed` describes in more detail.
         if !matches!(payload, Payload::Configuration(_)) {
             let what = if payload == Payload::NoOp { "a no-op entry" } else { "the request" };
@@ -348,6 +352,7 @@ impl Server {
             let sends = if is_alone { "" } else { " and sends it to the followers" };
             explain!(routine, out, "appends {what} at index {index}{sends}");
         }
+
         self.log_changed(out);
         self.begin_round(out);
         self.advance_commit_index(out);
@@ -357,6 +362,7 @@ impl Server {
     pub(super) fn log_changed(&mut self, out: &mut Out) {
         let before = self.configuration;
         self.look_up_configuration();
+
         let now = self.configuration;
         let index = self.configuration_index;
         if now != before {
@@ -389,6 +395,7 @@ impl Server {
             }
             Role::Follower { .. } | Role::PreCandidate { .. } => {}
         }
+
         self.persistent.current_term = term;
         self.persistent.voted_for = None;
         self.save_vote(out);
@@ -406,18 +413,18 @@ impl Server {
         let Some(leader) = self.leader() else { return };
 
         let mut index = self.commit_index.next().max(leader.first_index);
-        let mut is_waited_for = false;
+        let mut has_pending_request = false;
         while let Some(entry) = self.log().get(index) {
             if let Payload::Request(request) = &entry.payload
                 && request.client == self.id
             {
                 out.reply(Reply::Done { index, outcome: Outcome::Unknown });
-                is_waited_for = true;
+                has_pending_request = true;
             }
             index = index.next();
         }
 
-        if is_waited_for {
+        if has_pending_request {
             explain!(routine, out, "can no longer report the outcome of the pending request");
         }
     }

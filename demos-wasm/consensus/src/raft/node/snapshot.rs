@@ -36,10 +36,11 @@ impl Server {
     /// already covers them.
     pub(super) fn take_snapshot(&mut self, out: &mut Out) {
         let last_index = self.commit_index;
-        let Some(last_term) = self.log().term_at(last_index).filter(|_| last_index > self.log().base_index())
-        else {
-            return explain!(routine, out, "has applied no entries since its last snapshot");
+        let last_term = match self.log().term_at(last_index) {
+            Some(term) if last_index > self.log().base_index() => term,
+            _ => return explain!(routine, out, "has applied no entries since its last snapshot"),
         };
+
         explain!(routine, out, "compacts its log up to index {last_index} into a snapshot");
         let (configuration_index, configuration) = self.configuration_up_to(last_index);
         let snapshot =

@@ -96,8 +96,8 @@ pub struct Store {
 impl Store {
     /// Returns the value of a key.
     pub fn value(&self, key: Key) -> Value {
-        let place = self.values.binary_search_by_key(&key, |(key, _)| *key);
-        place.map_or(Value::INITIAL, |place| self.values[place].1)
+        let position = self.values.binary_search_by_key(&key, |(key, _)| *key);
+        position.map_or(Value::INITIAL, |position| self.values[position].1)
     }
 
     /// Returns all keys that have been written, with their current values.
@@ -117,18 +117,19 @@ impl Store {
         if !deduplicate || request.serial == 0 {
             return Some(Rc::make_mut(store).perform(request.operation));
         }
+
         match store.sessions.binary_search_by_key(&request.client, |session| session.client) {
-            Ok(place) if request.serial < store.sessions[place].serial => None,
-            Ok(place) if request.serial == store.sessions[place].serial => {
-                Some(store.sessions[place].outcome)
+            Ok(position) if request.serial < store.sessions[position].serial => None,
+            Ok(position) if request.serial == store.sessions[position].serial => {
+                Some(store.sessions[position].outcome)
             }
-            place => {
+            position => {
                 let store = Rc::make_mut(store);
                 let outcome = store.perform(request.operation);
                 let session = Session { client: request.client, serial: request.serial, outcome };
-                match place {
-                    Ok(place) => store.sessions[place] = session,
-                    Err(place) => store.sessions.insert(place, session),
+                match position {
+                    Ok(position) => store.sessions[position] = session,
+                    Err(position) => store.sessions.insert(position, session),
                 }
                 Some(outcome)
             }
@@ -136,14 +137,14 @@ impl Store {
     }
 
     fn perform(&mut self, operation: Operation) -> Outcome {
-        let held = self.value(operation.key);
+        let current = self.value(operation.key);
         match operation.kind {
-            Kind::Read => Outcome::Saw(held),
-            Kind::CompareAndSwap { from, .. } if from != held => Outcome::Mismatch,
+            Kind::Read => Outcome::Saw(current),
+            Kind::CompareAndSwap { from, .. } if from != current => Outcome::Mismatch,
             Kind::CompareAndSwap { to: value, .. } | Kind::Write(value) => {
                 match self.values.binary_search_by_key(&operation.key, |(key, _)| *key) {
-                    Ok(place) => self.values[place].1 = value,
-                    Err(place) => self.values.insert(place, (operation.key, value)),
+                    Ok(position) => self.values[position].1 = value,
+                    Err(position) => self.values.insert(position, (operation.key, value)),
                 }
                 Outcome::Done
             }
