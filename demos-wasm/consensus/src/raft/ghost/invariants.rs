@@ -105,11 +105,8 @@ pub(in crate::raft) fn breach(ghost: &GhostState, property: Property) -> Option<
         Breach::Unexplained { operation: number } => {
             let operations = ghost.operations().operations();
             let response = operations.get(number).map_or_else(String::new, |operation| {
-                format!(
-                    "{}: {}",
-                    Operation { key: operation.key, kind: operation.kind },
-                    told(operation.outcome)
-                )
+                let request = Operation { key: operation.key, kind: operation.kind };
+                format!("{request}: {}", told(operation.outcome))
             });
             format!("this response is not linearizable ({response})")
         }
@@ -118,7 +115,7 @@ pub(in crate::raft) fn breach(ghost: &GhostState, property: Property) -> Option<
 
 /// If linearizability could not be decided, returns the index of that invariant in `invariants` and the reason.
 pub(in crate::raft) fn undecided(ghost: &GhostState, invariants: &[Invariant]) -> Option<(usize, String)> {
-    let why = format!("too many concurrent operations on {}", key_name(*ghost.undecided().first()?));
+    let reason = format!("too many concurrent operations on {}", key_name(*ghost.undecided().first()?));
     let name = LINEARIZABILITY.info.name;
-    invariants.iter().position(|invariant| invariant.info.name == name).map(|place| (place, why))
+    invariants.iter().position(|invariant| invariant.info.name == name).map(|index| (index, reason))
 }

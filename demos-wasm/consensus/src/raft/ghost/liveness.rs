@@ -29,18 +29,18 @@ pub(in crate::raft) fn property(
     let ignores_removed = !can_reconfigure || config.is_sticky();
     // With permanent message loss, progress is likely but has no time bound.
     let is_reliable = link.loss == 0;
+    if !(breaks_ties && keeps_leader && ignores_removed && is_reliable) {
+        return None;
+    }
 
     let claim = "a leader is elected, and every member applies a new write";
-    (breaks_ties && keeps_leader && ignores_removed && is_reliable).then(|| {
-        Liveness::new(claim, TIMEOUTS * longest, unmet)
-            .since(|_, ghost| ghost.operations().operations().len() as u64)
-            .after(|world| {
-                acting_leader(world)
-                    .map(|id| Intervention::Request(id, requests::WRITE))
-                    .into_iter()
-                    .collect()
-            })
-    })
+    let liveness = Liveness::new(claim, TIMEOUTS * longest, unmet)
+        .since(|_, ghost| ghost.operations().operations().len() as u64)
+        .after(|world| match acting_leader(world) {
+            Some(leader) => vec![Intervention::Request(leader, requests::WRITE)],
+            None => Vec::new(),
+        });
+    Some(liveness)
 }
 
 /// Describes the first unmet condition of the liveness property, if any. `earlier` is the number of operations that had
@@ -49,14 +49,14 @@ fn unmet(world: &World<Member>, ghost: &GhostState, earlier: u64) -> Option<Stri
     let Some(leader) = acting_leader(world).and_then(|id| world.node(id).process.server()) else {
         return Some("there is no leader".to_owned());
     };
+
     let mut requested = ghost.operations().operations().iter().zip(0..);
     if !requested.any(|(operation, number)| number >= earlier && operation.returned.is_some()) {
         return Some("no new write was acknowledged".to_owned());
     }
-    let members = leader.configuration.members().iter().filter_map(|id| world.node(id).process.server());
-    let mut behind = members.filter(|member| member.commit_index < leader.log().last_index());
-    behind.next().map(|member| {
-        let last = leader.log().last_index();
-        format!("{} has applied {} of the leader’s {last} entries", member.id, member.commit_index)
-    })
+
+    let last = leader.log().last_index();
+    let mut members = leader.configuration.members().iter().filter_map(|id| world.node(id).process.server());
+    let lagging = members.find(|member| member.commit_index < last)?;
+    Some(format!("{} has applied {} of the leader’s {last} entries", lagging.id, lagging.commit_index))
 }

@@ -166,6 +166,7 @@ impl Erased {
         while old.get(first).is_some() && old.get(first) == new.get(first) {
             first = first.next();
         }
+
         let entries = old.after(first.previous()).unwrap_or_default().to_vec();
         Self { server: Some(later.id), first, entries }
     }
@@ -276,10 +277,12 @@ impl GhostState {
         if !after.is_leader() || (before.is_leader() && before.term() == term) {
             return false;
         }
-        if let Some(first) = self.leaders.iter().find(|led| led.term == term) {
+
+        if let Some(first) = self.leaders.iter().find(|elected| elected.term == term) {
             let first = first.id;
             self.record_violation(Breach::TwoLeaders { term, first, second: id });
         }
+
         Rc::make_mut(&mut self.leaders).push(Elected { term, id, log: after.log().clone() });
         true
     }
@@ -322,16 +325,18 @@ impl GhostState {
 
     /// Checks Leader Completeness for every leader ever elected.
     fn check_leader_completeness(&mut self) {
-        let find_violation = |led: &Elected| {
+        let find_violation = |leader: &Elected| {
             let mut index = LogIndex(0);
-            let missing = self.committed.iter().find(|committed| {
+            for committed in self.committed.iter() {
                 index = index.next();
-                committed.term < led.term
-                    && index >= led.log.base_index()
-                    && led.log.term_at(index) != Some(committed.entry.term)
-            });
-            missing.map(|_| Breach::Incomplete { leader: led.id, index })
+                let is_required = committed.term < leader.term && index >= leader.log.base_index();
+                if is_required && leader.log.term_at(index) != Some(committed.entry.term) {
+                    return Some(Breach::Incomplete { leader: leader.id, index });
+                }
+            }
+            None
         };
+
         if let Some(violation) = self.leaders.iter().find_map(find_violation) {
             self.record_violation(violation);
         }
@@ -356,8 +361,8 @@ impl GhostState {
         let mut deciding: Vec<(NodeId, Configuration, Servers)> = Vec::with_capacity(all.len());
         for &server in &all {
             // Usually all configurations are the same, and majorities of a single configuration always overlap.
-            let is_alone = all.iter().all(|other| other.configuration == server.configuration);
-            if is_alone || !server.may_stand() {
+            let are_all_equal = all.iter().all(|other| other.configuration == server.configuration);
+            if are_all_equal || !server.may_stand() {
                 continue;
             }
 
@@ -407,20 +412,23 @@ impl GhostState {
     fn record_invocation(&mut self, id: NodeId, process: &Member, change: &Change<Member>) {
         let Some(Command::Operate(operation)) = change.command else { return };
         let is_refused = matches!(change.replies.first(), Some(Reply::Busy | Reply::NotLeader(_)));
+        if is_refused {
+            return;
+        }
+
         let ticket = match (process, &change.before) {
             (Member::Client(client), _) => client.requests.serial(),
             (Member::Server(_), Some(Member::Server(before))) => before.log().last_index().next().0,
             (Member::Server(_), Some(Member::Client(_)) | None) => 0,
         };
 
-        if !is_refused {
-            // Discard any pending operation at the same log index, because its entry was truncated and it will
-            // never complete.
-            self.open.retain(|open| open.at != id || open.ticket != ticket);
-            let history = Rc::make_mut(&mut self.operations);
-            let operation = history.invoke(u32::from(id.0), operation.key, operation.kind);
-            self.open.push(PendingOperation { at: id, ticket, operation });
-        }
+        // Discard any pending operation at the same log index, because its entry was truncated and it will never
+        // complete.
+        self.open.retain(|open| open.at != id || open.ticket != ticket);
+
+        let history = Rc::make_mut(&mut self.operations);
+        let operation = history.invoke(u32::from(id.0), operation.key, operation.kind);
+        self.open.push(PendingOperation { at: id, ticket, operation });
     }
 
     /// Completes the operations that this step answered, and checks that the history is still linearizable.
@@ -432,15 +440,15 @@ impl GhostState {
                 Reply::Busy | Reply::NotLeader(_) | Reply::Refused(_) | Reply::Reconfigured(_) => continue,
             };
 
-            let place = self.open.iter().position(|open| open.at == id && open.ticket == ticket);
-            let Some(place) = place else { continue };
-            let operation = self.open.remove(place).operation;
+            let position = self.open.iter().position(|open| open.at == id && open.ticket == ticket);
+            let Some(position) = position else { continue };
+            let operation = self.open.remove(position).operation;
             Rc::make_mut(&mut self.operations).complete(operation, outcome);
 
             // Linearizability is checked per key, so only this operation's key needs to be checked again.
             let key = self.operations.operations().get(operation).map(|operation| operation.key);
-            let is_new = outcome != Outcome::Unknown && self.breach(Property::Linearizability).is_none();
-            if let Some(key) = key.filter(|_| is_new) {
+            let needs_check = outcome != Outcome::Unknown && self.breach(Property::Linearizability).is_none();
+            if needs_check && let Some(key) = key {
                 // Clear any undecided verdict for this key, because a late response can make the history easier to
                 // check.
                 self.undecided.retain(|&undecided| undecided != key);
@@ -474,15 +482,16 @@ fn is_extended(earlier: &Log, later: &Log) -> bool {
 fn first_mismatch(left: &Log, right: &Log) -> Option<LogIndex> {
     let base = left.base_index().max(right.base_index());
     let (Some(ours), Some(theirs)) = (left.after(base), right.after(base)) else { return None };
-    let mut differ = (left.term_at(base) != right.term_at(base)).then_some(base);
+
+    let mut first_difference = if left.term_at(base) == right.term_at(base) { None } else { Some(base) };
     let mut index = base;
     for (one, other) in ours.iter().zip(theirs) {
         index = index.next();
         if one != other {
-            differ = differ.or(Some(index));
+            first_difference = first_difference.or(Some(index));
         }
-        if one.term == other.term && differ.is_some() {
-            return differ;
+        if one.term == other.term && first_difference.is_some() {
+            return first_difference;
         }
     }
     None
@@ -490,19 +499,24 @@ fn first_mismatch(left: &Log, right: &Log) -> Option<LogIndex> {
 
 /// Returns whether two configurations can form disjoint quorums. Each configuration is paired with the servers that are
 /// available to it.
-fn can_be_disjoint(one: (Configuration, Servers), other: (Configuration, Servers)) -> bool {
-    let shared = one.1.and(other.1);
-    let mut part = shared;
+fn can_be_disjoint(
+    (ours, our_supporters): (Configuration, Servers),
+    (theirs, their_supporters): (Configuration, Servers),
+) -> bool {
+    let shared = our_supporters.and(their_supporters);
+    let mut subset = shared;
     loop {
-        // Try giving the subset `part` of the shared servers to the first configuration, and the rest to the second.
-        let first = one.1.except(shared).or(part);
-        if one.0.decides(first) && other.0.decides(other.1.except(first)) {
+        // Try giving this subset of the shared servers to the first configuration, and the rest to the second.
+        let our_side = our_supporters.except(shared).or(subset);
+        if ours.decides(our_side) && theirs.decides(their_supporters.except(our_side)) {
             return true;
         }
-        if part.is_empty() {
+        if subset.is_empty() {
             return false;
         }
-        part = Servers((part.0 - 1) & shared.0);
+
+        // Count down to the next bit pattern that is a subset of `shared`.
+        subset = Servers((subset.0 - 1) & shared.0);
     }
 }
 
