@@ -16,7 +16,7 @@ fn rivals(now: &NowOf<'_, Raft>, id: NodeId) -> Option<String> {
         matches!(other.role, Role::Candidate { .. }) && other.term() == server(now, id).term()
     };
     let rivals: Vec<NodeId> = others(now, id).filter(is_rival).collect();
-    (!rivals.is_empty()).then(|| list(&rivals))
+    if rivals.is_empty() { None } else { Some(list(&rivals)) }
 }
 
 pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
@@ -118,13 +118,13 @@ pub(super) const SPLIT_VOTE: ScenarioOf<Raft> = Scenario {
                     ),
                 )
             }
-            Some(led) => {
-                let place = usize::from(led.term > Term(1));
+            Some(elected) => {
+                let answer = usize::from(elected.term > Term(1));
                 Judgement::answer(
-                    place,
+                    answer,
                     format!(
                         "{} timed out slightly before the others and was elected in term {}.",
-                        led.id, led.term
+                        elected.id, elected.term
                     ),
                 )
             }
@@ -197,11 +197,11 @@ pub(super) const LEADER_CRASH: ScenarioOf<Raft> = Scenario {
             ]),
             judge: |now, _, _| match (
                 now.ghost.leaders(),
-                now.ghost.committed().iter().position(|it| is_request(&it.entry)),
+                now.ghost.committed().iter().position(|committed| is_request(&committed.entry)),
             ) {
-                ([old, .., new], Some(place)) => {
-                    let kept = server(now, new.id).log().entries().get(place).is_some_and(is_request);
-                    let (answer, verb) = if kept { (2, "contains") } else { (1, "does not contain") };
+                ([old, .., new], Some(position)) => {
+                    let has_write = server(now, new.id).log().entries().get(position).is_some_and(is_request);
+                    let (answer, verb) = if has_write { (2, "contains") } else { (1, "does not contain") };
                     Judgement::answer(
                         answer,
                         format!(
@@ -292,6 +292,7 @@ pub(super) const LEADER_CRASH: ScenarioOf<Raft> = Scenario {
     ],
 };
 
+/// The follower that [`REJOIN`] partitions from the others.
 fn isolated(now: &NowOf<'_, Raft>) -> NodeId {
     next_to(now, first_leader(now))
 }
@@ -308,14 +309,15 @@ pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
             "It steps down, and a new election follows",
         ]),
         judge: |now, _, _| {
-            let lonely = isolated(now);
+            let follower = isolated(now);
             let first = first_leader(now);
-            let term = now.ghost.leaders().first().map_or(Term(0), |led| led.term);
+            let term = now.ghost.leaders().first().map_or(Term(0), |elected| elected.term);
+
             if now.ghost.leaders().len() < 2 {
                 Judgement::answer(
                     0,
                     format!(
-                        "{lonely} returned without a higher term, so {first} is still the leader of term \
+                        "{follower} returned without a higher term, so {first} is still the leader of term \
                          {term}."
                     ),
                 )
@@ -325,7 +327,7 @@ pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
                 Judgement::answer(
                     1,
                     format!(
-                        "{lonely} returned with a term higher than {term}, which forced {first} to step \
+                        "{follower} returned with a term higher than {term}, which forced {first} to step \
                          down. {winner}{again} the election that followed, and now leads term {}.",
                         server(now, winner).term()
                     ),
@@ -361,18 +363,19 @@ pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
             },
             act: |_| vec![Intervention::Heal],
             say: |now| {
-                let lonely = isolated(now);
+                let follower = isolated(now);
                 let leader = first_leader(now);
-                let its_term = server(now, lonely).term();
+                let its_term = server(now, follower).term();
                 let term = server(now, leader).term();
+
                 if its_term > term {
                     format!(
-                        "{lonely} has started one election after another and reached term {its_term}. \
+                        "{follower} has started one election after another and reached term {its_term}. \
                          {leader} and the others are still in term {term}. Now the partition heals."
                     )
                 } else {
                     format!(
-                        "{lonely} kept requesting pre-votes and got no replies, so it is still in term \
+                        "{follower} kept requesting pre-votes and got no replies, so it is still in term \
                          {its_term}. Now the partition heals."
                     )
                 }
@@ -403,8 +406,9 @@ pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
             say: |now| {
                 let leader = leader_or_first(now);
                 let term = server(now, leader).term();
+
                 if leader == first_leader(now)
-                    && term == now.ghost.leaders().first().map_or(Term(0), |led| led.term)
+                    && term == now.ghost.leaders().first().map_or(Term(0), |elected| elected.term)
                 {
                     format!("{leader} is still the leader of term {term}. Writes were never interrupted.")
                 } else {
@@ -457,9 +461,9 @@ pub(super) const ONE_WAY: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| applied_everywhere(now, 1),
             act: |now| {
-                let deaf = leader_or_first(now);
-                let cuts = others(now, deaf).map(|other| Intervention::Cut(other, deaf));
-                cuts.chain([Intervention::Request(deaf, requests::WRITE)]).collect()
+                let leader = leader_or_first(now);
+                let cuts = others(now, leader).map(|other| Intervention::Cut(other, leader));
+                cuts.chain([Intervention::Request(leader, requests::WRITE)]).collect()
             },
             say: |now| {
                 format!(
@@ -473,15 +477,15 @@ pub(super) const ONE_WAY: ScenarioOf<Raft> = Scenario {
             when: |now| now.since_cue() > 600 && leader(now).is_some(),
             act: nothing,
             say: |now| {
-                let deaf = first_leader(now);
+                let old = first_leader(now);
                 match leader(now) {
-                    Some(new) if new != deaf => format!(
-                        "{deaf} received no responses and stepped down. {new} is the leader of term {}, so \
+                    Some(new) if new != old => format!(
+                        "{old} received no responses and stepped down. {new} is the leader of term {}, so \
                          writes can succeed again.",
                         server(now, new).term()
                     ),
                     _ => format!(
-                        "The followers have stored the write and still follow {deaf}, which cannot commit \
+                        "The followers have stored the write and still follow {old}, which cannot commit \
                          the write because their acknowledgments are lost."
                     ),
                 }
@@ -494,11 +498,11 @@ pub(super) const ONE_WAY: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| {
-                applied_everywhere(now, 2)
-                    || (now.since_cue() > 100
-                        && leader(now).is_some_and(|new| {
-                            now.ghost.leaders().first().is_some_and(|led| led.term < server(now, new).term())
-                        }))
+                let has_later_leader = match (now.ghost.leaders().first(), leader(now)) {
+                    (Some(first), Some(current)) => first.term < server(now, current).term(),
+                    _ => false,
+                };
+                applied_everywhere(now, 2) || (now.since_cue() > 100 && has_later_leader)
             },
             act: nothing,
             say: |now| {

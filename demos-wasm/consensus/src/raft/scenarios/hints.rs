@@ -49,9 +49,11 @@ pub(super) fn retried_write(now: &NowOf<'_, Raft>, links: &Links) -> String {
 
     let id = committed[position].client;
     let key = committed[position].operation.key;
-    let is_overwritten = committed[position..]
-        .iter()
-        .any(|it| it.client != id && it.operation.key == key && matches!(it.operation.kind, Kind::Write(_)));
+    let is_overwritten = committed[position..].iter().any(|request| {
+        request.client != id
+            && request.operation.key == key
+            && matches!(request.operation.kind, Kind::Write(_))
+    });
 
     match (is_overwritten, is_cut_off(now, links, id)) {
         (false, false) => block_the_response(id),
@@ -96,10 +98,10 @@ pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
     // Each write stores a higher value than all earlier writes, so an acknowledged write of a higher value means that
     // the old leader is stale.
     let value = server(now, old).store.value(requests::X).0;
-    let is_stale = now.ghost.operations().operations().iter().any(|it| {
-        it.key == requests::X
-            && it.outcome == Outcome::Done
-            && matches!(it.kind, Kind::Write(new) if new.0 > value)
+    let is_stale = now.ghost.operations().operations().iter().any(|operation| {
+        operation.key == requests::X
+            && operation.outcome == Outcome::Done
+            && matches!(operation.kind, Kind::Write(new) if new.0 > value)
     });
     if is_stale {
         format!("{old} still has the old value, x={value}. {}", read_from(now, links, old))
@@ -114,6 +116,7 @@ fn write_to_new_leader(now: &NowOf<'_, Raft>, links: &Links, old: NodeId) -> Str
             "{old} has been replaced, but the new leader is gone. Let the others elect one again."
         );
     };
+
     match clients(now).into_iter().find(|&id| are_connected(links, id, new)) {
         Some(id) => {
             format!("{old} and {new} both act as leader. Select Write beside {id}, who can reach {new}.")
@@ -125,11 +128,14 @@ fn write_to_new_leader(now: &NowOf<'_, Raft>, links: &Links, old: NodeId) -> Str
 /// Returns a hint for getting a client's read to the deposed leader before that server learns of the new term.
 fn read_from(now: &NowOf<'_, Raft>, links: &Links, old: NodeId) -> String {
     let others: Vec<NodeId> = up(now).filter(|&id| id != old).collect();
-    let asks_first = |id: NodeId| now.world.node(id).process.client().is_some_and(|it| it.leader == old);
+    let asks_first =
+        |id: NodeId| now.world.node(id).process.client().is_some_and(|client| client.leader == old);
     // A client tries each server in turn, so it eventually contacts the old leader if no other server is reachable.
     let has_no_choice = |id: NodeId| others.iter().all(|&other| !are_connected(links, id, other));
+
     let readers = clients(now).into_iter().filter(|&id| are_connected(links, id, old));
     let reader = readers.filter(|&id| asks_first(id) || has_no_choice(id)).min_by_key(|&id| !asks_first(id));
+
     match reader {
         Some(id) => format!("Select Read beside {id}, whose request will go to {old}."),
         None if others.is_empty() => format!("Select Heal so that the clients can reach {old} again."),

@@ -19,10 +19,11 @@ pub(super) const PARTITION: ScenarioOf<Raft> = Scenario {
         choices: Choices::Answers(&["The one on the minority side", "The one on the majority side", "Both"]),
         judge: |now, _, _| {
             let old = first_leader(now);
-            let first = now.ghost.leaders().first().map_or(Term(0), |led| led.term);
+            let first_term = now.ghost.leaders().first().map_or(Term(0), |elected| elected.term);
             let mut writes = now.ghost.committed().iter().filter(|committed| is_request(&committed.entry));
+
             match writes.nth(1) {
-                Some(kept) if kept.entry.term > first => Judgement::answer(
+                Some(survivor) if survivor.entry.term > first_term => Judgement::answer(
                     1,
                     format!(
                         "{old} replicated its write to only {} of {} servers, so it never committed. {}",
@@ -51,12 +52,12 @@ pub(super) const PARTITION: ScenarioOf<Raft> = Scenario {
             },
             say: |now| {
                 let old = first_leader(now);
-                let names = minority(now, old);
+                let group = minority(now, old);
                 format!(
                     "The partition separates {} from the rest. {old} accepts a write, but it can reach \
                      only {} of {} servers, which is not a majority.",
-                    list(&names),
-                    names.len(),
+                    list(&group),
+                    group.len(),
                     ids(now).count()
                 )
             },
@@ -72,6 +73,7 @@ pub(super) const PARTITION: ScenarioOf<Raft> = Scenario {
                 } else {
                     "has stepped down".to_owned()
                 };
+
                 format!(
                     "The majority elects {new} for term {}, while {} {state}. A client now writes to {new}.",
                     server(now, new).term(),
@@ -271,13 +273,13 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
             when: |now| [S2, S3, S4].iter().all(|&id| has(now, id, 2, 3)),
             act: nothing,
             say: |now| {
-                let promise = if now.ghost.breaches().is_empty() {
+                let consequence = if now.ghost.breaches().is_empty() {
                     "If S1 had committed x=2 after counting three replicas, a committed write would now be \
                      lost."
                 } else {
                     "S1 had committed x=2, so a committed write is lost."
                 };
-                format!("x=2 is overwritten on S2 and S3. {promise}")
+                format!("x=2 is overwritten on S2 and S3. {consequence}")
             },
         },
     ],
@@ -386,8 +388,8 @@ pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
                happens to those entries?",
         choices: Choices::Answers(&["S1 copies them", "They are deleted", "Each server keeps its own"]),
         judge: |now, _, _| {
-            let mine = server(now, S1).log().entries();
-            if ids(now).all(|id| server(now, id).log().entries() == mine) {
+            let leader_log = server(now, S1).log().entries();
+            if ids(now).all(|id| server(now, id).log().entries() == leader_log) {
                 Judgement::answer(
                     1,
                     "All seven logs now match S1’s. S4, S5, S6, and S7 deleted entries that were never committed.",
@@ -662,8 +664,7 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| matches!(last_response(now, C2), Some(Outcome::Saw(_))) && now.since_cue() > 20,
             act: nothing,
-            say: |now| {
-                match last_response(now, C2) {
+            say: |now| match last_response(now, C2) {
                 Some(Outcome::Saw(value)) if now.ghost.breaches().is_empty() => {
                     format!(
                         "C2 reads x={}, the latest write. The retry is in the log, but it was not \
@@ -671,10 +672,9 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
                         value.0
                     )
                 }
-                _ => "C2 reads the value that C1 wrote, not the latest one. The retry was applied a second time \
-                      and overwrote a later write, which violates linearizability."
+                _ => "C2 reads the value that C1 wrote, not the latest one. The retry was applied a second \
+                      time and overwrote a later write, which violates linearizability."
                     .to_owned(),
-            }
             },
         },
     ],

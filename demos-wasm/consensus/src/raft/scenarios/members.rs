@@ -84,13 +84,13 @@ pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| {
                 let has_entries = now.world.has(S4) && server(now, S4).log().last_index() > LogIndex(0);
+                let starts_log = |message: &Message| match message {
+                    Message::AppendEntries(sent) => sent.prev_log_index == LogIndex(0),
+                    Message::InstallSnapshot { .. } => true,
+                    _ => false,
+                };
                 has_entries
-                    || now.world.flights().iter().filter(|flight| flight.to == S4).any(|flight| match &flight
-                        .message
-                    {
-                        Message::AppendEntries(sent) => sent.prev_log_index == LogIndex(0),
-                        message => matches!(message, Message::InstallSnapshot { .. }),
-                    })
+                    || now.world.flights().iter().any(|flight| flight.to == S4 && starts_log(&flight.message))
             },
             act: nothing,
             say: |_| {
@@ -123,7 +123,7 @@ pub(super) const RIVALS: ScenarioOf<Raft> = Scenario {
         text: "Only two servers will learn that S4 has joined. Then a server with the old configuration and \
                one with the new configuration start elections. Can both win?",
         choices: Choices::Answers(&["Yes, each has its own majority", "No, they need the same vote"]),
-        judge: |now, _, _| match now.ghost.leaders().iter().filter(|it| it.term.0 == 2).count() {
+        judge: |now, _, _| match now.ghost.leaders().iter().filter(|elected| elected.term.0 == 2).count() {
             0 | 1 => {
                 let winner = leader(now).map_or("Neither".to_owned(), |id| format!("Only {id}"));
                 Judgement::answer(
@@ -161,11 +161,13 @@ pub(super) const RIVALS: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| server(now, S4).configuration.voters.has(S4) && is_quiet(now),
             act: |_| {
-                let timeouts = [S2, S1].map(|id| Intervention::fire_timer(id, None));
-                [Intervention::Crash(S1), Intervention::Heal, Intervention::Restart(S1)]
-                    .into_iter()
-                    .chain(timeouts)
-                    .collect()
+                vec![
+                    Intervention::Crash(S1),
+                    Intervention::Heal,
+                    Intervention::Restart(S1),
+                    Intervention::fire_timer(S2, None),
+                    Intervention::fire_timer(S1, None),
+                ]
             },
             say: |_| {
                 "The partition heals and S1 restarts. S1 and S2 both start an election. S2 needs two of the three old voters, and \
@@ -176,7 +178,7 @@ pub(super) const RIVALS: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| {
                 let is_ballot =
-                    |it: &Message| matches!(it, Message::RequestVote { .. } | Message::Vote { .. });
+                    |message: &Message| matches!(message, Message::RequestVote { .. } | Message::Vote { .. });
                 !now.world.flights().iter().any(|flight| is_ballot(&flight.message))
             },
             act: nothing,
@@ -233,10 +235,10 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| applied_everywhere(now, 1) && is_quiet(now),
             act: |_| {
-                let mut acts: Vec<Intervention> =
+                let mut actions: Vec<Intervention> =
                     [S2, S3, S4].map(|other| Intervention::Cut(S1, other)).to_vec();
-                acts.push(change(Reconfiguration::Add(S5)));
-                acts
+                actions.push(change(Reconfiguration::Add(S5)));
+                actions
             },
             say: |_| {
                 "S1, the leader of term 1, starts to add S5. The new five-server configuration reaches \
@@ -348,7 +350,7 @@ pub(super) const JOINT: ScenarioOf<Raft> = Scenario {
         S1_LEADS,
         Cue {
             when: |now| leads(now, S1, 1) && settled(now) && applied_everywhere(now, 1) && is_quiet(now),
-            act: |_| vec![change(Reconfiguration::Replace(Servers(0b1_1001)))],
+            act: |_| vec![change(Reconfiguration::Replace(Servers::only(S1).with(S4).with(S5)))],
             say: |_| {
                 "S1 appends the joint configuration. Commits now need a majority of the old members and a \
                  majority of the new members."
@@ -427,9 +429,9 @@ pub(super) const SNAPSHOT: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| applied_everywhere(now, 1) && is_quiet(now),
             act: |now| {
-                let mut acts = vec![cut_off(now, &[S3])];
-                acts.extend([Intervention::Request(S1, requests::WRITE); 5]);
-                acts
+                let mut actions = vec![cut_off(now, &[S3])];
+                actions.extend([Intervention::Request(S1, requests::WRITE); 5]);
+                actions
             },
             say: |_| "S3 is partitioned from the others. S1 replicates five more writes to S2.".to_owned(),
         },

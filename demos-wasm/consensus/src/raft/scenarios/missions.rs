@@ -83,19 +83,19 @@ const TWO_LEADERS: MissionOf<Raft> = Mission {
             evidence: vec![old, new],
         },
         [one] => {
-            let heard = reach(now, links, one);
-            let deaf: Vec<NodeId> = up(now).filter(|id| !heard.contains(id)).collect();
-            open(match deaf.len() {
+            let reachable = reach(now, links, one);
+            let unreachable: Vec<NodeId> = up(now).filter(|id| !reachable.contains(id)).collect();
+            open(match unreachable.len() {
                 0 => format!("{one} is the leader, and every running server can reach it."),
-                lost if lost >= majority(now) => {
+                count if count >= majority(now) => {
                     format!(
                         "{one} is the leader, but {} cannot reach it. Wait for an election timer to expire.",
-                        list(&deaf)
+                        list(&unreachable)
                     )
                 }
                 _ => format!(
                     "{one} is the leader. {} cannot reach it, but electing another leader takes a majority.",
-                    list(&deaf)
+                    list(&unreachable)
                 ),
             })
         }
@@ -121,6 +121,7 @@ const STOP_WRITES: MissionOf<Raft> = Mission {
                 evidence: largest,
             };
         }
+
         open(format!(
             "{} of {} servers can reach each other. A write needs {needed}.",
             largest.len(),
@@ -135,21 +136,25 @@ const DEPOSE: MissionOf<Raft> = Mission {
     task: "Without crashing the leader, make it step down while it is connected to a majority.",
     standing: |now, links, past| {
         let first = first_leader(now);
-        let is_hurt = |record: &Record| record.node == Some(first) && record.happening == EventKind::Crash;
-        if past.iter().any(is_hurt) {
+        let is_leader_crash =
+            |record: &Record| record.node == Some(first) && record.happening == EventKind::Crash;
+        if past.iter().any(is_leader_crash) {
             return open(format!("Crashing {first} does not count. Undo the crash and try another way."));
         }
-        let heard = reach(now, links, first).len();
-        if heard < majority(now) {
+
+        let reachable = reach(now, links, first).len();
+        if reachable < majority(now) {
             return open(format!(
                 "{first} is partitioned from the majority, which does not count. Heal the network."
             ));
         }
+
         let term = server(now, first).term();
         if !server(now, first).is_leader() {
             let because = format!("{first} was healthy, but it saw the higher term {term} and stepped down.");
             return MissionStatus::Done { because, evidence: vec![first] };
         }
+
         match ids(now).find(|&id| server(now, id).term() > term) {
             Some(ahead) => open(format!(
                 "{first} is the leader of term {term}. {ahead} is already in term {}, but {first} has not \
@@ -172,23 +177,25 @@ const LOSE_A_WRITE: MissionOf<Raft> = Mission {
     task: "One rule is off: servers vote for a candidate even if its log is out of date. Elect a leader \
            that is missing a committed write.",
     standing: |now, _, _| {
-        let lost = [Property::LeaderCompleteness, Property::StateMachineSafety, Property::LogMatching];
+        let properties = [Property::LeaderCompleteness, Property::StateMachineSafety, Property::LogMatching];
         if let Some(leader) = leader(now)
-            && lost.iter().any(|&property| now.ghost.breach(property).is_some())
+            && properties.iter().any(|&property| now.ghost.breach(property).is_some())
         {
             let because = format!(
                 "{leader} is the leader, but it is missing a write that was acknowledged to a client."
             );
             return MissionStatus::Done { because, evidence: vec![leader] };
         }
-        let kept = LogIndex(u32::try_from(now.ghost.committed().len()).unwrap_or(u32::MAX));
-        let short: Vec<NodeId> = ids(now).filter(|&id| server(now, id).log().last_index() < kept).collect();
-        open(match short.len() {
+
+        let last_committed = LogIndex(u32::try_from(now.ghost.committed().len()).unwrap_or(u32::MAX));
+        let lagging: Vec<NodeId> =
+            ids(now).filter(|&id| server(now, id).log().last_index() < last_committed).collect();
+        open(match lagging.len() {
             0 => "Every server has every committed write. Make one of them miss a write first.".to_owned(),
-            1 => format!("{} is missing a committed write. What if it became the leader?", list(&short)),
+            1 => format!("{} is missing a committed write. What if it became the leader?", list(&lagging)),
             _ => format!(
                 "{} are missing a committed write. What if one of them became the leader?",
-                list(&short)
+                list(&lagging)
             ),
         })
     },
@@ -208,6 +215,7 @@ const ONE_TERM: MissionOf<Raft> = Mission {
         if let Some(evidence) = breach(now.ghost, Property::ElectionSafety) {
             return MissionStatus::Done { because: format!("{evidence}."), evidence: Vec::new() };
         }
+
         let votes = |term: Term| {
             ids(now)
                 .filter(|&id| {
@@ -215,16 +223,17 @@ const ONE_TERM: MissionOf<Raft> = Mission {
                 })
                 .count()
         };
+
         match now.ghost.leaders().last() {
             None => open("No leader has been elected yet.".to_owned()),
-            Some(led) => open(format!(
+            Some(elected) => open(format!(
                 "{} won the election for term {}, which takes {} of {} votes. Servers that have already \
                  voted in that term: {}.",
-                led.id,
-                led.term,
+                elected.id,
+                elected.term,
                 majority(now),
                 ids(now).count(),
-                votes(led.term)
+                votes(elected.term)
             )),
         }
     },
@@ -259,13 +268,18 @@ const COMMITTED_UNACKNOWLEDGED: MissionOf<Raft> = Mission {
     start: Scenario { id: "done-unknown", title: "Committed, but never acknowledged", ..SERVING },
     task: "Get a client’s write committed, and make the client give up before it receives a response.",
     standing: |now, links, _| {
-        let mut told = hints::START_A_WRITE.to_owned();
-        let asked = now.ghost.operations().operations().iter();
-        for asked in asked.filter(|asked| asked.returned.is_none() && matches!(asked.kind, Kind::Write(_))) {
-            let Some(id) = client(now, asked.process) else { continue };
-            let operation = Operation { key: asked.key, kind: asked.kind };
-            let is_it = |request: &Request| request.client == id && request.operation == operation;
-            told = match (requests(now).iter().any(is_it), waits(now, id)) {
+        let mut hint = hints::START_A_WRITE.to_owned();
+        for write in now.ghost.operations().operations() {
+            if write.returned.is_some() || !matches!(write.kind, Kind::Write(_)) {
+                continue;
+            }
+
+            let Some(id) = client(now, write.process) else { continue };
+            let operation = Operation { key: write.key, kind: write.kind };
+            let is_committed =
+                requests(now).iter().any(|request| request.client == id && request.operation == operation);
+
+            hint = match (is_committed, waits(now, id)) {
                 (true, false) if now.world.is_up(id) => {
                     let because =
                         format!("{id} has given up and does not know that its write was committed.");
@@ -282,7 +296,7 @@ const COMMITTED_UNACKNOWLEDGED: MissionOf<Raft> = Mission {
                 ),
             };
         }
-        open(told)
+        open(hint)
     },
     solution: Solution::Run("seed=0;do=39.250.w65,43.275.p64"),
 };
@@ -303,8 +317,8 @@ pub(super) const OLD_VALUE: MissionOf<Raft> = Mission {
            stale value.",
     standing: |now, links, _| {
         if let Some(Breach::Unexplained { operation }) = now.ghost.breach(Property::Linearizability)
-            && let Some(asked) = now.ghost.operations().operations().get(operation)
-            && let (Some(reader), Outcome::Saw(value)) = (client(now, asked.process), asked.outcome)
+            && let Some(read) = now.ghost.operations().operations().get(operation)
+            && let (Some(reader), Outcome::Saw(value)) = (client(now, read.process), read.outcome)
         {
             let because = format!(
                 "{reader} read the value {}, which had been overwritten before the read began.",
@@ -312,6 +326,7 @@ pub(super) const OLD_VALUE: MissionOf<Raft> = Mission {
             );
             return MissionStatus::Done { because, evidence: vec![reader] };
         }
+
         open(hints::stale_read(now, links))
     },
     solution: Solution::Run("seed=0;do=39.250.p257,86.950.w65,126.1350.w66-read"),
@@ -326,26 +341,30 @@ const APPLIED_TWICE: MissionOf<Raft> = Mission {
     },
     task: "Servers don’t deduplicate retries here. Make one client’s retry overwrite the other’s newer write.",
     standing: |now, links, _| {
-        let done = requests(now);
+        let committed = requests(now);
         let is_write = |request: &Request| matches!(request.operation.kind, Kind::Write(_));
-        // Find the client whose write came between the two executions of this request.
-        let replaced = |last: usize| {
-            let again = done[last];
-            let first = done[..last].iter().position(|request| *request == again && is_write(request))?;
-            let same_key = |other: &&Request| other.operation.key == again.operation.key;
-            let between = done[first + 1..last].iter().filter(same_key);
-            let other = between.filter(|other| is_write(other)).find(|other| other.client != again.client)?;
-            Some((again.client, other.client))
+
+        // If the request at `last` repeats a write, returns its client and another that wrote the same key in between.
+        let find_overwrite = |last: usize| {
+            let retry = committed[last];
+            let first =
+                committed[..last].iter().position(|request| *request == retry && is_write(request))?;
+            let overwritten = committed[first + 1..last].iter().find(|other| {
+                other.operation.key == retry.operation.key && is_write(other) && other.client != retry.client
+            })?;
+            Some((retry.client, overwritten.client))
         };
+
         if !server(now, NodeId(0)).config.rules.session_deduplication
-            && let Some((again, other)) = (0..done.len()).find_map(replaced)
+            && let Some((retrier, other)) = (0..committed.len()).find_map(find_overwrite)
         {
             let because = format!(
-                "{again} retried its write, and the retry overwrote the value that {other} had written in \
+                "{retrier} retried its write, and the retry overwrote the value that {other} had written in \
                  between."
             );
-            return MissionStatus::Done { because, evidence: vec![again, other] };
+            return MissionStatus::Done { because, evidence: vec![retrier, other] };
         }
+
         open(hints::retried_write(now, links))
     },
     solution: Solution::Run("seed=0;do=39.250.w65,43.275.p64,54.335.w66,76.485.h"),
@@ -357,30 +376,31 @@ const NEWCOMER: MissionOf<Raft> = Mission {
            disturbing the other two.",
     standing: |now, links, _| {
         let Some(leader) = leader(now) else { return open("There is no leader at the moment.".to_owned()) };
-        let here = server(now, leader);
-        let up = reach(now, links, leader).into_iter().fold(Servers::NONE, Servers::with);
+        let state = server(now, leader);
+        let reachable = reach(now, links, leader).into_iter().fold(Servers::NONE, Servers::with);
         let share = |members: Configuration| {
-            format!("{} of {}", members.electors().and(up).count(), members.electors().count())
+            format!("{} of {}", members.electors().and(reachable).count(), members.electors().count())
         };
-        let (_, settled) = here.configuration_up_to(here.commit_index);
-        match (settled.decides(up), here.configuration.decides(up)) {
+
+        let (_, committed) = state.configuration_up_to(state.commit_index);
+        match (committed.decides(reachable), state.configuration.decides(reachable)) {
             (true, false) => MissionStatus::Done {
                 because: format!(
                     "{leader} can now reach only {} members, which is not a majority. Before the change, \
                      it could reach {}.",
-                    share(here.configuration),
-                    share(settled)
+                    share(state.configuration),
+                    share(committed)
                 ),
-                evidence: here.configuration.electors().and(up).iter().collect(),
+                evidence: state.configuration.electors().and(reachable).iter().collect(),
             },
             (true, true) => open(format!(
                 "{leader} can reach {} members, which is a majority.",
-                share(here.configuration)
+                share(state.configuration)
             )),
             (false, _) => open(format!(
                 "{leader} can reach only {} members of the original cluster, which would stop any cluster. \
                  Select Undo, and keep a majority of those members running.",
-                share(settled)
+                share(committed)
             )),
         }
     },
@@ -404,14 +424,15 @@ const TWO_CLUSTERS: MissionOf<Raft> = Mission {
             );
             return MissionStatus::Done { because, evidence: vec![one, other] };
         }
-        let known = |id: NodeId| server(now, id).configuration;
+
+        let configuration = |id: NodeId| server(now, id).configuration;
         let first = leader(now).unwrap_or(NodeId(0));
-        open(match up(now).find(|&id| known(id) != known(first)) {
-            None => format!("Every running server uses the configuration {}.", known(first)),
+        open(match up(now).find(|&id| configuration(id) != configuration(first)) {
+            None => format!("Every running server uses the configuration {}.", configuration(first)),
             Some(id) => format!(
                 "{first} uses the configuration {}, and {id} uses {}. Any two majorities still overlap.",
-                known(first),
-                known(id)
+                configuration(first),
+                configuration(id)
             ),
         })
     },

@@ -120,8 +120,11 @@ const S1_LEADS: CueOf<Raft> =
 /// Partitions these servers and clients from all other nodes.
 fn cut_off(now: &NowOf<'_, Raft>, group: &[NodeId]) -> Intervention {
     let roster = now.world.roster();
-    let with = |groups: Groups, id: &NodeId| groups.with(roster.position(*id), 1);
-    Intervention::Partition(group.iter().fold(Groups::default(), with))
+    let mut groups = Groups::default();
+    for id in group {
+        groups = groups.with(roster.position(*id), 1);
+    }
+    Intervention::Partition(groups)
 }
 
 fn next_to(now: &NowOf<'_, Raft>, id: NodeId) -> NodeId {
@@ -136,17 +139,20 @@ fn minority(now: &NowOf<'_, Raft>, leader: NodeId) -> Vec<NodeId> {
 
 /// Finds a candidate that is one vote short of a majority and whose deciding vote is in flight.
 fn almost_elected(now: &NowOf<'_, Raft>) -> Option<NodeId> {
-    let mut votes = now.world.flights().iter().filter(|flight| flight.message.grants());
-    let deciding = votes.find(|flight| {
-        let candidate = server(now, flight.to);
-        matches!(candidate.role, Role::Candidate { votes } if candidate.configuration.decides(votes.with(flight.from)))
-            && candidate.term() == flight.message.term()
-    });
-    deciding.map(|flight| flight.to)
+    for vote in now.world.flights().iter().filter(|flight| flight.message.grants()) {
+        let candidate = server(now, vote.to);
+        if let Role::Candidate { votes } = candidate.role
+            && candidate.configuration.decides(votes.with(vote.from))
+            && candidate.term() == vote.message.term()
+        {
+            return Some(vote.to);
+        }
+    }
+    None
 }
 
 fn first_leader(now: &NowOf<'_, Raft>) -> NodeId {
-    now.ghost.leaders().first().map_or(S1, |led| led.id)
+    now.ghost.leaders().first().map_or(S1, |elected| elected.id)
 }
 
 fn others(now: &NowOf<'_, Raft>, id: NodeId) -> impl Iterator<Item = NodeId> + use<> {
@@ -174,12 +180,13 @@ fn leads(now: &NowOf<'_, Raft>, id: NodeId, term: u32) -> bool {
     now.world.node(id).up && server(now, id).is_leader() && server(now, id).term() == Term(term)
 }
 
+/// Whether the log of server `id` has an entry from `term` at `index`.
 fn has(now: &NowOf<'_, Raft>, id: NodeId, index: u32, term: u32) -> bool {
     server(now, id).log().term_at(LogIndex(index)) == Some(Term(term))
 }
 
 fn is_known_to_match(now: &NowOf<'_, Raft>, leader: NodeId, follower: NodeId, index: u32) -> bool {
-    let progress = server(now, leader).leader().and_then(|it| it.progress.get(follower.index()));
+    let progress = server(now, leader).leader().and_then(|state| state.progress.get(follower.index()));
     progress.is_some_and(|progress| progress.match_index >= LogIndex(index))
 }
 
@@ -193,10 +200,10 @@ fn judge_election_race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -
 
     let is_leading = |record: &Record| record.lane.as_ref().is_some_and(|lane| lane.class == "leader");
     // Exclude leaders, whose timers trigger heartbeats rather than elections.
-    let stands = |id: NodeId, record: &Record| {
+    let is_election_timeout = |id: NodeId, record: &Record| {
         record.node == Some(id) && record.happening == EventKind::Timeout && !is_leading(record)
     };
-    let Some(stood) = past.iter().rposition(|record| stands(winner, record)) else {
+    let Some(winner_timeout) = past.iter().rposition(|record| is_election_timeout(winner, record)) else {
         return Judgement {
             right,
             because: format!("{winner} received a leadership transfer and won a majority."),
@@ -204,31 +211,36 @@ fn judge_election_race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -
     };
 
     // The race began when the cluster lost its leader and ended when a new one was elected.
-    let began = past[..stood].iter().rposition(is_leading).unwrap_or(0);
-    let over = past[stood..].iter().position(is_leading).map_or(past.len(), |steps| stood + steps);
-    let has_stood = |id: NodeId| past[began..over].iter().any(|record| stands(id, record));
-    let timeout = |id: NodeId| {
-        let due = past[..stood].iter().rev().find(|record| record.node == Some(id))?.due?;
-        let late = due.0.checked_sub(past[stood].at.0)?;
-        (now.world.is_up(id) && !has_stood(id)).then_some(late)
+    let start = past[..winner_timeout].iter().rposition(is_leading).unwrap_or(0);
+    let steps_to_win = past[winner_timeout..].iter().position(is_leading);
+    let end = steps_to_win.map_or(past.len(), |steps| winner_timeout + steps);
+    let has_campaigned = |id: NodeId| past[start..end].iter().any(|record| is_election_timeout(id, record));
+
+    // The time that was left on a server's timer when the winner's expired.
+    let time_left = |id: NodeId| {
+        if !now.world.is_up(id) || has_campaigned(id) {
+            return None;
+        }
+        let due = past[..winner_timeout].iter().rev().find(|record| record.node == Some(id))?.due?;
+        due.0.checked_sub(past[winner_timeout].at.0)
     };
 
     let because = match choice {
         Choice::Server(id) if id != winner && !now.world.is_up(id) => {
             format!("{id} was down, and {winner} won the election.")
         }
-        Choice::Server(id) if id != winner && has_stood(id) => {
+        Choice::Server(id) if id != winner && has_campaigned(id) => {
             format!("{id} also requested votes, but {winner} reached a majority first.")
         }
-        Choice::Server(id) if id != winner => match timeout(id) {
-            Some(late) => format!("{winner}’s election timer expired {late} ms before {id}’s."),
+        Choice::Server(id) if id != winner => match time_left(id) {
+            Some(margin) => format!("{winner}’s election timer expired {margin} ms before {id}’s."),
             None => format!("{winner} reached a majority first."),
         },
         Choice::Server(_) | Choice::Answer(_) => {
             let others: Vec<NodeId> = now.world.servers().filter(|id| *id != winner).collect();
-            match others.iter().filter_map(|&id| Some((timeout(id)?, id))).min() {
-                Some((late, id)) if !others.iter().any(|&id| has_stood(id)) => {
-                    format!("{winner}’s election timer expired first, {late} ms before {id}’s.")
+            match others.iter().filter_map(|&id| Some((time_left(id)?, id))).min() {
+                Some((margin, id)) if !others.iter().any(|&id| has_campaigned(id)) => {
+                    format!("{winner}’s election timer expired first, {margin} ms before {id}’s.")
                 }
                 _ => format!("{winner} reached a majority first."),
             }

@@ -23,7 +23,7 @@ fn informed(now: &NowOf<'_, Raft>) -> Vec<NodeId> {
 }
 
 fn is_committed(now: &NowOf<'_, Raft>) -> bool {
-    now.ghost.committed().iter().filter(|it| is_request(&it.entry)).count() > EARLIER_WRITES
+    now.ghost.committed().iter().filter(|committed| is_request(&committed.entry)).count() > EARLIER_WRITES
 }
 
 /// Returns whether the cluster has a leader and is idle. A slow network always has messages in flight, so the cluster

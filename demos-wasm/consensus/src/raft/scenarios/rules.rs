@@ -16,6 +16,7 @@ fn elected_twice(now: &NowOf<'_, Raft>) -> Option<MissionStatus> {
     let Breach::TwoLeaders { term, first, second } = now.ghost.breach(Property::ElectionSafety)? else {
         return None;
     };
+
     let because = if first == second {
         format!("{first} was elected twice in term {term}, because it lost its record of the first election.")
     } else {
@@ -24,6 +25,7 @@ fn elected_twice(now: &NowOf<'_, Raft>) -> Option<MissionStatus> {
              common, which voted for both."
         )
     };
+
     let mut evidence = vec![first, second];
     evidence.dedup();
     Some(MissionStatus::Done { because, evidence })
@@ -37,8 +39,9 @@ fn hold_back(now: &NowOf<'_, Raft>, from: NodeId, to: NodeId) -> Vec<Interventio
 
 /// Describes the current candidates.
 fn candidates(now: &NowOf<'_, Raft>) -> String {
-    let stands = |id: &NodeId| matches!(server(now, *id).role, Role::Candidate { .. });
-    let candidates: Vec<NodeId> = up(now).filter(stands).collect();
+    let is_candidate = |id: &NodeId| matches!(server(now, *id).role, Role::Candidate { .. });
+    let candidates: Vec<NodeId> = up(now).filter(is_candidate).collect();
+
     match (&candidates[..], leader(now)) {
         ([], Some(leader)) => {
             format!(
@@ -77,18 +80,20 @@ pub(super) const FORGOTTEN_VOTE: MissionOf<Raft> = Mission {
     task: "One rule is off: a server sends its vote before syncing it to disk. Get a server elected in a \
            term that already had a leader.",
     standing: |now, _, _| {
-        let forgetful: Vec<NodeId> = up(now).filter(|id| now.world.node(*id).has_unsynced_writes()).collect();
-        elected_twice(now).unwrap_or_else(|| {
-            open(match forgetful.len() {
-                0 => candidates(now),
-                _ => format!(
-                    "{} A power failure would erase the latest vote cast by {}, because that vote is not \
-                     on disk yet.",
-                    candidates(now),
-                    list(&forgetful)
-                ),
-            })
-        })
+        if let Some(done) = elected_twice(now) {
+            return done;
+        }
+
+        let unsynced: Vec<NodeId> = up(now).filter(|id| now.world.node(*id).has_unsynced_writes()).collect();
+        if unsynced.is_empty() {
+            return open(candidates(now));
+        }
+        open(format!(
+            "{} A power failure would erase the latest vote cast by {}, because that vote is not \
+             on disk yet.",
+            candidates(now),
+            list(&unsynced)
+        ))
     },
     solution: Solution::Run("seed=0;do=27.313.t1,39.402.v1,42.447.r1,43.455.t1"),
 };
@@ -110,15 +115,16 @@ pub(super) const DIVERGENT_HISTORY: MissionOf<Raft> = Mission {
             );
             return MissionStatus::Done { because, evidence: vec![one, other] };
         }
+
         let last = |id: NodeId| server(now, id).log().last_index();
         let longest = ids(now).map(last).max();
-        let short: Vec<NodeId> = ids(now).filter(|&id| Some(last(id)) < longest).collect();
-        open(match short.len() {
+        let lagging: Vec<NodeId> = ids(now).filter(|&id| Some(last(id)) < longest).collect();
+        open(match lagging.len() {
             0 => "All logs have the same length. Make one server miss an entry first.".to_owned(),
             _ => format!(
                 "Entries are missing on {}. The current leader will resend them, but a new leader starts \
                  by sending only new entries.",
-                list(&short)
+                list(&lagging)
             ),
         })
     },
@@ -197,11 +203,13 @@ pub(super) const COMMITTED_AND_LOST: MissionOf<Raft> = Mission {
             );
             return MissionStatus::Done { because, evidence: vec![leader] };
         }
+
         let Some(committed) = now.ghost.committed().first() else {
             return open(
                 "S1 has a write from term 1, and S3 has one from term 2. Neither is committed.".to_owned(),
             );
         };
+
         let lacks = |id: &NodeId| server(now, *id).log().term_at(LogIndex(1)) != Some(committed.entry.term);
         let lacking: Vec<NodeId> = ids(now).filter(lacks).collect();
         open(match lacking.len() {
@@ -301,22 +309,20 @@ pub(super) const BROKEN_PROMISE: MissionOf<Raft> = Mission {
     task: "S1’s lease needs S2 to ignore vote requests, but here S2 votes once it sees a later term. \
            Make a client read a stale value.",
     standing: |now, links, past| {
-        match server(now, S3).role {
-        Role::Candidate { .. } if links.get(S2, S1).up => open(
-            "S1 will step down as soon as it hears of term 2. Select S1, then Isolate.".to_owned(),
-        ),
-        Role::Candidate { .. } if server(now, S2).term() < server(now, S3).term() => open(
-            "S2 has not seen term 2 yet, but a reply from S3 would reveal it. Select the delayed request from S2 \
-             to S3, then Release. Select Step until the reply arrives."
-                .to_owned(),
-        ),
-        Role::Candidate { .. } => open(
+        if !matches!(server(now, S3).role, Role::Candidate { .. }) {
+            return (OLD_VALUE.standing)(now, links, past);
+        }
+
+        let hint = if links.get(S2, S1).up {
+            "S1 will step down as soon as it hears of term 2. Select S1, then Isolate."
+        } else if server(now, S2).term() < server(now, S3).term() {
+            "S2 has not seen term 2 yet, but a reply from S3 would reveal it. Select the delayed request \
+             from S2 to S3, then Release. Select Step until the reply arrives."
+        } else {
             "S2 has seen the later term and can now vote for S3. Release the request from S3 to S2, and \
              then select Step until S3 is elected."
-                .to_owned(),
-        ),
-        _ => (OLD_VALUE.standing)(now, links, past),
-    }
+        };
+        open(hint.to_owned())
     },
     solution: Solution::Run("seed=0;do=42.1652.p65,e1,46.1789.g28,w66,59.2009.w65-read"),
 };
