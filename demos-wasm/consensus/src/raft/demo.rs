@@ -361,7 +361,9 @@ impl<S: Subject> Demo for RaftDemo<S> {
     fn world(&self) -> World<Member> {
         let server = |id: NodeId| {
             let mut server = Server::new(id, self.config.clone());
-            if let (true, Some(terms)) = (self.figure_7, FIGURE_7.get(id.index())) {
+            if self.figure_7
+                && let Some(terms) = FIGURE_7.get(id.index())
+            {
                 server.persistent.current_term = Term(7);
                 for term in *terms {
                     server.persistent.log.append(Entry { term: Term(*term), payload: Payload::NoOp });
@@ -369,7 +371,8 @@ impl<S: Subject> Demo for RaftDemo<S> {
             }
             Member::Server(server)
         };
-        let client = |place| Member::Client(Client::new(NodeId::client(place), self.config.clone()));
+
+        let client = |index| Member::Client(Client::new(NodeId::client(index), self.config.clone()));
         World::with_clients(NodeId::all(self.config.servers).map(server), (0..self.clients).map(client))
     }
 
@@ -385,8 +388,8 @@ impl<S: Subject> Demo for RaftDemo<S> {
         [requests::WRITE, requests::WRITE_Y, requests::SWAP].contains(&request)
     }
 
-    fn command(&self, _: NodeId, ask: CommandId, number: u32) -> Option<Command> {
-        requests::command(ask, number)
+    fn command(&self, _: NodeId, request: CommandId, number: u32) -> Option<Command> {
+        requests::command(request, number)
     }
 
     fn invariants() -> &'static [Invariant<Member, GhostState>] {
@@ -447,18 +450,20 @@ impl<S: Subject> Demo for RaftDemo<S> {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        let focus = match self.clients {
-            _ if S::MEMBERSHIP => scene::Focus::Membership,
-            _ if self.figure_7 => scene::Focus::Terms,
-            0 => scene::Focus::Elections,
-            _ => scene::Focus::Clients,
+        let focus = if S::MEMBERSHIP {
+            scene::Focus::Membership
+        } else if self.figure_7 {
+            scene::Focus::Terms
+        } else if self.clients == 0 {
+            scene::Focus::Elections
+        } else {
+            scene::Focus::Clients
         };
 
         let drawing = moment.drawing();
         let origin = |id| {
-            moment
-                .message(id)
-                .map(|it| scene::Origin { is_heartbeat: it.message.is_heartbeat(), sent_step: it.sent_step })
+            let transit = moment.message(id)?;
+            Some(scene::Origin { is_heartbeat: transit.message.is_heartbeat(), sent_step: transit.sent_step })
         };
         let cluster =
             scene::Cluster::new(moment.world, moment.ghost, moment.log).for_drawing(&drawing, &origin, focus);

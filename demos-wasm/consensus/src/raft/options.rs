@@ -18,6 +18,7 @@ choices! {
     }
 }
 
+/// An integer option with a unit. `range` holds its minimum, maximum, and default.
 const fn measure(
     name: &'static str,
     range: (i64, i64, i64),
@@ -27,6 +28,7 @@ const fn measure(
     OptionSpec::integer(name, range, summary).with_unit(unit)
 }
 
+/// A flag for an optional extension, which is off by default.
 const fn addition(name: &'static str, summary: &'static str) -> OptionSpec {
     OptionSpec { kind: OptionKind::Flag { default: false }, ..OptionSpec::rule(name, summary) }
 }
@@ -167,7 +169,8 @@ pub(super) fn clients(values: &Values) -> u8 {
 
 /// Builds the network link used between every pair of nodes from the latency, jitter and loss options.
 pub(super) fn link(values: &Values) -> Link {
-    let [latency, jitter]: [u64; 2] = [LATENCY, JITTER].map(|spec| read(values, spec));
+    let latency: u64 = read(values, LATENCY);
+    let jitter: u64 = read(values, JITTER);
     Link::new(latency..=latency + jitter).with_loss(read(values, LOSS))
 }
 
@@ -175,7 +178,9 @@ pub(super) fn link(values: &Values) -> Link {
 pub(super) fn config(values: &Values) -> Config {
     let servers: u8 = read(values, NODES);
     let members = values.find(MEMBERS.name).map_or(servers, u8::from_number).min(servers);
-    let [timeout, spread, retry]: [u64; 3] = [TIMEOUT, SPREAD, RETRY].map(|spec| read(values, spec));
+    let timeout: u64 = read(values, TIMEOUT);
+    let spread: u64 = read(values, SPREAD);
+    let retry: u64 = read(values, RETRY);
 
     Config {
         first_configuration: Configuration::of(Servers::first(members)),

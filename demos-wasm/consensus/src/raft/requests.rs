@@ -41,7 +41,7 @@ pub fn reconfigure(change: Reconfiguration) -> CommandId {
         Reconfiguration::Promote(server) => format!("promote-{server}"),
         Reconfiguration::Remove(server) => format!("remove-{server}"),
         Reconfiguration::Replace(voters) => {
-            let numbers = Servers(voters.0 & 0x7f).iter().map(|server| server.number().to_string());
+            let numbers = voters.and(Servers::first(7)).iter().map(|server| server.number().to_string());
             format!("voters-{}", numbers.collect::<String>())
         }
     };
@@ -49,34 +49,41 @@ pub fn reconfigure(change: Reconfiguration) -> CommandId {
 }
 
 /// Converts the `number`-th request of the run to a command. Returns `None` for an unknown request.
-pub fn command(ask: CommandId, number: u32) -> Option<Command> {
+pub fn command(request: CommandId, number: u32) -> Option<Command> {
     let value = Value(number);
-    Some(match ask {
+    Some(match request {
         WRITE => Command::Operate(Operation::write(X, value)),
         READ => Command::Operate(Operation::read(X)),
         SWAP => Command::Operate(Operation::compare_and_swap(X, Value(number.saturating_sub(1)), value)),
         WRITE_Y => Command::Operate(Operation::write(Y, value)),
         READ_Y => Command::Operate(Operation::read(Y)),
         TAKE_SNAPSHOT => Command::TakeSnapshot,
-        _ => {
-            let (verb, object) = ask.as_str().rsplit_once('-')?;
-            if verb == "voters" {
-                let voters = object.chars().try_fold(Servers::NONE, |voters, digit| {
-                    let place = u8::try_from(digit.to_digit(8)?).ok()?.checked_sub(1)?;
-                    Some(voters.with(NodeId(place)))
-                })?;
-                return Some(Command::Reconfigure(Reconfiguration::Replace(voters)));
-            }
-            let server = NodeId::read(object).filter(|id| !id.is_client())?;
-            match verb {
-                "hand-over" => Command::Transfer(server),
-                "add" => Command::Reconfigure(Reconfiguration::Add(server)),
-                "learner" => Command::Reconfigure(Reconfiguration::AddLearner(server)),
-                "promote" => Command::Reconfigure(Reconfiguration::Promote(server)),
-                "remove" => Command::Reconfigure(Reconfiguration::Remove(server)),
-                _ => return None,
-            }
+        _ => return parse_admin_command(request.as_str()),
+    })
+}
+
+/// Parses a request that names servers, such as `add-S4` or `voters-145`.
+fn parse_admin_command(text: &str) -> Option<Command> {
+    let (verb, object) = text.rsplit_once('-')?;
+
+    if verb == "voters" {
+        let mut voters = Servers::NONE;
+        for digit in object.chars() {
+            // Only the digits 1 to 7 are valid.
+            let number = u8::try_from(digit.to_digit(8)?).ok()?;
+            voters = voters.with(NodeId(number.checked_sub(1)?));
         }
+        return Some(Command::Reconfigure(Reconfiguration::Replace(voters)));
+    }
+
+    let server = NodeId::read(object).filter(|id| !id.is_client())?;
+    Some(match verb {
+        "hand-over" => Command::Transfer(server),
+        "add" => Command::Reconfigure(Reconfiguration::Add(server)),
+        "learner" => Command::Reconfigure(Reconfiguration::AddLearner(server)),
+        "promote" => Command::Reconfigure(Reconfiguration::Promote(server)),
+        "remove" => Command::Reconfigure(Reconfiguration::Remove(server)),
+        _ => return None,
     })
 }
 
@@ -95,7 +102,7 @@ pub(super) fn available_requests(
             (WRITE_Y, "Write y"),
             (READ_Y, "Read y"),
         ]
-        .map(|(ask, label)| (ask, label.to_owned()))
+        .map(|(request, label)| (request, label.to_owned()))
         .to_vec();
     }
 
@@ -116,17 +123,15 @@ pub(super) fn available_requests(
             continue;
         }
 
-        let (change, verb) = if configuration.learners.has(other) {
-            requests.push((reconfigure(Reconfiguration::Promote(other)), format!("Promote {other}")));
-            continue;
+        let mut offer = |change, label| requests.push((reconfigure(change), label));
+        if configuration.learners.has(other) {
+            offer(Reconfiguration::Promote(other), format!("Promote {other}"));
         } else if configuration.voters.has(other) {
-            (Reconfiguration::Remove(other), "Remove")
+            offer(Reconfiguration::Remove(other), format!("Remove {other}"));
         } else {
-            let learner = reconfigure(Reconfiguration::AddLearner(other));
-            requests.push((learner, format!("Add {other} as learner")));
-            (Reconfiguration::Add(other), "Add")
-        };
-        requests.push((reconfigure(change), format!("{verb} {other}")));
+            offer(Reconfiguration::AddLearner(other), format!("Add {other} as learner"));
+            offer(Reconfiguration::Add(other), format!("Add {other}"));
+        }
     }
 
     if has_members {
