@@ -11,17 +11,22 @@ use crate::outage::{blocked, stopped};
 use demos_engine::prelude::{Beat, Moment};
 use demos_engine::sim::{Change, Intervention, NodeId, World};
 
+/// The topic of a comparison's beats.
+const COMPARISON_TOPIC: u64 = u64::MAX;
+
 pub(super) fn beats(world: &World<Node>, ghost: &GhostState, change: &Change<Node>) -> Vec<Beat> {
     let (Some(id), Some(node)) = (change.node, &change.before) else { return Vec::new() };
 
     if let (Some(Command::Compare(..)), Some(comparison)) = (change.command, ghost.comparison) {
         let [title, first, second, verdict] = relation::comparison(ghost, comparison.events);
         let beats = [Beat::new(title), Beat::new(first), Beat::new(second), Beat::outcome(verdict)];
-        return beats.map(|beat| beat.topic(u64::MAX)).into();
+        return beats.map(|beat| beat.topic(COMPARISON_TOPIC)).into();
     }
 
-    let Some(event) = ghost.events.last().filter(|_| !change.replies.is_empty()) else {
-        return Vec::from_iter(duplicate(id, ghost, change));
+    // Only a step that produces a reply is an event.
+    let event = match ghost.events.last() {
+        Some(event) if !change.replies.is_empty() => event,
+        _ => return Vec::from_iter(duplicate(id, ghost, change)),
     };
 
     let tick = tick(ghost, ghost.events.len() - 1);
@@ -38,12 +43,12 @@ pub(super) fn beats(world: &World<Node>, ghost: &GhostState, change: &Change<Nod
             vec![Beat::new(&*receipt).notable(), Beat::outcome(receipt).essential()]
         }
         Kind::Receive(send) => {
-            let got = ghost.events[send].timestamp;
+            let received = ghost.events[send].timestamp;
             let sender = ghost.events[send].process;
             let merge = if node.takes_maximum {
-                format!("{id} takes the maximum of {} and {sender}’s {got}", event.before)
+                format!("{id} takes the maximum of {} and {sender}’s {received}", event.before)
             } else {
-                format!("{id} copies the others’ entries from {sender}’s {got}")
+                format!("{id} copies the others’ entries from {sender}’s {received}")
             };
             vec![Beat::new(merge).notable().essential(), Beat::outcome(tick).essential()]
         }
@@ -81,6 +86,7 @@ fn latest_event(world: &World<Node>, ghost: &GhostState) -> String {
 fn tick(ghost: &GhostState, index: usize) -> String {
     let event = ghost.events[index];
     let vector = event.timestamp;
+
     match (ghost.corrections()[index], event.kind) {
         (Some(correct), Kind::Receive(send)) => {
             let sender = ghost.events[send].process;
@@ -145,7 +151,8 @@ fn wait(moment: &Moment<'_, VectorClocks>, send: usize) -> Option<Wait> {
     let from = event.process;
     let vector = event.timestamp;
 
-    let flight = moment.world.flights().iter().rfind(|it| it.message == Message::Data(number, vector));
+    let flight =
+        moment.world.flights().iter().rfind(|flight| flight.message == Message::Data(number, vector));
     let obstacle = match flight {
         Some(flight) if moment.log.scheduler().is_held(flight.id) => Some("it is delayed".to_owned()),
         Some(_) if moment.log.scheduler().links().get(from, to).up => stopped(moment, to),

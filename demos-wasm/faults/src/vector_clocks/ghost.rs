@@ -65,6 +65,7 @@ pub(super) fn name(event: usize) -> String {
 impl GhostState {
     pub(super) fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(process), Some(before)) = (change.node, &change.before) else { return };
+
         let message = change.envelope.as_ref().map(|envelope| envelope.message);
         let kind = match (change.command, message) {
             (Some(Command::Compare(other, entries)), _) => {
@@ -83,7 +84,9 @@ impl GhostState {
         self.events.push(Event { process, kind, previous, before: before.disk.clock, timestamp });
 
         self.comparison = None;
-        self.misordered = self.misordered.or_else(|| self.contradiction(self.events.len() - 1));
+        if self.misordered.is_none() {
+            self.misordered = self.contradiction(self.events.len() - 1);
+        }
     }
 
     pub(super) fn latest(&self, process: NodeId) -> Option<usize> {
@@ -102,7 +105,7 @@ impl GhostState {
     /// The receiver of the message that `event` sent, until it has received it.
     pub(super) fn awaited_by(&self, event: usize) -> Option<NodeId> {
         let Kind::Send(to, _) = self.events[event].kind else { return None };
-        (!self.is_received(event)).then_some(to)
+        if self.is_received(event) { None } else { Some(to) }
     }
 
     /// Returns the causal past of `event` as one flag per event. A flag is set for `event` itself and for every event
@@ -110,9 +113,13 @@ impl GhostState {
     pub(super) fn past(&self, event: usize) -> Vec<bool> {
         let mut past = vec![false; self.events.len()];
         past[event] = true;
+
+        // Causes have lower indexes than their effects, so one backward pass finds them all.
         for index in (0..=event).rev() {
             if past[index] {
-                self.events[index].causes().for_each(|cause| past[cause] = true);
+                for cause in self.events[index].causes() {
+                    past[cause] = true;
+                }
             }
         }
         past
@@ -120,14 +127,26 @@ impl GhostState {
 
     /// For each event, the timestamp that it should have, if it has another and the vectors have contradicted causality.
     pub(super) fn corrections(&self) -> Vec<Option<Vector>> {
+        let mut corrections = vec![None; self.events.len()];
+        if self.misordered.is_none() {
+            return corrections;
+        }
+
+        // Recompute every timestamp from the event's causes.
         let mut correct: Vec<Vector> = Vec::new();
-        let correction = |event: &Event| {
-            self.misordered?;
-            let known = event.causes().fold(Vector::default(), |known, cause| known.maximum(correct[cause]));
-            correct.push(known.ticked(event.process));
-            correct.last().copied().filter(|it| *it != event.timestamp)
-        };
-        self.events.iter().map(correction).collect()
+        for (index, event) in self.events.iter().enumerate() {
+            let mut known = Vector::default();
+            for cause in event.causes() {
+                known = known.maximum(correct[cause]);
+            }
+
+            let timestamp = known.ticked(event.process);
+            correct.push(timestamp);
+            if timestamp != event.timestamp {
+                corrections[index] = Some(timestamp);
+            }
+        }
+        corrections
     }
 
     /// Finds the most recent earlier event whose timestamp is ordered incorrectly relative to that of `event`, and
@@ -136,7 +155,8 @@ impl GhostState {
         let past = self.past(event);
         let timestamp = self.events[event].timestamp;
         let is_wrong = |&earlier: &usize| {
-            self.events[earlier].timestamp.partial_cmp(&timestamp) != past[earlier].then_some(Ordering::Less)
+            let expected = if past[earlier] { Some(Ordering::Less) } else { None };
+            self.events[earlier].timestamp.partial_cmp(&timestamp) != expected
         };
         (0..event).rev().find(is_wrong).map(|earlier| [earlier, event])
     }
@@ -145,8 +165,11 @@ impl GhostState {
     /// one.
     pub(super) fn violation(&self) -> Option<String> {
         let [earlier, later] = self.misordered?;
-        let [(a, first), (b, second)] =
-            [earlier, later].map(|event| (name(event), self.events[event].timestamp));
+        let a = name(earlier);
+        let b = name(later);
+        let first = self.events[earlier].timestamp;
+        let second = self.events[later].timestamp;
+
         Some(if self.past(later)[earlier] {
             format!("event {a} happened before event {b}, but {first} is not less than {second}")
         } else {
@@ -156,11 +179,14 @@ impl GhostState {
 
     /// Describes a message whose timestamp the receiver has not yet merged into its clock.
     pub(super) fn unmerged_message(&self, world: &World<Node>) -> Option<String> {
-        self.events.iter().enumerate().find_map(|(index, event)| {
-            let Kind::Send(to, _) = event.kind else { return None };
+        for (index, event) in self.events.iter().enumerate() {
+            let Kind::Send(to, _) = event.kind else { continue };
             let is_merged = self.is_received(index) && event.timestamp < world.node(to).disk.clock;
-            (!is_merged).then(|| format!("{to} has not merged {} from {}", event.timestamp, event.process))
-        })
+            if !is_merged {
+                return Some(format!("{to} has not merged {} from {}", event.timestamp, event.process));
+            }
+        }
+        None
     }
 }
 

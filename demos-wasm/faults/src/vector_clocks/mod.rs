@@ -104,23 +104,30 @@ impl Demo for VectorClocks {
     }
 
     fn requests(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
-        let has_event = |id: NodeId| world.node(id).disk.clock != Vector::default();
         let mut requests = vec![(WORK, "Local event".to_owned())];
-        requests.extend(others(node).map(|to| (send(to), format!("Send to {to}"))));
-        let comparable = others(node).filter(|&other| has_event(node) && has_event(other));
-        requests.extend(comparable.map(|other| (compare(other, PROCESSES), format!("Compare with {other}"))));
+        for to in others(node) {
+            requests.push((send(to), format!("Send to {to}")));
+        }
+
+        let has_event = |id: NodeId| world.node(id).disk.clock != Vector::default();
+        for other in others(node) {
+            if has_event(node) && has_event(other) {
+                requests.push((compare(other, PROCESSES), format!("Compare with {other}")));
+            }
+        }
         requests
     }
 
-    fn command(&self, node: NodeId, ask: CommandId, number: u32) -> Option<Command> {
-        if ask == WORK {
+    fn command(&self, node: NodeId, request: CommandId, number: u32) -> Option<Command> {
+        if request == WORK {
             return Some(Command::Work);
         }
+
         others(node).find_map(|other| {
-            if ask == send(other) {
+            if request == send(other) {
                 return Some(Command::Send(other, number));
             }
-            let entries = (0..=PROCESSES).find(|&entries| ask == compare(other, entries))?;
+            let entries = (0..=PROCESSES).find(|&entries| request == compare(other, entries))?;
             Some(Command::Compare(other, entries))
         })
     }
@@ -138,7 +145,10 @@ impl Demo for VectorClocks {
     }
 
     fn facts(&self, _: &World<Node>, _: &GhostState, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        Vec::from_iter(change.node.filter(|_| !change.replies.is_empty()).map(|id| Fact::event(id, Ticked)))
+        match change.node {
+            Some(id) if !change.replies.is_empty() => vec![Fact::event(id, Ticked)],
+            _ => Vec::new(),
+        }
     }
 
     fn scenarios() -> &'static [ScenarioOf<Self>] {
