@@ -1,6 +1,6 @@
 //! An author's exercise folders and series. The `exercises` step of `.ci/run` checks their verdicts and links.
 
-use std::fs;
+use whole_site_tests::visible_entries;
 
 use crate::{fixture_path, generate, text};
 
@@ -10,9 +10,9 @@ fn every_released_folder_builds_with_its_task_and_hints() {
     let site = generate(&root);
     assert_eq!(site.report.diagnostics, []);
     let page = text(&site, "index.html");
-    let folders: Vec<_> = fs::read_dir(root.join("exercises")).unwrap().map(Result::unwrap).collect();
+    let folders = visible_entries(&root.join("exercises"));
     assert_eq!(folders.len(), 6);
-    for name in folders.iter().map(|folder| folder.file_name().into_string().unwrap()) {
+    for name in folders.iter().map(|folder| folder.file_name().unwrap().display()) {
         assert!(page.contains(&format!("data-exercise=\"{name}\"")), "{name} is missing");
     }
     for (file, expected) in [

@@ -16,7 +16,7 @@ use site_gen::parse::{DemoFence, Document, Fence, Heading, Link, ParseOptions, p
 use site_gen::source::{SourcePath, SourceTree};
 use site_gen::{BuildOptions, DemoMode, Silent, generate};
 use tempfile::TempDir;
-use whole_site_tests::{node, repository};
+use whole_site_tests::{node, repository, visible_entries};
 
 /// The concepts that the book must cover, in order.
 const CONCEPTS: [&str; 10] = [
@@ -235,9 +235,8 @@ fn the_counterexamples_to_play_are_the_ones_that_are_kept_and_one_for_each_rule(
     let runs: Vec<String> = demos().into_iter().filter_map(|(_, _, demo)| demo.run.clone()).collect();
     let kept = repository().join("demos-wasm/tests/counterexamples");
     let mut found = BTreeSet::new();
-    for family in std::fs::read_dir(kept).unwrap() {
-        for file in std::fs::read_dir(family.unwrap().path()).unwrap() {
-            let path = file.unwrap().path();
+    for family in visible_entries(&kept) {
+        for path in visible_entries(&family) {
             let text = std::fs::read_to_string(&path).unwrap();
             let deeds = text.split(";do=").nth(1).unwrap().split_whitespace().next().unwrap();
             if runs.iter().any(|run| run.split(';').any(|field| field.strip_prefix("do=") == Some(deeds))) {

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use whole_site_tests::repository;
+use whole_site_tests::{repository, visible_entries};
 
 /// Each color token, with the words that indicate its meaning. A style rule may use a color only if its selector or
 /// property contains one of that color's words.
@@ -67,7 +67,7 @@ const MEANINGS: [(&str, &[&str]); 7] = [
 #[test]
 fn a_color_means_the_same_wherever_it_is_used() {
     let folders = ["static/demo", "static/player", "static/frozen"].map(|name| repository().join(name));
-    let parts = folders.iter().flat_map(|folder| fs::read_dir(folder).unwrap()).map(|it| it.unwrap().path());
+    let parts = folders.iter().flat_map(|folder| visible_entries(folder));
     let sheets =
         parts.chain([repository().join("static/demo.css")]).map(|path| fs::read_to_string(path).unwrap());
     let style: String =

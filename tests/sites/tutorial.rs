@@ -3,14 +3,14 @@
 
 use std::fs;
 
-use whole_site_tests::repository;
 use whole_site_tests::tutorial::{EXAMPLE, files, read};
+use whole_site_tests::{repository, visible_entries};
 
 #[test]
 fn the_tutorial_shows_all_of_the_example() {
     let mut shown = files();
-    for file in fs::read_dir(repository().join(EXAMPLE).join("src")).unwrap() {
-        let path = format!("src/{}", file.unwrap().file_name().display());
+    for file in visible_entries(&repository().join(EXAMPLE).join("src")) {
+        let path = format!("src/{}", file.file_name().unwrap().display());
         // The tutorial doesn't show `src/main.rs`, because `site-gen new demo` generates that file.
         if path != "src/main.rs" {
             assert_eq!(shown.remove(&path), Some(read(&format!("{EXAMPLE}/{path}"))), "{path}");

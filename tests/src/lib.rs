@@ -24,7 +24,7 @@ use site_gen::serve::{Mount, Server};
 use site_gen::{BuildOptions, DemoMode, Generated, Output, Silent, generate};
 use tempfile::TempDir;
 
-pub use project::Project;
+pub use project::{Project, visible_entries};
 
 /// Returns the root folder of the Cargo workspace.
 #[must_use]
@@ -72,7 +72,7 @@ pub fn workspace_copy(target: &Path) -> TempDir {
     copy
 }
 
-/// Copies a folder recursively.
+/// Copies a folder recursively, except the `.DS_Store` files that macOS adds.
 ///
 /// # Panics
 /// If a file or folder can't be read or written.
@@ -83,7 +83,7 @@ pub fn copy_folder(from: &Path, to: &Path) {
         let target = to.join(entry.file_name());
         if entry.path().is_dir() {
             copy_folder(&entry.path(), &target);
-        } else {
+        } else if entry.file_name() != ".DS_Store" {
             fs::copy(entry.path(), target).expect("a copied file");
         }
     }

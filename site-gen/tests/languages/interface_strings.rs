@@ -8,11 +8,11 @@ use site_gen::words::Words;
 use super::placeholders;
 use crate::support::Project;
 use crate::support::built::{assert_contains, assert_lacks};
-use crate::support::project::files_in;
+use crate::support::project::fixture_files;
 
 /// Returns the name and strings of each built-in translation file.
 fn tables() -> Vec<(String, Words)> {
-    let files = files_in(concat!(env!("CARGO_MANIFEST_DIR"), "/../templates/words").as_ref());
+    let files = fixture_files(concat!(env!("CARGO_MANIFEST_DIR"), "/../templates/words").as_ref());
     files.into_iter().map(|(name, bytes)| (name, toml::from_slice(&bytes).unwrap())).collect()
 }
 

@@ -1,15 +1,14 @@
-//! One small project per adapter, in `adapters/NAME/`, and a snapshot of what is built from it, in `adapters/NAME.snap`.
+//! One small project per adapter, in `../adapters/NAME/`, and a snapshot of what is built from it, in `NAME.snap`.
 //!
 //! `UPDATE_EXPECT=1 cargo test --workspace --test generator adapters::` rewrites the snapshots.
 
 use std::fmt::Write as _;
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use expect_test::expect_file;
 use site_gen::{BuildOptions, DemoMode, Silent, generate};
 
-use crate::support::Project;
+use crate::support::{Project, visible_entries};
 
 /// A minimal page template, which keeps the snapshots independent of the built-in theme.
 const TEMPLATE: &str = "{{ site.title }} [{{ site.language }}] / {{ page.title }}\n{{ page.html | safe }}";
@@ -72,8 +71,8 @@ fn snapshot(root: &Path) -> String {
 
 #[test]
 fn every_adapter_builds_its_fixture_project() {
-    let modules = fs::read_dir(package().join("src/adapters")).unwrap().map(|entry| entry.unwrap().path());
-    let names = modules.map(|path| path.file_stem().unwrap().to_str().unwrap().to_owned());
+    let modules = visible_entries(&package().join("src/adapters"));
+    let names = modules.iter().map(|path| path.file_stem().unwrap().to_str().unwrap().to_owned());
     let common = ["content_folder", "discovery", "mod", "nested", "selection", "shared", "site_folder"];
     for name in names.filter(|name| !common.contains(&name.as_str())) {
         let root = package().join("tests/adapters").join(&name);

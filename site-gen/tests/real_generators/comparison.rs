@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use site_gen::{Build, Generated, Silent};
 use tempfile::TempDir;
 
-use crate::support::{Project, files_in};
+use crate::support::{Project, fixture_files};
 
 /// The fixed date at which both generators build, so that they agree on which pages are scheduled or expired.
 pub(crate) const DATE: &str = "2030-06-15T12:00:00Z";
@@ -273,7 +273,7 @@ fn is_page(source: &str) -> bool {
 }
 
 fn read(folder: &Path) -> Files {
-    files_in(folder)
+    fixture_files(folder)
         .into_iter()
         .map(|(path, bytes)| (path, String::from_utf8_lossy(&bytes).into_owned()))
         .collect()

@@ -19,10 +19,17 @@ pub(crate) mod toolchain;
 pub mod widgets;
 pub(crate) mod written;
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
-pub use project::Project;
-pub(crate) use project::files_in;
+pub use project::{Project, visible_entries};
+
+/// Reads every file under a folder, except the `.DS_Store` files that macOS adds. Fixtures need their other hidden files.
+pub(crate) fn fixture_files(folder: &Path) -> BTreeMap<String, Vec<u8>> {
+    let mut files = project::files_in(folder);
+    files.retain(|name, _| !name.ends_with(".DS_Store"));
+    files
+}
 
 /// Reads a text file of this repository, with LF line endings.
 pub(crate) fn repository_file(name: &str) -> String {

@@ -119,6 +119,17 @@ impl AsRef<Path> for Project {
     }
 }
 
+/// Lists a folder of the repository in order, without hidden files such as the `.DS_Store` that macOS adds.
+///
+/// # Panics
+/// If the folder can't be read.
+#[must_use]
+pub fn visible_entries(folder: &Path) -> Vec<PathBuf> {
+    let entries = WalkDir::new(folder).min_depth(1).max_depth(1).sort_by_file_name().into_iter();
+    let visible = entries.filter_entry(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
+    visible.map(|entry| entry.expect("an entry").into_path()).collect()
+}
+
 /// Like [`Project::files`], for any folder.
 pub(crate) fn files_in(folder: &Path) -> BTreeMap<String, Vec<u8>> {
     let paths =
