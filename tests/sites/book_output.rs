@@ -32,11 +32,32 @@ fn no_page_has_anything_inline_that_its_policy_would_refuse() {
     }
 }
 
+/// Returns whether `html` contains a folder's absolute path, other than as part of a longer name, a URL, or an end tag.
+fn names_folder(html: &str, folder: &str) -> bool {
+    html.match_indices(folder).any(|(start, _)| {
+        let before = &html[..start];
+        let after = html[start + folder.len()..].trim_start_matches(['.', '-', '_']);
+        !before.ends_with(char::is_alphanumeric)
+            && !before.ends_with(['.', '<'])
+            && !after.starts_with(char::is_alphanumeric)
+    })
+}
+
+#[test]
+fn a_short_checkout_path_is_found_only_as_a_path() {
+    for html in ["<p>/book/content/a.md", "file:///book/a.md", "It is in /book."] {
+        assert!(names_folder(html, "/book"), "{html}");
+    }
+    for html in ["https://book.example/", "https://example.org/book/", "../book/", "/books", "</book>"] {
+        assert!(!names_folder(html, "/book"), "{html}");
+    }
+}
+
 #[test]
 fn no_page_names_a_folder_of_this_machine_or_a_root_of_the_host() {
     let folder = repository();
     for (page, html) in pages(built_book()) {
-        assert!(!html.contains(folder.to_str().unwrap()), "{page} names {}", folder.display());
+        assert!(!names_folder(&html, folder.to_str().unwrap()), "{page} names {}", folder.display());
         for link in values(&html, "href").chain(values(&html, "src")) {
             assert!(!link.starts_with('/'), "{page} links to {link}, which is somewhere else at a sub-path");
         }
