@@ -21,8 +21,6 @@ apt_install() {
 install_compilers() {
   has rustup || { echo 'install Rust from https://rustup.rs first' >&2; return 1; }
   { has cc && has git; } || apt_install build-essential git ca-certificates || return
-  # Tests send signals with the `kill` program.
-  [[ -x /usr/bin/kill || -x /bin/kill ]] || apt_install procps || return
   install_target "$wasm_target"
 }
 
