@@ -17,27 +17,33 @@ mod search;
 mod tutorial;
 mod widget_scaffold;
 
+use std::path::Path;
+
 use site_gen::DemoMode;
-use whole_site_tests::static_book as built_book;
+use whole_site_tests::{repository, static_book as built_book, visible_entries};
 
 /// The demo mode with which `built_book` builds the book: static previews only.
 const DEMO_MODE: DemoMode = DemoMode::None;
 
 #[test]
 fn every_test_file_is_listed_in_its_main_rs() {
-    for folder in ["tests/sites", "tests/browser", "tests/toolchain", "demos-wasm/tests", "site-gen/tests"]
-        .map(|name| whole_site_tests::repository().join(name))
-    {
-        let listed = std::fs::read_to_string(folder.join("main.rs")).unwrap();
-        for path in std::fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path()) {
-            let is_module =
-                path.extension().is_some_and(|ending| ending == "rs") || path.join("mod.rs").is_file();
-            let line = format!("mod {};", path.file_stem().unwrap().display());
-            assert!(
-                !is_module || path.ends_with("main.rs") || listed.contains(&line),
-                "{folder:?}: main.rs lacks `{line}`"
-            );
+    for folder in ["tests/sites", "tests/browser", "tests/toolchain", "demos-wasm/tests", "site-gen/tests"] {
+        assert_lists_its_modules(&repository().join(folder).join("main.rs"));
+    }
+}
+
+/// Asserts that a `main.rs` or `mod.rs` declares every module in its folder, and that its subfolders' do too.
+fn assert_lists_its_modules(file: &Path) {
+    let listed = std::fs::read_to_string(file).unwrap();
+    for path in visible_entries(file.parent().unwrap()) {
+        if path.join("mod.rs").is_file() {
+            assert_lists_its_modules(&path.join("mod.rs"));
+        } else if path == file || path.extension().is_none_or(|extension| extension != "rs") {
+            continue;
         }
+
+        let line = format!("mod {};", path.file_stem().unwrap().display());
+        assert!(listed.contains(&line), "{} lacks `{line}`", file.display());
     }
 }
 
