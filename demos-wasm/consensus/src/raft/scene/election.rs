@@ -101,14 +101,10 @@ impl<'a> Election<'a> {
 
         // Just after an election, the first band still shows the winner's predecessor.
         let winner = first_to_time_out.filter(|server| server.is_leader());
-        let mut leaders = cluster
-            .ghost
-            .leaders()
-            .iter()
-            .rev()
-            .filter(|elected| winner.is_none_or(|winner| elected.term < winner.term()));
-        let leader =
-            leaders.next().and_then(|elected| cluster.server(elected.id)).filter(|server| server.is_leader());
+        let elections = cluster.ghost.leaders();
+        let shown =
+            elections.iter().rfind(|elected| winner.is_none_or(|winner| elected.term < winner.term()));
+        let leader = shown.and_then(|elected| cluster.server(elected.id)).filter(|server| server.is_leader());
 
         let is_explained = timeout.is_some_and(|timeout| {
             leader.is_none_or(|leader| silence(cluster, leader).is_some_and(|(since, _)| since <= timeout))

@@ -554,12 +554,12 @@ pub(super) fn legend_items(drawing: &Drawing, cluster: &Cluster<'_>, tally: Opti
         Token::row([block.color(color).style(style), Token::note(words)]).gap(6)
     };
 
+    let is_in_headline =
+        tally.is_some_and(|tally| tally.kind == TallyKind::Acknowledgments && !tally.has_succeeded);
     let tentative = cluster.servers().find_map(|server| {
         let log = server.log();
         let index = log.last_index();
-        let is_counted =
-            tally.is_some_and(|tally| tally.kind == TallyKind::Acknowledgments && !tally.has_succeeded);
-        let entry = log.get(index).filter(|entry| !is_counted && !cluster.is_committed(index, entry))?;
+        let entry = log.get(index).filter(|entry| !is_in_headline && !cluster.is_committed(index, entry))?;
         Some(sample(tokens::term_color(cluster, entry.term), tokens::tentative(cluster), "not committed"))
     });
 

@@ -157,7 +157,8 @@ impl Band<'_> {
             || !self.cluster.running().any(|server| group.voters.has(server.id) && group.is_used_by(server));
         let is_replaced = leader.map_or_else(is_unused, |leader| !group.is_used_by(leader));
 
-        let words = match (self.counted(), self.tally.filter(|tally| tally.kind == Kind::Votes)) {
+        let election = self.tally.filter(|tally| tally.kind == Kind::Votes);
+        let words = match (self.counted(), election) {
             (None, _) if is_replaced => "replaced".to_owned(),
             (None, _) => format!("majority: {needed}"),
             (_, Some(tally)) if tally.has_succeeded => {

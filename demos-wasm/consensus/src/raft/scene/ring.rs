@@ -189,14 +189,11 @@ fn status(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server) -> Option<T
     let word = |text: &str| Token::text(text).bold();
     let mut since_election =
         cluster.recent().take_while(|logged| !matches!(logged.event, Event::Elected(..)));
+    let mut has_stepped_down =
+        || since_election.any(|logged| *logged.event == Event::SteppedDown && logged.node == server.id);
 
     match role_name(cluster, server) {
-        "follower"
-            if since_election
-                .any(|logged| *logged.event == Event::SteppedDown && logged.node == server.id) =>
-        {
-            Some(word("stepped down").color(Color::Ink))
-        }
+        "follower" if has_stepped_down() => Some(word("stepped down").color(Color::Ink)),
         "follower" if members::is_deciding(cluster, server) => Some(word("one vote")),
         "follower" if cluster.focus == Focus::Membership => configuration(cluster, server).map(word),
         "follower" if honors_lease(cluster, server) => Some(Token::note("won’t vote yet")),
@@ -250,17 +247,17 @@ pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
         && cluster.focus == Focus::Elections
         && (is_waiting(cluster) || cluster.is_split());
     // The votes that have just won an election stand out more without the other links.
-    let is_hidden = cluster.view == View::Votes && tally.is_some_and(|tally| tally.is_fresh);
+    let has_fresh_win = cluster.view == View::Votes && tally.is_some_and(|tally| tally.is_fresh);
 
     let uses = |from: NodeId, to: NodeId| match &world.node(from).process {
-        _ if is_hidden || !world.is_up(from) || !world.is_up(to) => false,
+        _ if has_fresh_win || !world.is_up(from) || !world.is_up(to) => false,
         Member::Client(client) => client.leader == to && client.requests.pending().is_some(),
         Member::Server(server) => {
-            let is_leading = cluster.leader().is_some_and(|leader| leader.id == from);
-            let is_active = server.is_leader()
-                || !cluster.is_split() && tally.is_some_and(|tally| tally.server.id == from);
-            let is_serving = is_active && cluster.log.is_connected(from, to);
-            (is_idle || is_leading || is_serving) && server.configuration.members().has(to)
+            let is_latest_leader = cluster.leader().is_some_and(|leader| leader.id == from);
+            let is_sending = server.is_leader()
+                || (!cluster.is_split() && tally.is_some_and(|tally| tally.server.id == from));
+            let is_delivering = is_sending && cluster.log.is_connected(from, to);
+            (is_idle || is_latest_leader || is_delivering) && server.configuration.members().has(to)
         }
     };
 
@@ -278,14 +275,10 @@ fn label_crashed_leader(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: Opt
     let world = cluster.world;
     let is_vacant =
         cluster.leader().is_none() || tally.is_some_and(|tally| tally.is_election() && tally.is_fresh);
-    let mut leaders = cluster
-        .ghost
-        .leaders()
-        .iter()
-        .rev()
-        .filter(|elected| cluster.leader().is_none_or(|current| current.id != elected.id));
+    let current = cluster.leader().map(|leader| leader.id);
+    let previous = cluster.ghost.leaders().iter().rfind(|elected| Some(elected.id) != current);
 
-    if let Some(old) = leaders.next().and_then(|elected| cluster.server(elected.id))
+    if let Some(old) = previous.and_then(|elected| cluster.server(elected.id))
         && is_vacant
         && old.is_leader()
         && !world.is_up(old.id)

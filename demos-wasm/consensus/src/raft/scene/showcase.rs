@@ -110,14 +110,11 @@ impl Cluster<'_> {
 
     /// Says what the reader did last, and what has come of it.
     fn text(&self) -> String {
+        let interventions = self.log.interventions();
         let is_after_takeover = |step: usize| {
-            self.log
-                .interventions()
-                .iter()
-                .any(|action| action.what == Intervention::TakeOver && action.step < step)
+            interventions.iter().any(|action| action.what == Intervention::TakeOver && action.step < step)
         };
-        let mut actions =
-            self.log.interventions().iter().rev().take_while(|action| is_after_takeover(action.step));
+        let mut actions = interventions.iter().rev().take_while(|action| is_after_takeover(action.step));
 
         let Some(last) = actions.next() else {
             let state = match self.leader() {
@@ -130,20 +127,14 @@ impl Cluster<'_> {
         };
 
         let is_restart = |what| matches!(what, Intervention::Restart(_));
+        let is_single_restart =
+            actions.next().is_none_or(|previous| previous.at < last.at || !is_restart(previous.what));
+        let was_leader = |id: NodeId| self.crashed.iter().any(|server| server.id == id && server.is_leader());
+
         let action = match last.what {
-            Intervention::Crash(id)
-                if self.crashed.iter().any(|server| server.id == id && server.is_leader()) =>
-            {
-                format!("You crashed {id}, the leader.")
-            }
+            Intervention::Crash(id) if was_leader(id) => format!("You crashed {id}, the leader."),
             Intervention::Crash(id) => format!("You crashed {id}."),
-            Intervention::Restart(id)
-                if actions
-                    .next()
-                    .is_none_or(|previous| previous.at < last.at || !is_restart(previous.what)) =>
-            {
-                format!("You restarted {id}.")
-            }
+            Intervention::Restart(id) if is_single_restart => format!("You restarted {id}."),
             _ => "You restarted the servers.".to_owned(),
         };
         format!("{action} {}", self.outcome(last.step))

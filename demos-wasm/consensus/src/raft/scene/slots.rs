@@ -266,14 +266,7 @@ impl<'a> Table<'a> {
         })];
 
         if let Some(election) = &election {
-            let scale = drawing.pick(row_height * 3, (row_height * 9 / 2).min(105));
-            let (color, style) = election.votes_frame();
-            let votes = table
-                .column(Token::note("vote"), aside_width - VOTES_GAP, &|server| election.vote(server, scale));
-            parts.push(
-                table.column(Token::note("timer"), aside_width, &|server| election.timer(server, scale)),
-            );
-            parts.extend([votes.framed(color, style).padding(0, 0), Part::space().min_size((VOTES_GAP, 0))]);
+            parts.extend(table.election_columns(election, aside_width));
         }
 
         let logs = Part::row(table.spans.iter().map(|span| table.entries(span)))
@@ -289,8 +282,10 @@ impl<'a> Table<'a> {
             _ => table.legend(width),
         };
         let headline = Part::from(Headline::of(cluster).map(|headline| headline.line(drawing)));
+        let heartbeats = drawing.pick(election, None).map(|election| election.heartbeats().padding(0, 5));
+
         let rows = [
-            Part::from(drawing.pick(election, None).map(|election| election.heartbeats().padding(0, 5))),
+            Part::from(heartbeats),
             Part::row(parts).gap(0).align(Align::Start, Align::Center),
             legend.min_size((0, legend_height)),
             headline.min_size((0, logs::heights(drawing, cluster).headline)),
@@ -305,6 +300,17 @@ impl<'a> Table<'a> {
             cells.push(cell(server).min_size((width, self.slot_height)));
         }
         Part::column(cells).gap(0)
+    }
+
+    /// The column of timers, the column of votes, and the gap before the logs. Together, they take twice `width`.
+    fn election_columns(&self, election: &Election<'_>, width: i64) -> [Part; 3] {
+        let scale = self.drawing.pick(self.slot_height * 3, (self.slot_height * 9 / 2).min(105));
+        let (color, style) = election.votes_frame();
+
+        let votes =
+            self.column(Token::note("vote"), width - VOTES_GAP, &|server| election.vote(server, scale));
+        let timers = self.column(Token::note("timer"), width, &|server| election.timer(server, scale));
+        [timers, votes.framed(color, style).padding(0, 0), Part::space().min_size((VOTES_GAP, 0))]
     }
 
     /// The value of x in each state machine.

@@ -81,7 +81,8 @@ impl<'a> Tally<'a> {
             return Some(tally);
         }
 
-        // Beside the logs, a past election matters only while it is recent and they differ.
+        // Beside the logs, a past election matters only while it is recent. Unless the scene is about elections, it
+        // must also be after term 1, and the logs must differ.
         let logs_agree = cluster.last_index() == last
             && i64::from(cluster.holders(server, last).count()) == cluster.size();
         let is_subject = cluster.focus == Focus::Elections || (server.term().0 > 1 && !logs_agree);
