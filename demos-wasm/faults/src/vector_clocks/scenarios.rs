@@ -68,13 +68,13 @@ fn merge(now: &Now<'_>) -> String {
     }
 }
 
-const MERGED: &[&str] = &["[1,3,2]", "[2,3,1]", "[2,3,2]", "[3,3,2]"];
+const MERGE_ANSWERS: &[&str] = &["[1,3,2]", "[2,3,1]", "[2,3,2]", "[3,3,2]"];
 
 const MERGE: ScenarioOf<VectorClocks> = Scenario {
     questions: &[Question {
         id: "after-the-merge",
         text: "Each clock has one count for S1, one for S2, and one for S3. Later in this run, S3’s clock is [2,0,1] when she receives a message that carries [1,3,0]. What does her clock become?",
-        choices: Choices::Answers(MERGED),
+        choices: Choices::Answers(MERGE_ANSWERS),
         judge: |now, _, _| {
             let result = clock(now, CARA);
             let because = if now.world.node(CARA).process.takes_maximum {
@@ -87,7 +87,8 @@ const MERGE: ScenarioOf<VectorClocks> = Scenario {
                     "S3 copied the message’s entries and ended with {result}, which counts {known} of S1’s events."
                 )
             };
-            let right = MERGED.iter().position(|answer| *answer == result.to_string());
+
+            let right = MERGE_ANSWERS.iter().position(|answer| *answer == result.to_string());
             Judgement { right: right.map(Choice::Answer), because }
         },
     }],
@@ -161,6 +162,7 @@ fn relation(now: &Now<'_>) -> Option<(usize, String)> {
             "Event {earlier} is ahead in no entry and behind in at least one, so it happened before event {later}."
         )
     };
+
     Some(match first.partial_cmp(&second) {
         Some(Ordering::Less) => (0, ordered(a, b)),
         Some(Ordering::Greater) => (1, ordered(b, a)),
@@ -171,8 +173,10 @@ fn relation(now: &Now<'_>) -> Option<(usize, String)> {
 }
 
 fn judge_relation(now: &Now<'_>) -> Judgement {
-    let unanswered = || Judgement { right: None, because: "No events were compared.".to_owned() };
-    relation(now).map_or_else(unanswered, |(answer, because)| Judgement::answer(answer, because))
+    match relation(now) {
+        Some((answer, because)) => Judgement::answer(answer, because),
+        None => Judgement { right: None, because: "No events were compared.".to_owned() },
+    }
 }
 
 fn last_entry(now: &Now<'_>) -> String {
@@ -284,9 +288,10 @@ fn forgotten_entry(now: &Now<'_>) -> MissionStatus {
         );
         return MissionStatus::Done { because, evidence: vec![event.process] };
     }
+
     let receipt = now.ghost.events.iter().rfind(|event| matches!(event.kind, Kind::Receive(_)));
-    MissionStatus::Open(receipt.map_or_else(
-        || "No clock knows about another process yet. Send a message.".to_owned(),
-        |event| format!("Now send {} a message from a process that knows less.", event.process),
-    ))
+    MissionStatus::Open(match receipt {
+        Some(event) => format!("Now send {} a message from a process that knows less.", event.process),
+        None => "No clock knows about another process yet. Send a message.".to_owned(),
+    })
 }

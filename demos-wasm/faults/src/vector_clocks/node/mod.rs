@@ -73,6 +73,7 @@ impl Node {
                 own.overwritten(timestamp, out.id())
             };
             let clock = self.tick(out.id());
+
             if self.takes_maximum {
                 explain!(out, "receives {timestamp} from {from} and advances from {own} to {clock}");
             } else {
@@ -81,11 +82,13 @@ impl Node {
                     "copies the other two entries from {from}’s {timestamp}, so {own} becomes {clock}"
                 );
             }
+
             out.persist(self.disk.clone());
             out.reply(());
         } else {
             explain!(routine, out, "ignores a duplicate from {from}");
         }
+
         out.send(from, Message::Ack(number));
     }
 
@@ -96,10 +99,12 @@ impl Node {
             out.send(to, Message::Data(number, timestamp));
             count += 1;
         }
+
         match count {
             0 => explain!(routine, out, "has nothing to resend"),
             _ => explain!(routine, out, "resends unacknowledged messages"),
         }
+
         self.overdue = self.disk.outbox.keys().copied().collect();
         out.set_timer((), RETRY_INTERVAL);
     }

@@ -36,6 +36,7 @@ struct Diagram<'a> {
     drawing: Drawing,
     moment: &'a Moment<'a, VectorClocks>,
     ghost: &'a GhostState,
+    /// The correct vector of each event whose timestamp is wrong, once the vectors have contradicted causality.
     corrections: Vec<Option<Vector>>,
     /// Whether the reader can add events, which calls for small cards that never change their places.
     is_compact: bool,
@@ -62,24 +63,29 @@ pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
         axis: Axis::default(),
         offset: 0,
         selection,
-        selected: selection.first.filter(|_| pair.is_none()),
+        selected: if pair.is_none() { selection.first } else { None },
         comparison: pair.map(|events| Comparison { events, entries: PROCESSES }).or(ghost.comparison),
     };
 
     diagram.layout();
     diagram.scroll();
 
-    let shown: Vec<usize> = (0..ghost.events.len()).filter(|it| diagram.is_shown(*it)).collect();
+    let shown: Vec<usize> = (0..ghost.events.len()).filter(|event| diagram.is_shown(*event)).collect();
     diagram.notes(&shown);
     for process in EVERYONE {
         diagram.shade(process, &shown);
         diagram.lane(process);
     }
+
     // Hide the arrows until the last entry has been compared, so that readers work from the vectors alone.
     if diagram.comparison.is_none_or(|comparison| comparison.entries == PROCESSES) {
-        shown.iter().for_each(|event| diagram.arrow(*event));
+        for &event in &shown {
+            diagram.arrow(event);
+        }
     }
-    shown.iter().for_each(|event| diagram.label(*event));
+    for &event in &shown {
+        diagram.label(event);
+    }
     diagram.messages();
 
     if let Some(events) = pair {
@@ -98,7 +104,12 @@ fn selecting(selection: Selection, token: Token, label: String) -> Token {
     }
 }
 
+fn rect_between(top_left: Point, bottom_right: Point) -> Rect {
+    Rect::new(top_left.x, top_left.y, bottom_right.x - top_left.x, bottom_right.y - top_left.y)
+}
+
 impl Diagram<'_> {
+    /// Arranges the actors, their buttons, and the worksheet, and reserves the areas named `lanes` and `notes`.
     fn layout(&mut self) {
         let drawing = &self.drawing;
         let moment = self.moment;
@@ -109,7 +120,8 @@ impl Diagram<'_> {
                 .caption(drawing.pick(Side::Below, Side::Right))
         };
         let button = |id, request, label: &str, columns: i64| {
-            let size = (columns * drawing.pick(56, 50), BUTTON_HEIGHT);
+            let column_width = drawing.pick(56, 50);
+            let size = (columns * column_width, BUTTON_HEIGHT);
             Some(moment.button(id, request, label)?.quiet_button(size))
         };
         let buttons = |id| {
@@ -134,8 +146,8 @@ impl Diagram<'_> {
         self.drawing.arrange(if sheet == Sheet::Upright {
             Part::row([diagram, panel]).gap(12)
         } else {
-            Part::column([diagram, drawing.pick(panel.clone().align(Align::Center, Align::Center), panel)])
-                .gap(4)
+            let panel = drawing.pick(panel.clone().align(Align::Center, Align::Center), panel);
+            Part::column([diagram, panel]).gap(4)
         });
 
         if self.selection.first.is_none() {
@@ -146,43 +158,47 @@ impl Diagram<'_> {
         }
     }
 
-    /// Places the events, and scrolls to the latest ones or to the reader's page.
-    fn scroll(&mut self) {
+    /// Places the events with the spacing that suits the cards and the available room.
+    fn fit_axis(&self) -> Axis {
         let spaced = |wide, narrow| self.place(self.drawing.pick(wide, narrow));
-        self.axis = if self.is_compact {
-            spaced(
+        if self.is_compact {
+            return spaced(
                 Spacing { margin: 8, step: 20, flight: 26, has_gaps: true },
                 Spacing { margin: 5, step: 10, flight: 14, has_gaps: true },
-            )
-        } else {
-            // A short guided run spreads out, which leaves room for the vectors on its arrows.
-            let spread = spaced(
-                Spacing { margin: 30, step: 72, flight: 96, has_gaps: false },
-                Spacing { margin: 8, step: 30, flight: 52, has_gaps: false },
             );
-            if spread.length() <= self.span() {
-                spread
-            } else {
-                spaced(
-                    Spacing { margin: 14, step: 48, flight: 60, has_gaps: false },
-                    Spacing { margin: 6, step: 22, flight: 38, has_gaps: false },
-                )
-            }
-        };
+        }
+
+        // A short guided run spreads out, which leaves room for the vectors on its arrows.
+        let spread = spaced(
+            Spacing { margin: 30, step: 72, flight: 96, has_gaps: false },
+            Spacing { margin: 8, step: 30, flight: 52, has_gaps: false },
+        );
+        if spread.length() <= self.span() {
+            return spread;
+        }
+
+        spaced(
+            Spacing { margin: 14, step: 48, flight: 60, has_gaps: false },
+            Spacing { margin: 6, step: 22, flight: 38, has_gaps: false },
+        )
+    }
+
+    /// Places the events, and scrolls to the latest ones or to the reader's page. A page is half of the visible length.
+    fn scroll(&mut self) {
+        self.axis = self.fit_axis();
 
         // A long backlog of messages must not push the events out of view.
-        let present = self.axis.slots[..self.ghost.events.len()].last().map_or(0, Slot::end);
-        let end = self.axis.length().min(present + self.span() / 2);
-        let back = i64::try_from(self.selection.page).unwrap_or(0) * self.span() / 2;
-        self.offset = (end - self.span() - back).max(0);
+        let latest_event_end = self.axis.slots[..self.ghost.events.len()].last().map_or(0, Slot::end);
+        let end = self.axis.length().min(latest_event_end + self.span() / 2);
+        let scrolled_back = i64::try_from(self.selection.page).unwrap_or(0) * self.span() / 2;
+        self.offset = (end - self.span() - scrolled_back).max(0);
 
         // The area leaves out the ends of the lanes, which stay in place.
         let lanes = self.lanes();
-        let side = self.drawing.pick(4, 24);
-        let from = self.point(2, lanes.y - side);
-        let to = self.point(lanes.width - 6, lanes.bottom() + side);
-        let area = Rect::new(from.x, from.y, to.x - from.x, to.y - from.y);
-        self.drawing.scroll_area(area, self.at((0, 0)));
+        let side_margin = self.drawing.pick(4, 24);
+        let from = self.point(2, lanes.y - side_margin);
+        let to = self.point(lanes.width - 6, lanes.bottom() + side_margin);
+        self.drawing.scroll_area(rect_between(from, to), self.at((0, 0)));
     }
 
     /// Places every event, and then the receive event of each undelivered message, in the order of their arrivals.
@@ -193,12 +209,15 @@ impl Diagram<'_> {
             let send = if let Kind::Receive(send) = event.kind { Some(send) } else { None };
             axis.push(event.process, send, self.size(&self.event_card(index)));
         }
+
+        // Predict the vector of each awaited event, because it determines the size of the card.
         let mut clocks = EVERYONE.map(|id| self.moment.world.node(id).disk.clock);
         let awaited = (0..ghost.events.len()).filter_map(|send| Some((send, ghost.awaited_by(send)?)));
         for (send, to) in in_order(awaited, |(send, _)| self.arrival(*send).unwrap_or(u64::MAX)) {
             let clock = &mut clocks[to.index()];
             *clock = clock.maximum(ghost.events[send].timestamp).ticked(to);
-            axis.push(to, Some(send), self.size(&self.card(axis.slots.len(), *clock, None)));
+            let card = self.card(axis.slots.len(), *clock, None);
+            axis.push(to, Some(send), self.size(&card));
         }
         axis
     }
@@ -208,17 +227,25 @@ impl Diagram<'_> {
         let world = self.moment.world;
         let scheduler = self.moment.log.scheduler();
         let Kind::Send(to, number) = self.ghost.events[send].kind else { return None };
+
         let copies = world.flights().iter().filter(|flight| {
             matches!(flight.message, Message::Data(other, _) if other == number)
                 && !scheduler.is_held(flight.id)
         });
-        let first = copies.filter_map(|flight| Some(scheduler.journey(flight.id)?.1.0)).min();
-        first.filter(|_| world.is_up(to) && !scheduler.is_paused(to))
+        let arrivals = copies.filter_map(|flight| scheduler.journey(flight.id).map(|(_, arrival)| arrival.0));
+        let earliest = arrivals.min()?;
+
+        if world.is_up(to) && !scheduler.is_paused(to) { Some(earliest) } else { None }
     }
 
     /// The visible length of the axis.
     fn span(&self) -> i64 {
-        self.lanes().width - self.drawing.pick(20, 14) - self.start()
+        let end_margin = self.drawing.pick(20, 14);
+        self.lanes().width - end_margin - self.start()
+    }
+
+    fn is_wide(&self) -> bool {
+        self.drawing.pick(true, false)
     }
 
     fn is_shown(&self, slot: usize) -> bool {
@@ -228,12 +255,13 @@ impl Diagram<'_> {
 
     /// Counts the events before and after those that are shown, and adds a hint. Selecting a count scrolls toward them.
     fn notes(&mut self, shown: &[usize]) {
-        let all = self.ghost.events.len();
+        let event_count = self.ghost.events.len();
         let Selection { page, .. } = self.selection;
-        let earlier = self.axis.slots[..all].iter().filter(|slot| slot.start() < self.offset).count();
-        let later = all - earlier - shown.len();
+        let earlier = self.axis.slots[..event_count].iter().filter(|slot| slot.start() < self.offset).count();
+        let later = event_count - earlier - shown.len();
 
-        if self.is_compact && all > 1 && self.drawing.pick(true, shown.len() == all) {
+        let has_room_for_hint = self.is_wide() || shown.len() == event_count;
+        if self.is_compact && event_count > 1 && has_room_for_hint {
             let hint = match self.selected {
                 Some(_) => "Select a second event to compare the two.",
                 None => "Select an event to compare it with the others.",
@@ -295,7 +323,8 @@ impl Diagram<'_> {
     fn put_card(&mut self, process: NodeId, x: i64, token: Token, name: String) {
         let (width, height) = self.drawing.size_of(&token);
         let center = self.at((x, self.across(process)));
-        let x = center.x.min(self.drawing.bounds().width - width / 2 - 2).max(width / 2 + 2);
+        let edge_distance = width / 2 + 2;
+        let x = center.x.min(self.drawing.bounds().width - edge_distance).max(edge_distance);
         let area = Rect::around(Point { x, ..center }, width, height);
         self.drawing.arrange_in(area, Part::from(token).held_by(process).named(name));
     }
@@ -304,60 +333,79 @@ impl Diagram<'_> {
     fn cards(&self, process: NodeId) -> Vec<(i64, Token, String)> {
         let clock = self.vector(self.moment.world.node(process).disk.clock);
         let clock = self.frame(clock).color(Color::Gray).key("clock");
-        let length = self.size(&clock).0;
+        let (clock_length, _) = self.size(&clock);
 
         let mut cards = Vec::new();
-        let mut has_clock = self.selection.page == 0;
+        let mut shows_clock = self.selection.page == 0;
         for (index, slot) in self.axis.slots.iter().enumerate().filter(|(index, _)| self.is_shown(*index)) {
-            let mut taken =
-                self.axis.crossing(slot).filter(|_| process == BEN && self.is_compact).map(|it| it.0);
-            if slot.process == process && index < self.ghost.events.len() {
-                has_clock = false;
+            // Where this slot starts to occupy the lane, with a crossing arrow or with a placeholder.
+            let mut occupied_from = match self.axis.crossing(slot) {
+                Some((start, _)) if process == BEN && self.is_compact => Some(start),
+                _ => None,
+            };
+
+            let has_happened = index < self.ghost.events.len();
+            if slot.process == process && has_happened {
+                shows_clock = false;
                 cards.push((slot.center, self.styled_card(index), name(index)));
             } else if slot.process == process {
-                taken = Some(slot.start());
-                let width = 2 * self.drawing.pick(slot.half, slot.reach);
-                let height = 2 * self.drawing.pick(slot.reach, slot.half);
-                let outline = self.frame(Token::note("?")).style(Style::Dashed).color(Color::Gray);
+                occupied_from = Some(slot.start());
                 let key = format!("awaits {}", slot.send.unwrap_or(0));
-                cards.push((slot.center, outline.min_size(width, height).key(&key), key));
+                cards.push((slot.center, self.placeholder(slot).key(&key), key));
             }
-            has_clock &= taken.is_none_or(|start| start > self.offset + length);
+
+            if occupied_from.is_some_and(|start| start <= self.offset + clock_length) {
+                shows_clock = false;
+            }
         }
 
-        if has_clock {
-            cards.insert(0, (self.offset + length / 2, clock, format!("clock {process}")));
+        if shows_clock {
+            cards.insert(0, (self.offset + clock_length / 2, clock, format!("clock {process}")));
         }
         cards
+    }
+
+    /// The dashed outline of a receive event that is still to come.
+    fn placeholder(&self, slot: &Slot) -> Token {
+        let width = 2 * self.drawing.pick(slot.half_length, slot.half_thickness);
+        let height = 2 * self.drawing.pick(slot.half_thickness, slot.half_length);
+        self.frame(Token::note("?")).style(Style::Dashed).color(Color::Gray).min_size(width, height)
     }
 
     /// Shades the stretches of a lane that are in the past and in the future of the selected event.
     fn shade(&mut self, process: NodeId, shown: &[usize]) {
         let Some(selected) = self.selected else { return };
-        let own = shown.iter().filter(|it| self.axis.slots[**it].process == process);
-        let events: Vec<_> =
-            own.map(|it| (self.axis.slots[*it], Relation::of(self.ghost, *it, selected))).collect();
-        let runs: Vec<_> = events.chunk_by(|a, b| a.1 == b.1).collect();
-        let reach = (self.across(BEN) - self.across(ANN)) / 2 - 1;
+        let half_thickness = (self.across(BEN) - self.across(ANN)) / 2 - 1;
+        let padding = 4;
 
-        for (place, run) in runs.iter().enumerate() {
-            let Some(relation @ (Relation::Past | Relation::Future)) = run[0].1 else { continue };
-            let mut start = run[0].0.start();
-            let mut end = run[run.len() - 1].0.end();
+        // Group the lane's events into runs that have the same relation to the selected event.
+        let in_lane = shown.iter().filter(|&&event| self.axis.slots[event].process == process);
+        let events: Vec<_> = in_lane
+            .map(|&event| (self.axis.slots[event], Relation::of(self.ghost, event, selected)))
+            .collect();
+        let runs: Vec<_> = events.chunk_by(|(_, relation), (_, next)| relation == next).collect();
+
+        for (index, run) in runs.iter().enumerate() {
+            let (first, relation) = run[0];
+            let (last, _) = run[run.len() - 1];
+            let Some(relation @ (Relation::Past | Relation::Future)) = relation else { continue };
+
+            let mut start = first.start();
+            let mut end = last.end();
             // Faulty clocks can order a lane's events wrongly, so only its outer runs extend to its ends.
             match relation {
-                Relation::Past if place == 0 => start = self.offset,
-                Relation::Future if place + 1 == runs.len() => end = self.offset + self.span(),
+                Relation::Past if index == 0 => start = self.offset,
+                Relation::Future if index + 1 == runs.len() => end = self.offset + self.span(),
                 _ => {}
             }
 
-            let from = self.at((start - 4, self.across(process) - reach));
-            let to = self.at((end + 4, self.across(process) + reach));
-            let area = Rect::new(from.x, from.y, to.x - from.x, to.y - from.y);
-            self.drawing.region(area, relation.color(), Style::Soft);
+            let from = self.at((start - padding, self.across(process) - half_thickness));
+            let to = self.at((end + padding, self.across(process) + half_thickness));
+            self.drawing.region(rect_between(from, to), relation.color(), Style::Soft);
         }
     }
 
+    /// Draws a process's time line and its cards, and lets readers drag a message to it.
     fn lane(&mut self, process: NodeId) {
         let clock = self.moment.world.node(process).disk.clock;
         let color = self.drawing.color_of(process);
@@ -367,28 +415,25 @@ impl Diagram<'_> {
         let mut start = 0;
         let end = self.lanes().width - 4;
         for (x, token, name) in self.cards(process) {
-            // One line would show through faded cards.
+            // Interrupt the line at each card, because it would show through a faded one.
             if self.comparison.is_some() || !self.moment.world.is_up(process) {
-                let half = self.size(&token).0 / 2;
-                self.drawing.line(Line::new(self.point(start, y), self.at((x - half, y))).color(color));
-                start = self.start() + x + half - self.offset;
+                let (length, _) = self.size(&token);
+                self.drawing.line(Line::new(self.point(start, y), self.at((x - length / 2, y))).color(color));
+                start = self.start() + x + length / 2 - self.offset;
             }
             self.put_card(process, x, token, name);
         }
         self.drawing.line(Line::new(self.point(start, y), self.point(end, y)).color(color).arrow());
 
-        if process == ANN && self.drawing.pick(true, false) {
-            self.drawing.put(Token::note("time").align(Align::End), self.point(end, (y - 56).max(10)));
+        if process == ANN && self.is_wide() {
+            let label_y = (y - 56).max(10);
+            self.drawing.put(Token::note("time").align(Align::End), self.point(end, label_y));
         }
 
-        let reach = (self.across(BEN) - self.across(ANN)) / 2;
-        let from = self.point(-self.lanes().x, y - reach);
-        let to = self.point(end, y + reach);
-        self.drawing.drag_area(
-            Rect::new(from.x, from.y, to.x - from.x, to.y - from.y),
-            process,
-            send(process),
-        );
+        let half_thickness = (self.across(BEN) - self.across(ANN)) / 2;
+        let from = self.point(-self.lanes().x, y - half_thickness);
+        let to = self.point(end, y + half_thickness);
+        self.drawing.drag_area(rect_between(from, to), process, send(process));
     }
 
     fn vector(&self, vector: Vector) -> Token {
@@ -410,16 +455,17 @@ impl Diagram<'_> {
         let label = Token::text(name(event)).bold().color(Color::Ink).scaled(self.drawing.pick(110, 100));
         let gap = if self.is_compact { 3 } else { self.drawing.pick(6, 3) };
         let row = Token::row([label, self.vector(timestamp)]).gap(gap);
-        let fault = correction.map(|it| {
-            Token::note(format!("should be{}{it}", self.drawing.pick(" ", "\n"))).color(Color::Red)
+        let note = correction.map(|correct| {
+            Token::note(format!("should be{}{correct}", self.drawing.pick(" ", "\n"))).color(Color::Red)
         });
-        self.frame(Token::column([row].into_iter().chain(fault)).gap(1))
+        self.frame(Token::column([row].into_iter().chain(note)).gap(1))
     }
 
     fn event_card(&self, event: usize) -> Token {
         self.card(event, self.ghost.events[event].timestamp, self.corrections[event])
     }
 
+    /// An event's selectable card, which is marked according to the current selection or comparison.
     fn styled_card(&self, event: usize) -> Token {
         let card = self.event_card(event).key(name(event));
         let timestamp = self.ghost.events[event].timestamp;
@@ -436,18 +482,15 @@ impl Diagram<'_> {
             (None, None) => card.highlighted(event + 1 == self.ghost.events.len()),
         };
 
-        selecting(
-            self.selection.with(event),
-            card,
-            format!("Event {} of {}: {timestamp}", name(event), self.ghost.events[event].process),
-        )
+        let label = format!("Event {} of {}: {timestamp}", name(event), self.ghost.events[event].process);
+        selecting(self.selection.with(event), card, label)
     }
 
     /// Labels an event with its relation to the selected one, or else with the other end of a message that has no arrow.
     fn label(&mut self, event: usize) {
         let relation = self.selected.and_then(|selected| Relation::of(self.ghost, event, selected));
         let text = match (relation, self.ghost.events[event].kind) {
-            (Some(relation), _) if self.drawing.pick(true, false) => relation.word().to_owned(),
+            (Some(relation), _) if self.is_wide() => relation.word().to_owned(),
             (None, Kind::Receive(send)) if !self.is_shown(send) => {
                 format!("from {}’s {}", self.ghost.events[send].process, name(send))
             }
@@ -471,8 +514,10 @@ impl Diagram<'_> {
         let Kind::Receive(send) = ghost.events[receive].kind else { return };
 
         let is_current = receive + 1 == ghost.events.len() && !worksheet::is_past(self.moment);
-        let is_emphasized = match (self.selected, self.comparison.map(|it| it.events)) {
+        let is_emphasized = match (self.selected, self.comparison.map(|comparison| comparison.events)) {
+            // The message is in the past or in the future of the selected event.
             (Some(selected), _) => ghost.past(selected)[receive] || ghost.past(send)[selected],
+            // The message is on a causal path between the compared events.
             (None, Some([a, b])) => ghost.past(send)[a.min(b)] && ghost.past(a.max(b))[receive],
             (None, None) => is_current,
         };
@@ -481,22 +526,25 @@ impl Diagram<'_> {
         let styled = |line: Line| if is_emphasized { line.color(color).thick() } else { line }.arrow();
         if !self.is_compact {
             let mut line = styled(Line::connector());
-            if is_current && self.comparison.is_none() && self.drawing.pick(true, false) {
+            if is_current && self.comparison.is_none() && self.is_wide() {
                 line = line.label(self.vector(ghost.events[send].timestamp));
             }
             self.drawing.connect(name(send), name(receive), line);
         } else if let [from, to, rest @ ..] = &self.axis.arrow(&self.axis.slots[receive])[..]
             && self.is_shown(send)
         {
-            let line = Line::new(self.at(*from), self.at(*to));
-            self.drawing.line(styled(rest.iter().fold(line, |line, next| line.then(self.at(*next)))));
+            let mut line = Line::new(self.at(*from), self.at(*to));
+            for &next in rest {
+                line = line.then(self.at(next));
+            }
+            self.drawing.line(styled(line));
         }
     }
 
     /// Draws each message from its send event. Acknowledgments are not events, so they take the wires between the actors.
     fn messages(&mut self) {
         let ack = Token::badge(Icon::CHECK).color(Color::Gray).scaled(70);
-        let mut shown = Vec::new();
+        let mut drawn_sends = Vec::new();
         let mut losses = 0;
         for transit in self.moment.messages() {
             let Message::Data(number, timestamp) = *transit.message else {
@@ -508,10 +556,10 @@ impl Diagram<'_> {
             let token = self.vector(timestamp).color(self.drawing.color_of(transit.from)).key(name(send));
             let is_resent = self.moment.log.records()[transit.sent_step].happening == EventKind::Timeout;
             let token = token.message_label(if is_resent { "resent" } else { "" });
-            let [from, to] = self.course(send, &transit);
+            let [from, to] = self.endpoints(send, &transit);
 
             // A loss stays until the message is sent again.
-            let is_missing = self.ghost.awaited_by(send).is_some() && !shown.contains(&send);
+            let is_missing = self.ghost.awaited_by(send).is_some() && !drawn_sends.contains(&send);
             if transit.fate == Fate::Lost && is_missing && self.is_shown(send) && losses < LOSSES_MAX {
                 losses += 1;
                 self.drawing.message_between(&transit, Some(token), from, to);
@@ -520,16 +568,17 @@ impl Diagram<'_> {
                     MessageStyle::payload(token).between(from, to).in_focus(transit.ended_step.is_none());
                 self.drawing.messages([transit], 0, |_| style.clone());
             }
-            shown.push(send);
+            drawn_sends.push(send);
         }
     }
 
     /// The ends of a message: its send event and the slot of its receive event, or the nearest visible places. A copy
     /// of a message that was already received causes no event, and ends after the last one.
-    fn course(&self, send: usize, transit: &Transit<'_, Message>) -> [Point; 2] {
+    fn endpoints(&self, send: usize, transit: &Transit<'_, Message>) -> [Point; 2] {
         let Some(slot) = self.axis.slots[send..].iter().find(|slot| slot.send == Some(send)) else {
             return [self.point(0, self.across(transit.from)), self.point(0, self.across(transit.to))];
         };
+
         let arrow = self.axis.arrow(slot);
         let lane = self.across(transit.to);
         let end = match transit.fate {
@@ -537,9 +586,14 @@ impl Diagram<'_> {
             Fate::InFlight(_) | Fate::Delivered if self.is_compact => (slot.center, lane),
             _ => arrow[arrow.len() - 1],
         };
+
         // On a phone, the large cards of a guided run leave no room for a vector between them.
         let below = (self.axis.slots[send].end() + 2, self.across(transit.from));
         let start = if self.is_compact { arrow[0] } else { self.drawing.pick(arrow[0], below) };
-        [start, end].map(|(x, y)| self.at((x.clamp(self.offset - 8, self.offset + self.span() + 8), y)))
+
+        let overhang = 8;
+        let x_min = self.offset - overhang;
+        let x_max = self.offset + self.span() + overhang;
+        [start, end].map(|(x, y)| self.at((x.clamp(x_min, x_max), y)))
     }
 }

@@ -23,7 +23,11 @@ impl Relation {
     /// The relation of `event` to `selected`; `None` for that event itself.
     pub(super) fn of(ghost: &GhostState, event: usize, selected: usize) -> Option<Self> {
         let order = ghost.events[event].timestamp.partial_cmp(&ghost.events[selected].timestamp);
-        (event != selected).then_some(match order {
+        if event == selected {
+            return None;
+        }
+
+        Some(match order {
             Some(Ordering::Less) => Self::Past,
             Some(Ordering::Greater) => Self::Future,
             _ => Self::Concurrent,
@@ -31,7 +35,11 @@ impl Relation {
     }
 
     pub(super) fn word(self) -> &'static str {
-        ["before", "after", "concurrent"][self as usize]
+        match self {
+            Self::Past => "before",
+            Self::Future => "after",
+            Self::Concurrent => "concurrent",
+        }
     }
 
     /// Marks an event's card with a badge and a border.
@@ -42,7 +50,11 @@ impl Relation {
 
     /// The color of the badge and of the shading. No process has it.
     pub(super) fn color(self) -> Color {
-        [Color::Teal, Color::Pink, Color::Ink][self as usize]
+        match self {
+            Self::Past => Color::Teal,
+            Self::Future => Color::Pink,
+            Self::Concurrent => Color::Ink,
+        }
     }
 
     fn icon(self) -> Icon {
@@ -55,21 +67,24 @@ impl Relation {
 
     /// Names the events with this relation that are nearest to `selected`.
     fn list(self, ghost: &GhostState, selected: usize) -> String {
-        let events = (0..ghost.events.len()).filter(|it| Self::of(ghost, *it, selected) == Some(self));
-        let mut events = demos_engine::order::in_order(events, |it| it.abs_diff(selected));
-        let others = events.split_off(events.len().min(NAMES_MAX)).len();
+        let events = (0..ghost.events.len()).filter(|event| Self::of(ghost, *event, selected) == Some(self));
+        let mut events = demos_engine::order::in_order(events, |event| event.abs_diff(selected));
+        let omitted = events.split_off(events.len().min(NAMES_MAX)).len();
         let names: Vec<String> =
-            demos_engine::order::in_order(events, |it| *it).into_iter().map(name).collect();
-        match (names.is_empty(), others) {
-            (true, _) => "none".to_owned(),
-            (false, 0) => names.join(", "),
-            (false, _) => format!("{}, and {others} more", names.join(", ")),
+            demos_engine::order::in_order(events, |event| *event).into_iter().map(name).collect();
+
+        if names.is_empty() {
+            "none".to_owned()
+        } else if omitted == 0 {
+            names.join(", ")
+        } else {
+            format!("{}, and {omitted} more", names.join(", "))
         }
     }
 }
 
 pub(super) fn sentence(ghost: &GhostState, selected: usize) -> String {
-    let [past, future, concurrent] = Relation::ALL.map(|it| it.list(ghost, selected));
+    let [past, future, concurrent] = Relation::ALL.map(|relation| relation.list(ghost, selected));
     format!(
         "Event {} › Before it: {past} › After it: {future} › Concurrent with it: {concurrent}",
         name(selected)
@@ -80,15 +95,18 @@ pub(super) fn sentence(ghost: &GhostState, selected: usize) -> String {
 fn verdict(ghost: &GhostState, [first, second]: [usize; 2]) -> String {
     let a = name(first);
     let b = name(second);
-    let order = ghost.events[first].timestamp.partial_cmp(&ghost.events[second].timestamp);
+
+    let vector_order = ghost.events[first].timestamp.partial_cmp(&ghost.events[second].timestamp);
     let earlier = first.min(second);
     let later = first.max(second);
-    let is_ordered = ghost.past(later)[earlier];
-    match order {
-        _ if is_ordered && order != Some(first.cmp(&second)) => {
+    let is_causally_ordered = ghost.past(later)[earlier];
+
+    // “Yet” means that the vectors contradict the true order.
+    match vector_order {
+        _ if is_causally_ordered && vector_order != Some(first.cmp(&second)) => {
             format!("Yet {} happened before {}", name(earlier), name(later))
         }
-        Some(_) if !is_ordered => format!("Yet {a} and {b} are concurrent"),
+        Some(_) if !is_causally_ordered => format!("Yet {a} and {b} are concurrent"),
         Some(_) => format!("So {} happened before {}", name(earlier), name(later)),
         None => format!("So {a} and {b} are concurrent"),
     }
@@ -96,37 +114,45 @@ fn verdict(ghost: &GhostState, [first, second]: [usize; 2]) -> String {
 
 /// Names the entries in which each of two events is ahead, and the order that follows.
 pub(crate) fn comparison(ghost: &GhostState, [first, second]: [usize; 2]) -> [String; 4] {
-    let [a, b] = [(first, second), (second, first)].map(|(event, other)| {
-        let [own, other] = [event, other].map(|it| ghost.events[it].timestamp.0);
-        let ahead = EVERYONE.into_iter().filter(|id| own[id.index()] > other[id.index()]);
-        let entries = match ahead.collect::<Vec<_>>()[..] {
-            [] => "no entry".to_owned(),
-            [id] => format!("{id}’s entry"),
-            [one, other] => format!("{one}’s and {other}’s entries"),
-            _ => "every entry".to_owned(),
-        };
-        format!("Event {} is ahead in {entries}", name(event))
-    });
-    [format!("Compare {} with {}", name(first), name(second)), a, b, verdict(ghost, [first, second])]
+    [
+        format!("Compare {} with {}", name(first), name(second)),
+        describe_lead(ghost, first, second),
+        describe_lead(ghost, second, first),
+        verdict(ghost, [first, second]),
+    ]
+}
+
+/// Names the entries in which the vector of `event` is larger than that of `other`.
+fn describe_lead(ghost: &GhostState, event: usize, other: usize) -> String {
+    let counts = ghost.events[event].timestamp.0;
+    let other_counts = ghost.events[other].timestamp.0;
+    let ahead = EVERYONE.into_iter().filter(|id| counts[id.index()] > other_counts[id.index()]);
+
+    let entries = match ahead.collect::<Vec<_>>()[..] {
+        [] => "no entry".to_owned(),
+        [id] => format!("{id}’s entry"),
+        [first, second] => format!("{first}’s and {second}’s entries"),
+        _ => "every entry".to_owned(),
+    };
+    format!("Event {} is ahead in {entries}", name(event))
 }
 
 /// The legend for the marks, with the rule behind each.
 pub(super) fn legend(sheet: Sheet, ghost: &GhostState, selected: usize) -> Part {
     let title = Token::text(format!("Event {} {}", name(selected), ghost.events[selected].timestamp)).bold();
     let rules = ["no entry is larger", "no entry is smaller", "some larger, some smaller"];
+
     let row = |(relation, rule): (Relation, &str)| {
         let word = Token::row([
             Token::badge(relation.icon()).color(relation.color()).scaled(85),
             Token::text(relation.word()).bold(),
         ])
         .gap(6);
-        let parts = parts![word, Token::note(rule)].map(|it| it.align(Align::Start, Align::Center));
+        let parts = parts![word, Token::note(rule)].map(|part| part.align(Align::Start, Align::Center));
         sheet.along(parts).gap(sheet.pick(2, 10)).align(Align::Start, Align::Center)
     };
+
     let rows = Relation::ALL.into_iter().zip(rules).map(row);
-    Part::column([Part::from(title)].into_iter().chain(rows)).gap(if sheet == Sheet::Strip {
-        2
-    } else {
-        sheet.pick(22, 8)
-    })
+    let gap = if sheet == Sheet::Strip { 2 } else { sheet.pick(22, 8) };
+    Part::column([Part::from(title)].into_iter().chain(rows)).gap(gap)
 }

@@ -2,7 +2,7 @@
 
 /// The radix of a key's three digits. Events from this index on can't be selected.
 const RADIX: usize = 1_600;
-/// The first digit of a key without a selected event.
+/// The lowest digit of a key without a selected event.
 const NO_EVENT: usize = RADIX - 1;
 
 #[derive(Clone, Copy, Default)]
@@ -24,10 +24,18 @@ impl Selection {
         Self { first, second, page: key / RADIX / RADIX }
     }
 
+    /// Encodes the view as a number with three digits. Returns `None` if a digit is out of range.
     pub(super) fn key(self) -> Option<u32> {
-        let digits = [self.page, self.second.map_or(0, |it| it + 1), self.first.unwrap_or(NO_EVENT)];
-        let key = digits.into_iter().try_fold(0, |key, digit| (digit < RADIX).then(|| key * RADIX + digit));
-        key?.try_into().ok()
+        let digits = [self.page, self.second.map_or(0, |event| event + 1), self.first.unwrap_or(NO_EVENT)];
+
+        let mut key = 0;
+        for digit in digits {
+            if digit >= RADIX {
+                return None;
+            }
+            key = key * RADIX + digit;
+        }
+        u32::try_from(key).ok()
     }
 
     /// The view after the reader selects `event`. The latest selection keeps its key, so the player toggles it.

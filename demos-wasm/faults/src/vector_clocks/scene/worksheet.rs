@@ -14,6 +14,7 @@ use demos_parts::signs;
 
 const ARROW: Icon = Icon::stroked("becomes", "M3 12h18M14 5l7 7-7 7");
 
+/// Builds the panel, which explains the selected event, or else the comparison, or else the latest event.
 pub(super) fn panel(
     drawing: &Drawing,
     sheet: Sheet,
@@ -47,10 +48,12 @@ pub(super) fn panel(
 /// Whether a fault or a repair has followed the latest event, which then no longer describes the present.
 pub(super) fn is_past(moment: &Moment<'_, VectorClocks>) -> bool {
     let latest = moment.log.events::<Ticked>().next_back().map_or(0, |event| event.step);
-    let mut later = moment.log.interventions().iter().rev().take_while(|it| it.step > latest);
-    let is_resend =
-        |it: Transit<'_, Message>| it.sent_step > latest && matches!(it.message, Message::Data(..));
-    later.any(|it| !matches!(it.what, Intervention::Request(..) | Intervention::TakeOver))
+    let mut later =
+        moment.log.interventions().iter().rev().take_while(|intervention| intervention.step > latest);
+    let is_resend = |transit: Transit<'_, Message>| {
+        transit.sent_step > latest && matches!(transit.message, Message::Data(..))
+    };
+    later.any(|intervention| !matches!(intervention.what, Intervention::Request(..) | Intervention::TakeOver))
         || moment.messages().any(is_resend)
 }
 
@@ -64,27 +67,36 @@ pub(super) fn annotate(drawing: &mut Drawing, sheet: Sheet, moment: &Moment<'_, 
 
     let Some(event) = ghost.events.last() else { return };
     let id = event.process;
-    let own = id.index();
-    let mut above = "had";
+    let entry = id.index();
+    let mut source_row = "had";
     if let Kind::Receive(send) = event.kind {
         let received = ghost.events[send].timestamp;
         let before = event.before;
         drawing.describe(format!("{id} merged {received} into {before}, which gave {}", event.timestamp));
         let rule = if moment.world.node(id).process.takes_maximum { "max" } else { "copy" };
         // A flat panel has no room for the arrow, and names the last row “+1” instead.
-        above = sheet.pick(rule, "");
+        source_row = sheet.pick(rule, "");
     }
 
     if sheet == Sheet::Strip {
         return;
     }
-    let line = Line::connector().color(COLORS[own]).arrow();
+
+    let line = Line::connector().color(COLORS[entry]).arrow();
     let line = sheet.pick(line.clone().label(Token::text("+1").bold().scaled(125)), line);
-    drawing.connect(format!("{above} {own}"), format!("{} {own}", sheet.pick("now", "+1")), line);
+    let result_row = sheet.pick("now", "+1");
+    drawing.connect(format!("{source_row} {entry}"), format!("{result_row} {entry}"), line);
 }
 
 fn compared(ghost: &GhostState, comparison: Comparison) -> [(String, Vector); 2] {
     comparison.events.map(|event| (name(event), ghost.events[event].timestamp))
+}
+
+/// The rows that explain how an event changed a clock.
+struct Calculation {
+    inputs: Vec<Part>,
+    separator: Part,
+    results: Vec<Part>,
 }
 
 /// The shape of the panel.
@@ -114,7 +126,8 @@ impl Sheet {
         Token::chip(count.to_string()).color(COLORS[entry]).style(style).scaled(scale)
     }
 
-    /// A label, the name of an event, and a cell for each entry of `vector`, which `mark` can change.
+    /// A label, the name of an event, and a cell for each entry of `vector`, which `mark` can change. A cell is named
+    /// after the label and its index, such as `had 0`, so that [`annotate`] can attach an arrow to it.
     fn row(
         self,
         label: &str,
@@ -124,61 +137,81 @@ impl Sheet {
     ) -> Part {
         let event = event.map(|event| Token::text(name(event)).bold().scaled(110));
         let heading = Part::from(Token::row([Token::text(label).scaled(94)].into_iter().chain(event)).gap(5));
+
         let cells = vector.0.into_iter().enumerate().map(|(entry, count)| {
             Part::from(mark(entry, self.cell(entry, count))).named(format!("{label} {entry}"))
         });
+
         Part::row([heading.align(Align::End, Align::Center)].into_iter().chain(cells))
             .gap(if self == Self::Flat { 18 } else { 6 })
     }
 
+    /// Puts a title before a grid of rows. An upright panel also names the process of each column.
     fn titled(self, title: Token, mut rows: Vec<Part>) -> Part {
-        let names =
-            EVERYONE.map(|id| Part::from(Token::text(id.to_string()).scaled(94).color(COLORS[id.index()])));
-        rows.splice(..0, self.pick(Some(Part::row([Part::space()].into_iter().chain(names)).gap(0)), None));
+        if self == Self::Upright {
+            let names = EVERYONE
+                .map(|id| Part::from(Token::text(id.to_string()).scaled(94).color(COLORS[id.index()])));
+            rows.insert(0, Part::row([Part::space()].into_iter().chain(names)).gap(0));
+        }
+
         let title = Part::from(title.scaled(115)).grow(self.pick(0, 1));
         self.along([title, Part::grid(rows).gap(self.pick(12, 5))]).gap(14)
+    }
+
+    /// The rows that precede an event's increment: the previous clock and, for a receipt, the merge.
+    fn calculation(self, ghost: &GhostState, index: usize, takes_maximum: bool) -> Calculation {
+        let event = ghost.events[index];
+        let own = event.before;
+        let Kind::Receive(send) = event.kind else {
+            let own_row = self.row("had", event.previous, own, |_, cell| cell);
+            let separator = Part::space().min_size((0, self.pick(148, 46)));
+            return Calculation { inputs: vec![own_row], separator, results: Vec::new() };
+        };
+
+        let received = ghost.events[send].timestamp;
+        let merged =
+            if takes_maximum { own.maximum(received) } else { own.overwritten(received, event.process) };
+
+        // An entry that the merge discards is faded, or gets a cross if the clock went backward.
+        let own_row =
+            self.row("had", event.previous, own, |entry, cell| match own.0[entry].cmp(&merged.0[entry]) {
+                Ordering::Greater => cell.with_badge(Icon::CROSS, Color::Red),
+                order => cell.faded(order.is_lt()),
+            });
+        let received_row = self
+            .row("got", Some(send), received, |entry, cell| cell.faded(received.0[entry] != merged.0[entry]));
+        let separator = Token::block(self.pick(176, 150), 2).into();
+
+        let label = if takes_maximum { "max" } else { "copy" };
+        let mut results = vec![self.row(label, None, merged, |_, cell| cell)];
+        if self != Self::Strip {
+            let arrow_height = self.pick(44, 0);
+            results.push(Part::space().min_size((0, arrow_height)));
+        }
+        Calculation { inputs: vec![own_row, received_row], separator, results }
     }
 
     /// The clock before the latest event, the merge if it was a receipt, and the clock after it.
     fn latest_event(self, ghost: &GhostState, takes_maximum: bool, is_past: bool) -> Part {
         let index = ghost.events.len() - 1;
         let event = ghost.events[index];
-        let pick = |wide, narrow| self.pick(wide, narrow);
         let id = event.process;
-        let own = event.before;
 
-        let (verbs, mut inputs, separator, mut results) = if let Kind::Receive(send) = event.kind {
-            let got = ghost.events[send].timestamp;
-            let merged = if takes_maximum { own.maximum(got) } else { own.overwritten(got, id) };
-            let had = self.row("had", event.previous, own, |entry, cell| {
-                match own.0[entry].cmp(&merged.0[entry]) {
-                    Ordering::Greater => cell.with_badge(Icon::CROSS, Color::Red),
-                    order => cell.faded(order.is_lt()),
-                }
-            });
-            let got =
-                self.row("got", Some(send), got, |entry, cell| cell.faded(got.0[entry] != merged.0[entry]));
-            let rule = Token::block(pick(176, 150), 2).into();
-            let merged = self.row(if takes_maximum { "max" } else { "copy" }, None, merged, |_, cell| cell);
-            let space = (self != Self::Strip).then(|| Part::space().min_size((0, pick(44, 0))));
-            (["receives", "received"], vec![had, got], rule, [merged].into_iter().chain(space).collect())
-        } else {
-            let had = self.row("had", event.previous, own, |_, cell| cell);
-            let verbs = if event.kind == Kind::Local { ["ticks", "ticked"] } else { ["sends", "sent"] };
-            (verbs, vec![had], Part::space().min_size((0, pick(148, 46))), Vec::new())
+        let Calculation { mut inputs, separator, mut results } =
+            self.calculation(ghost, index, takes_maximum);
+        let highlight_own = |entry: usize, cell: Token| cell.highlighted(entry == id.index());
+        results.push(self.row(self.pick("now", "+1"), Some(index), event.timestamp, highlight_own));
+
+        let (present_tense, past_tense) = match event.kind {
+            Kind::Local => ("ticks", "ticked"),
+            Kind::Send(..) => ("sends", "sent"),
+            Kind::Receive(_) => ("receives", "received"),
         };
-
-        let label = self.pick("now", "+1");
-        results.push(
-            self.row(label, Some(index), event.timestamp, |entry, cell| {
-                cell.highlighted(entry == id.index())
-            }),
-        );
-
-        let verb = verbs[usize::from(is_past)];
+        let verb = if is_past { past_tense } else { present_tense };
         let when = is_past.then(|| Token::note("earlier").scaled(87));
         let title = Token::text(format!("{id} {verb}")).bold().color(COLORS[id.index()]);
         let is_copy = !takes_maximum && matches!(event.kind, Kind::Receive(_));
+
         if self == Self::Strip {
             let rule = is_copy.then(|| Token::note("copies the others’ entries"));
             let title = Token::row(when.into_iter().chain([title]).chain(rule)).gap(8);
@@ -193,6 +226,7 @@ impl Sheet {
         self.titled(Token::column(when.into_iter().chain([title]).chain(rule)), inputs)
     }
 
+    /// Two vectors side by side, with a sign for each entry compared so far, and the verdict after the last one.
     fn comparison(self, ghost: &GhostState, comparison: Comparison) -> Part {
         let [(a, first), (b, second)] = compared(ghost, comparison);
         let heading = |name: &str| Token::text(name).bold().scaled(self.pick(130, 110));
@@ -203,12 +237,14 @@ impl Sheet {
             let is_compared = entry < comparison.entries;
             let left = first.0[entry];
             let right = second.0[entry];
+
             let cell = |count, other| self.cell(entry, count).highlighted(is_compared && count > other);
             let sign = if is_compared {
                 Token::icon(signs::horizontal(Some(left.cmp(&right))))
             } else {
                 Token::icon(Icon::QUESTION).color(Color::Gray)
             };
+
             let name = Token::text(id.to_string()).bold().color(COLORS[entry]);
             let cells = [cell(left, right), sign, cell(right, left)];
             if self == Self::Strip {
