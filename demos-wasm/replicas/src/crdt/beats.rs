@@ -13,6 +13,7 @@ use demos_engine::figure::Moment;
 use demos_engine::prelude::Beat;
 use demos_engine::sim::{Change, Intervention, NodeId, World};
 
+/// The beats of one step: a local update and its effect, or what a replica did with a message.
 pub(super) fn of(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -> Vec<Beat> {
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let after = &world.node(id).process;
@@ -37,7 +38,7 @@ fn effect(id: NodeId, update: Update, before: &Replica, after: &Replica) -> Opti
     let Config { rules, replication, .. } = *after.config();
     let is_unchanged = before.payload() == after.payload();
 
-    let after_name = match (rules.kind, update) {
+    let suffix = match (rules.kind, update) {
         (Kind::TwoPhaseSet, Update::Add(item)) if !after.payload().has(item, rules.kind) => {
             "’s addition has no effect: a removal is final"
         }
@@ -53,52 +54,53 @@ fn effect(id: NodeId, update: Update, before: &Replica, after: &Replica) -> Opti
         (Kind::GSet | Kind::TwoPhaseSet, _) => return None,
         (Kind::OrSet, Update::Remove(_)) => " removes only the tags that it has seen",
         (Kind::OrSet | Kind::MvRegister, _) => {
-            return Some(format!(
-                "{id}’s update gets the unique tag {}",
-                words::tag_name(Dot { replica: id, number: after.updates() })
-            ));
+            let tag = words::tag_name(Dot { replica: id, number: after.updates() });
+            return Some(format!("{id}’s update gets the unique tag {tag}"));
         }
     };
-    Some(format!("{id}{after_name}"))
+    Some(format!("{id}{suffix}"))
 }
 
-/// Describes the merge in this step. While a conflict is unresolved, plain merges leave the episode's places to it.
+/// Describes the merge in this step, if there is one.
 fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -> Option<Beat> {
     let envelope = change.envelope.as_ref()?;
-    let merge = ghost.trace.merge.as_ref().filter(|it| it.cause == Some(envelope.id))?;
+    let merge = ghost.trace.merge.as_ref().filter(|merge| merge.cause == Some(envelope.id))?;
     let id = merge.replica;
     let records = ghost.records();
     let Config { rules, replication, .. } = *world.node(id).process.config();
     let kind = rules.kind;
 
     let all = all_updates(ghost);
-    let result = meaning(kind, records, &all);
+    let final_value = meaning(kind, records, &all);
     if let Some(conflict) = &merge.conflict {
-        let beat = Beat::new(if conflict.is_final(&result) {
-            conflict.describe(kind, &result)
+        let beat = Beat::new(if conflict.is_final(&final_value) {
+            conflict.describe(kind, &final_value)
         } else {
-            format!("{id} has {} until another update arrives", value(kind, &merge.after))
+            format!("{id} has {} until another update arrives", format_value(kind, &merge.after))
         });
 
-        // Without the rule that settles the conflict, `result` doesn't predict what the devices will have.
+        // Without the rule that settles the conflict, `final_value` doesn't predict what the devices will have.
         return Some(match conflict.missing_rule(rules, replication) {
-            Some(rule) if conflict.is_final(&result) => {
+            Some(rule) if conflict.is_final(&final_value) => {
                 beat.shown_as(format!("The updates conflict, with no {rule} to decide"))
             }
-            Some(rule) => beat.shown_as(format!("With no {rule}, {id} has {}", value(kind, &merge.after))),
+            Some(rule) => {
+                beat.shown_as(format!("With no {rule}, {id} has {}", format_value(kind, &merge.after)))
+            }
             None => beat,
         });
     }
 
+    // While a replica has yet to resolve a conflict, omit plain merges to leave room for it in the episode.
     let mut contexts = world.ids().filter_map(|id| ghost.seen(id));
-    if contexts.any(|seen| Conflict::find(records, [seen, &all], &result).is_some()) {
+    if contexts.any(|seen| Conflict::find(records, [seen, &all], &final_value).is_some()) {
         return None;
     }
 
-    // A beat stays on screen, so it doesn't quote a value that a pending update will replace. Nor may the merge of an
-    // earlier update look like that of the latest, which opened the episode.
+    // A beat stays on screen, so it doesn't quote a value that a pending update will replace. The episode is about the
+    // latest update, so a merge without that update says “earlier changes”.
     let has_latest = records.last().is_none_or(|record| merge.seen.contains(record.dot));
-    if !merge.is_duplicate && (!has_latest || meaning(kind, records, &merge.seen) != result) {
+    if !merge.is_duplicate && (!has_latest || meaning(kind, records, &merge.seen) != final_value) {
         let changes = if has_latest { "changes" } else { "earlier changes" };
         return Some(Beat::new(format!("{id} merges {changes} from {}", envelope.from)));
     }
@@ -113,20 +115,24 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
         format!("merges from {}", envelope.from)
     };
     let adverb = if is_unchanged { "still" } else { "now" };
-    Some(Beat::new(format!("{id} {verb} and {adverb} has {}", value(kind, &merge.after))))
+    Some(Beat::new(format!("{id} {verb} and {adverb} has {}", format_value(kind, &merge.after))))
 }
 
 fn all_updates(ghost: &GhostState) -> Context {
     let mut all = Context::default();
-    ghost.records().iter().for_each(|record| all.insert(record.dot));
+    for record in ghost.records() {
+        all.insert(record.dot);
+    }
     all
 }
 
-fn value(kind: Kind, state: &Payload) -> String {
+fn format_value(kind: Kind, state: &Payload) -> String {
     match state.value(kind) {
-        Value::Elements(all) if !all.is_empty() => {
-            let name = |it| if kind.is_register() { words::street(it).to_owned() } else { words::item(it) };
-            all.into_iter().map(name).collect::<Vec<_>>().join(", ")
+        Value::Elements(elements) if !elements.is_empty() => {
+            let name = |element| {
+                if kind.is_register() { words::street(element).to_owned() } else { words::item(element) }
+            };
+            elements.into_iter().map(name).collect::<Vec<_>>().join(", ")
         }
         Value::Elements(_) if !kind.is_register() => "an empty cart".to_owned(),
         _ => words::reading(kind, state),
@@ -141,42 +147,55 @@ fn will_update(moment: &Moment<'_, Crdt>, from: NodeId, to: NodeId) -> bool {
         sender.config().rules.lacks(Breach::NoCausalOrder)
             || moment.ghost.past(dot).is_some_and(|past| seen.includes(past))
     };
+
     match sender.config().replication {
         Replication::State => true,
         Replication::Delta => sender.interval(to).is_some(),
-        Replication::Operation => {
-            sender.broadcast().missing(to).any(|it| !seen.contains(it.dot) && is_ready(it.dot))
-        }
+        Replication::Operation => sender
+            .broadcast()
+            .missing(to)
+            .any(|operation| !seen.contains(operation.dot) && is_ready(operation.dot)),
     }
 }
 
+/// Whether `from` has seen an update that `to` hasn't.
+fn has_news(ghost: &GhostState, from: NodeId, to: NodeId) -> bool {
+    ghost.seen(from).zip(ghost.seen(to)).is_some_and(|(sender, receiver)| !receiver.includes(sender))
+}
+
+/// Finds a replica whose disk was wiped, and which lacks updates that no peer will send again.
+fn stuck_after_wipe(moment: &Moment<'_, Crdt>) -> Option<NodeId> {
+    for intervention in moment.log.interventions() {
+        let Intervention::Wipe(wiped) = intervention.what else { continue };
+
+        let sources = || moment.world.ids().filter(|&peer| has_news(moment.ghost, peer, wiped));
+        let is_behind = sources().next().is_some();
+        if is_behind && !sources().any(|peer| will_update(moment, peer, wiped)) {
+            return Some(wiped);
+        }
+    }
+    None
+}
+
+/// The last beat: what went wrong, what the devices are waiting for, or the value on which they agree.
 pub(super) fn status(kind: Kind, moment: &Moment<'_, Crdt>) -> Beat {
     let world = moment.world;
     let ghost = moment.ghost;
     let state = |id| &world.node(id).disk.payload;
-    if let Some(id) = world.ids().find(|id| value_is_meant(world, ghost, Some(*id)).is_some()) {
-        return Beat::outcome(format!("{id} has {}, which is wrong", value(kind, state(id))));
-    }
 
-    let has_news =
-        |from, to| ghost.seen(from).zip(ghost.seen(to)).is_some_and(|(from, to)| !to.includes(from));
-    let mut wiped = moment.log.interventions().iter().filter_map(|it| match it.what {
-        Intervention::Wipe(id) => Some(id),
-        _ => None,
-    });
-    let is_stuck = |to: &NodeId| {
-        let sources = || world.ids().filter(|from| has_news(*from, *to));
-        sources().next().is_some() && !sources().any(|from| will_update(moment, from, *to))
-    };
-    if let Some(id) = wiped.find(is_stuck) {
+    let has_wrong_value = |id: &NodeId| value_is_meant(world, ghost, Some(*id)).is_some();
+    if let Some(id) = world.ids().find(has_wrong_value) {
+        return Beat::outcome(format!("{id} has {}, which is wrong", format_value(kind, state(id))));
+    }
+    if let Some(id) = stuck_after_wipe(moment) {
         return Beat::outcome(format!("{id} lost updates that its peers won’t resend"));
     }
 
     let values_differ = world.ids().any(|id| state(id).value(kind) != state(NodeId(0)).value(kind));
     let event = if values_differ { "the devices to sync" } else { "a sync, though the values match" };
     let network = Network::of(moment);
-    if let Some(wait) = network.sync_wait_for(Some(event), &has_news) {
-        // With no link left, an online device is as isolated as an offline one, so the links don't say whom to name.
+    if let Some(wait) = network.sync_wait_for(Some(event), &|from, to| has_news(ghost, from, to)) {
+        // When every link is down, the links don't show which devices are offline, so name none of them.
         let is_isolated = |id| {
             network.outage(id).is_none()
                 && world.ids().all(|to| to == id || !moment.log.scheduler().links().get(id, to).up)
@@ -191,6 +210,7 @@ pub(super) fn status(kind: Kind, moment: &Moment<'_, Crdt>) -> Beat {
     }
 
     let devices = waiting::all(world.nodes().len(), "devices");
-    waiting::harmless_fault(&moment.log)
-        .unwrap_or_else(|| Beat::outcome(format!("{devices} agree: {}", value(kind, state(NodeId(0))))))
+    waiting::harmless_fault(&moment.log).unwrap_or_else(|| {
+        Beat::outcome(format!("{devices} agree: {}", format_value(kind, state(NodeId(0)))))
+    })
 }

@@ -49,9 +49,9 @@ const fn hint(rule: OptionSpec, options: &'static [(&'static str, i64)]) -> Hint
 }
 
 /// Creates a search hint for the causal timestamps rule, which matters only when clocks are skewed.
-const fn clocks(options: &'static [(&'static str, i64)]) -> Hint {
-    let harms = &[Fault::Request, Fault::Request, Fault::Deliver];
-    Hint::for_rule(Options::causal_stamps.name).with_options(options).with_faults(harms).with_clock_max(200)
+const fn clock_hint(options: &'static [(&'static str, i64)]) -> Hint {
+    let faults = &[Fault::Request, Fault::Request, Fault::Deliver];
+    Hint::for_rule(Options::causal_stamps.name).with_options(options).with_faults(faults).with_clock_max(200)
 }
 
 impl Demo for Crdt {
@@ -136,8 +136,8 @@ impl Demo for Crdt {
         hint(Options::context, &[Options::kind.named("mv-register"), Options::replication.named("state")]),
         hint(Options::tie_break, &[Options::kind.named("lww-register")]),
         hint(Options::tie_break, &[Options::kind.named("lww-set")]),
-        clocks(&[Options::kind.named("lww-set")]),
-        clocks(&[Options::kind.named("lww-register")]),
+        clock_hint(&[Options::kind.named("lww-set")]),
+        clock_hint(&[Options::kind.named("lww-register")]),
         hint(Options::once, &[Options::kind.named("g-counter"), Options::replication.named("operation")]),
         hint(Options::once, &[Options::kind.named("pn-counter"), Options::replication.named("operation")]),
         hint(Options::once, &[Options::kind.named("or-set"), Options::replication.named("operation")]),
@@ -184,17 +184,18 @@ impl Demo for Crdt {
     fn requests(&self, world: &World<Replica>, node: NodeId) -> Vec<(CommandId, String)> {
         let payload = world.node(node).process.payload();
         let kind = self.config.rules.kind;
-        let mut asks = Vec::new();
+
+        let mut requests = Vec::new();
         for update in kind.updates(&ELEMENTS) {
-            let can = match update {
+            let is_available = match update {
                 Update::Remove(element) => payload.has(element, kind),
                 _ => true,
             };
-            if can {
-                asks.push((words::command(update), words::update(update)));
+            if is_available {
+                requests.push((words::command(update), words::update(update)));
             }
         }
-        asks
+        requests
     }
 
     fn unavailable_reason(&self, node: NodeId, request: CommandId) -> Option<String> {
@@ -202,10 +203,10 @@ impl Demo for Crdt {
         Some(format!("{node} has no {} to remove.", words::item(item)))
     }
 
-    fn command(&self, _: NodeId, ask: CommandId, _: u32) -> Option<Update> {
-        let all: Vec<Element> = (1..=LETTERS).map(Element).collect();
-        let updates = self.config.rules.kind.updates(&all);
-        updates.into_iter().find(|update| words::command(*update) == ask)
+    fn command(&self, _: NodeId, request: CommandId, _: u32) -> Option<Update> {
+        let elements: Vec<Element> = (1..=LETTERS).map(Element).collect();
+        let updates = self.config.rules.kind.updates(&elements);
+        updates.into_iter().find(|update| words::command(*update) == request)
     }
 
     fn invariants() -> &'static [Invariant<Replica, GhostState>] {
@@ -279,7 +280,7 @@ impl Demo for Crdt {
         let payload = words::state(kind, &disk.payload);
 
         let is_short = letters(&reads) <= INSIDE_MAX;
-        let view = NodeView::new(NodeStyle::Plain, if is_short { "" } else { &reads })
+        let mut view = NodeView::new(NodeStyle::Plain, if is_short { "" } else { &reads })
             .inside(if is_short { &reads } else { "" })
             .with_description(format!("reads {reads}"))
             .durable("reads", &reads)
@@ -288,10 +289,14 @@ impl Demo for Crdt {
             .volatile("unacknowledged deltas", process.deltas())
             .volatile("buffered operations", process.broadcast().early.len());
 
-        match &words::entries(Some(kind), &disk.payload)[..] {
-            [] => view.with_item(payload, ""),
-            parts => parts.iter().fold(view, |view, part| view.with_item(part, "")),
+        let entries = words::entries(Some(kind), &disk.payload);
+        if entries.is_empty() {
+            return view.with_item(payload, "");
         }
+        for entry in &entries {
+            view = view.with_item(entry, "");
+        }
+        view
     }
 
     fn message(message: &Message) -> MessageView {
@@ -323,10 +328,10 @@ impl Demo for Crdt {
 
         // Don't reveal the counterexample yet if a guided run disables the clock rule and asks the reader to predict
         // the result.
-        let is_asked = rules == Rules::of(rules.kind).without(Breach::ClockAlone)
+        let awaits_prediction = rules == Rules::of(rules.kind).without(Breach::ClockAlone)
             && Breach::ClockAlone.concerns(rules.kind, replication)
             && frame.world.ids().all(|id| value_is_meant(frame.world, frame.ghost, Some(id)).is_none());
-        if rules == Rules::of(rules.kind) || is_asked {
+        if rules == Rules::of(rules.kind) || awaits_prediction {
             return;
         }
 

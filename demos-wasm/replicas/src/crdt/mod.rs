@@ -26,7 +26,7 @@
 //!    - [`meaning`]: the specification of values without payloads, and the writes that last-writer-wins loses.
 //!    - [`counterexample`]: the search for the smallest violation of a law.
 //! 3. `demo` defines the `crdt` demo, with its `options`.
-//! 4. `scene/` is the picture, `beats` narrates free play, and `scenarios/` has the guided runs and missions.
+//! 4. `scene/` is the drawing, `beats` narrates free play, and `scenarios/` has the guided runs and missions.
 //!
 //! # Not modeled
 //!

@@ -63,12 +63,12 @@ options! {
 impl Options {
     /// The name of the option that makes the most visible difference to the selected type.
     pub(super) fn decisive_option(self) -> &'static str {
-        let is_by_operations = self.replication == Replication::Operation;
+        let is_operation_based = self.replication == Replication::Operation;
         match self.kind {
-            Kind::GCounter | Kind::PnCounter if is_by_operations => Self::once.name,
+            Kind::GCounter | Kind::PnCounter if is_operation_based => Self::once.name,
             Kind::GCounter | Kind::PnCounter => Self::max.name,
             Kind::GSet => Self::replication.name,
-            Kind::OrSet | Kind::MvRegister if is_by_operations => Self::causal_order.name,
+            Kind::OrSet | Kind::MvRegister if is_operation_based => Self::causal_order.name,
             Kind::OrSet | Kind::MvRegister => Self::context.name,
             Kind::TwoPhaseSet | Kind::LwwSet => Self::tombstones.name,
             Kind::LwwRegister => Self::causal_stamps.name,
@@ -88,7 +88,13 @@ impl Options {
             (self.once, Breach::NoDeduplication),
             (self.causal_order, Breach::NoCausalOrder),
         ];
-        let off = switches.into_iter().filter(|(is_on, _)| !is_on);
-        off.fold(Rules::of(self.kind), |rules, (_, breach)| rules.without(breach))
+
+        let mut rules = Rules::of(self.kind);
+        for (is_on, rule) in switches {
+            if !is_on {
+                rules = rules.without(rule);
+            }
+        }
+        rules
     }
 }

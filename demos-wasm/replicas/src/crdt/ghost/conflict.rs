@@ -35,17 +35,22 @@ fn has_won(record: &Record, value: &Value) -> bool {
 impl Conflict {
     /// The latest conflict between an update that a replica had seen `before` a merge and one that it saw only `after`.
     pub(crate) fn find(records: &[Record], [before, after]: [&Context; 2], merged: &Value) -> Option<Self> {
-        let seen = || records.iter().rev().filter(|it| after.contains(it.dot));
+        let seen = || records.iter().rev().filter(|record| after.contains(record.dot));
+        // An update is current until another update of the same item or register has observed it.
         let is_current =
-            |record: &&Record| !seen().any(|it| overlap(it, record) && it.past.contains(record.dot));
-        seen().filter(|it| has_won(it, merged)).filter(is_current).find_map(|winner| {
-            let is_rival = |it: &&Record| {
-                overlap(it, winner)
-                    && it.request.update != winner.request.update
-                    && before.contains(it.dot) != before.contains(winner.dot)
+            |record: &&Record| !seen().any(|later| overlap(later, record) && later.past.contains(record.dot));
+
+        for winner in seen().filter(|record| has_won(record, merged)).filter(is_current) {
+            let is_rival = |other: &&Record| {
+                overlap(other, winner)
+                    && other.request.update != winner.request.update
+                    && before.contains(other.dot) != before.contains(winner.dot)
             };
-            Some(Self { winner: winner.clone(), rival: seen().filter(is_rival).find(is_current)?.clone() })
-        })
+            if let Some(rival) = seen().filter(is_rival).find(is_current) {
+                return Some(Self { winner: winner.clone(), rival: rival.clone() });
+            }
+        }
+        None
     }
 
     /// Whether the winner is still reflected in `result`, the value that all updates lead to.

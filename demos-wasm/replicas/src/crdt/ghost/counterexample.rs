@@ -99,24 +99,24 @@ pub fn smallest(rules: Rules, replication: Replication, moves: usize) -> Found {
         ..SearchState::default()
     };
 
-    let mut known: Vec<u64> = Vec::new();
+    let mut visited: Vec<u64> = Vec::new();
     let mut frontier = vec![start];
-    let mut hidden = None;
+    let mut first_invisible = None;
     for _ in 0..moves {
         let mut next = Vec::new();
-        for situation in &frontier {
-            for one in situation.moves(rules, replication) {
-                let (after, breach) = situation.after(one, rules, replication);
+        for state in &frontier {
+            for step in state.moves(rules, replication) {
+                let (after, violation) = state.after(step, rules, replication);
                 let fingerprint = after.fingerprint();
-                let Err(place) = known.binary_search(&fingerprint) else { continue };
-                known.insert(place, fingerprint);
+                let Err(index) = visited.binary_search(&fingerprint) else { continue };
+                visited.insert(index, fingerprint);
 
-                match breach.or_else(|| after.breach(rules, replication)) {
-                    Some(breach) if breach.is_visible(rules.kind) => {
-                        return Found { examined: known.len(), counterexample: Some(breach) };
+                match violation.or_else(|| after.violation(rules, replication)) {
+                    Some(violation) if violation.is_visible(rules.kind) => {
+                        return Found { examined: visited.len(), counterexample: Some(violation) };
                     }
-                    Some(breach) => {
-                        hidden.get_or_insert(breach);
+                    Some(violation) => {
+                        first_invisible.get_or_insert(violation);
                     }
                     None => {}
                 }
@@ -126,7 +126,7 @@ pub fn smallest(rules: Rules, replication: Replication, moves: usize) -> Found {
         frontier = next;
     }
 
-    Found { examined: known.len(), counterexample: hidden }
+    Found { examined: visited.len(), counterexample: first_invisible }
 }
 
 impl Counterexample {
@@ -154,9 +154,9 @@ impl SearchState {
         for replica in NodeId::all(REPLICAS) {
             moves.extend(updates.iter().map(|update| Move::Update(replica, *update)));
             if replication == Replication::Operation {
-                let fresh =
+                let deliverable =
                     self.operations.iter().filter(|operation| self.may_arrive(operation, replica, rules));
-                moves.extend(fresh.map(|operation| Move::Deliver { dot: operation.dot, to: replica }));
+                moves.extend(deliverable.map(|operation| Move::Deliver { dot: operation.dot, to: replica }));
             } else {
                 let others = NodeId::all(REPLICAS).filter(|other| *other != replica);
                 moves.extend(others.map(|from| Move::Merge { into: replica, from }));
@@ -169,18 +169,18 @@ impl SearchState {
     fn may_arrive(&self, operation: &Operation<Effect>, at: NodeId, rules: Rules) -> bool {
         let seen = &self.seen[at.index()];
         let is_new = !seen.contains(operation.dot);
-        let again = rules.lacks(Breach::NoDeduplication) && operation.dot.replica != at;
-        (is_new || again) && (rules.lacks(Breach::NoCausalOrder) || seen.includes(&operation.past))
+        let may_repeat = rules.lacks(Breach::NoDeduplication) && operation.dot.replica != at;
+        (is_new || may_repeat) && (rules.lacks(Breach::NoCausalOrder) || seen.includes(&operation.past))
     }
 
     /// Returns the state after a step, and a counterexample if the step is an update that isn't inflationary.
-    fn after(&self, one: Move, rules: Rules, replication: Replication) -> (Self, Option<Counterexample>) {
+    fn after(&self, step: Move, rules: Rules, replication: Replication) -> (Self, Option<Counterexample>) {
         let mut after = self.clone();
-        after.history.push(one);
+        after.history.push(step);
 
-        let mut breach = None;
-        match one {
-            Move::Update(id, update) => breach = after.update(id, update, rules, replication),
+        let mut violation = None;
+        match step {
+            Move::Update(id, update) => violation = after.update(id, update, rules, replication),
             Move::Merge { into, from } => {
                 let theirs = self.seen[from.index()].clone();
                 after.payloads[into.index()].join(&self.payloads[from.index()], rules);
@@ -193,9 +193,10 @@ impl SearchState {
                 }
             }
         }
-        (after, breach)
+        (after, violation)
     }
 
+    /// Applies an update at a replica. Returns a counterexample if the update isn't inflationary.
     fn update(
         &mut self,
         id: NodeId,
@@ -203,65 +204,69 @@ impl SearchState {
         rules: Rules,
         replication: Replication,
     ) -> Option<Counterexample> {
-        let made = self.records.iter().filter(|record| record.dot.replica == id).count();
-        let dot = Dot { replica: id, number: u32::try_from(made).unwrap_or(u32::MAX) + 1 };
+        let update_count = self.records.iter().filter(|record| record.dot.replica == id).count();
+        let dot = Dot { replica: id, number: u32::try_from(update_count).unwrap_or(u32::MAX) + 1 };
         let request = Request { update, clock: CLOCK };
-        let place = id.index();
-        let before = self.payloads[place].clone();
+        let index = id.index();
+        let before = self.payloads[index].clone();
         let effect = rules.prepare(&before, request, dot)?;
 
-        let past = self.seen[place].clone();
-        self.seen[place].insert(dot);
+        let past = self.seen[index].clone();
+        self.seen[index].insert(dot);
         let request = Request { clock: rules.time(&before, CLOCK), update };
         self.records.push(Record { dot, request, past: past.clone() });
 
         if replication == Replication::Operation {
-            rules.apply(&mut self.payloads[place], &effect);
+            rules.apply(&mut self.payloads[index], &effect);
             self.operations.push(Operation { dot, past, body: effect });
             return None;
         }
 
-        rules.mutate(&mut self.payloads[place], id, &effect);
-        let after = &self.payloads[place];
-        let both = before.joined(after, rules);
-        (both != *after).then(|| self.breaks(Law::Inflating, &[&before, after], [both, after.clone()]))
+        rules.mutate(&mut self.payloads[index], id, &effect);
+        let after = &self.payloads[index];
+        let joined = before.joined(after, rules);
+        if joined == *after {
+            return None;
+        }
+        Some(self.counterexample(Law::Inflating, &[&before, after], [joined, after.clone()]))
     }
 
-    fn breaks(&self, law: Law, states: &[&Payload], sides: [Payload; 2]) -> Counterexample {
+    fn counterexample(&self, law: Law, states: &[&Payload], sides: [Payload; 2]) -> Counterexample {
         let states = states.iter().map(|state| (*state).clone()).collect();
         Counterexample { law, history: self.history.clone(), states, sides, meant: None }
     }
 
     /// Returns a counterexample for the first law that this state violates, if any.
-    fn breach(&self, rules: Rules, replication: Replication) -> Option<Counterexample> {
-        let laws = (replication != Replication::Operation).then(|| self.unlawful_merge(rules)).flatten();
-        laws.or_else(|| self.divergence()).or_else(|| self.wrong_value(rules))
+    fn violation(&self, rules: Rules, replication: Replication) -> Option<Counterexample> {
+        if replication != Replication::Operation
+            && let Some(violation) = self.merge_violation(rules)
+        {
+            return Some(violation);
+        }
+        self.divergence().or_else(|| self.wrong_value(rules))
     }
 
-    fn unlawful_merge(&self, rules: Rules) -> Option<Counterexample> {
-        let all = &self.payloads;
-        let unequal = |law, states: &[&Payload], left: Payload, right: Payload| {
-            (left != right).then(|| self.breaks(law, states, [left, right]))
+    /// Checks that merging the replicas' payloads is idempotent, commutative and associative.
+    fn merge_violation(&self, rules: Rules) -> Option<Counterexample> {
+        let check = |law, states: &[&Payload], left: Payload, right: Payload| {
+            (left != right).then(|| self.counterexample(law, states, [left, right]))
         };
 
-        for a in all {
-            let twice = unequal(Law::Idempotent, &[a], a.joined(a, rules), a.clone());
-            if twice.is_some() {
-                return twice;
+        for a in &self.payloads {
+            if let Some(violation) = check(Law::Idempotent, &[a], a.joined(a, rules), a.clone()) {
+                return Some(violation);
             }
 
-            for b in all {
-                let both = a.joined(b, rules);
-                let turned = unequal(Law::Commutative, &[a, b], both.clone(), b.joined(a, rules));
-                if turned.is_some() {
-                    return turned;
+            for b in &self.payloads {
+                let ab = a.joined(b, rules);
+                if let Some(violation) = check(Law::Commutative, &[a, b], ab.clone(), b.joined(a, rules)) {
+                    return Some(violation);
                 }
 
-                for c in all {
-                    let last = a.joined(&b.joined(c, rules), rules);
-                    let regrouped = unequal(Law::Associative, &[a, b, c], both.joined(c, rules), last);
-                    if regrouped.is_some() {
-                        return regrouped;
+                for c in &self.payloads {
+                    let a_bc = a.joined(&b.joined(c, rules), rules);
+                    if let Some(violation) = check(Law::Associative, &[a, b, c], ab.joined(c, rules), a_bc) {
+                        return Some(violation);
                     }
                 }
             }
@@ -269,21 +274,29 @@ impl SearchState {
         None
     }
 
+    /// Finds two replicas that have seen the same updates but have different payloads.
     fn divergence(&self) -> Option<Counterexample> {
-        let sights: Vec<_> = self.seen.iter().zip(&self.payloads).collect();
-        sights.iter().enumerate().find_map(|(place, (seen, a))| {
-            let (_, b) = sights[place + 1..].iter().find(|(other, b)| other == seen && b != a)?;
-            Some(self.breaks(Law::Convergent, &[a, b], [(*a).clone(), (*b).clone()]))
-        })
+        let replicas: Vec<_> = self.seen.iter().zip(&self.payloads).collect();
+        for (index, &(seen_by_a, a)) in replicas.iter().enumerate() {
+            for &(seen_by_b, b) in &replicas[index + 1..] {
+                if seen_by_a == seen_by_b && a != b {
+                    return Some(self.counterexample(Law::Convergent, &[a, b], [a.clone(), b.clone()]));
+                }
+            }
+        }
+        None
     }
 
+    /// Finds a replica whose value contradicts the specification.
     fn wrong_value(&self, rules: Rules) -> Option<Counterexample> {
-        self.payloads.iter().zip(&self.seen).find_map(|(a, seen)| {
-            let meant = meaning(rules.kind, &self.records, seen);
-            (a.value(rules.kind) != meant).then(|| Counterexample {
-                meant: Some(meant),
-                ..self.breaks(Law::Meant, &[a], [a.clone(), a.clone()])
-            })
-        })
+        for (payload, seen) in self.payloads.iter().zip(&self.seen) {
+            let expected = meaning(rules.kind, &self.records, seen);
+            if payload.value(rules.kind) != expected {
+                let violation =
+                    self.counterexample(Law::Meant, &[payload], [payload.clone(), payload.clone()]);
+                return Some(Counterexample { meant: Some(expected), ..violation });
+            }
+        }
+        None
     }
 }

@@ -54,7 +54,7 @@ pub fn meaning(kind: Kind, records: &[Record], seen: &Context) -> Value {
     for record in &known {
         let (Update::Add(element) | Update::Write(element)) = record.request.update else { continue };
         let mut removals = known.iter().filter(|other| other.removes(element));
-        let is_in = match kind {
+        let is_present = match kind {
             Kind::GCounter | Kind::PnCounter | Kind::GSet => true,
             Kind::TwoPhaseSet => removals.next().is_none(),
             Kind::LwwSet => {
@@ -65,7 +65,7 @@ pub fn meaning(kind: Kind, records: &[Record], seen: &Context) -> Value {
             Kind::LwwRegister => has_winning_stamp(record, &known, |_| true),
             Kind::MvRegister => !is_seen(record, &known),
         };
-        if is_in {
+        if is_present {
             insert(&mut elements, element);
         }
     }
@@ -77,9 +77,9 @@ fn is_seen(record: &Record, known: &[&Record]) -> bool {
     known.iter().any(|other| other.past.contains(record.dot))
 }
 
-/// Whether an update has the greatest timestamp among the causally latest updates that satisfy `counts`.
-fn has_winning_stamp(record: &Record, known: &[&Record], counts: impl Fn(&Record) -> bool) -> bool {
-    let rivals: Vec<&Record> = known.iter().copied().filter(|other| counts(other)).collect();
+/// Whether an update has the greatest timestamp among the causally latest updates that satisfy `is_rival`.
+fn has_winning_stamp(record: &Record, known: &[&Record], is_rival: impl Fn(&Record) -> bool) -> bool {
+    let rivals: Vec<&Record> = known.iter().copied().filter(|other| is_rival(other)).collect();
     let unseen = rivals.iter().filter(|rival| !is_seen(rival, &rivals));
     unseen.max_by_key(|rival| rival.stamp()).is_some_and(|last| last.dot == record.dot)
 }
@@ -101,16 +101,15 @@ pub struct LostWrite {
 pub fn lost_writes(records: &[Record], seen: &Context) -> Vec<LostWrite> {
     let known: Vec<&Record> = records.iter().filter(|record| seen.contains(record.dot)).collect();
     let Some(winner) = known.iter().max_by_key(|record| record.stamp()) else { return Vec::new() };
-    let is_lost = |record: &&&Record| {
+
+    let mut lost = Vec::new();
+    for record in &known {
         // A write isn't lost if it was overwritten by any write that had observed it.
-        record.dot != winner.dot
-            && !known.iter().any(|other| other.past.contains(record.dot) && other.stamp() > record.stamp())
-    };
-    let lost = known.iter().filter(is_lost);
-    lost.map(|record| LostWrite {
-        lost: record.dot,
-        winner: winner.dot,
-        was_later: record.past.contains(winner.dot),
-    })
-    .collect()
+        let overwrites = |other: &&Record| other.past.contains(record.dot) && other.stamp() > record.stamp();
+        if record.dot != winner.dot && !known.iter().any(overwrites) {
+            let was_later = record.past.contains(winner.dot);
+            lost.push(LostWrite { lost: record.dot, winner: winner.dot, was_later });
+        }
+    }
+    lost
 }

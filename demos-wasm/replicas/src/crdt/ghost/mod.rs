@@ -60,7 +60,10 @@ impl GhostState {
     /// winning write.
     pub fn lost_writes(&self) -> impl Iterator<Item = (&Record, bool)> {
         let mut seen = Context::default();
-        self.records.iter().for_each(|record| seen.insert(record.dot));
+        for record in &self.records {
+            seen.insert(record.dot);
+        }
+
         lost_writes(&self.records, &seen).into_iter().filter_map(|lost| {
             let record = self.records.iter().find(|record| record.dot == lost.lost)?;
             Some((record, lost.was_later))
@@ -85,10 +88,10 @@ impl GhostState {
     /// Updates the ghost state with the updates and messages of one step. `world` is the state after the step.
     pub fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
         self.seen.resize(world.nodes().len(), Context::default());
-        let known = change.node.map(|id| self.seen[id.index()].clone()).unwrap_or_default();
+        let seen_before = change.node.map(|id| self.seen[id.index()].clone()).unwrap_or_default();
         let arrived = change.envelope.as_ref().and_then(|envelope| {
-            let place = self.carried.iter().position(|(id, _)| *id == envelope.id)?;
-            Some(self.carried.remove(place).1)
+            let index = self.carried.iter().position(|(id, _)| *id == envelope.id)?;
+            Some(self.carried.remove(index).1)
         });
 
         if let (Some(id), Some(before)) = (change.node, &change.before) {
@@ -97,8 +100,13 @@ impl GhostState {
             self.note_arrival(id, after.config(), arrived, change);
         }
 
-        let after = change.node.map_or(&known, |id| &self.seen[id.index()]);
-        self.trace.observe(world, action, change, &Updates { records: &self.records, before: &known, after });
+        let after = change.node.map_or(&seen_before, |id| &self.seen[id.index()]);
+        self.trace.observe(
+            world,
+            action,
+            change,
+            &Updates { records: &self.records, before: &seen_before, after },
+        );
 
         // A failure discards buffered operations, and a wipe discards what the replica has seen.
         if let Action::Crash(id) | Action::PowerFailure(id) = action {
@@ -138,8 +146,8 @@ impl GhostState {
     /// Counts the messages that a step sent, and records which updates each one carries.
     fn note_traffic(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
         if let Action::Fire(id, _) = action {
-            let round = (world.nodes().len() - 1) * Message::State(payload(world, id).clone()).bytes();
-            self.traffic.bytes_as_states += u64::try_from(round).unwrap_or(u64::MAX);
+            let round_bytes = (world.nodes().len() - 1) * Message::State(payload(world, id).clone()).bytes();
+            self.traffic.bytes_as_states += u64::try_from(round_bytes).unwrap_or(u64::MAX);
         }
 
         for envelope in &change.sent {
@@ -156,6 +164,7 @@ impl GhostState {
         }
     }
 
+    /// Records the update that a replica applied in this step, if any, and checks that it is inflationary.
     fn note_update(&mut self, id: NodeId, before: &Replica, after: &Replica, change: &Change<Replica>) {
         let Some(update) = change.command else { return };
         if !change.replies.iter().any(|reply| matches!(reply, Reply::Done(_))) {
@@ -169,8 +178,8 @@ impl GhostState {
         self.records.push(Record { dot, request, past });
 
         if after.config().replication != Replication::Operation && self.shrunk.is_none() {
-            let both = before.payload().joined(after.payload(), after.config().rules);
-            if both != *after.payload() {
+            let joined = before.payload().joined(after.payload(), after.config().rules);
+            if joined != *after.payload() {
                 self.shrunk = Some(format!("an update on {id} erased information from its state"));
             }
         }
@@ -184,12 +193,13 @@ impl GhostState {
     /// Marks the operations that have arrived at a replica as seen once their dependencies are seen, or immediately if
     /// causal delivery is disabled.
     fn note_operations(&mut self, id: NodeId, rules: Rules) {
-        let seen = |ghost: &Self, dot: Dot| {
+        let is_ready = |ghost: &Self, dot: Dot| {
             rules.lacks(Breach::NoCausalOrder)
                 || ghost.past(dot).is_some_and(|past| ghost.seen[id.index()].includes(past))
         };
-        while let Some(place) = self.early.iter().position(|(at, dot)| *at == id && seen(self, *dot)) {
-            let (_, dot) = self.early.remove(place);
+
+        while let Some(index) = self.early.iter().position(|(at, dot)| *at == id && is_ready(self, *dot)) {
+            let (_, dot) = self.early.remove(index);
             self.seen[id.index()].insert(dot);
         }
     }
@@ -275,9 +285,9 @@ pub fn strong_eventual_consistency(
     at: Option<NodeId>,
 ) -> Option<String> {
     pairs(world, at).into_iter().find_map(|(left, right)| {
-        let alike = ghost.seen(left)? == ghost.seen(right)?;
-        let differ = payload(world, left) != payload(world, right);
-        (alike && differ)
+        let same_updates = ghost.seen(left)? == ghost.seen(right)?;
+        let states_differ = payload(world, left) != payload(world, right);
+        (same_updates && states_differ)
             .then(|| format!("{left} and {right} have seen the same updates but have different states"))
     })
 }
@@ -300,11 +310,15 @@ pub fn merge_commutes(world: &World<Replica>, _: &GhostState, at: Option<NodeId>
 pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
     let rules = merging(world)?;
     let others = pairs(world, at);
+
     others.iter().zip(others.iter().skip(1)).find_map(|((left, middle), (_, right))| {
         let a = payload(world, *left);
         let b = payload(world, *middle);
         let c = payload(world, *right);
-        (a.joined(b, rules).joined(c, rules) != a.joined(&b.joined(c, rules), rules)).then(|| {
+let grouped_left = a.joined(b, rules).joined(c, rules);
+let grouped_right = a.joined(&b.joined(c, rules), rules);
+
+(grouped_left != grouped_right).then(|| {
             format!(
                 "the result of merging the states of {left}, {middle} and {right} depends on which two are merged first"
             )
@@ -329,30 +343,33 @@ pub fn operations_commute(world: &World<Replica>, ghost: &GhostState, at: Option
     let rules = replica.config().rules;
     let seen = ghost.seen(at)?;
 
-    let under_way = world.flights().iter().filter_map(|flight| match &flight.message {
+    let in_flight = world.flights().iter().filter_map(|flight| match &flight.message {
         Message::Operation(operation) => Some(operation),
         Message::State(_) | Message::Delta { .. } | Message::Acknowledge(_) | Message::Applied(_) => None,
     });
-    let next: Vec<_> = under_way
+    let ready: Vec<_> = in_flight
         .filter(|operation| {
             !seen.contains(operation.dot) && ghost.past(operation.dot).is_some_and(|past| seen.includes(past))
         })
         .collect();
 
-    let ends = |first, second| {
+    let apply_both = |first, second| {
         let mut payload = replica.payload().clone();
         rules.apply(&mut payload, first);
         rules.apply(&mut payload, second);
         payload
     };
 
-    let differ = next.iter().enumerate().any(|(place, one)| {
-        next[place + 1..]
-            .iter()
-            .any(|other| one.dot != other.dot && ends(&one.body, &other.body) != ends(&other.body, &one.body))
-    });
-    differ
-        .then(|| format!("the state of {at} depends on the order in which two concurrent operations arrive"))
+    for (index, a) in ready.iter().enumerate() {
+        for b in &ready[index + 1..] {
+            if a.dot != b.dot && apply_both(&a.body, &b.body) != apply_both(&b.body, &a.body) {
+                return Some(format!(
+                    "the state of {at} depends on the order in which two concurrent operations arrive"
+                ));
+            }
+        }
+    }
+    None
 }
 
 /// Checks that updates are inflationary: a replica's state after an update is at least its state before (Shapiro et al.
@@ -362,7 +379,8 @@ pub fn updates_inflate(world: &World<Replica>, ghost: &GhostState, _: Option<Nod
     let is_sum = |rules: Rules| {
         rules.lacks(Breach::SumForMax) && Breach::SumForMax.concerns(rules.kind, Replication::State)
     };
-    ghost.shrunk.clone().filter(|_| !merging(world).is_some_and(is_sum))
+    let violation = ghost.shrunk.as_ref()?;
+    if merging(world).is_some_and(is_sum) { None } else { Some(violation.clone()) }
 }
 
 /// Checks that the value matches the specification for the updates seen.
@@ -370,30 +388,34 @@ pub fn value_is_meant(world: &World<Replica>, ghost: &GhostState, at: Option<Nod
     let at = alive(world, at)?;
     let replica = &world.node(at).process;
     let kind = replica.config().rules.kind;
-    let meant = meaning(kind, &ghost.records, ghost.seen(at)?);
-    (replica.value() != meant)
-        .then(|| format!("{at} reads {} but should read {}", replica.reads(), words::value(kind, &meant)))
+    let expected = meaning(kind, &ghost.records, ghost.seen(at)?);
+    (replica.value() != expected)
+        .then(|| format!("{at} reads {} but should read {}", replica.reads(), words::value(kind, &expected)))
 }
 
 /// The progress that the protocol must make once faults stop.
 pub(super) fn liveness(config: &Config) -> Option<Liveness<Replica, GhostState>> {
     let Config { rules, replication, .. } = *config;
-    let is_unsound = |&breach: &Breach| rules.lacks(breach) && breach.concerns(rules.kind, replication);
+    let is_unsound = |&rule: &Breach| rules.lacks(rule) && rule.concerns(rules.kind, replication);
     // Allow two gossip rounds: one to deliver every update, and one more in case the last fault cut a round short.
     let within = 2 * config.gossip.end() + 1_000;
-    (!Breach::ALL.iter().any(is_unsound)).then(|| {
-        Liveness::new("every replica receives every update, and all replicas converge", within, divergence)
-    })
+
+    if Breach::ALL.iter().any(is_unsound) {
+        return None;
+    }
+    Some(Liveness::new("every replica receives every update, and all replicas converge", within, divergence))
 }
 
 /// Describes a replica that lacks an update or differs from the first replica.
 fn divergence(world: &World<Replica>, ghost: &GhostState, _: u64) -> Option<String> {
-    let state = |id| world.node(id).process.payload();
-    world.ids().find_map(|id| {
-        let seen = ghost.seen(id)?;
-        match ghost.records().iter().find(|record| !seen.contains(record.dot)) {
-            Some(missing) => Some(format!("{id} lacks update {}", missing.dot)),
-            None => (state(id) != state(NodeId(0))).then(|| format!("{id} differs from S1")),
+    for id in world.ids() {
+        let Some(seen) = ghost.seen(id) else { continue };
+        if let Some(missing) = ghost.records().iter().find(|record| !seen.contains(record.dot)) {
+            return Some(format!("{id} lacks update {}", missing.dot));
         }
-    })
+        if payload(world, id) != payload(world, NodeId(0)) {
+            return Some(format!("{id} differs from S1"));
+        }
+    }
+    None
 }

@@ -70,13 +70,14 @@ impl Merge {
         let kind = after.config().rules.kind;
         let &Updates { records, before: known, after: seen } = updates;
 
-        let is_right = after.value() == meaning(kind, records, seen);
-        let conflict = Conflict::find(records, [known, seen], &after.value()).filter(|_| is_right);
-        let mut news = records.iter().filter(|it| seen.contains(it.dot) && !known.contains(it.dot));
+        let is_correct = after.value() == meaning(kind, records, seen);
+        let conflict = if is_correct { Conflict::find(records, [known, seen], &after.value()) } else { None };
+        let mut new_updates =
+            records.iter().filter(|record| seen.contains(record.dot) && !known.contains(record.dot));
         let significance = match conflict {
             Some(_) => Significance::Conflict,
-            None if !is_right => Significance::Wrong,
-            None if news.any(|it| !it.past.includes(known)) => Significance::Concurrent,
+            None if !is_correct => Significance::Wrong,
+            None if new_updates.any(|record| !record.past.includes(known)) => Significance::Concurrent,
             None => Significance::Copy,
         };
 
@@ -123,7 +124,11 @@ impl Trace {
         updates: &Updates<'_>,
     ) {
         match (action, &change.envelope, &change.before) {
-            (Action::Duplicate(id), ..) => change.sent.iter().for_each(|copy| self.note_copy(id, copy.id)),
+            (Action::Duplicate(id), ..) => {
+                for copy in &change.sent {
+                    self.note_copy(id, copy.id);
+                }
+            }
             (Action::Lose(id), ..) => self.copies.retain(|twin| twin.id != id),
             (Action::Deliver(_), Some(envelope), Some(before)) => {
                 self.note_delivery(world, envelope, before, updates)
@@ -134,9 +139,11 @@ impl Trace {
             _ => {}
         }
 
-        self.news.extend(
-            change.sent.iter().filter(|envelope| has_news(world, envelope)).map(|envelope| envelope.id),
-        );
+        for envelope in &change.sent {
+            if has_news(world, envelope) {
+                self.news.push(envelope.id);
+            }
+        }
         self.news.drain(..self.news.len().saturating_sub(NEWS_MAX));
     }
 
@@ -155,14 +162,16 @@ impl Trace {
     fn note_copy(&mut self, of: MessageId, id: MessageId) {
         let known = self.copies.iter().find(|twin| twin.id == of).copied();
         let source = known.unwrap_or(Twin { id: of, original: of, is_redundant: false });
-        self.copies.extend(known.is_none().then_some(source));
+        if known.is_none() {
+            self.copies.push(source);
+        }
         self.copies.push(Twin { id, ..source });
     }
 
     /// Stops tracking a delivered message, and returns whether a copy of it had already arrived.
     fn take_twin(&mut self, id: MessageId) -> bool {
-        let Some(place) = self.copies.iter().position(|twin| twin.id == id) else { return false };
-        let delivered = self.copies.remove(place);
+        let Some(index) = self.copies.iter().position(|twin| twin.id == id) else { return false };
+        let delivered = self.copies.remove(index);
         for twin in self.copies.iter_mut().filter(|twin| twin.original == delivered.original) {
             twin.is_redundant = true;
         }
@@ -195,6 +204,7 @@ impl Trace {
         }
     }
 
+    /// Forgets the merges if a local update changed the state. Otherwise, records a write that lost to the stored value.
     fn note_update(
         &mut self,
         replica: NodeId,
@@ -206,9 +216,10 @@ impl Trace {
         if before.payload() != after.payload() {
             self.merge = None;
             self.merges.clear();
+            return;
         }
 
-        let Some(update) = change.command.filter(|_| before.payload() == after.payload()) else { return };
+        let Some(update) = change.command else { return };
         let request = Request { update, clock: change.clock };
         let dot = Dot { replica, number: after.updates() };
         if let Some(effect @ Effect::Raise(..)) =

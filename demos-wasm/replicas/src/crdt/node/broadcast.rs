@@ -93,10 +93,11 @@ impl<B: Clone + Debug + Eq + Hash> Broadcast<B> {
         {
             return Vec::new();
         }
+
         self.early.push(operation);
         let mut ready = Vec::new();
-        while let Some(place) = self.early.iter().position(|early| self.is_ready(early)) {
-            let operation = self.early.remove(place);
+        while let Some(index) = self.early.iter().position(|early| self.is_ready(early)) {
+            let operation = self.early.remove(index);
             self.note(&operation);
             ready.push(operation);
         }
@@ -122,10 +123,11 @@ impl<B: Clone + Debug + Eq + Hash> Broadcast<B> {
         if let Some(known) = self.acknowledged.get_mut(from.index()) {
             known.join(applied);
         }
-        let before = self.log.kept.len();
-        let others = self.acknowledged.iter().enumerate().filter(|(place, _)| *place != me.index());
+
+        let length_before = self.log.kept.len();
+        let others = self.acknowledged.iter().enumerate().filter(|(index, _)| *index != me.index());
         self.log.kept.retain(|kept| others.clone().any(|(_, known)| !known.contains(kept.dot)));
-        self.log.kept.len() < before
+        self.log.kept.len() < length_before
     }
 
     /// Returns the operations that replica `at` hasn't acknowledged, in an order in which it can apply them.

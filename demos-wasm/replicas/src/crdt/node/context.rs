@@ -60,9 +60,9 @@ impl Context {
     /// Adds a dot if it isn't already in the set.
     pub fn insert(&mut self, dot: Dot) {
         if !self.contains(dot)
-            && let Err(place) = self.cloud.binary_search(&dot)
+            && let Err(index) = self.cloud.binary_search(&dot)
         {
-            self.cloud.insert(place, dot);
+            self.cloud.insert(index, dot);
             self.compact(dot.replica);
         }
     }
@@ -71,9 +71,10 @@ impl Context {
     pub fn join(&mut self, other: &Self) {
         for &last in &other.vector {
             if last.number > self.prefix(last.replica) {
-                self.lengthen(last);
+                self.extend_prefix(last);
             }
         }
+
         for &dot in &other.cloud {
             self.insert(dot);
         }
@@ -104,10 +105,11 @@ impl Context {
         self.vector.is_empty() && self.cloud.is_empty()
     }
 
-    fn lengthen(&mut self, last: Dot) {
+    /// Makes `last` the end of its replica's contiguous prefix.
+    fn extend_prefix(&mut self, last: Dot) {
         match self.vector.iter().position(|known| known.replica >= last.replica) {
-            Some(place) if self.vector[place].replica == last.replica => self.vector[place] = last,
-            Some(place) => self.vector.insert(place, last),
+            Some(index) if self.vector[index].replica == last.replica => self.vector[index] = last,
+            Some(index) => self.vector.insert(index, last),
             None => self.vector.push(last),
         }
         self.compact(last.replica);
@@ -120,11 +122,14 @@ impl Context {
         self.cloud.retain(|dot| {
             // The cloud is sorted, so one pass finds all consecutive dots.
             let is_next = dot.replica == replica && dot.number == last + 1;
-            last += u32::from(is_next);
+            if is_next {
+                last += 1;
+            }
             !is_next && (dot.replica != replica || dot.number > last)
         });
+
         if last > before {
-            self.lengthen(Dot { replica, number: last });
+            self.extend_prefix(Dot { replica, number: last });
         }
     }
 }

@@ -124,18 +124,19 @@ impl Breach {
 
     /// Whether disabling the rule affects this type under this replication mode.
     pub fn concerns(self, kind: Kind, replication: Replication) -> bool {
-        let counts = matches!(kind, Kind::GCounter | Kind::PnCounter);
+        let is_counter = matches!(kind, Kind::GCounter | Kind::PnCounter);
         let has_dots = matches!(kind, Kind::OrSet | Kind::MvRegister);
         let merges = replication != Replication::Operation;
+
         match self {
-            Self::SumForMax | Self::OneEntry => counts && merges,
+            Self::SumForMax | Self::OneEntry => is_counter && merges,
             Self::NoTombstones => matches!(kind, Kind::TwoPhaseSet | Kind::LwwSet),
             Self::NoTags => kind == Kind::OrSet,
             Self::NoContext => has_dots && merges,
             Self::TiesByArrival | Self::ClockAlone => matches!(kind, Kind::LwwRegister | Kind::LwwSet),
             // Only counters, OR-Sets and MV-registers are affected, because the other types' operations are idempotent
             // and commutative.
-            Self::NoDeduplication => (counts || has_dots) && !merges,
+            Self::NoDeduplication => (is_counter || has_dots) && !merges,
             Self::NoCausalOrder => has_dots && !merges,
         }
     }
@@ -209,18 +210,24 @@ impl Rules {
     /// This keeps timestamps consistent with causality despite clock skew (RR-7506, §3.2.1, using the method of Lamport
     /// 1978). If that rule is disabled, the result is the raw clock reading.
     pub fn time(self, payload: &Payload, clock: u64) -> u64 {
-        let after = |weight: Weight| match weight {
-            Weight::Written(stamp, _) if !self.lacks(Breach::ClockAlone) => stamp.time.saturating_add(1),
-            Weight::Written(..) | Weight::Present | Weight::Count(_) => 0,
-        };
-        payload.slots.iter().fold(clock, |time, (_, weight)| time.max(after(*weight)))
+        if self.lacks(Breach::ClockAlone) {
+            return clock;
+        }
+
+        let mut time = clock;
+        for (_, weight) in &payload.slots {
+            if let Weight::Written(stamp, _) = weight {
+                time = time.max(stamp.time.saturating_add(1));
+            }
+        }
+        time
     }
 
     /// Computes an update's effect from this payload. `dot` is the update's ID. Returns `None` if the type doesn't
     /// support the update, or if it removes an absent element, which violates the precondition in the paper's
     /// specifications.
     pub fn prepare(self, payload: &Payload, request: Request, dot: Dot) -> Option<Effect> {
-        let now = |element: Element| {
+        let stamped = |element: Element| {
             let dot = if self.lacks(Breach::TiesByArrival) { NO_TIE_BREAK } else { dot };
             Weight::Written(Stamp { time: self.time(payload, request.clock), dot }, element)
         };
@@ -234,13 +241,13 @@ impl Rules {
                 Some(Effect::Raise(slot(Half::Added, element), Weight::Present))
             }
             (Kind::LwwSet, Update::Add(element)) => {
-                Some(Effect::Raise(slot(Half::Added, element), now(Element(0))))
+                Some(Effect::Raise(slot(Half::Added, element), stamped(Element(0))))
             }
             (Kind::OrSet, Update::Add(element)) => {
-                let tag = Dot { replica: SHARED_TAG, number: element.0 + 1 };
-                let dot = if self.lacks(Breach::NoTags) { tag } else { dot };
+                let shared_tag = Dot { replica: SHARED_TAG, number: element.0 + 1 };
+                let dot = if self.lacks(Breach::NoTags) { shared_tag } else { dot };
                 // The new tag replaces the element's existing tags at this replica.
-                let out = seen(payload, |known| known == element);
+                let out = observed_dots(payload, |known| known == element);
                 Some(Effect::Replace { put: Some((dot, element)), out })
             }
 
@@ -254,17 +261,17 @@ impl Rules {
                 Some(Effect::Raise(slot(Half::Removed, element), Weight::Present))
             }
             (Kind::LwwSet, Update::Remove(element)) => {
-                Some(Effect::Raise(slot(Half::Removed, element), now(Element(0))))
+                Some(Effect::Raise(slot(Half::Removed, element), stamped(Element(0))))
             }
             (Kind::OrSet, Update::Remove(element)) => {
-                Some(Effect::Replace { put: None, out: seen(payload, |known| known == element) })
+                Some(Effect::Replace { put: None, out: observed_dots(payload, |known| known == element) })
             }
 
             (Kind::LwwRegister, Update::Write(element)) => {
-                Some(Effect::Raise(Slot { half: Half::Added, of: Of::Object }, now(element)))
+                Some(Effect::Raise(Slot { half: Half::Added, of: Of::Object }, stamped(element)))
             }
             (Kind::MvRegister, Update::Write(element)) => {
-                Some(Effect::Replace { put: Some((dot, element)), out: seen(payload, |_| true) })
+                Some(Effect::Replace { put: Some((dot, element)), out: observed_dots(payload, |_| true) })
             }
             _ => None,
         }
@@ -284,8 +291,12 @@ impl Rules {
             Effect::Raise(slot, weight) => delta.put(*slot, *weight),
             Effect::Replace { put, out } => {
                 delta.dots.extend(put);
-                let seen = out.iter().copied().chain(put.iter().map(|(dot, _)| *dot));
-                seen.for_each(|dot| delta.context.insert(dot));
+                for dot in out {
+                    delta.context.insert(*dot);
+                }
+                if let Some((dot, _)) = put {
+                    delta.context.insert(*dot);
+                }
             }
             Effect::Empty(_) => {}
         }
@@ -295,14 +306,21 @@ impl Rules {
     /// Applies an update at a state-based replica and returns the delta.
     pub fn mutate(self, payload: &mut Payload, replica: NodeId, effect: &Effect) -> Payload {
         let delta = self.delta(payload, replica, effect);
+
         // Apply the local update directly instead of merging it. Otherwise, a type with a disabled rule would fail even
         // on a single replica.
         match effect {
             Effect::Empty(slot) => payload.slots.retain(|(known, _)| known != slot),
-            Effect::Count(_) => delta.slots.iter().for_each(|(slot, weight)| payload.put(*slot, *weight)),
+            Effect::Count(_) => {
+                for &(slot, weight) in &delta.slots {
+                    payload.put(slot, weight);
+                }
+            }
             Effect::Replace { put, out } => {
                 payload.dots.retain(|(dot, _)| !out.contains(dot));
-                put.iter().for_each(|(dot, element)| payload.hold(*dot, *element));
+                if let Some((dot, element)) = *put {
+                    payload.hold(dot, element);
+                }
                 payload.context.join(&delta.context);
             }
             Effect::Raise(..) => payload.join(&delta, self),
@@ -325,7 +343,9 @@ impl Rules {
             Effect::Replace { put, out } => {
                 payload.dots.retain(|(dot, _)| !out.contains(dot));
                 // Each dot has one entry, even if the operation is delivered more than once.
-                put.iter().for_each(|(dot, element)| payload.hold(*dot, *element));
+                if let Some((dot, element)) = *put {
+                    payload.hold(dot, element);
+                }
             }
             Effect::Empty(slot) => payload.slots.retain(|(known, _)| known != slot),
         }
@@ -351,7 +371,7 @@ impl Rules {
 /// The placeholder for a timestamp's dot when tiebreaking is disabled.
 pub(crate) const NO_TIE_BREAK: Dot = Dot { replica: NodeId(0), number: 0 };
 
-/// Returns the dots of the payload's entries whose element satisfies the predicate `counts`.
-fn seen(payload: &Payload, counts: impl Fn(Element) -> bool) -> Vec<Dot> {
-    payload.dots.iter().filter(|(_, element)| counts(*element)).map(|(dot, _)| *dot).collect()
+/// Returns the dots of the payload's entries whose element satisfies the predicate `is_match`.
+fn observed_dots(payload: &Payload, is_match: impl Fn(Element) -> bool) -> Vec<Dot> {
+    payload.dots.iter().filter(|(_, element)| is_match(*element)).map(|(dot, _)| *dot).collect()
 }

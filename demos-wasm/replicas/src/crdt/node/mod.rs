@@ -88,7 +88,7 @@ impl Replica {
     }
 
     fn with(id: NodeId, config: Config, disk: Durable) -> Self {
-        let promises = Promises {
+        let guarantees = Promises {
             once: !config.rules.lacks(Breach::NoDeduplication),
             causal: !config.rules.lacks(Breach::NoCausalOrder),
         };
@@ -99,7 +99,7 @@ impl Replica {
             next_delta: disk.next_delta,
             deltas: Vec::new(),
             acknowledged: vec![0; usize::from(config.replicas)],
-            broadcast: Broadcast::new(config.replicas, promises, disk.log),
+            broadcast: Broadcast::new(config.replicas, guarantees, disk.log),
             config,
         }
     }
@@ -157,7 +157,7 @@ impl Replica {
         match self.config.replication {
             Replication::State | Replication::Delta => {
                 let delta = self.config.rules.mutate(&mut self.payload, self.id, &effect);
-                self.keep(self.id, delta);
+                self.buffer_delta(self.id, delta);
                 effects.persist(self.disk());
             }
             Replication::Operation => {
@@ -181,7 +181,7 @@ impl Replica {
 
     /// Buffers a delta for sending to all replicas other than its source. Does nothing unless replication is
     /// delta-based.
-    fn keep(&mut self, from: NodeId, delta: Payload) {
+    fn buffer_delta(&mut self, from: NodeId, delta: Payload) {
         if self.config.replication == Replication::Delta {
             self.deltas.push((self.next_delta, from, delta));
             self.next_delta += 1;
@@ -232,14 +232,19 @@ impl Replica {
         if start >= self.next_delta {
             return None;
         }
-        let first = self.deltas.first().map_or(self.next_delta, |(number, ..)| *number);
-        let whole = first > start;
+
+        let first_buffered = self.deltas.first().map_or(self.next_delta, |(number, ..)| *number);
+        let whole = first_buffered > start;
+
         let mut delta = Payload::default();
         if whole {
             delta = self.payload.clone();
         } else {
-            let lacked = self.deltas.iter().filter(|(number, from, _)| *number >= start && *from != other);
-            lacked.for_each(|(.., one)| delta.join(one, self.config.rules));
+            for (number, origin, buffered) in &self.deltas {
+                if *number >= start && *origin != other {
+                    delta.join(buffered, self.config.rules);
+                }
+            }
         }
         Some(Message::Delta { delta, end: self.next_delta, whole })
     }
@@ -269,45 +274,52 @@ impl Replica {
         let merged = self.payload.joined(other, self.config.rules);
         if merged == self.payload {
             explain!(routine, effects, "merges the state from {from} but learns nothing new");
-        } else {
-            let old = self.value();
-            self.payload = merged;
-            if self.value() == old {
-                explain!(effects, "merges new state from {from} but still reads {}", self.reads());
-            } else {
-                explain!(routine, effects, "merges the state from {from} and now reads {}", self.reads());
-            }
-            // Buffer the received state for forwarding, because it may also be new to this replica's peers.
-            self.keep(from, other.clone());
-            self.acknowledge(from, 0);
-            effects.persist(self.disk());
+            return;
         }
+
+        let old = self.value();
+        self.payload = merged;
+        if self.value() == old {
+            explain!(effects, "merges new state from {from} but still reads {}", self.reads());
+        } else {
+            explain!(routine, effects, "merges the state from {from} and now reads {}", self.reads());
+        }
+
+        // Buffer the received state for forwarding, because it may also be new to this replica's peers.
+        self.buffer_delta(from, other.clone());
+        self.acknowledge(from, 0);
+        effects.persist(self.disk());
     }
 
+    /// Records that a peer has all deltas before number `end`, and discards the deltas that every peer has.
     fn acknowledge(&mut self, from: NodeId, end: u32) {
-        let known = &mut self.acknowledged[from.index()];
-        *known = (*known).max(end);
+        let first_missing = &mut self.acknowledged[from.index()];
+        *first_missing = (*first_missing).max(end);
+
         // Count the deltas that came from this peer as acknowledged, because it already has them.
         for (number, origin, _) in &self.deltas {
-            *known += u32::from(*number == *known && *origin == from);
+            if *number == *first_missing && *origin == from {
+                *first_missing += 1;
+            }
         }
-        let everywhere = self.others().map(|other| self.acknowledged[other.index()]).min().unwrap_or(end);
-        self.deltas.retain(|(number, ..)| *number >= everywhere);
+
+        let first_needed = self.others().map(|other| self.acknowledged[other.index()]).min().unwrap_or(end);
+        self.deltas.retain(|(number, ..)| *number >= first_needed);
     }
 
     fn operation(&mut self, from: NodeId, operation: Operation<Effect>, effects: &mut Effects<Self>) {
-        let name = operation.dot;
-        let waiting = self.broadcast.early.len();
+        let dot = operation.dot;
+        let buffered_before = self.broadcast.early.len();
         let ready = self.broadcast.receive(operation);
         for operation in &ready {
             self.config.rules.apply(&mut self.payload, &operation.body);
         }
 
-        let name = || words::dot(name);
+        let name = || words::dot(dot);
         if !ready.is_empty() {
             explain!(routine, effects, "applies operation {} and now reads {}", name(), self.reads());
             effects.persist(self.disk());
-        } else if self.broadcast.early.len() > waiting {
+        } else if self.broadcast.early.len() > buffered_before {
             explain!(
                 effects,
                 "buffers operation {} because it depends on an operation that has not arrived",

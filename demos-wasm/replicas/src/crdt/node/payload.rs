@@ -90,8 +90,8 @@ pub struct Payload {
 impl Payload {
     /// Returns the weight stored in a slot, or `None` if the slot is empty.
     pub fn slot(&self, slot: Slot) -> Option<Weight> {
-        let place = self.slots.binary_search_by_key(&slot, |(known, _)| *known).ok()?;
-        Some(self.slots[place].1)
+        let index = self.slots.binary_search_by_key(&slot, |(known, _)| *known).ok()?;
+        Some(self.slots[index].1)
     }
 
     /// All slots, sorted.
@@ -119,16 +119,16 @@ impl Payload {
 
     /// Adds an element under a dot. The dot must be unused or already hold the same element.
     pub(crate) fn hold(&mut self, dot: Dot, element: Element) {
-        if let Err(place) = self.dots.binary_search(&(dot, element)) {
-            self.dots.insert(place, (dot, element));
+        if let Err(index) = self.dots.binary_search(&(dot, element)) {
+            self.dots.insert(index, (dot, element));
         }
     }
 
     /// Sets a slot's weight, replacing any previous weight.
     pub(crate) fn put(&mut self, slot: Slot, weight: Weight) {
         match self.slots.binary_search_by_key(&slot, |(known, _)| *known) {
-            Ok(place) => self.slots[place].1 = weight,
-            Err(place) => self.slots.insert(place, (slot, weight)),
+            Ok(index) => self.slots[index].1 = weight,
+            Err(index) => self.slots.insert(index, (slot, weight)),
         }
     }
 
@@ -139,12 +139,14 @@ impl Payload {
             let mine = self.slot(slot);
             self.put(slot, mine.map_or(theirs, |mine| rules.winner(mine, theirs)));
         }
+
         // If the other replica has seen a dot but no longer has its entry, it has removed that entry.
-        let forgets = rules.lacks(Breach::NoContext);
+        let ignores_context = rules.lacks(Breach::NoContext);
         let has = |dots: &[(Dot, Element)], dot: Dot| dots.iter().any(|(known, _)| *known == dot);
-        self.dots.retain(|&(dot, _)| forgets || has(&other.dots, dot) || !other.context.contains(dot));
+        self.dots
+            .retain(|&(dot, _)| ignores_context || has(&other.dots, dot) || !other.context.contains(dot));
         for &(dot, element) in &other.dots {
-            if !has(&self.dots, dot) && (forgets || !self.context.contains(dot)) {
+            if !has(&self.dots, dot) && (ignores_context || !self.context.contains(dot)) {
                 self.hold(dot, element);
             }
         }
@@ -165,6 +167,7 @@ impl Payload {
             let of_half = self.slots.iter().filter(|(slot, _)| slot.half == half);
             of_half.map(|(slot, _)| i64::from(self.count(*slot))).sum()
         };
+
         match kind {
             Kind::GCounter | Kind::PnCounter => Value::Number(total(Half::Added) - total(Half::Removed)),
             Kind::LwwRegister => {
@@ -199,15 +202,15 @@ impl Payload {
         let Of::Element(element) = slot.of else { return None };
         let removed = self.slot(Slot { half: Half::Removed, ..slot });
         // A removal always wins in a two-phase set (§3.3.2). In an LWW set, it wins only if it is later (§3.3.3).
-        let wins = removed.is_some_and(|removed| kind == Kind::TwoPhaseSet || removed > added);
-        (!wins).then_some(element)
+        let removal_wins = removed.is_some_and(|removed| kind == Kind::TwoPhaseSet || removed > added);
+        if removal_wins { None } else { Some(element) }
     }
 }
 
 /// Inserts an element into a sorted list unless it is already present. This avoids the standard library's sort, which
 /// adds 2 KB to the WASM module.
 pub(crate) fn insert(elements: &mut Vec<Element>, element: Element) {
-    if let Err(place) = elements.binary_search(&element) {
-        elements.insert(place, element);
+    if let Err(index) = elements.binary_search(&element) {
+        elements.insert(index, element);
     }
 }

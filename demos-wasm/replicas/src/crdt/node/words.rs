@@ -115,7 +115,7 @@ pub fn dot(dot: Dot) -> String {
 /// Formats a causal context, such as `{S1:2, S2:1}`. Dots after a gap are listed in parentheses.
 pub fn context(context: &Context) -> String {
     let covered = context.vector().iter().copied().map(dot);
-    braces(covered.chain(context.cloud().iter().map(|&one| format!("({})", dot(one)))))
+    braces(covered.chain(context.cloud().iter().map(|&tag| format!("({})", dot(tag)))))
 }
 
 fn slot(slot: Slot, weight: Weight) -> String {
@@ -123,16 +123,16 @@ fn slot(slot: Slot, weight: Weight) -> String {
     match (slot.of, weight) {
         (Of::Replica(id), Weight::Count(number)) => format!("{id}: {sign}{}", count(number)),
         (_, Weight::Count(number)) => format!("{sign}{}", count(number)),
-        (Of::Element(one), Weight::Written(stamp, _)) => {
-            format!("{removed}{} at {}", item(one), time(stamp.time))
+        (Of::Element(element), Weight::Written(stamp, _)) => {
+            format!("{removed}{} at {}", item(element), time(stamp.time))
         }
-        (_, Weight::Written(stamp, one)) if stamp.dot == NO_TIE_BREAK => {
-            format!("{} at {}", address(one), time(stamp.time))
+        (_, Weight::Written(stamp, element)) if stamp.dot == NO_TIE_BREAK => {
+            format!("{} at {}", address(element), time(stamp.time))
         }
-        (_, Weight::Written(stamp, one)) => {
-            format!("{} at {} by {}", address(one), time(stamp.time), stamp.dot.replica)
+        (_, Weight::Written(stamp, element)) => {
+            format!("{} at {} by {}", address(element), time(stamp.time), stamp.dot.replica)
         }
-        (Of::Element(one), Weight::Present) => format!("{removed}{}", item(one)),
+        (Of::Element(element), Weight::Present) => format!("{removed}{}", item(element)),
         (Of::Object | Of::Replica(_), Weight::Present) => String::new(),
     }
 }
@@ -141,12 +141,14 @@ fn slot(slot: Slot, weight: Weight) -> String {
 /// or an address.
 pub(crate) fn entries(kind: Option<Kind>, payload: &Payload) -> Vec<String> {
     let slots = payload.slots().iter().map(|&(name, weight)| slot(name, weight));
-    let tags = payload.dots().iter().map(|&(tag, one)| match kind {
-        Some(kind) => format!("{} with tag {}", name(kind, one), dot(tag)),
+    let tags = payload.dots().iter().map(|&(tag, element)| match kind {
+        Some(kind) => format!("{} with tag {}", name(kind, element), dot(tag)),
         None => format!("tag {}", dot(tag)),
     });
-    let seen = Some(payload.context()).filter(|seen| !seen.is_empty());
-    slots.chain(tags).chain(seen.map(|seen| format!("seen {}", context(seen)))).collect()
+
+    let seen = payload.context();
+    let seen = if seen.is_empty() { None } else { Some(format!("seen {}", context(seen))) };
+    slots.chain(tags).chain(seen).collect()
 }
 
 /// Formats each entry of a state: counts, elements with their timestamps, tags, and the causal context.
@@ -169,22 +171,22 @@ pub fn update(update: Update) -> String {
     capital(match update {
         Update::Increment => "like".to_owned(),
         Update::Decrement => "unlike".to_owned(),
-        Update::Add(one) => format!("add {}", item(one)),
-        Update::Remove(one) => format!("remove {}", item(one)),
-        Update::Write(one) => format!("write {}", address(one)),
+        Update::Add(element) => format!("add {}", item(element)),
+        Update::Remove(element) => format!("remove {}", item(element)),
+        Update::Write(element) => format!("write {}", address(element)),
     })
 }
 
 /// Returns the command ID that represents an update in shared links, such as `add-a`.
 pub fn command(update: Update) -> CommandId {
-    let (verb, one) = match update {
+    let (verb, operand) = match update {
         Update::Increment => return CommandId::new("more"),
         Update::Decrement => return CommandId::new("less"),
-        Update::Add(one) => ("add", one),
-        Update::Remove(one) => ("remove", one),
-        Update::Write(one) => ("write", one),
+        Update::Add(operand) => ("add", operand),
+        Update::Remove(operand) => ("remove", operand),
+        Update::Write(operand) => ("write", operand),
     };
-    CommandId::new(&format!("{verb}-{}", element(one)))
+    CommandId::new(&format!("{verb}-{}", element(operand)))
 }
 
 /// Describes an update as a verb phrase, such as “adds a like”.
@@ -192,9 +194,9 @@ pub fn does(update: Update) -> String {
     match update {
         Update::Increment => "adds a like".to_owned(),
         Update::Decrement => "removes a like".to_owned(),
-        Update::Add(one) => format!("adds {}", item(one)),
-        Update::Remove(one) => format!("removes {}", item(one)),
-        Update::Write(one) => format!("writes {}", address(one)),
+        Update::Add(element) => format!("adds {}", item(element)),
+        Update::Remove(element) => format!("removes {}", item(element)),
+        Update::Write(element) => format!("writes {}", address(element)),
     }
 }
 
@@ -210,7 +212,7 @@ pub(crate) fn effect(effect: &Effect) -> String {
             format!("replace tag {} with {}", tags(out), dot(*tag))
         }
         Effect::Replace { put: None, out } => format!("remove tag {}", tags(out)),
-        Effect::Empty(Slot { of: Of::Element(one), .. }) => format!("delete {}", item(*one)),
+        Effect::Empty(Slot { of: Of::Element(element), .. }) => format!("delete {}", item(*element)),
         Effect::Empty(_) => "delete".to_owned(),
     }
 }
@@ -230,8 +232,8 @@ pub(crate) fn operation_label(operation: &Effect) -> String {
 /// Describes the contents and the size of a message.
 pub fn message(message: &Message) -> String {
     let contents = match message {
-        Message::State(all) if parts(all).is_empty() => "the empty state".to_owned(),
-        Message::State(all) => format!("the state {}", payload(all)),
+        Message::State(state) if parts(state).is_empty() => "the empty state".to_owned(),
+        Message::State(state) => format!("the state {}", payload(state)),
         Message::Delta { delta, whole: false, .. } => format!("the delta {}", payload(delta)),
         Message::Delta { delta, .. } => format!("the full state {}", payload(delta)),
         Message::Acknowledge(end) => format!("an acknowledgment of all deltas before number {end}"),
@@ -249,10 +251,10 @@ pub(crate) fn summary(payload: &Payload) -> String {
         ([], [(tag, _)]) => format!("tag {}", dot(*tag)),
         ([], tags) => format!("{} tags", tags.len()),
         ([(_, Weight::Count(_)), ..], _) => reading(Kind::PnCounter, payload),
-        ([(Slot { of: Of::Element(one), half }, _)], _) => {
-            format!("{}{}", if *half == Half::Removed { "−" } else { "" }, item(*one))
+        ([(Slot { of: Of::Element(element), half }, _)], _) => {
+            format!("{}{}", if *half == Half::Removed { "−" } else { "" }, item(*element))
         }
-        ([(_, Weight::Written(_, one))], _) => address(*one),
+        ([(_, Weight::Written(_, element))], _) => address(*element),
         (slots, _) => format!("{} entries", slots.len()),
     }
 }

@@ -26,8 +26,9 @@ pub(crate) const ALL: &[MissionOf<Crdt>] = &[
             let updates = now.ghost.records().len();
             let has_heard_all = |&id: &NodeId| knows(now, id) == updates;
             let informed: Vec<NodeId> = now.world.ids().filter(has_heard_all).collect();
-            let apart = |&[one, other]: &[NodeId; 2]| reads(now, one) != reads(now, other);
-            match informed.iter().map(|&id| [informed[0], id]).find(apart) {
+
+            let disagree = |&[one, other]: &[NodeId; 2]| reads(now, one) != reads(now, other);
+            match informed.iter().map(|&id| [informed[0], id]).find(disagree) {
                 Some([one, other]) => MissionStatus::Done {
                     because: format!(
                         "Both replicas have received every write, but {} reads {} and {} reads {}. No further message will reconcile them.",
@@ -74,9 +75,10 @@ pub(crate) const ALL: &[MissionOf<Crdt>] = &[
                     evidence,
                 };
             }
-            let heard =
+
+            let caveat =
                 if all_agree(now) { "" } else { " However, they have not received the same updates yet." };
-            MissionStatus::Open(format!("{}.{heard}", all_read(now)))
+            MissionStatus::Open(format!("{}.{caveat}", all_read(now)))
         },
         solution: Solution::impossible(
             "The merge is commutative, associative and idempotent, and updates only add information. A replica’s value therefore depends only on which updates it has received.",
@@ -92,7 +94,7 @@ fn later_write_status(now: &NowOf<'_, Crdt>) -> MissionStatus {
     let contexts = now.world.ids().filter_map(|id| now.ghost.seen(id));
     let mut losses = contexts
         .flat_map(|seen| lost_writes(records, seen))
-        .filter_map(|it| position(it.lost).zip(position(it.winner)));
+        .filter_map(|write| position(write.lost).zip(position(write.winner)));
 
     let Some((lost, winner)) = losses.find(|(lost, winner)| lost > winner) else {
         let hint = match records {
@@ -102,7 +104,8 @@ fn later_write_status(now: &NowOf<'_, Crdt>) -> MissionStatus {
         return MissionStatus::Open(hint.to_owned());
     };
 
-    let [lost, winner] = [&records[lost], &records[winner]];
+    let lost = &records[lost];
+    let winner = &records[winner];
     let reason = if lost.request.clock == winner.request.clock {
         "loses the tie-break"
     } else {

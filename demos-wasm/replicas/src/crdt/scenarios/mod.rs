@@ -54,14 +54,14 @@ fn agreed(now: &NowOf<'_, Crdt>, updates: usize) -> bool {
 /// Whether every replica has seen at least `updates` updates, no message is in flight, and nothing is left to
 /// retransmit.
 fn settled(now: &NowOf<'_, Crdt>, updates: usize) -> bool {
-    let keeps = |replica: &Replica| replica.deltas() + replica.broadcast().log.kept.len();
-    agreed(now, updates) && now.world.nodes().iter().all(|node| keeps(&node.process) == 0)
+    let unacknowledged = |replica: &Replica| replica.deltas() + replica.broadcast().log.kept.len();
+    agreed(now, updates) && now.world.nodes().iter().all(|node| unacknowledged(&node.process) == 0)
 }
 
 /// Requests an update at a replica. Falls back to the default request if the CRDT doesn't support that update.
-fn ask(now: &NowOf<'_, Crdt>, id: NodeId, update: Update) -> Intervention {
-    let is_known = kind(now).updates(&ELEMENTS).contains(&update);
-    Intervention::Request(id, if is_known { words::command(update) } else { CommandId::USUAL })
+fn request(now: &NowOf<'_, Crdt>, id: NodeId, update: Update) -> Intervention {
+    let is_supported = kind(now).updates(&ELEMENTS).contains(&update);
+    Intervention::Request(id, if is_supported { words::command(update) } else { CommandId::USUAL })
 }
 
 /// Requests that a replica add an element to its set. The element need not be one that the buttons offer.
@@ -143,6 +143,7 @@ fn judge_duplicates(now: &NowOf<'_, Crdt>) -> Judgement {
             format!("{}, which does not match the updates that were made.", all_read(now)),
         );
     }
+
     let copies = match now.ghost.traffic().copies {
         0 => "No message was duplicated",
         _ => "The duplicates changed nothing",
@@ -164,7 +165,7 @@ fn is_counter(now: &NowOf<'_, Crdt>) -> bool {
 fn one_update_each(now: &NowOf<'_, Crdt>) -> Vec<Intervention> {
     let updates = kind(now).updates(&ELEMENTS);
     let choices = if updates.len() < ELEMENTS.len() { 1 } else { ELEMENTS.len() };
-    now.world.ids().map(|id| ask(now, id, updates[id.index() % choices])).collect()
+    now.world.ids().map(|id| request(now, id, updates[id.index() % choices])).collect()
 }
 
 fn has_spread(now: &NowOf<'_, Crdt>) -> bool {
@@ -175,6 +176,7 @@ fn has_spread(now: &NowOf<'_, Crdt>) -> bool {
 fn has_instructive_merge(now: &NowOf<'_, Crdt>) -> bool {
     let Some(merge) = &now.ghost.trace.merge else { return false };
     let is_sum = now.world.node(S1).process.config().rules.lacks(Breach::SumForMax);
+
     match [&merge.before, &merge.after].map(|state| state.value(kind(now))) {
         [Value::Number(before), Value::Number(after)]
             if !is_sum && replication(now) != Replication::Operation =>
@@ -192,8 +194,9 @@ fn latest_merge(now: &NowOf<'_, Crdt>) -> String {
     let [before, after] = [&merge.before, &merge.after].map(|state| {
         cart(kind(now), &state.value(kind(now))).unwrap_or_else(|| words::reading(kind(now), state))
     });
+
     let rules = now.world.node(S1).process.config().rules;
-    let keeps_taller =
+    let takes_maximum =
         is_counter(now) && replication(now) != Replication::Operation && !rules.lacks(Breach::SumForMax);
 
     match (merge.is_duplicate, before == after) {
@@ -206,7 +209,7 @@ fn latest_merge(now: &NowOf<'_, Crdt>) -> String {
         (true, false) => {
             format!("A duplicate message reaches {device} and counts again, so {device} now reads {after}.")
         }
-        (false, _) if keeps_taller => format!(
+        (false, _) if takes_maximum => format!(
             "{} receives a peer’s state, compares the stacks one by one, and keeps the taller of each pair. It now reads {after}.",
             capital(device)
         ),
@@ -234,11 +237,13 @@ const LIKES: ScenarioOf<Crdt> = Scenario {
         Cue {
             when: started,
             act: |now| {
-                let extra = [S1, S1, S2].into_iter().filter(|_| is_counter(now));
-                one_update_each(now)
-                    .into_iter()
-                    .chain(extra.map(|id| ask(now, id, Update::Increment)))
-                    .collect()
+                let mut requests = one_update_each(now);
+                if is_counter(now) {
+                    for id in [S1, S1, S2] {
+                        requests.push(request(now, id, Update::Increment));
+                    }
+                }
+                requests
             },
             say: |now| match (is_counter(now), replication(now)) {
                 (true, Replication::State | Replication::Delta) => {
@@ -303,13 +308,13 @@ const DUPLICATES: ScenarioOf<Crdt> = Scenario {
             when: started,
             act: one_update_each,
             say: |now| {
-                let alone = match replication(now) {
+                let suffix = match replication(now) {
                     Replication::Operation => " and immediately sends it to the others",
                     Replication::State | Replication::Delta => {
                         ". None of them has seen the others’ updates yet"
                     }
                 };
-                format!("Each replica accepts one update without coordination{alone}.")
+                format!("Each replica accepts one update without coordination{suffix}.")
             },
         },
         Cue {
@@ -345,19 +350,20 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
         text: "Every replica has milk in the cart. The laptop removes the milk while the phone adds it again. Is milk in the cart after the replicas sync?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| {
-            let is_in = matches!(now.world.node(S1).process.value(), Value::Elements(elements) if elements.contains(&A));
+            let has_milk = matches!(now.world.node(S1).process.value(), Value::Elements(elements) if elements.contains(&A));
             if !all_agree(now) {
                 return Judgement { right: None, because: format!("{}.", all_read(now)) };
             }
-            let why = match kind(now) {
+
+            let reason = match kind(now) {
                 Kind::TwoPhaseSet => "In a 2P-Set, a removed item can never be added again",
                 Kind::LwwSet => "The later timestamp wins, and the replica ID breaks a tie",
-                _ if is_in => {
+                _ if has_milk => {
                     "The laptop removed only the tag that it had seen, so the addition on the phone survives"
                 }
                 _ => "The removal deleted all of the milk’s tags",
             };
-            Judgement::answer(usize::from(!is_in), format!("{}. {why}.", all_read(now)))
+            Judgement::answer(usize::from(!has_milk), format!("{}. {reason}.", all_read(now)))
         },
     }],
     answer: "In an observed-remove set (OR-Set), the addition wins. A removal deletes only the tags that its replica has seen, and the addition on the phone has a new tag. Some applications need the removal to win instead; what matters is that all replicas apply the same rule.",
@@ -366,20 +372,20 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
     requires: &[Options::kind.named("2p-set"), Options::kind.named("lww-set"), Options::kind.named("or-set")],
     opening: |now| agreed(now, 1),
     cues: &[
-        Cue { when: started, act: |now| vec![ask(now, S1, Update::Add(A))], say: |_| String::new() },
+        Cue { when: started, act: |now| vec![request(now, S1, Update::Add(A))], say: |_| String::new() },
         Cue {
             when: |now| agreed(now, 1),
-            act: |now| vec![ask(now, S1, Update::Remove(A)), ask(now, S2, Update::Add(A))],
+            act: |now| vec![request(now, S1, Update::Remove(A)), request(now, S2, Update::Add(A))],
             say: |now| {
-                let mut said =
+                let mut narration =
                     "The laptop removes the milk. Concurrently, the phone adds milk again without having seen the removal."
                         .to_owned();
                 for id in [S1, S2] {
                     if let Some(operation) = describe_sending(now, id) {
-                        said.push_str(&format!(" {operation}."));
+                        narration.push_str(&format!(" {operation}."));
                     }
                 }
-                said
+                narration
             },
         },
         Cue {
@@ -442,7 +448,7 @@ const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
         Cue { when: started, act: |_| vec![Intervention::Skew(S1, 2_000)], say: |_| String::new() },
         Cue {
             when: started,
-            act: |now| vec![ask(now, S1, Update::Write(A))],
+            act: |now| vec![request(now, S1, Update::Write(A))],
             say: |now| {
                 let stamp = match kind(now) {
                     Kind::MvRegister => "gives the write a unique tag instead of a timestamp",
@@ -453,7 +459,7 @@ const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
         },
         Cue {
             when: |now| agreed(now, 1),
-            act: |now| vec![ask(now, S2, Update::Write(B))],
+            act: |now| vec![request(now, S2, Update::Write(B))],
             say: |now| {
                 format!(
                     "Every replica has the first address. Now the phone writes 7 New Road. When it reads the address back, it gets {}.",
@@ -523,23 +529,23 @@ const BYTES: ScenarioOf<Crdt> = Scenario {
                     Replication::State => "resends them in every round",
                     Replication::Delta | Replication::Operation => "has acknowledged them",
                 };
-                let mut said =
+                let mut narration =
                     format!("Every replica has the six items and {rest}. Now the phone adds soap.");
                 if let Some(operation) = describe_sending(now, S2) {
-                    said.push_str(&format!(" {operation}."));
+                    narration.push_str(&format!(" {operation}."));
                 }
-                said
+                narration
             },
         },
         Cue {
             when: |now| describe_sending(now, S2).is_some(),
             act: nothing,
             say: |now| {
-                let whole = Message::State(now.world.node(S2).process.payload().clone()).bytes();
+                let state_bytes = Message::State(now.world.node(S2).process.payload().clone()).bytes();
                 let what = match replication(now) {
                     Replication::State => "Only the soap is new".to_owned(),
                     Replication::Delta | Replication::Operation => {
-                        format!("The full state would take {whole} bytes")
+                        format!("The full state would take {state_bytes} bytes")
                     }
                 };
                 format!("{}. {what}.", describe_sending(now, S2).unwrap_or_default())

@@ -16,7 +16,7 @@ pub(super) const BUTTON_HEIGHT: i64 = 44;
 /// The devices' online switches, or `None` if the screens have no buttons.
 pub(super) fn switches(moment: &View<'_>) -> Option<Vec<Part>> {
     let switches: Vec<Part> = moment.world.ids().map(|id| moment.online_switch(id)).collect::<Option<_>>()?;
-    (switches.len() <= DEVICES_MAX).then_some(switches)
+    if switches.len() <= DEVICES_MAX { Some(switches) } else { None }
 }
 
 /// Places the devices with their wires, and an area for the panel. On a phone, they zigzag to leave room for the wires.
@@ -28,28 +28,33 @@ pub(super) fn layout(
     headline: Part,
 ) {
     let is_pair = switches.len() == 2;
+    let wide_laptop_x = if is_pair { 120 } else { 8 };
+    let wide_phone_x = if is_pair { 560 } else { 349 };
+
     for (id, switch) in moment.world.ids().zip(switches) {
         // The bezels differ, but all screens have the same size.
-        let (x, y, width, height) = match id.0 {
-            0 => drawing.pick((if is_pair { 120 } else { 8 }, 78, 233, 166), (6, 7, 177, 122)),
-            1 => drawing.pick((if is_pair { 560 } else { 349 }, 72, 201, 170), (200, 102, 153, 126)),
-            _ => drawing.pick((666, 80, 205, 158), (8, 208, 157, 114)),
+        let body = match id.0 {
+            0 => drawing.pick(Rect::new(wide_laptop_x, 78, 233, 166), Rect::new(6, 7, 177, 122)),
+            1 => drawing.pick(Rect::new(wide_phone_x, 72, 201, 170), Rect::new(200, 102, 153, 126)),
+            _ => drawing.pick(Rect::new(666, 80, 205, 158), Rect::new(8, 208, 157, 114)),
         };
 
-        let body = Rect::new(x, y, width, height);
-        let inside = drawing.actor(
-            Actor::new(id, DEVICES[id.index()], body.center()).size((width, height)).without_caption(),
-        );
+        let actor = Actor::new(id, DEVICES[id.index()], body.center()).size((body.width, body.height));
+        let inside = drawing.actor(actor.without_caption());
         screen(drawing, moment, kind, id, inside);
         caption(drawing, moment, id, body, switch);
     }
     wires(drawing, is_pair);
 
+    let headline_area = Rect::new(256, 237, 104, 44);
+    drawing.arrange_in(headline_area, headline);
+
     let bounds = drawing.bounds();
+    let side_margin = 4;
+    let bottom_margin = drawing.pick(10, 2);
     let panel_height = drawing.pick(156, 110);
-    drawing.arrange_in(Rect::new(256, 237, 104, 44), headline);
-    let panel =
-        Rect::new(4, bounds.height - panel_height - drawing.pick(10, 2), bounds.width - 8, panel_height);
+    let panel_top = bounds.height - panel_height - bottom_margin;
+    let panel = Rect::new(side_margin, panel_top, bounds.width - 2 * side_margin, panel_height);
     drawing.arrange_in(panel, Part::space().named("panel").fill());
 }
 
@@ -57,20 +62,26 @@ pub(super) fn layout(
 fn caption(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, body: Rect, switch: Part) {
     let name = name(drawing, moment, id);
     let label = |token: Token| Part::from(token).named(format!("name {id}"));
-    let narrow = [(194, 2, 166), (82, 138, 108), (180, 281, 166)][id.index()];
-    let (x, y, width) = drawing.pick((body.x, 254, body.width), narrow);
+    let below_device = (body.x, 254, body.width);
+    let beside_device = [(194, 2, 166), (82, 138, 108), (180, 281, 166)][id.index()];
+    let (x, y, width) = drawing.pick(below_device, beside_device);
 
-    if drawing.pick(false, id.0 == 1) {
+    let is_between_devices = drawing.pick(false, id.0 == 1);
+    if is_between_devices {
         let caption = Part::column(parts![label(Token::row(name).gap(3)), switch]).gap(0);
         drawing.arrange_in(Rect::new(x, y, width, 60), caption);
+
         // The caption is between the other two devices, so a line ties it to its own.
-        let end = (body.x, y + 38);
-        drawing.line(Line::new((end.0 - 18, end.1), end).color(drawing.color_of(id)));
+        let line_y = y + 38;
+        let line_length = 18;
+        drawing.line(Line::new((body.x - line_length, line_y), (body.x, line_y)).color(drawing.color_of(id)));
     } else {
         let name = Token::column(name).gap(0).min_size(drawing.pick(84, 68), 0);
-        drawing
-            .arrange_in(Rect::new(x, y, width, BUTTON_HEIGHT), Part::row(parts![label(name), switch]).gap(0));
+        let caption = Part::row(parts![label(name), switch]).gap(0);
+        drawing.arrange_in(Rect::new(x, y, width, BUTTON_HEIGHT), caption);
     }
+
+    // A click on the name selects the device.
     drawing.extend_target(id, drawing.area(format!("name {id}")).unwrap_or_default().grown(3));
 }
 
@@ -87,17 +98,24 @@ fn name(drawing: &Drawing, moment: &View<'_>, id: NodeId) -> Vec<Token> {
     [name].into_iter().chain(buffered(moment, id).map(Token::note).or(skew)).collect()
 }
 
+/// Connects the devices. The coordinates match the positions in [`layout`].
 fn wires(drawing: &mut Drawing, is_pair: bool) {
-    let [near, outer, far] = [(0, 1), (0, 2), (1, 2)].map(|(a, b)| Wire::new(NodeId(a), NodeId(b)));
+    let laptop_phone = Wire::new(NodeId(0), NodeId(1));
+    let laptop_tablet = Wire::new(NodeId(0), NodeId(2));
+    let phone_tablet = Wire::new(NodeId(1), NodeId(2));
     let wires = drawing.pick(
-        [near, outer.ends((229, 84), (664, 84)).bend(-62), far],
+        [laptop_phone, laptop_tablet.ends((229, 84), (664, 84)).bend(-62), phone_tablet],
         [
-            near.ends((176, 52), (290, 97)).bend(-10),
-            outer.ends((42, 132), (42, 205)),
-            far.ends((240, 233), (169, 272)).bend(-12),
+            laptop_phone.ends((176, 52), (290, 97)).bend(-10),
+            laptop_tablet.ends((42, 132), (42, 205)),
+            phone_tablet.ends((240, 233), (169, 272)).bend(-12),
         ],
     );
-    wires.into_iter().take(if is_pair { 1 } else { 3 }).for_each(|wire| drawing.wire(wire));
+
+    let wire_count = if is_pair { 1 } else { 3 };
+    for wire in wires.into_iter().take(wire_count) {
+        drawing.wire(wire);
+    }
 }
 
 /// Places the buttons on a screen, and names the remaining area. Items are removed in the [`cart`].

@@ -1,6 +1,6 @@
 //! A set as a shopping cart that readers edit. Each item has a fixed place above its Add button, and a tap removes it.
 
-use super::state::Picture;
+use super::state::Renderer;
 use super::{View, fit, screen, stored};
 use crate::crdt::demo::ELEMENTS;
 use crate::crdt::ghost::trace::Merge;
@@ -15,34 +15,36 @@ const CART: Icon = Icon::stroked("cart", "M1.5 3H5l3 13h11l3-9H6M9 21v.01M18 21v
 pub(super) fn can_show(kind: Kind, moment: &View<'_>) -> bool {
     let is_extra = |update| matches!(update, Update::Add(item) if !ELEMENTS.contains(&item));
     matches!(kind, Kind::GSet | Kind::TwoPhaseSet | Kind::LwwSet | Kind::OrSet)
-        && !moment.ghost.records().iter().any(|it| is_extra(it.request.update))
+        && !moment.ghost.records().iter().any(|record| is_extra(record.request.update))
 }
 
 /// Draws a replica's cart on its screen, and highlights the items that `merge` added.
 pub(super) fn draw(
     drawing: &mut Drawing,
-    picture: Picture<'_>,
+    renderer: Renderer<'_>,
     moment: &View<'_>,
     id: NodeId,
     merge: Option<&Merge>,
 ) {
-    let kind = picture.config.rules.kind;
+    let kind = renderer.config.rules.kind;
     let state = stored(moment, id);
     let has_basket = drawing.pick(true, false);
     let screen = screen(drawing, id);
     let area = if has_basket { basket(drawing, screen) } else { screen };
 
     // On a phone, the button below an item names it.
-    let picture = drawing.pick(picture, picture.without_names());
-    let width = area.width / 3;
+    let renderer = drawing.pick(renderer, renderer.without_names());
+    let cell_width = area.width / 3;
+
     let mut is_empty = true;
     for (column, item) in (0..).zip(ELEMENTS) {
-        let cell = Rect::new(area.x + column * width, area.y, width, area.height);
-        if let Some(forms) = picture.item(state, item) {
+        let cell = Rect::new(area.x + column * cell_width, area.y, cell_width, area.height);
+        if let Some(forms) = renderer.item(state, item) {
             let is_new = merge.is_some_and(|merge| state.has(item, kind) && !merge.before.has(item, kind));
             let key = format!("{id} {}", words::item(item));
             drawing.require(&key);
-            if let Some(token) = fit(drawing, forms, cell.grown(-2), drawing.pick(110, 130)) {
+            let scale_max = drawing.pick(110, 130);
+            if let Some(token) = fit(drawing, forms, cell.grown(-2), scale_max) {
                 drawing.hold(id, token.highlighted(is_new).key(key), cell.center());
             }
             is_empty = false;
@@ -66,8 +68,10 @@ fn basket(drawing: &mut Drawing, area: Rect) -> Rect {
     let top = area.y + 9;
     let floor = area.bottom() - 13;
     let handle = Line::new((area.x + 4, top), (area.x + 11, top));
-    let outline =
-        handle.then((area.x + 17, floor)).then((area.right() - 9, floor)).then((area.right() - 4, top + 14));
+    let bottom_left = (area.x + 17, floor);
+    let bottom_right = (area.right() - 9, floor);
+    let front_rim = (area.right() - 4, top + 14);
+    let outline = handle.then(bottom_left).then(bottom_right).then(front_rim);
     drawing.line(outline.above_actors());
 
     for x in [area.x + 40, area.right() - 32] {

@@ -17,31 +17,44 @@ pub(super) fn layout(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, headl
     let height = drawing.pick(470, 412);
 
     for id in moment.world.ids() {
-        let buttons = buttons(moment, kind, id, drawing.pick(70, 58));
-        let (actor, area, buttons) = if id.0 == 4 {
-            let actor = Actor::new(id, DEVICES[4], (drawing.pick(470, 250), height / 2 - drawing.pick(0, 8)));
-            let area = drawing
-                .pick(Rect::new(530, 232, 216, BUTTON_HEIGHT), Rect::new(298, 140, 62, 3 * BUTTON_HEIGHT));
-            (actor.size(drawing.pick((92, 84), (80, 60))), area, Part::flow(buttons))
-        } else {
-            let is_left = matches!(id.0, 0 | 3);
-            let width = drawing.pick(216, 174);
-            let (y, side, edge) =
-                if id.0 < 2 { (top, Side::Above, 0) } else { (bottom, Side::Below, height - BUTTON_HEIGHT) };
-            let x = if is_left { left } else { right };
-            let actor = Actor::new(id, DEVICES[id.index()], (x, y)).size(drawing.pick((124, 88), (96, 62)));
-            let start = drawing.pick((x - width / 2).max(0), if is_left { 0 } else { 186 });
-            (actor.caption(side), Rect::new(start, edge, width, BUTTON_HEIGHT), Part::row(buttons))
-        };
+        let button_width = drawing.pick(70, 58);
+        let buttons = buttons(moment, kind, id, button_width);
+        let is_fifth = id.0 == 4;
 
-        let screen = drawing.actor(buffered(moment, id).into_iter().fold(actor, Actor::status));
+        let (mut actor, button_area) = if is_fifth {
+            let center = drawing.pick((470, height / 2), (250, height / 2 - 8));
+            let actor = Actor::new(id, DEVICES[4], center).size(drawing.pick((92, 84), (80, 60)));
+            let button_row = Rect::new(530, 232, 216, BUTTON_HEIGHT);
+            let button_column = Rect::new(298, 140, 62, 3 * BUTTON_HEIGHT);
+            (actor, drawing.pick(button_row, button_column))
+        } else {
+            // The devices go clockwise from the top left corner.
+            let is_left = matches!(id.0, 0 | 3);
+            let is_top = id.0 < 2;
+            let x = if is_left { left } else { right };
+            let y = if is_top { top } else { bottom };
+            let caption_side = if is_top { Side::Above } else { Side::Below };
+            let actor = Actor::new(id, DEVICES[id.index()], (x, y)).size(drawing.pick((124, 88), (96, 62)));
+
+            let row_width = drawing.pick(216, 174);
+            let row_x = drawing.pick((x - row_width / 2).max(0), if is_left { 0 } else { 186 });
+            let row_y = if is_top { 0 } else { height - BUTTON_HEIGHT };
+            (actor.caption(caption_side), Rect::new(row_x, row_y, row_width, BUTTON_HEIGHT))
+        };
+        if let Some(status) = buffered(moment, id) {
+            actor = actor.status(status);
+        }
+
+        let screen = drawing.actor(actor);
         drawing.arrange_in(screen, Part::space().named(format!("screen {id}")).fill());
-        drawing.arrange_in(area, buttons.evenly().gap(0));
+        let buttons = if is_fifth { Part::flow(buttons) } else { Part::row(buttons) };
+        drawing.arrange_in(button_area, buttons.evenly().gap(0));
     }
 
     let panel = Part::column([headline.min_size((0, 22)), Part::space().named("panel").grow(1)]).gap(2);
-    let wide = Rect::new(536, if has_fifth { 0 } else { 120 }, 340, 222);
-    drawing.arrange_in(drawing.pick(wide, Rect::new(9, height, 342, 146)), panel);
+    let beside_devices = Rect::new(536, if has_fifth { 0 } else { 120 }, 340, 222);
+    let below_devices = Rect::new(9, height, 342, 146);
+    drawing.arrange_in(drawing.pick(beside_devices, below_devices), panel);
 }
 
 /// A device's buttons. A set has one for each item, which adds the item if it is absent and otherwise removes it.
@@ -50,6 +63,7 @@ pub(super) fn buttons(moment: &View<'_>, kind: Kind, id: NodeId, width: i64) -> 
         Update::Add(item) if kind != Kind::GSet && stored(moment, id).has(item, kind) => Update::Remove(item),
         _ => update,
     };
+
     kind.updates(&ELEMENTS)
         .into_iter()
         .take(ELEMENTS.len())

@@ -2,7 +2,7 @@
 //! its place shows the updates that each replica has made.
 
 use super::fit;
-use super::state::Picture;
+use super::state::Renderer;
 use crate::crdt::ghost::trace::{Input, Merge};
 use crate::crdt::node::context::{Context, Dot};
 use crate::crdt::node::kind::{Breach, Effect, Kind, NO_TIE_BREAK, Replication};
@@ -14,21 +14,24 @@ use demos_parts::signs;
 
 /// The maximum width of the card that shows a replica's own updates.
 const UPDATE_CARD_WIDTH_MAX: i64 = 160;
+/// The space between the border of a card and its contents.
+const CARD_PADDING: i64 = 5;
 
 /// Draws the merge as three cards, or as pairs of stacks for a grow-only counter on up to three replicas. `seen` is what
 /// its replica has seen. A panel that spans a wide drawing ends with a `headline`.
 pub(super) fn draw(
     drawing: &mut Drawing,
-    picture: Picture<'_>,
-    (merge, seen): (&Merge, Option<&Context>),
+    renderer: Renderer<'_>,
+    merge: &Merge,
+    seen: Option<&Context>,
     is_past: bool,
     headline: Option<Part>,
 ) {
-    let config = picture.config;
+    let config = renderer.config;
     let area = drawing.area("panel").unwrap_or_default();
-    let (lines, is_broken) = rule(picture, merge);
+    let (rule_lines, is_faulty) = rule(renderer, merge);
     let color = drawing.color_of(merge.replica);
-    let rule = lines.replace('\n', " ");
+    let rule = rule_lines.replace('\n', " ");
 
     let verb = if matches!(merge.input, Input::LosingWrite(_)) { "wrote" } else { "merged" };
     let name = if is_past {
@@ -37,42 +40,46 @@ pub(super) fn draw(
         format!("{} {verb}:", merge.replica)
     };
     let name = Token::text(name).bold().color(color);
-    let title = |text: &str| Token::text(text).bold().color(if is_broken { Color::Red } else { Color::Ink });
+    let title = |text: &str| Token::text(text).bold().color(if is_faulty { Color::Red } else { Color::Ink });
 
-    let (card_width, card_height) =
-        if headline.is_some() { (140, 112) } else { (96, area.height - drawing.pick(84, 46)) };
+    let card_width = if headline.is_some() { 140 } else { 96 };
+    let card_height = if headline.is_some() { 112 } else { area.height - drawing.pick(84, 46) };
     let card = Rect::new(0, 0, card_width, card_height);
-    let has_pairs = picture.has_stacks() && config.rules.kind == Kind::GCounter && config.replicas <= 3;
+
+    let has_pairs = renderer.has_stacks() && config.rules.kind == Kind::GCounter && config.replicas <= 3;
     let cards = match &merge.input {
-        Input::State(_, received) if has_pairs && !is_broken => {
+        Input::State(_, received) if has_pairs && !is_faulty => {
             let pairs =
-                NodeId::all(config.replicas).map(|id| pair(drawing, picture, card, (merge, received), id));
+                NodeId::all(config.replicas).map(|id| pair(drawing, renderer, card, merge, received, id));
             Part::row(pairs.collect::<Vec<_>>()).gap(drawing.pick(24, 16))
         }
         _ => {
-            let is_sum = is_broken && picture.has_stacks() || matches!(merge.input, Input::Operation(..));
-            equation(cards(drawing, picture, card, (merge, seen)), is_sum, headline.is_some())
+            let is_sum = (is_faulty && renderer.has_stacks()) || matches!(merge.input, Input::Operation(..));
+            equation(cards(drawing, renderer, card, merge, seen), is_sum, headline.is_some())
         }
     };
 
     let contents = match headline {
         Some(headline) => Part::row([
-            Part::from(Token::column([name, title(lines)]).scaled(115)).grow(1),
+            Part::from(Token::column([name, title(rule_lines)]).scaled(115)).grow(1),
             cards,
             headline.grow(1),
         ]),
         None => {
-            let effect = match (merge.is_duplicate, merge.before == merge.after) {
-                (true, true) => title("no effect").color(Color::Green),
-                (true, false) => title("applied twice").color(Color::Red),
-                (false, _) => title(&rule),
+            let effect = if !merge.is_duplicate {
+                title(&rule)
+            } else if merge.before == merge.after {
+                title("no effect").color(Color::Green)
+            } else {
+                title("applied twice").color(Color::Red)
             };
             Part::column([Part::wrap([name, effect]).gap(5), cards]).gap(4)
         }
     };
     drawing.arrange_in(area, contents.padding(2, 2).framed(color, Style::Soft).fill());
 
-    let [before, after] = [&merge.before, &merge.after].map(|it| words::state(config.rules.kind, it));
+    let before = words::state(config.rules.kind, &merge.before);
+    let after = words::state(config.rules.kind, &merge.after);
     let input = if merge.is_duplicate { ", received a duplicate," } else { "" };
     drawing.describe(format!(
         "In the merge shown, {} had {before}{input} and ended with {after}. The rule is: {rule}",
@@ -98,25 +105,31 @@ fn equation([had, input, result]: [Token; 3], is_sum: bool, is_large: bool) -> P
 /// The two stacks that a merge compared for the entry of replica `id`, with a mark on the one that it kept.
 fn pair(
     drawing: &mut Drawing,
-    picture: Picture<'_>,
+    renderer: Renderer<'_>,
     card: Rect,
-    (merge, received): (&Merge, &Payload),
+    merge: &Merge,
+    received: &Payload,
     id: NodeId,
 ) -> Token {
     let of = Of::Replica(id);
     let color = Color::nth(id.index());
-    let [had, got] = [&merge.before, received].map(|state| state.count(Slot { half: Half::Added, of }));
+    let slot = Slot { half: Half::Added, of };
+    let had = merge.before.count(slot);
+    let got = received.count(slot);
     drawing.describe(format!("For {id}’s likes, the merge compared {had} with {got}"));
 
+    let stack_scale = drawing.pick(88, 92).min(card.height + 10);
+    let stack_width = card.width * 3 / 8;
     let stack = |state: &Payload, is_kept: bool| {
-        let stack = picture.stack(state, state, of);
+        let stack = renderer.stack(state, state, of);
         let stack = if is_kept && had.max(got) > 0 {
             stack.framed().style(Style::Soft).with_badge(Icon::CHECK, Color::Green)
         } else {
             stack.faded(true)
         };
-        Token::row([stack.scaled(drawing.pick(88, 92).min(card.height + 10))]).min_size(card.width * 3 / 8, 0)
+        Token::row([stack.scaled(stack_scale)]).min_size(stack_width, 0)
     };
+
     let sign = Token::icon(signs::horizontal(Some(had.cmp(&got)))).color(Color::Ink).scaled(70);
     let sign = Token::column([Token::text(" "), sign, Token::text(words::initial(id)).bold()]).gap(2);
     let stacks = Token::row([stack(&merge.before, had >= got), sign, stack(received, got > had)]).gap(0);
@@ -137,9 +150,11 @@ fn labeled(
     drawing: &Drawing,
     contents: impl IntoIterator<Item = Token>,
     card: Rect,
-    (label, color): (&str, Color),
+    label: &str,
+    color: Color,
 ) -> Token {
-    let contents = fit(drawing, contents, card.grown(-5), 150).unwrap_or_else(|| Token::note("…"));
+    let contents = fit(drawing, contents, card.grown(-CARD_PADDING), 150).unwrap_or_else(|| Token::note("…"));
+
     // The frame is scaled down so that its padding leaves the whole card to the contents.
     let frame = Token::row([contents]).scaled(200).framed().scaled(50).min_size(card.width, card.height);
     Token::column([frame.color(color), Token::text(label).bold()]).gap(3)
@@ -147,89 +162,90 @@ fn labeled(
 
 /// The tags that either side of a merge had, and that its result lacks.
 fn dropped_tags(config: &Config, merge: &Merge) -> Vec<(Dot, Element)> {
+    if config.rules.lacks(Breach::NoTags) {
+        return Vec::new();
+    }
+
     let received = match &merge.input {
-        _ if config.rules.lacks(Breach::NoTags) => return Vec::new(),
         Input::State(_, received) => received.dots(),
         Input::Operation(..) | Input::LosingWrite(_) => &[],
     };
-    merge
-        .before
-        .dots()
-        .iter()
-        .chain(received)
-        .filter(|it| !merge.after.dots().contains(it))
-        .copied()
-        .collect()
+
+    let entries = merge.before.dots().iter().chain(received);
+    entries.filter(|entry| !merge.after.dots().contains(entry)).copied().collect()
 }
 
 /// The state before the merge, its input, and its result.
 fn cards(
     drawing: &Drawing,
-    picture: Picture<'_>,
+    renderer: Renderer<'_>,
     card: Rect,
-    (merge, seen): (&Merge, Option<&Context>),
+    merge: &Merge,
+    seen: Option<&Context>,
 ) -> [Token; 3] {
     let states = [(&merge.before, None), (&merge.after, seen)]
         .into_iter()
-        .map(|(state, seen)| (state, seen, card.grown(-5)));
-    let dropped = dropped_tags(picture.config, merge);
-    let picture = picture.without_names().with_dropped(&dropped).shared_by(drawing, states);
-    let state = |picture: Picture<'_>, state| {
-        picture.states(state, None).chain(picture.values(state)).collect::<Vec<_>>()
+        .map(|(state, seen)| (state, seen, card.grown(-CARD_PADDING)));
+    let dropped = dropped_tags(renderer.config, merge);
+    let renderer = renderer.without_names().with_dropped(&dropped).shared_by(drawing, states);
+    // The ways to draw a state, from most to least detailed.
+    let forms = |renderer: Renderer<'_>, state| {
+        renderer.states(state, None).chain(renderer.values(state)).collect::<Vec<_>>()
     };
 
     let source;
-    let (input, label, border) = match &merge.input {
+    let (input, input_label, input_color) = match &merge.input {
         Input::State(from, received) => {
             source = format!("from {from}");
-            (state(picture, received), source.as_str(), Color::nth(from.index()))
+            (forms(renderer, received), source.as_str(), Color::nth(from.index()))
         }
         Input::Operation(from, effect) => {
-            (vec![picture.operation(*from, effect)], "received", Color::nth(from.index()))
+            (vec![renderer.operation(*from, effect)], "received", Color::nth(from.index()))
         }
-        Input::LosingWrite(effect) if is_repeat(picture.config, merge) => {
-            (vec![picture.operation(merge.replica, effect)], "added again", Color::nth(merge.replica.index()))
-        }
+        Input::LosingWrite(effect) if is_repeat(renderer.config, merge) => (
+            vec![renderer.operation(merge.replica, effect)],
+            "added again",
+            Color::nth(merge.replica.index()),
+        ),
         Input::LosingWrite(effect) => {
-            (vec![picture.operation(merge.replica, effect).struck()], "new write", Color::Red)
+            (vec![renderer.operation(merge.replica, effect).struck()], "new write", Color::Red)
         }
     };
+    let input_label = if merge.is_duplicate { "duplicate" } else { input_label };
 
-    let own = Color::nth(merge.replica.index());
-    let result = if merge.before == merge.after { "unchanged" } else { "merged" };
-    let is_lost = picture.config.rules.kind == Kind::LwwRegister
-        && merge.conflict.is_some()
-        && merge.before != merge.after;
+    let own_color = Color::nth(merge.replica.index());
+    let has_changed = merge.before != merge.after;
+    let is_lost = renderer.config.rules.kind == Kind::LwwRegister && merge.conflict.is_some() && has_changed;
+    let before_label = if is_lost { "had, now lost" } else { "had" };
+    let before_color = if is_lost { Color::Red } else { own_color };
+    let result_label = if has_changed { "merged" } else { "unchanged" };
+    let result_renderer = renderer.seen_by(seen).with_dropped(&[]);
+
     [
-        labeled(
-            drawing,
-            state(picture, &merge.before),
-            card,
-            if is_lost { ("had, now lost", Color::Red) } else { ("had", own) },
-        ),
-        labeled(drawing, input, card, (if merge.is_duplicate { "duplicate" } else { label }, border)),
-        labeled(drawing, state(picture.seen_by(seen).with_dropped(&[]), &merge.after), card, (result, own)),
+        labeled(drawing, forms(renderer, &merge.before), card, before_label, before_color),
+        labeled(drawing, input, card, input_label, input_color),
+        labeled(drawing, forms(result_renderer, &merge.after), card, result_label, own_color),
     ]
 }
 
 /// Draws a card with each replica's latest update. With a `headline`, the cards are directly below their devices.
-pub(super) fn own_updates(drawing: &mut Drawing, picture: Picture<'_>, headline: Option<Part>) {
+pub(super) fn own_updates(drawing: &mut Drawing, renderer: Renderer<'_>, headline: Option<Part>) {
     let area = drawing.area("panel").unwrap_or_default();
-    let count = picture.config.replicas;
-    let card =
-        Rect::new(0, 0, (area.width / i64::from(count) - 8).min(UPDATE_CARD_WIDTH_MAX), drawing.pick(84, 68));
+    let count = renderer.config.replicas;
+    let card_width = (area.width / i64::from(count) - 8).min(UPDATE_CARD_WIDTH_MAX);
+    let card = Rect::new(0, 0, card_width, drawing.pick(84, 68));
 
     let mut cards = Vec::new();
     for id in NodeId::all(count) {
         let color = drawing.color_of(id);
-        let token = if let Some((token, verb, object)) = picture.own_updates(id) {
+        let token = if let Some((token, verb, object)) = renderer.own_updates(id) {
             drawing.describe(format!("{id} {verb} {object}"));
-            labeled(drawing, [token], card, (verb, color))
+            labeled(drawing, [token], card, verb, color)
         } else {
-            let note =
-                Token::note(if card.width > 96 { "no updates" } else { "none" }).framed().color(Color::Gray);
-            Token::column([note.style(Style::Dashed).min_size(card.width, card.height), Token::text(" ")])
-                .gap(3)
+            let text = if card.width > 96 { "no updates" } else { "none" };
+            let note = Token::note(text).framed().color(Color::Gray).style(Style::Dashed);
+            let blank_label = Token::text(" ");
+            Token::column([note.min_size(card.width, card.height), blank_label]).gap(3)
         };
         cards.push((id, token, color));
     }
@@ -241,6 +257,7 @@ pub(super) fn own_updates(drawing: &mut Drawing, picture: Picture<'_>, headline:
         return drawing.arrange_in(area, Part::row(named).evenly().gap(4));
     };
 
+    // A short line points from each card up to its device.
     for (id, token, color) in cards {
         let x = drawing.area(id).unwrap_or_default().center().x;
         let top = drawing.put(token, (x, area.center().y)).y;
@@ -257,15 +274,17 @@ fn is_repeat(config: &Config, merge: &Merge) -> bool {
 
 /// Whether a merge compared two different writes that have the same time.
 fn is_tie(merge: &Merge) -> bool {
-    let ties_with = |got: &(Slot, Weight)| {
-        merge.before.slots().iter().any(|had| match (had.1, got.1) {
-            (Weight::Written(a, _), Weight::Written(b, _)) => {
-                let are_rivals = a.dot.replica != b.dot.replica || a.dot == NO_TIE_BREAK && had != got;
-                had.0.of == got.0.of && a.time == b.time && are_rivals
-            }
-            _ => false,
+    let ties_with = |received: &(Slot, Weight)| {
+        let (received_slot, Weight::Written(theirs, _)) = *received else { return false };
+        merge.before.slots().iter().any(|stored| {
+            let (stored_slot, Weight::Written(ours, _)) = *stored else { return false };
+            // Without tie-breaking, a timestamp names no replica, so only the contents distinguish two writes.
+            let are_rivals =
+                ours.dot.replica != theirs.dot.replica || (ours.dot == NO_TIE_BREAK && stored != received);
+            stored_slot.of == received_slot.of && ours.time == theirs.time && are_rivals
         })
     };
+
     match &merge.input {
         Input::State(_, received) => received.slots().iter().any(ties_with),
         Input::Operation(_, Effect::Raise(slot, weight)) => ties_with(&(*slot, *weight)),
@@ -274,16 +293,16 @@ fn is_tie(merge: &Merge) -> bool {
 }
 
 /// The name of the active merge rule, on up to two lines, and whether that rule is faulty.
-fn rule(picture: Picture<'_>, merge: &Merge) -> (&'static str, bool) {
-    let config = picture.config;
+fn rule(renderer: Renderer<'_>, merge: &Merge) -> (&'static str, bool) {
+    let config = renderer.config;
     let rules = config.rules;
-    let by_operations = config.replication == Replication::Operation;
+    let is_operation_based = config.replication == Replication::Operation;
 
     match rules.kind {
         _ if is_repeat(config, merge) => ("already in\nthe set", false),
-        Kind::GCounter | Kind::PnCounter if by_operations => ("apply the\noperation", false),
+        Kind::GCounter | Kind::PnCounter if is_operation_based => ("apply the\noperation", false),
         Kind::GCounter | Kind::PnCounter if rules.lacks(Breach::SumForMax) => ("add the stacks", true),
-        Kind::GCounter if picture.has_numbers => ("keep the\nlarger count", false),
+        Kind::GCounter if renderer.has_numbers => ("keep the\nlarger count", false),
         Kind::GCounter => ("keep the\ntaller stack", false),
         Kind::PnCounter => ("max of likes,\nmax of unlikes", false),
         Kind::GSet => ("keep every item", false),
@@ -297,7 +316,7 @@ fn rule(picture: Picture<'_>, merge: &Merge) -> (&'static str, bool) {
         }
         Kind::LwwSet | Kind::LwwRegister if is_tie(merge) => ("on a tie, the\nreplica ID decides", false),
         Kind::LwwSet | Kind::LwwRegister => ("keep the higher\ntimestamp", false),
-        Kind::OrSet | Kind::MvRegister if !by_operations && rules.lacks(Breach::NoContext) => {
+        Kind::OrSet | Kind::MvRegister if !is_operation_based && rules.lacks(Breach::NoContext) => {
             ("keep removed\ntags too", true)
         }
         Kind::OrSet => ("add new tags,\ndrop removed ones", false),

@@ -11,8 +11,10 @@ const MOVES_MAX: usize = 5;
 
 /// The smallest violation of a law, or `None` if the disabled rules don't affect this type.
 pub(crate) fn find(rules: Rules, replication: Replication) -> Option<Counterexample> {
-    let matters = |breach: &Breach| rules.lacks(*breach) && breach.concerns(rules.kind, replication);
-    Breach::ALL.iter().find(|breach| matters(breach))?;
+    let matters = |rule: &Breach| rules.lacks(*rule) && rule.concerns(rules.kind, replication);
+    if !Breach::ALL.iter().any(matters) {
+        return None;
+    }
     smallest(rules, replication, MOVES_MAX).counterexample
 }
 
@@ -50,9 +52,11 @@ pub(crate) fn write(rules: Rules, found: &Counterexample, html: &mut Html) {
     }
     put!(html, "</ol><ul>");
 
-    let is_new = !matches!(found.law, Law::Convergent | Law::Meant);
-    for (name, state) in ["a", "b", "c"].into_iter().zip(&found.states).filter(|_| is_new) {
-        side(html, rules, name, state);
+    // For these two laws, the states are the sides of the equation, which follow.
+    if !matches!(found.law, Law::Convergent | Law::Meant) {
+        for (name, state) in ["a", "b", "c"].into_iter().zip(&found.states) {
+            side(html, rules, name, state);
+        }
     }
 
     side(html, rules, sides[0], &found.sides[0]);
@@ -65,10 +69,6 @@ pub(crate) fn write(rules: Rules, found: &Counterexample, html: &mut Html) {
 
 fn side(html: &mut Html, rules: Rules, name: &str, state: &crate::crdt::Payload) {
     let value = words::value(rules.kind, &state.value(rules.kind));
-    node_cards::part(
-        html,
-        "",
-        name,
-        &words::NAMES.put(format!("= {}, which reads {value}", words::state(rules.kind, state))),
-    );
+    let text = words::NAMES.put(format!("= {}, which reads {value}", words::state(rules.kind, state)));
+    node_cards::part(html, "", name, &text);
 }

@@ -19,7 +19,7 @@ const HOUSE: Icon = Icon::filled("", "M12 2l11 10h-3v10h-5.5v-7h-5v7H4V12H1z");
 
 /// A renderer for the states of one data type.
 #[derive(Clone, Copy)]
-pub(super) struct Picture<'a> {
+pub(super) struct Renderer<'a> {
     pub(super) config: &'a Config,
     /// All updates so far, which are used to look up the element of a tag that is gone.
     records: &'a [Record],
@@ -39,7 +39,7 @@ pub(super) struct Picture<'a> {
     pub(super) has_numbers: bool,
 }
 
-impl<'a> Picture<'a> {
+impl<'a> Renderer<'a> {
     pub(super) fn new(config: &'a Config, records: &'a [Record]) -> Self {
         Self {
             config,
@@ -83,7 +83,8 @@ impl<'a> Picture<'a> {
         mut states: impl Iterator<Item = (&'b Payload, Option<&'a Context>, Rect)>,
     ) -> Self {
         let is_dense = states.any(|(state, seen, area)| {
-            fit(drawing, [self.without_names().seen_by(seen).state(state, None)], area, 70).is_none()
+            let token = self.without_names().seen_by(seen).state(state, None);
+            fit(drawing, [token], area, super::SCALE_MIN).is_none()
         });
         Self { is_dense, ..self }
     }
@@ -106,20 +107,23 @@ impl<'a> Picture<'a> {
         let brief = Self { shows_past: false, ..dense.small() };
         [self, self.without_names(), dense, brief]
             .into_iter()
-            .map(move |picture| picture.state(state, before))
+            .map(move |renderer| renderer.state(state, before))
     }
 
     /// Draws only the value that a state reads as, and then only the number of its elements.
     pub(super) fn values(self, state: &Payload) -> Vec<Token> {
         let kind = self.config.rules.kind;
         let dense = Self { is_dense: true, ..self.without_names() };
+
         match state.value(kind) {
             Value::Number(_) => vec![Token::text(total(kind, state)).bold().scaled(150).color(Color::Ink)],
-            Value::Elements(all) => {
-                let element = |it: &Element| dense.element(*it, Style::Solid).color(self.origin_color(*it));
-                let rows = all.chunks(if kind.is_register() { 1 } else { 4 });
-                let rows = rows.map(|row| Token::row(row.iter().map(element)).gap(1));
-                vec![dense.list(rows.collect()), Token::text(format!("{} values", all.len()))]
+            Value::Elements(elements) => {
+                let token = |element: &Element| {
+                    dense.element(*element, Style::Solid).color(self.origin_color(*element))
+                };
+                let row_length = if kind.is_register() { 1 } else { 4 };
+                let rows = elements.chunks(row_length).map(|row| Token::row(row.iter().map(token)).gap(1));
+                vec![dense.list(rows.collect()), Token::text(format!("{} values", elements.len()))]
             }
         }
     }
@@ -154,16 +158,19 @@ impl<'a> Picture<'a> {
 
     /// A replica's latest update, with a verb for it and its object in words. Likes are counted together.
     pub(super) fn own_updates(self, id: NodeId) -> Option<(Token, &'static str, String)> {
-        let own = self.records.iter().filter(|it| it.dot.replica == id).map(|it| it.request.update);
+        let own =
+            self.records.iter().filter(|record| record.dot.replica == id).map(|record| record.request.update);
         let latest = own.clone().next_back()?;
         let count = |wanted| own.clone().filter(|update| *update == wanted).count();
 
-        let hearts = |(sign, update)| {
-            let number = Token::text(format!("{sign}{}", count(update))).bold().scaled(130);
-            (count(update) > 0).then(|| Token::row([number, Token::icon(Icon::HEART)]))
-        };
-        let hearts = [('+', Update::Increment), ('−', Update::Decrement)].into_iter().filter_map(hearts);
-        let hearts = Token::column(hearts).gap(0);
+        let mut rows = Vec::new();
+        for (sign, update) in [('+', Update::Increment), ('−', Update::Decrement)] {
+            if count(update) > 0 {
+                let number = Token::text(format!("{sign}{}", count(update))).bold().scaled(130);
+                rows.push(Token::row([number, Token::icon(Icon::HEART)]));
+            }
+        }
+        let hearts = Token::column(rows).gap(0);
 
         let element = |element| match self.config.replicas {
             ..=3 => self.element(element, Style::Solid),
@@ -174,7 +181,7 @@ impl<'a> Picture<'a> {
         let name = |element| words::name(self.config.rules.kind, element);
 
         Some(match latest {
-            _ if count(Update::Increment).min(count(Update::Decrement)) > 0 => {
+            _ if count(Update::Increment) > 0 && count(Update::Decrement) > 0 => {
                 (hearts, "changed", "the likes in both directions".to_owned())
             }
             Update::Increment => (hearts, "liked", times),
@@ -196,34 +203,46 @@ impl<'a> Picture<'a> {
 
     /// Draws one entry of a counter, and highlights the hearts that it has gained since `before`.
     pub(super) fn stack(self, state: &Payload, before: &Payload, of: Of) -> Token {
-        // At the small scale used for messages, reserve only the height of the tallest stack.
-        let tallest = state.slots().iter().map(|(slot, _)| state.count(*slot)).max().unwrap_or(0);
-        let most = HEARTS_MAX - u32::from(self.is_dense);
-        let levels = match (self.has_numbers, self.is_small) {
-            (true, _) => 2,
-            (false, true) => tallest.clamp(1, most),
-            (false, false) => most,
+        let hearts_max = if self.is_dense { HEARTS_MAX - 1 } else { HEARTS_MAX };
+        let levels = if self.has_numbers {
+            // A number above one heart.
+            2
+        } else if self.is_small {
+            // At the small scale used for messages, reserve only the height of the tallest stack.
+            let tallest = state.slots().iter().map(|(slot, _)| state.count(*slot)).max().unwrap_or(0);
+            tallest.clamp(1, hearts_max)
+        } else {
+            hearts_max
         };
 
-        let [added, removed] = [Half::Added, Half::Removed].map(|half| Slot { half, of });
-        let count = state.count(added);
-        let known = before.count(added);
-        let level = |level: u32| match level {
-            _ if level == levels && (count > most || self.has_numbers) => {
-                Token::text(capped(count)).bold().highlighted(count > known)
-            }
-            _ if level <= count => Token::icon(Icon::HEART).highlighted(level > known && !self.has_numbers),
-            _ => Token::icon(Icon::filled("", "")),
-        };
+        let likes = state.count(Slot { half: Half::Added, of });
+        let likes_before = before.count(Slot { half: Half::Added, of });
+        let shows_number = likes > hearts_max || self.has_numbers;
+
+        let mut rows = Vec::new();
+        for level in (1..=levels).rev() {
+            rows.push(if level == levels && shows_number {
+                Token::text(capped(likes)).bold().highlighted(likes > likes_before)
+            } else if level <= likes {
+                Token::icon(Icon::HEART).highlighted(level > likes_before && !self.has_numbers)
+            } else {
+                // An empty icon takes the room of a heart.
+                Token::icon(Icon::filled("", ""))
+            });
+        }
 
         let base = match of {
             Of::Replica(id) if self.shows_initials => Token::text(words::initial(id)).bold().scaled(80),
             _ => Token::block(if self.is_small { 12 } else { 14 }, 3),
         };
-        let unlikes = state.count(removed);
-        let text = if unlikes == 0 { " ".to_owned() } else { format!("−{}", capped(unlikes)) };
-        let below = (self.config.rules.kind == Kind::PnCounter).then(|| Token::text(text).scaled(80));
-        Token::column((1..=levels).rev().map(level).chain([base]).chain(below)).gap(1)
+        rows.push(base);
+
+        if self.config.rules.kind == Kind::PnCounter {
+            let unlikes = state.count(Slot { half: Half::Removed, of });
+            let text = if unlikes == 0 { " ".to_owned() } else { format!("−{}", capped(unlikes)) };
+            rows.push(Token::text(text).scaled(80));
+        }
+        Token::column(rows).gap(1)
     }
 
     /// Draws the items of a grow-only set in rows of three.
@@ -248,13 +267,15 @@ impl<'a> Picture<'a> {
                 .color(color_of(tags[0]))
         };
 
-        let elements: BTreeSet<Element> =
-            self.records.iter().filter_map(added).chain(state.dots().iter().map(|it| it.1)).collect();
+        let stored = state.dots().iter().map(|(_, element)| *element);
+        let elements: BTreeSet<Element> = self.records.iter().filter_map(added).chain(stored).collect();
+
         let mut entries = Vec::new();
         let mut removed = Vec::new();
         for element in elements {
             let (live, gone) = self.tags_of(state, element);
             let dropped = self.dropped_by(state, element);
+
             if !live.is_empty() {
                 let is_new = live.iter().any(|tag| !before.dots().contains(&(*tag, element)));
                 let mut row = entry(element, &live, Style::Solid).highlighted(is_new);
@@ -263,11 +284,15 @@ impl<'a> Picture<'a> {
                     row = Token::row([row, tags.struck().faded(true)]).gap(7);
                 }
                 entries.push(row);
+
+                // In the dense form, an element has only one row.
+                if self.is_dense {
+                    continue;
+                }
             }
 
             let struck = |tags: &[Dot]| entry(element, tags, Style::Outline).struck().faded(true);
             match gone {
-                _ if self.is_dense && !live.is_empty() => {}
                 Some(gone) if self.is_replaced(gone, &live) && dropped.iter().all(|tag| *tag == gone.dot) => {
                     entries.push(Token::note(format!("was {}", tag_name(gone.dot))))
                 }
@@ -281,18 +306,30 @@ impl<'a> Picture<'a> {
 
     /// The tags of an element that a merge dropped because `state` has seen them and no longer has them.
     fn dropped_by(self, state: &Payload, element: Element) -> Vec<Dot> {
-        let absent = self.dropped.iter().filter(|it| it.1 == element && !state.dots().contains(it));
-        absent.map(|it| it.0).filter(|tag| state.context().contains(*tag)).collect()
+        let mut tags = Vec::new();
+        for &(tag, tagged) in self.dropped {
+            if tagged == element && !state.dots().contains(&(tag, element)) && state.context().contains(tag) {
+                tags.push(tag);
+            }
+        }
+        tags
     }
 
     /// An element's live tags, and the addition of its latest tag that is gone.
     fn tags_of(self, state: &Payload, element: Element) -> (Vec<Dot>, Option<&'a Record>) {
-        let live: Vec<Dot> = state.dots().iter().filter(|it| it.1 == element).map(|it| it.0).collect();
-        let is_gone = |it: &&Record| {
-            added(it) == Some(element) && state.context().contains(it.dot) && !live.contains(&it.dot)
+        let live: Vec<Dot> =
+            state.dots().iter().filter(|(_, tagged)| *tagged == element).map(|(tag, _)| *tag).collect();
+        if !self.shows_past || self.config.rules.lacks(Breach::NoTags) {
+            return (live, None);
+        }
+
+        let is_gone = |record: &&Record| {
+            added(record) == Some(element)
+                && state.context().contains(record.dot)
+                && !live.contains(&record.dot)
         };
         let gone = self.records.iter().rfind(is_gone);
-        (live, gone.filter(|_| self.shows_past && !self.config.rules.lacks(Breach::NoTags)))
+        (live, gone)
     }
 
     /// The color of the replica that first added an element.
@@ -306,6 +343,8 @@ impl<'a> Picture<'a> {
     pub(super) fn item(self, state: &Payload, item: Element) -> Option<[Token; 5]> {
         let (live, gone) = self.tags_of(state, item);
         let gone = gone.filter(|gone| !self.is_replaced(gone, &live)).map(|gone| gone.dot);
+
+        // An OR-Set has tags, and the other sets have an entry that decides whether the item is present.
         let entry = state
             .slots()
             .iter()
@@ -321,26 +360,33 @@ impl<'a> Picture<'a> {
         let icon = Token::icon(items::icon(item)).scaled(115);
         let icon = if is_present { icon } else { removed(icon) };
 
-        let form = |(shows_name, is_dense, rows_max): (bool, bool, usize)| {
-            let picture = Self { is_dense, ..self };
+        let form = |shows_name: bool, is_dense: bool, rows_max: usize| {
+            let renderer = Self { is_dense, ..self };
             let tag =
-                |tag: &Dot| picture.chip(&tag_name(*tag), Style::Solid).scaled(80).color(color_of(*tag));
+                |tag: &Dot| renderer.chip(&tag_name(*tag), Style::Solid).scaled(80).color(color_of(*tag));
             let tags: Vec<Token> = live.iter().map(tag).chain(gone.iter().map(tag).map(removed)).collect();
-            let name =
-                shows_name.then(|| Token::text(words::item(item)).bold().scaled(80).faded(!is_present));
 
-            let mut rows = Vec::from_iter([icon.clone()].into_iter().chain(name));
-            rows.extend(tags.chunks(2).map(|pair| Token::row(pair.to_vec()).gap(5)));
+            let mut rows = vec![icon.clone()];
+            if shows_name {
+                rows.push(Token::text(words::item(item)).bold().scaled(80).faded(!is_present));
+            }
+            for pair in tags.chunks(2) {
+                rows.push(Token::row(pair.to_vec()).gap(5));
+            }
             if let Some(stamp) = stamp {
                 rows.push(Token::text(seconds_text(stamp)).bold().scaled(80));
-                rows.extend(writer(stamp).map(|initial| Token::text(format!("by {initial}")).scaled(80)));
+                if let Some(initial) = writer(stamp) {
+                    rows.push(Token::text(format!("by {initial}")).scaled(80));
+                }
             }
+
             rows.truncate(rows_max);
             Token::column(rows).gap(0).color(color)
         };
-        let [full, dense, unnamed, bare] =
-            [(self.shows_names, false, 4), (self.shows_names, true, 4), (false, true, 3), (false, true, 1)]
-                .map(form);
+        let full = form(self.shows_names, false, 4);
+        let dense = form(self.shows_names, true, 4);
+        let unnamed = form(false, true, 3);
+        let bare = form(false, true, 1);
 
         let noun = if live.len() == 1 { "tag" } else { "tags" };
         let total = (!live.is_empty()).then(|| Token::text(format!("{} {noun}", live.len())).scaled(80));
@@ -350,14 +396,22 @@ impl<'a> Picture<'a> {
 
     /// Whether one of the `live` tags of an element took the place of the tag of `old`, with no known removal of it.
     fn is_replaced(self, old: &Record, live: &[Dot]) -> bool {
-        let successors =
-            || self.records.iter().filter(|it| live.contains(&it.dot) && it.past.contains(old.dot));
-        let is_known =
-            |dot| self.seen.into_iter().chain(successors().map(|it| &it.past)).any(|seen| seen.contains(dot));
-        let removes = |it: &Record| {
-            Some(it.request.update) == added(old).map(Update::Remove) && it.past.contains(old.dot)
+        let successors = || {
+            self.records.iter().filter(|record| live.contains(&record.dot) && record.past.contains(old.dot))
         };
-        successors().next().is_some() && !self.records.iter().any(|it| removes(it) && is_known(it.dot))
+        if successors().next().is_none() {
+            return false;
+        }
+
+        // A removal is known if the state's replica or one of the successors has seen it.
+        let is_known = |dot: Dot| {
+            self.seen.is_some_and(|seen| seen.contains(dot))
+                || successors().any(|record| record.past.contains(dot))
+        };
+        let removes_old = |record: &Record| {
+            Some(record.request.update) == added(old).map(Update::Remove) && record.past.contains(old.dot)
+        };
+        !self.records.iter().any(|record| removes_old(record) && is_known(record.dot))
     }
 
     /// Whether an entry decides the value, rather than having lost to the opposite entry for its element.
@@ -386,9 +440,9 @@ impl<'a> Picture<'a> {
                 if self.is_decisive(state, slot) { entry } else { entry.struck() }
             }
             (_, Weight::Written(stamp, address)) => {
-                let mark = match writer(stamp).filter(|_| !self.is_small) {
-                    Some(initial) => self.chip(&initial, Style::Solid).compact().scaled(80),
-                    None => Token::icon(Icon::CLOCK).scaled(70),
+                let mark = match writer(stamp) {
+                    Some(initial) if !self.is_small => self.chip(&initial, Style::Solid).compact().scaled(80),
+                    _ => Token::icon(Icon::CLOCK).scaled(70),
                 };
                 let time = Token::row([mark, seconds(stamp)]).gap(3);
                 Token::column([self.element(address, Style::Solid), time]).gap(2).color(color)
@@ -397,14 +451,15 @@ impl<'a> Picture<'a> {
         }
     }
 
+    /// Draws an address of a register, or an item of a set.
     fn element(self, element: Element, style: Style) -> Token {
         if self.config.rules.kind.is_register() {
             let house =
                 (self.shows_names && !self.is_dense).then(|| Token::icon(HOUSE).style(style).scaled(85));
-            return Token::row(
-                house.into_iter().chain([Token::text(words::street(element)).bold().scaled(110)]),
-            );
+            let street = Token::text(words::street(element)).bold().scaled(110);
+            return Token::row(house.into_iter().chain([street]));
         }
+
         let name = self.shows_names.then(|| Token::text(words::item(element)).bold().scaled(80));
         Token::row([Token::icon(items::icon(element)).style(style)].into_iter().chain(name)).gap(1)
     }
@@ -446,10 +501,10 @@ fn seconds(stamp: Stamp) -> Token {
 /// The time of a timestamp in seconds, without the unit.
 fn seconds_text(stamp: Stamp) -> String {
     let seconds = stamp.time / 1_000;
-    let rest = stamp.time % 1_000;
+    let milliseconds = stamp.time % 1_000;
     match seconds {
-        ..10 => format!("{seconds}.{rest:03}"),
-        10..100 => format!("{seconds}.{:02}", rest / 10),
+        ..10 => format!("{seconds}.{milliseconds:03}"),
+        10..100 => format!("{seconds}.{:02}", milliseconds / 10),
         _ => seconds.to_string(),
     }
 }
