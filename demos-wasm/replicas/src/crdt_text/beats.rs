@@ -15,13 +15,17 @@ use demos_engine::sim::{Change, NodeId, World};
 /// The maximum number of characters of the text that a beat quotes.
 const QUOTE_MAX: usize = 20;
 
+/// The beats of one step: the arrival of an operation, or a local edit and its effect.
 pub(super) fn of(world: &World<Replica>, change: &Change<Replica>) -> Vec<Beat> {
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let after = &world.node(id).process;
 
-    match (change.envelope.as_ref().map(|it| &it.message), change.sent.first().map(|it| &it.message)) {
+    let received = change.envelope.as_ref().map(|envelope| &envelope.message);
+    let sent = change.sent.first().map(|envelope| &envelope.message);
+    match (received, sent) {
         (Some(Message::Operation(operation)), _) => {
-            Vec::from_iter(arrival(before, after, &world.node(operation.dot.replica).process).map(Beat::new))
+            let author = &world.node(operation.dot.replica).process;
+            Vec::from_iter(arrival(before, after, author).map(Beat::new))
         }
         (None, Some(Message::Operation(operation))) if change.command.is_some() => {
             let effect = match operation.body {
@@ -42,18 +46,25 @@ fn action(operation: &Operation<Edit>, author: &Replica) -> String {
         return describe_edit(&operation.body, document);
     }
 
-    let [deleted, typed] = [false, true].map(|is_insertion| {
-        let gesture = (1..=operation.dot.number)
-            .rev()
-            .take(author.undoable())
-            .map(|number| Dot { number, ..operation.dot });
-        let edited: Vec<Dot> = gesture
-            .map_while(|dot| Some((dot, document.character(dot)?.id)))
-            .filter_map(|(dot, id)| ((id == dot) == is_insertion).then_some(id))
-            .collect();
+    // Walk back through the gesture. An insertion's dot is the ID of its character, and a deletion's dot isn't.
+    let mut typed_ids = Vec::new();
+    let mut deleted_ids = Vec::new();
+    for number in (1..=operation.dot.number).rev().take(author.undoable()) {
+        let dot = Dot { number, ..operation.dot };
+        let Some(character) = document.character(dot) else { break };
+        if character.id == dot {
+            typed_ids.push(character.id);
+        } else {
+            deleted_ids.push(character.id);
+        }
+    }
+
+    let in_text_order = |ids: &[Dot]| -> String {
         let elements = document.elements(author.config().algorithm).iter();
-        elements.filter(|it| edited.contains(&it.id)).map(|it| it.inserted.letter).collect::<String>()
-    });
+        elements.filter(|element| ids.contains(&element.id)).map(|element| element.inserted.letter).collect()
+    };
+    let deleted = in_text_order(&deleted_ids);
+    let typed = in_text_order(&typed_ids);
 
     if deleted.is_empty() {
         format!("types {}", name(&typed, QUOTE_MAX))
@@ -71,17 +82,22 @@ fn arrival(before: &Replica, after: &Replica, author: &Replica) -> Option<String
         let is_early = after.broadcast().early.len() > before.broadcast().early.len();
         return is_early.then(|| format!("{id} buffers an edit that arrived early"));
     }
-    let tie = Tie::decided_between(after.config().algorithm, before.document(), after.document());
+
+    if let Some(tie) = Tie::decided_between(after.config().algorithm, before.document(), after.document()) {
+        return Some(tie.verdict());
+    }
+
     let has_caught_up = after.applied().includes(author.applied());
-    tie.map(|tie| tie.verdict())
-        .or_else(|| has_caught_up.then(|| format!("{id} applies {}’s edits", author.id())))
+    has_caught_up.then(|| format!("{id} applies {}’s edits", author.id()))
 }
 
+/// The last beat: what the editors are waiting for, or the text that they have ended up with.
 pub(super) fn status(algorithm: Algorithm, moment: &Moment<'_, CrdtText>) -> Beat {
     let world = moment.world;
     let replica = |id| &world.node(id).process;
-    let has_news =
-        |from, to| replica(from).broadcast().missing(to).any(|it| !replica(to).applied().contains(it.dot));
+    let has_news = |from, to| {
+        replica(from).broadcast().missing(to).any(|operation| !replica(to).applied().contains(operation.dot))
+    };
     if let Some(wait) = Network::of(moment).sync_wait(&has_news) {
         return wait;
     }
@@ -90,18 +106,19 @@ pub(super) fn status(algorithm: Algorithm, moment: &Moment<'_, CrdtText>) -> Bea
     if world.ids().any(|id| replica(id).text() != first.text()) {
         return Beat::outcome("The texts differ, and nothing is left to send");
     }
+    if let Some(beat) = waiting::harmless_fault(&moment.log) {
+        return beat;
+    }
 
     let editors = waiting::all(world.nodes().len(), "editors");
     let text = quote(&first.text(), QUOTE_MAX);
     let visible = Vec::from_iter(first.document().visible(algorithm).copied());
-    waiting::harmless_fault(&moment.log).unwrap_or_else(|| {
-        Beat::outcome(if text.is_empty() {
-            format!("{editors} are empty")
-        } else if algorithm == Algorithm::Rga && moment.ghost.is_interleaved(&visible) {
-            format!("Words are interleaved: “{text}”")
-        } else {
-            format!("{editors} have {}", name(&first.text(), QUOTE_MAX))
-        })
+    Beat::outcome(if text.is_empty() {
+        format!("{editors} are empty")
+    } else if algorithm == Algorithm::Rga && moment.ghost.is_interleaved(&visible) {
+        format!("Words are interleaved: “{text}”")
+    } else {
+        format!("{editors} have {}", name(&first.text(), QUOTE_MAX))
     })
 }
 

@@ -101,7 +101,7 @@ impl Demo for CrdtText {
     }
 
     fn requests(&self, world: &World<Replica>, node: NodeId) -> Vec<(CommandId, String)> {
-        let mut asks = vec![
+        let mut commands = vec![
             (CommandId::USUAL, "Type a letter".to_owned()),
             (
                 requests::ask(Stroke { at: Some(0), key: Key::Letter('A') }),
@@ -109,13 +109,13 @@ impl Demo for CrdtText {
             ),
         ];
         if world.node(node).process.caret() > 0 {
-            asks.push((requests::ask(Stroke { at: None, key: Key::Backspace }), "Backspace".to_owned()));
+            commands.push((requests::ask(Stroke { at: None, key: Key::Backspace }), "Backspace".to_owned()));
         }
-        asks
+        commands
     }
 
-    fn command(&self, _: NodeId, ask: CommandId, number: u32) -> Option<Stroke> {
-        requests::stroke(ask, number)
+    fn command(&self, _: NodeId, request: CommandId, number: u32) -> Option<Stroke> {
+        requests::stroke(request, number)
     }
 
     fn invariants() -> &'static [Invariant<Replica, GhostState>] {
@@ -129,17 +129,20 @@ impl Demo for CrdtText {
         typing: Typing<'_>,
     ) -> (Vec<CommandId>, &'static str) {
         let replica = &world.node(node).process;
-        let (key, steps, nothing) = match typing {
+        let (key, steps, empty_history_note) = match typing {
             Typing::Value { value, caret, is_new } => {
-                let (asks, fits) = requests::typed(replica, value, caret, is_new);
+                let (commands, fits) = requests::typed(replica, value, caret, is_new);
                 let too_long = "A document holds at most 250 characters, including deleted ones, so the rest of your text was not inserted.";
-                return (asks, if fits { "" } else { too_long });
+                return (commands, if fits { "" } else { too_long });
             }
             Typing::Undo => (Key::Undo, replica.undoable(), "There is nothing to undo in this editor."),
             Typing::Redo => (Key::Redo, replica.redoable(), "There is nothing to redo in this editor."),
         };
 
-        (vec![requests::ask(Stroke { at: None, key }); steps], if steps == 0 { nothing } else { "" })
+        (
+            vec![requests::ask(Stroke { at: None, key }); steps],
+            if steps == 0 { empty_history_note } else { "" },
+        )
     }
 
     fn liveness(&self) -> Option<Liveness<Replica, GhostState>> {
@@ -182,6 +185,7 @@ impl Demo for CrdtText {
         let replica = node.process.recover(&node.disk);
         let document = replica.document();
         let typed = document.elements(Algorithm::Fugue).len();
+
         NodeView::new(NodeStyle::Plain, words::quote(&replica.text(), LANE_MAX))
             .with_description(replica.shows())
             .durable("Fugue’s order", document.text(Algorithm::Fugue))

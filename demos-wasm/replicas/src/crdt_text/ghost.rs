@@ -87,10 +87,13 @@ impl GhostState {
         let dot = operation.dot;
         let edit = operation.body;
         let past = self.reached[id.index()].clone();
-        let place = find(elements(after), dot);
-        let at = |place: Option<usize>| Some(elements(after).get(place?)?.id);
-        let left = at(place.and_then(|it| it.checked_sub(1)));
-        let right = at(place.map(|it| it + 1));
+
+        // Only an insertion has an element, and therefore neighbors.
+        let index = find(elements(after), dot);
+        let id_at = |index: usize| elements(after).get(index).map(|element| element.id);
+        let left = index.and_then(|index| id_at(index.checked_sub(1)?));
+        let right = index.and_then(|index| id_at(index + 1));
+
         self.announced.push(Announced { dot, key, past, edit, left, right });
         self.reached[id.index()].insert(dot);
         self.heard[id.index()].insert(dot);
@@ -138,27 +141,37 @@ impl GhostState {
     /// others' operations.
     pub fn worked_apart(&self, operations: usize) -> bool {
         let since = self.announced.get(operations..).unwrap_or_default();
-        let is_own = |one: &Announced, other: &Announced| one.dot.replica == other.dot.replica;
-        let knows_none =
-            |one: &Announced| since.iter().all(|other| is_own(one, other) || !one.past.contains(other.dot));
-        since.iter().any(|one| !is_own(one, &since[0])) && since.iter().all(knows_none)
+        let same_author = |one: &Announced, other: &Announced| one.dot.replica == other.dot.replica;
+        let saw_only_own = |one: &Announced| {
+            since.iter().all(|other| same_author(one, other) || !one.past.contains(other.dot))
+        };
+        since.iter().any(|one| !same_author(one, &since[0])) && since.iter().all(saw_only_own)
     }
 
     /// Whether two concurrent edits both contribute to a replica's text, as deletions or as visible insertions.
     pub(super) fn combines_concurrent_edits(&self, replica: &Replica) -> bool {
-        let contributes = |it: &&Announced| {
-            let character = replica.document().character(it.dot);
-            character.is_some_and(|character| character.is_deleted == matches!(it.edit, Edit::Delete(_)))
+        let contributes = |operation: &&Announced| {
+            let character = replica.document().character(operation.dot);
+            character
+                .is_some_and(|character| character.is_deleted == matches!(operation.edit, Edit::Delete(_)))
         };
         let edits: Vec<&Announced> = self.announced.iter().filter(contributes).collect();
 
         // Deleting a character that the other editor never saw is only a correction.
-        let affects = |one: &Announced, other: &Announced| !matches!(one.edit, Edit::Delete(id) if !other.past.contains(id));
-        edits.iter().enumerate().any(|(index, later)| {
-            edits[..index]
-                .iter()
-                .any(|it| !later.past.contains(it.dot) && affects(it, later) && affects(later, it))
-        })
+        let affects = |one: &Announced, other: &Announced| match one.edit {
+            Edit::Delete(id) => other.past.contains(id),
+            Edit::Insert(_) | Edit::Undo { .. } => true,
+        };
+
+        for (index, &later) in edits.iter().enumerate() {
+            for &earlier in &edits[..index] {
+                let are_concurrent = !later.past.contains(earlier.dot);
+                if are_concurrent && affects(earlier, later) && affects(later, earlier) {
+                    return true;
+                }
+            }
+        }
+        false
     }
 
     /// The character that was deleted most recently.
@@ -166,49 +179,53 @@ impl GhostState {
         self.announced
             .iter()
             .rev()
-            .find_map(|it| if let Edit::Delete(id) = it.edit { Some(id) } else { None })
+            .find_map(|operation| if let Edit::Delete(id) = operation.edit { Some(id) } else { None })
     }
 
     /// Whether an editor that had both of these characters has since deleted, undone or redone anything.
     pub(super) fn is_revised_after(&self, characters: [Dot; 2]) -> bool {
-        let mut revisions = self.announced.iter().filter(|it| !matches!(it.edit, Edit::Insert(_)));
-        revisions.any(|it| characters.iter().all(|dot| it.past.contains(*dot)))
+        let mut revisions =
+            self.announced.iter().filter(|operation| !matches!(operation.edit, Edit::Insert(_)));
+        revisions.any(|operation| characters.iter().all(|dot| operation.past.contains(*dot)))
     }
 
     fn of(&self, dot: Dot) -> Option<&Announced> {
         self.announced.iter().find(|announced| announced.dot == dot)
     }
 
-    /// Whether the author of operation `who` had seen operation `whom`. Every operation has seen itself.
-    fn knows(&self, who: Dot, whom: Dot) -> bool {
-        who == whom || self.of(who).is_some_and(|announced| announced.past.contains(whom))
+    /// Whether the author of `operation` had seen the operation `other`. Every operation has seen itself.
+    fn knows(&self, operation: Dot, other: Dot) -> bool {
+        operation == other || self.of(operation).is_some_and(|announced| announced.past.contains(other))
     }
 }
 
 /// Whether the characters common to both lists are in the same order.
 fn keeps_order(one: &[Element], other: &[Element]) -> bool {
-    let mut places = one.iter().filter_map(|element| find(other, element.id));
-    let mut last = None;
-    places.all(|place| {
-        let is_later = last.is_none_or(|last| place > last);
-        last = Some(place);
-        is_later
-    })
+    let mut previous = None;
+    for index in one.iter().filter_map(|element| find(other, element.id)) {
+        if previous.is_some_and(|previous| index <= previous) {
+            return false;
+        }
+        previous = Some(index);
+    }
+    true
 }
 
 /// Returns the replica that took the last step, if that step changed its document or should have changed it.
 fn changed<'a>(world: &'a World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<&'a Replica> {
-    let at = at.filter(|_| ghost.changed)?;
-    Some(&world.node(at).process)
+    if !ghost.changed {
+        return None;
+    }
+    Some(&world.node(at?).process)
 }
 
 /// The first running replica, other than `at`, that satisfies a predicate.
 fn find_other_replica(
     world: &World<Replica>,
     at: Option<NodeId>,
-    is_so: impl Fn(NodeId, &Replica) -> bool,
+    predicate: impl Fn(NodeId, &Replica) -> bool,
 ) -> Option<NodeId> {
-    world.ids().find(|id| Some(*id) != at && world.node(*id).up && is_so(*id, &world.node(*id).process))
+    world.ids().find(|id| Some(*id) != at && world.node(*id).up && predicate(*id, &world.node(*id).process))
 }
 
 /// The invariants of collaborative text editing, which are checked after every step.
@@ -256,43 +273,49 @@ pub const INVARIANTS: &[Invariant<Replica, GhostState>] = &[
 ];
 
 fn converges(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
-    let here = changed(world, ghost, at)?;
+    let replica = changed(world, ghost, at)?;
     let reached = &ghost.reached[at?.index()];
-    let other = find_other_replica(world, at, |id, there| {
-        *reached == ghost.reached[id.index()] && here.document() != there.document()
+    let other = find_other_replica(world, at, |id, peer| {
+        *reached == ghost.reached[id.index()] && replica.document() != peer.document()
     })?;
     Some(format!("{} and {other} have received the same operations but have different documents", at?))
 }
 
 fn nothing_lost(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
-    let here = changed(world, ghost, at)?;
+    let replica = changed(world, ghost, at)?;
     let reached = &ghost.reached[at?.index()];
     let known = || ghost.announced.iter().filter(|announced| reached.contains(announced.dot));
 
     // Editors undo only their own edits, so an operation's undos and redos alternate.
     let is_undo = |edit: Edit, of: Dot| matches!(edit, Edit::Undo { operation, .. } if operation == of);
-    let is_in_force = |of: Dot| known().filter(|it| is_undo(it.edit, of)).count().is_multiple_of(2);
-    let deletions = |id: Dot| known().filter(move |it| it.edit == Edit::Delete(id));
-    let is_deleted = |id: Dot| !is_in_force(id) || deletions(id).any(|it| is_in_force(it.dot));
+    let is_in_effect =
+        |of: Dot| known().filter(|announced| is_undo(announced.edit, of)).count().is_multiple_of(2);
+    let deletions = |id: Dot| known().filter(move |announced| announced.edit == Edit::Delete(id));
+    let is_deleted =
+        |id: Dot| !is_in_effect(id) || deletions(id).any(|announced| is_in_effect(announced.dot));
 
-    let typed = || known().filter(|it| matches!(it.key, Key::Letter(_)));
-    let is_there = |it: &Announced| {
-        let element = find(elements(here), it.dot).map(|place| elements(here)[place]);
+    let typed = || known().filter(|announced| matches!(announced.key, Key::Letter(_)));
+    let is_intact = |announced: &Announced| {
+        let element = find(elements(replica), announced.dot).map(|index| elements(replica)[index]);
         element.is_some_and(|element| {
-            Key::Letter(element.inserted.letter) == it.key && element.is_deleted == is_deleted(it.dot)
+            Key::Letter(element.inserted.letter) == announced.key
+                && element.is_deleted == is_deleted(announced.dot)
         })
     };
 
-    (elements(here).len() != typed().count() || !typed().all(is_there))
-        .then(|| format!("the text that {} sees does not match what was typed", here.id()))
+    if elements(replica).len() == typed().count() && typed().all(is_intact) {
+        return None;
+    }
+    Some(format!("the text that {} sees does not match what was typed", replica.id()))
 }
 
 fn one_order(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
     if let Some(id) = ghost.reordered {
         return Some(format!("{id} reordered existing characters"));
     }
-    let here = changed(world, ghost, at)?;
-    let other = find_other_replica(world, at, |_, there| !keeps_order(elements(here), elements(there)))?;
+
+    let replica = changed(world, ghost, at)?;
+    let other = find_other_replica(world, at, |_, peer| !keeps_order(elements(replica), elements(peer)))?;
     Some(format!("{} and {other} have characters in different orders", at?))
 }
 
@@ -307,22 +330,26 @@ fn backwards(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> 
 /// Finds two characters that were typed next to each other but are now separated by a character whose author had seen
 /// neither, and describes the interleaving.
 fn find_interleaving(elements: &[Element], ghost: &GhostState, is_backwards: bool) -> Option<String> {
-    for (place, element) in elements.iter().enumerate() {
+    for (index, element) in elements.iter().enumerate() {
         let typed = ghost.of(element.id)?;
-        let beside = if is_backwards { typed.right } else { typed.left };
-        let Some(beside) = beside.and_then(|beside| find(elements, beside)) else { continue };
-        if is_backwards && ghost.of(elements[beside].id)?.left != typed.left {
+        let origin = if is_backwards { typed.right } else { typed.left };
+        let Some(origin) = origin.and_then(|origin| find(elements, origin)) else { continue };
+        // Backward typing means that both characters were typed after the same one.
+        if is_backwards && ghost.of(elements[origin].id)?.left != typed.left {
             continue;
         }
-        let first = &elements[place.min(beside)];
-        let last = &elements[place.max(beside)];
-        let between = &elements[place.min(beside) + 1..place.max(beside)];
-        let is_stranger = |it: &&Element| !ghost.knows(it.id, first.id) && !ghost.knows(it.id, last.id);
-        if let Some(stranger) = between.iter().find(is_stranger) {
-            let [stranger, first, last] =
-                [stranger, first, last].map(|it| name(&it.inserted.letter.to_string(), 1));
-            let stranger = stranger.trim_start_matches("a ");
-            return Some(format!("the concurrently typed {stranger} appears between {first} and {last}"));
+
+        let first = &elements[index.min(origin)];
+        let last = &elements[index.max(origin)];
+        let between = &elements[index.min(origin) + 1..index.max(origin)];
+        let is_concurrent = |character: &&Element| {
+            !ghost.knows(character.id, first.id) && !ghost.knows(character.id, last.id)
+        };
+        if let Some(separator) = between.iter().find(is_concurrent) {
+            let [separator, first, last] =
+                [separator, first, last].map(|character| name(&character.inserted.letter.to_string(), 1));
+            let separator = separator.trim_start_matches("a ");
+            return Some(format!("the concurrently typed {separator} appears between {first} and {last}"));
         }
     }
     None

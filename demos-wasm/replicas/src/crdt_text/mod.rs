@@ -18,7 +18,7 @@
 //!      steps with [`words`].
 //! 2. `ghost` has the invariants that are checked after every step.
 //! 3. `demo` defines the demo. `requests` converts text box changes to keystrokes, and encodes them for links.
-//! 4. `scene/` is the picture, `beats` narrates free play, and [`scenarios`] has the guided runs and missions.
+//! 4. `scene/` is the drawing, `beats` narrates free play, and [`scenarios`] has the guided runs and missions.
 //!
 //! # Not modeled
 //!

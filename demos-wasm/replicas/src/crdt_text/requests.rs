@@ -25,16 +25,18 @@ pub fn ask(stroke: Stroke) -> CommandId {
         Key::Redo => REDO,
         Key::Letter(letter) => u32::from(letter),
     };
-    let place = stroke.at.and_then(|at| u32::try_from(at + 1).ok()).unwrap_or(0);
-    CommandId::new(&(place << KEY_BITS | key).to_string())
+
+    let position = stroke.at.and_then(|at| u32::try_from(at + 1).ok()).unwrap_or(0);
+    CommandId::new(&(position << KEY_BITS | key).to_string())
 }
 
 /// Decodes a keystroke, or returns `None` if the number isn't a key. The default request types the `number`-th letter
 /// of the alphabet.
-pub fn stroke(ask: CommandId, number: u32) -> Option<Stroke> {
-    let ask = if ask == CommandId::USUAL { 0 } else { ask.as_str().parse::<u32>().ok()? };
-    let at = (ask >> KEY_BITS).checked_sub(1).and_then(|at| usize::try_from(at).ok());
-    let key = match ask & ((1 << KEY_BITS) - 1) {
+pub fn stroke(request: CommandId, number: u32) -> Option<Stroke> {
+    let bits = if request == CommandId::USUAL { 0 } else { request.as_str().parse::<u32>().ok()? };
+    let at = (bits >> KEY_BITS).checked_sub(1).and_then(|at| usize::try_from(at).ok());
+
+    let key = match bits & ((1 << KEY_BITS) - 1) {
         0 => Key::Letter(char::from(b'a' + u8::try_from(number.wrapping_sub(1) % 26).unwrap_or(0))),
         BACKSPACE => Key::Backspace,
         DELETE => Key::Delete,
@@ -53,37 +55,45 @@ pub fn stroke(ask: CommandId, number: u32) -> Option<Stroke> {
 pub fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) -> (Vec<CommandId>, bool) {
     let old: Vec<char> = replica.text().chars().collect();
     let new: Vec<char> = value.chars().collect();
-    let shorter = old.len().min(new.len());
-    let tail = |most: usize| {
-        let is_same = |back: &usize| old[old.len() - 1 - back] == new[new.len() - 1 - back];
-        (0..most.min(shorter)).take_while(is_same).count()
-    };
-    // The text after the caret is unchanged, which determines which of several identical characters was typed or
-    // deleted.
-    let room_before = shorter - tail(new.len().saturating_sub(caret));
-    let prefix = (0..room_before).take_while(|place| old[*place] == new[*place]).count();
-    let suffix = tail(shorter - prefix);
-
-    let room = LETTERS_MAX.saturating_sub(replica.document().elements(replica.config().algorithm).len());
+    let (prefix, suffix) = unchanged_ends(&old, &new, caret);
     let deleted = old.len() - suffix - prefix;
     let inserted = new.len() - suffix - prefix;
-    let mut asks = Vec::new();
-    let is_replacement = deleted == 0 && replica.has_just_deleted();
-    let begins = !old.is_empty() && (is_new || inserted > 1 && !is_replacement);
-    let mut at = Some(prefix).filter(|at| begins || *at != replica.caret());
+
     // If the caret is at the end of the range, delete backward as a held Backspace would. Otherwise, delete forward.
-    let (start, key) = match replica.caret() {
-        here if deleted > 0 && here == prefix + deleted => (Some(here).filter(|_| begins), Key::Backspace),
-        _ => (at, Key::Delete),
-    };
-    for step in 0..deleted {
-        asks.push(ask(Stroke { at: start.filter(|_| step == 0), key }));
-        at = None;
+    let deletes_backward = deleted > 0 && replica.caret() == prefix + deleted;
+    let delete_key = if deletes_backward { Key::Backspace } else { Key::Delete };
+    let start = if deletes_backward { prefix + deleted } else { prefix };
+
+    // Only the first keystroke can have a position.
+    let is_replacement = deleted == 0 && replica.has_just_deleted();
+    let starts_gesture = !old.is_empty() && (is_new || (inserted > 1 && !is_replacement));
+    let mut at = if starts_gesture || start != replica.caret() { Some(start) } else { None };
+
+    let mut requests = Vec::new();
+    for _ in 0..deleted {
+        requests.push(ask(Stroke { at: at.take(), key: delete_key }));
     }
+
+    let room = LETTERS_MAX.saturating_sub(replica.document().elements(replica.config().algorithm).len());
     for &letter in &new[prefix..prefix + inserted.min(room)] {
         // Replace tabs and other control characters, which browsers render inconsistently.
         let letter = if letter >= ' ' || letter == '\n' { letter } else { ' ' };
-        asks.push(ask(Stroke { at: at.take(), key: Key::Letter(letter) }));
+        requests.push(ask(Stroke { at: at.take(), key: Key::Letter(letter) }));
     }
-    (asks, inserted <= room)
+    (requests, inserted <= room)
+}
+
+/// The lengths of the prefix and the suffix that an edit left unchanged. `caret` is a position in `new`.
+fn unchanged_ends(old: &[char], new: &[char], caret: usize) -> (usize, usize) {
+    let shorter = old.len().min(new.len());
+    let common_suffix = |length_max: usize| {
+        let is_same = |back: &usize| old[old.len() - 1 - back] == new[new.len() - 1 - back];
+        (0..length_max.min(shorter)).take_while(is_same).count()
+    };
+
+    // The text after the caret is unchanged, which determines which of several identical characters was typed or
+    // deleted.
+    let prefix_max = shorter - common_suffix(new.len().saturating_sub(caret));
+    let prefix = (0..prefix_max).take_while(|index| old[*index] == new[*index]).count();
+    (prefix, common_suffix(shorter - prefix))
 }

@@ -29,13 +29,13 @@ struct Story {
     /// The narration after the partition, after the edits, and after convergence. `①` and `②` are placeholders for the
     /// texts of S1 and S2, and `Ⓕ` and `Ⓡ` for S1's text in Fugue and RGA order. A `‖` separates the narration for
     /// Fugue (before it) from the narration for RGA (after it).
-    said: [&'static str; 3],
+    narration: [&'static str; 3],
 }
 
 const TWO_NAMES: Story = Story {
     base: "Hi !",
     typed: &[(S1, 3, "Ann"), (S2, 3, "Ben")],
-    said: [
+    narration: [
         "Ann and Ben go offline, and each types a name in front of the “!”. Each replica applies its own edits immediately.",
         "S1 sees “①” and S2 sees “②”. Neither has received the other’s edits, so the edits are concurrent.",
         "S1 sees “①” and S2 sees “②”. An insertion refers to a neighboring character by its ID, not by its index, so it still applies after the text has changed. Both names claim the same position, and the lower editor ID goes first.‖S1 sees “①” and S2 sees “②”. Both names were inserted after the same character and have the same timestamp, so RGA puts the higher editor ID first.",
@@ -47,7 +47,7 @@ const STORIES: [Story; 5] = [
     Story {
         base: "Buy:",
         typed: &[(S1, 4, "a"), (S1, 4, "e"), (S1, 4, "t"), (S2, 4, "m"), (S2, 4, "a"), (S2, 4, "j")],
-        said: [
+        narration: [
             "Ann and Ben go offline and type backward: each letter goes directly after the colon, in front of the previous one.",
             "S1 sees “①” and S2 sees “②”. In Fugue’s tree, each letter is a left child of the previous one, so a word forms one branch.‖S1 sees “①” and S2 sees “②”. In RGA’s tree, every letter is a child of the colon, so a word’s letters aren’t kept together.",
             "From the same operations, Fugue produces “Ⓕ” and RGA produces “Ⓡ”. RGA sorts the children of the colon by timestamp, which interleaves the words.",
@@ -56,7 +56,7 @@ const STORIES: [Story; 5] = [
     Story {
         base: "cat",
         typed: &[(S1, 2, "⌫"), (S2, 2, "r")],
-        said: [
+        narration: [
             "Both editors go offline. S1 deletes the “a”, while S2 types an “r” after that “a”.",
             "S1 sees “①” and S2 sees “②”. The deleted “a” stays in S1’s tree as a tombstone.",
             "S1 sees “①” and S2 sees “②”. Both edits took effect: the “a” is deleted, and the “r” follows the tombstone of the “a”.",
@@ -65,7 +65,7 @@ const STORIES: [Story; 5] = [
     Story {
         base: "boook",
         typed: &[(S1, 2, "⌫"), (S2, 2, "⌫")],
-        said: [
+        narration: [
             "Ann and Ben go offline, and each deletes the first “o”.",
             "S1 sees “①” and S2 sees “②”. The two deletions refer to the same character.",
             "S1 sees “①” and S2 sees “②”. The second deletion of the same character changed nothing.",
@@ -84,12 +84,12 @@ const BOTH_NAMES: QuestionOf<CrdtText> = Question {
     ]),
     judge: |now, _, _| {
         let text = replica(now, S1).text();
-        let whole = ["Ann", "Ben", "Bob"].iter().filter(|name| text.contains(**name)).count();
-        let is_all_there = text.chars().count() == "Hi AnnBen!".len();
+        let intact_names = ["Ann", "Ben", "Bob"].iter().filter(|name| text.contains(**name)).count();
+        let has_all_letters = text.chars().count() == "Hi AnnBen!".len();
         Judgement::answer(
-            match whole {
+            match intact_names {
                 2 => 1,
-                _ if is_all_there => 2,
+                _ if has_all_letters => 2,
                 _ => 0,
             },
             shown(now),
@@ -144,8 +144,8 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
             choices: Choices::Answers(&["cart", "crt", "ct"]),
             judge: |now, _, _| {
                 let text = replica(now, S1).text();
-                let place = ["cart", "crt"].iter().position(|known| *known == text).unwrap_or(2);
-                Judgement::answer(place, shown(now))
+                let answer = ["cart", "crt"].iter().position(|known| *known == text).unwrap_or(2);
+                Judgement::answer(answer, shown(now))
             },
         }],
         answer: "The “r” appears where the deleted letter was. A deleted character stays in the tree as a tombstone, so concurrent operations can still refer to it.",
@@ -198,7 +198,7 @@ pub(super) const MISSIONS: &[MissionOf<CrdtText>] = &[
             let shuffled = |id| Some((id, now.ghost.shuffled(replica(now, id))?));
             match now.world.ids().find_map(shuffled) {
                 Some((id, how)) => MissionStatus::Done {
-                    because: format!("{id} sees “{}”: {how}.", quote(&replica(now, id).text(), 40)),
+                    because: format!("{id} sees “{}”: {how}.", quote(&replica(now, id).text(), QUOTE_MAX)),
                     evidence: vec![id],
                 },
                 None if links.any_broken() => MissionStatus::Open(format!("{} {GO_ONLINE}", shown(now))),
@@ -224,19 +224,19 @@ pub(super) const MISSIONS: &[MissionOf<CrdtText>] = &[
         },
         task: "Both editors show “cat”. Change it to “art” with concurrent edits, so that each editor makes only part of the change.",
         standing: |now, links, _| {
-            let is_there = now.world.ids().all(|id| replica(now, id).text() == "art");
-            match (is_there, is_there && now.ghost.combines_concurrent_edits(replica(now, S1))) {
-                (true, true) => MissionStatus::Done {
-                    because: "Each editor made part of the change without seeing the other’s edits."
-                        .to_owned(),
-                    evidence: vec![S1, S2],
-                },
-                (true, false) => MissionStatus::Open(
-                    "Both editors show “art”, but the edits were not concurrent. Start again, go offline, and make one edit in each editor.".to_owned(),
-                ),
-                (false, _) if links.any_broken() => MissionStatus::Open(format!("{} {GO_ONLINE}", shown(now))),
-                (false, _) => MissionStatus::Open(shown(now)),
+            let all_show_art = now.world.ids().all(|id| replica(now, id).text() == "art");
+            if all_show_art && now.ghost.combines_concurrent_edits(replica(now, S1)) {
+                let because = "Each editor made part of the change without seeing the other’s edits.";
+                return MissionStatus::Done { because: because.to_owned(), evidence: vec![S1, S2] };
             }
+
+            MissionStatus::Open(if all_show_art {
+                "Both editors show “art”, but the edits were not concurrent. Start again, go offline, and make one edit in each editor.".to_owned()
+            } else if links.any_broken() {
+                format!("{} {GO_ONLINE}", shown(now))
+            } else {
+                shown(now)
+            })
         },
         solution: Solution::Run("seed=0;do=11.150.p4,w1-6291570,w2-4194312,14.250.h,t1,t2"),
     },
@@ -251,25 +251,33 @@ impl<const STORY: usize> StoryCues<STORY> {
         Cue {
             when: |now| is_untouched(now, STORIES[STORY].base),
             act: |now| offline(now, STORIES[STORY].typed),
-            say: |now| fill_placeholders(now, STORIES[STORY].said[0]),
+            say: |now| fill_placeholders(now, STORIES[STORY].narration[0]),
         },
-        Cue { when: has_sunk_in, act: nothing, say: |now| fill_placeholders(now, STORIES[STORY].said[1]) },
-        Cue { when: has_sunk_in, act: online, say: |now| fill_placeholders(now, MEET) },
-        Cue { when: has_converged, act: nothing, say: |now| fill_placeholders(now, STORIES[STORY].said[2]) },
+        Cue {
+            when: has_waited,
+            act: nothing,
+            say: |now| fill_placeholders(now, STORIES[STORY].narration[1]),
+        },
+        Cue { when: has_waited, act: online, say: |now| fill_placeholders(now, RECONNECTION) },
+        Cue {
+            when: has_converged,
+            act: nothing,
+            say: |now| fill_placeholders(now, STORIES[STORY].narration[2]),
+        },
     ];
 }
 
 const GO_ONLINE: &str = "After you have edited the text in both editors, go online to merge the edits.";
-const MEET: &str = "Both editors go back online and send their unacknowledged operations.";
+const RECONNECTION: &str = "Both editors go back online and send their unacknowledged operations.";
 
 /// Describes the text that each of the first two editors currently shows.
 fn shown(now: &NowOf<'_, CrdtText>) -> String {
     let first = replica(now, S1).text();
     let second = replica(now, S2).text();
     if first == second {
-        return format!("Both editors show “{}”.", quote(&first, 40));
+        return format!("Both editors show “{}”.", quote(&first, QUOTE_MAX));
     }
-    format!("S1 sees “{}” and S2 sees “{}”.", quote(&first, 40), quote(&second, 40))
+    format!("S1 sees “{}” and S2 sees “{}”.", quote(&first, QUOTE_MAX), quote(&second, QUOTE_MAX))
 }
 
 fn replica<'a>(now: &'a NowOf<'_, CrdtText>, id: NodeId) -> &'a Replica {
@@ -278,33 +286,34 @@ fn replica<'a>(now: &'a NowOf<'_, CrdtText>, id: NodeId) -> &'a Replica {
 
 /// Converts scripted edits to interventions, one for each keystroke.
 fn press(typed: &[(NodeId, usize, &str)]) -> Vec<Intervention> {
-    let mut deeds = Vec::new();
+    let mut interventions = Vec::new();
     for (id, at, keys) in typed {
         let mut at = Some(*at);
         for key in keys.chars() {
             let key = if key == BACKSPACE { Key::Backspace } else { Key::Letter(key) };
-            deeds.push(Intervention::Request(*id, requests::ask(Stroke { at: at.take(), key })));
+            interventions.push(Intervention::Request(*id, requests::ask(Stroke { at: at.take(), key })));
         }
     }
-    deeds
+    interventions
 }
 
 /// Returns interventions that isolate every replica and then make the edits.
 fn offline(now: &NowOf<'_, CrdtText>, typed: &[(NodeId, usize, &str)]) -> Vec<Intervention> {
     let mut groups = Groups::default();
-    for place in 1..now.world.roster().servers {
-        groups = groups.with(usize::from(place), place);
+    for index in 1..now.world.roster().servers {
+        groups = groups.with(usize::from(index), index);
     }
-    let mut deeds = vec![Intervention::Partition(groups)];
-    deeds.extend(press(typed));
-    deeds
+
+    let mut interventions = vec![Intervention::Partition(groups)];
+    interventions.extend(press(typed));
+    interventions
 }
 
 /// Returns interventions that heal the partition and make every replica retransmit immediately.
 fn online(now: &NowOf<'_, CrdtText>) -> Vec<Intervention> {
-    let mut deeds = vec![Intervention::Heal];
-    deeds.extend(now.world.ids().map(|id| Intervention::fire_timer(id, None)));
-    deeds
+    let mut interventions = vec![Intervention::Heal];
+    interventions.extend(now.world.ids().map(|id| Intervention::fire_timer(id, None)));
+    interventions
 }
 
 fn nothing(_: &NowOf<'_, CrdtText>) -> Vec<Intervention> {
@@ -315,7 +324,7 @@ fn has_started(now: &NowOf<'_, CrdtText>) -> bool {
     now.world.nodes().iter().all(|node| node.timers().next().is_some())
 }
 
-fn has_sunk_in(now: &NowOf<'_, CrdtText>) -> bool {
+fn has_waited(now: &NowOf<'_, CrdtText>) -> bool {
     now.since_cue() >= 30
 }
 
@@ -336,8 +345,8 @@ fn is_untouched(now: &NowOf<'_, CrdtText>, text: &str) -> bool {
     let first = replica(now, S1);
     // The acknowledgments are lost if the reader disconnects a link at the start, so check that they have arrived.
     let is_acknowledged = first.broadcast().log.kept.is_empty();
-    let is_as_begun = first.text() == text && now.ghost.operations() == text.len();
-    is_as_begun && is_acknowledged && now.world.flights().is_empty()
+    let is_unedited = first.text() == text && now.ghost.operations() == text.len();
+    is_unedited && is_acknowledged && now.world.flights().is_empty()
 }
 
 /// Replaces the placeholders in the narration with the replicas' texts.

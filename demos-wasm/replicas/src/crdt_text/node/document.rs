@@ -155,16 +155,21 @@ impl Document {
         };
 
         match self.place(operation) {
-            Ok(place) => self.applied[place].undo_length = self.applied[place].undo_length.max(undo_length),
-            Err(place) => self.applied.insert(place, Applied { operation, character, undo_length }),
+            Ok(index) => self.applied[index].undo_length = self.applied[index].undo_length.max(undo_length),
+            Err(index) => self.applied.insert(index, Applied { operation, character, undo_length }),
         }
 
         // A character is visible while its insertion is in effect and none of its deletions is.
-        let is_against = |it: &Applied| it.undo_length.is_multiple_of(2) != (it.operation == character);
-        let is_deleted = self.applied.iter().any(|it| it.character == character && is_against(it));
+        let hides = |applied: &Applied| {
+            let is_in_effect = applied.undo_length.is_multiple_of(2);
+            let is_insertion = applied.operation == character;
+            if is_insertion { !is_in_effect } else { is_in_effect }
+        };
+        let is_deleted = self.applied.iter().any(|applied| applied.character == character && hides(applied));
+
         for elements in [&mut self.fugue, &mut self.rga] {
-            if let Some(place) = find(elements, character) {
-                elements[place].is_deleted = is_deleted;
+            if let Some(index) = find(elements, character) {
+                elements[index].is_deleted = is_deleted;
             }
         }
     }

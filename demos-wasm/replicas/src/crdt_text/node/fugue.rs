@@ -13,9 +13,9 @@ use crate::crdt::node::context::Dot;
 /// tombstone and has no left children.
 pub(crate) fn parent(order: &[Element], left: Option<Dot>) -> (Option<Dot>, Side) {
     let next = left.map_or(0, |left| find(order, left).map_or(0, |place| place + 1));
-    let is_taken = order.iter().any(|it| it.inserted.parent == left && it.inserted.side == Side::Right);
+    let has_right_child = order.iter().any(|element| is_child(element, left, Side::Right));
     match order.get(next) {
-        Some(next) if is_taken => (Some(next.id), Side::Left),
+        Some(next) if has_right_child => (Some(next.id), Side::Left),
         Some(_) | None => (left, Side::Right),
     }
 }
@@ -24,14 +24,18 @@ pub(crate) fn parent(order: &[Element], left: Option<Dot>) -> (Option<Dot>, Side
 pub(crate) fn place(order: &[Element], new: &Element) -> usize {
     let parent = new.inserted.parent;
     let side = new.inserted.side;
-    let is_later = |it: &Element| is_child(it, parent, side) && it.id > new.id;
-    if let Some(sibling) = order.iter().position(is_later) {
-        return first(order, sibling);
+
+    // Siblings are ordered by ID, so the character goes before the subtree of the first one with a higher ID.
+    let is_later_sibling = |element: &Element| is_child(element, parent, side) && element.id > new.id;
+    if let Some(sibling) = order.iter().position(is_later_sibling) {
+        return subtree_start(order, sibling);
     }
+
+    // Otherwise, it is the last child on its side.
     let Some(parent) = parent.and_then(|parent| find(order, parent)) else { return order.len() };
     match side {
         Side::Left => parent,
-        Side::Right => last(order, parent) + 1,
+        Side::Right => subtree_end(order, parent) + 1,
     }
 }
 
@@ -40,16 +44,20 @@ fn is_child(element: &Element, parent: Option<Dot>, side: Side) -> bool {
 }
 
 /// The index of the first character in a node's subtree.
-fn first(order: &[Element], mut node: usize) -> usize {
-    while let Some(child) = order.iter().position(|it| is_child(it, Some(order[node].id), Side::Left)) {
+fn subtree_start(order: &[Element], mut node: usize) -> usize {
+    while let Some(child) =
+        order.iter().position(|element| is_child(element, Some(order[node].id), Side::Left))
+    {
         node = child;
     }
     node
 }
 
 /// The index of the last character in a node's subtree.
-fn last(order: &[Element], mut node: usize) -> usize {
-    while let Some(child) = order.iter().rposition(|it| is_child(it, Some(order[node].id), Side::Right)) {
+fn subtree_end(order: &[Element], mut node: usize) -> usize {
+    while let Some(child) =
+        order.iter().rposition(|element| is_child(element, Some(order[node].id), Side::Right))
+    {
         node = child;
     }
     node

@@ -172,8 +172,9 @@ impl Replica {
 
     /// The number of visible characters before the caret.
     pub fn caret(&self) -> usize {
-        let place = self.caret.and_then(|caret| find(self.elements(), caret));
-        place.map_or(0, |place| self.elements()[..=place].iter().filter(|it| !it.is_deleted).count())
+        let index = self.caret.and_then(|caret| find(self.elements(), caret));
+        index
+            .map_or(0, |index| self.elements()[..=index].iter().filter(|element| !element.is_deleted).count())
     }
 
     /// The number of [`Key::Undo`] keystrokes needed to undo the last gesture, or 0 if there is none.
@@ -259,9 +260,10 @@ impl Replica {
     }
 
     /// Records a local insertion or deletion, and discards the redo history.
-    fn remember(&mut self, operation: Dot, is_insertion: bool, is_elsewhere: bool) {
+    fn remember(&mut self, operation: Dot, is_insertion: bool, has_moved_caret: bool) {
         self.done.truncate(self.in_force);
-        let begins = is_elsewhere || self.done.last().is_none_or(|last| last.is_insertion && !is_insertion);
+        let begins =
+            has_moved_caret || self.done.last().is_none_or(|last| last.is_insertion && !is_insertion);
         self.done.push(UndoEntry { operation, is_insertion, begins });
         self.in_force = self.done.len();
     }
@@ -320,11 +322,13 @@ impl Replica {
             0 => explain!(routine, effects, "has no unacknowledged operations"),
             _ => explain!(routine, effects, "resends the unacknowledged operations"),
         }
+
         for other in self.others() {
             for operation in self.broadcast.missing(other) {
                 effects.send(other, Message::Operation(operation.clone()));
             }
         }
+
         effects.set_timer(Timer::Gossip, self.config.gossip.clone());
     }
 }

@@ -17,22 +17,23 @@ pub(crate) fn glyph(letter: char) -> char {
     }
 }
 
-/// Formats a text on one line, keeping only the words in its last `most` characters, or the end of a longer word.
-pub(crate) fn quote(text: &str, most: usize) -> String {
-    let mut left_out = text.chars().count().saturating_sub(most);
-    if left_out > 0 {
-        left_out += text.trim_end().chars().skip(left_out - 1).position(char::is_whitespace).unwrap_or(0);
+/// Formats a text on one line, keeping only the words in its last `length_max` characters, or the end of a longer word.
+pub(crate) fn quote(text: &str, length_max: usize) -> String {
+    let mut omitted = text.chars().count().saturating_sub(length_max);
+    if omitted > 0 {
+        omitted += text.trim_end().chars().skip(omitted - 1).position(char::is_whitespace).unwrap_or(0);
     }
 
-    let ellipsis = if left_out > 0 { "…" } else { "" };
-    let line = text.chars().skip(left_out).map(|letter| if letter == '\n' { '↵' } else { letter });
-    let line: String = ellipsis.chars().chain(line).collect();
+    let ellipsis = if omitted > 0 { "…" } else { "" };
+    let line = text.chars().skip(omitted).map(|letter| if letter == '\n' { '↵' } else { letter });
+    let mut line: String = ellipsis.chars().chain(line).collect();
+
     // Insert a Unicode word joiner into any typed node ID, such as “S1”, so that it isn't replaced with an editor's
     // display name.
-    NAMES
-        .0
-        .iter()
-        .fold(line, |line, (id, _)| line.replace(&id.to_string(), &format!("S\u{2060}{}", id.number())))
+    for (id, _) in NAMES.0 {
+        line = line.replace(&id.to_string(), &format!("S\u{2060}{}", id.number()));
+    }
+    line
 }
 
 /// Quotes a text, or names it if it is a single whitespace character.
@@ -52,10 +53,11 @@ pub(crate) fn undo(length: u32) -> &'static str {
 /// Describes an operation from its author's point of view, such as “undoes the deletion of “a””.
 pub(crate) fn describe_edit(edit: &Edit, document: &Document) -> String {
     let name = |operation: Dot| match document.character(operation) {
-        Some(it) if it.id == operation => format!("“{}”", glyph(it.inserted.letter)),
-        Some(it) => format!("the deletion of “{}”", glyph(it.inserted.letter)),
+        Some(character) if character.id == operation => format!("“{}”", glyph(character.inserted.letter)),
+        Some(character) => format!("the deletion of “{}”", glyph(character.inserted.letter)),
         None => format!("operation {operation}"),
     };
+
     match *edit {
         Edit::Insert(insertion) => format!("types “{}”", glyph(insertion.letter)),
         Edit::Delete(id) => format!("deletes {}", name(id)),

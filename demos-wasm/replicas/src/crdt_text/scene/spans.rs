@@ -23,6 +23,14 @@ enum Importance {
     LatestFork,
 }
 
+/// The order in which spans are folded: the least important first, and among those the oldest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Priority {
+    importance: Importance,
+    /// The Lamport time of the insertion.
+    time: u32,
+}
+
 pub(super) struct Span {
     /// The positions of the characters in the document. It is empty for the root.
     pub(super) range: Range<usize>,
@@ -30,8 +38,7 @@ pub(super) struct Span {
     pub(super) parent: Option<usize>,
     /// Whether the span summarizes several that didn't fit.
     pub(super) is_folded: bool,
-    /// The span's importance and Lamport time. The lowest priority is folded first.
-    priority: (Importance, u32),
+    priority: Priority,
 }
 
 pub(super) struct SpanTree {
@@ -41,17 +48,16 @@ pub(super) struct SpanTree {
 impl SpanTree {
     /// A tree with one span for each character, and one for the root if it is a fork.
     pub(super) fn new(elements: &[Element], algorithm: Algorithm, last_deleted: Option<Dot>) -> Self {
-        let has_root = elements.iter().filter(|it| parent(algorithm, it).is_none()).count() > 1;
-        let offset = usize::from(has_root);
-        let root = has_root.then_some(Span {
-            range: 0..0,
-            parent: None,
-            is_folded: false,
-            priority: (Importance::Plain, 0),
-        });
+        let mut spans = Vec::new();
+        let has_root = elements.iter().filter(|element| parent(algorithm, element).is_none()).count() > 1;
+        if has_root {
+            let priority = Priority { importance: Importance::Plain, time: 0 };
+            spans.push(Span { range: 0..0, parent: None, is_folded: false, priority });
+        }
 
-        let latest_time = elements.iter().map(|it| it.inserted.time).max();
-        let characters = elements.iter().enumerate().map(|(index, element)| {
+        let first_character = spans.len();
+        let latest_time = elements.iter().map(|element| element.inserted.time).max();
+        for (index, element) in elements.iter().enumerate() {
             let time = element.inserted.time;
             let importance = if Some(time) == latest_time || Some(element.id) == last_deleted {
                 Importance::Latest
@@ -60,30 +66,37 @@ impl SpanTree {
             } else {
                 Importance::Plain
             };
-            let parent = parent(algorithm, element).and_then(|id| find(elements, id));
-            let parent = parent.map(|position| position + offset).or(has_root.then_some(0));
-            Span { range: index..index + 1, parent, is_folded: false, priority: (importance, time) }
-        });
+            let priority = Priority { importance, time };
 
-        let mut tree = Self { spans: root.into_iter().chain(characters).collect() };
+            let parent = match parent(algorithm, element).and_then(|id| find(elements, id)) {
+                Some(position) => Some(first_character + position),
+                None if has_root => Some(0),
+                None => None,
+            };
+            spans.push(Span { range: index..index + 1, parent, is_folded: false, priority });
+        }
+
+        let mut tree = Self { spans };
         tree.prioritize_forks(elements, algorithm);
         tree
     }
 
+    /// Raises the importance of the spans that start a branch.
     fn prioritize_forks(&mut self, elements: &[Element], algorithm: Algorithm) {
         let branches: Vec<usize> = (0..self.spans.len()).filter(|index| self.has_sibling(*index)).collect();
+
         // RGA also forks at an ordinary insertion within the text, but concurrent insertions matter more.
-        let is_tied =
-            |span: &&Span| elements.iter().any(|it| are_tied(algorithm, it, &elements[span.range.start]));
-        let latest =
-            branches.iter().map(|index| &self.spans[*index]).filter(is_tied).max_by_key(|it| it.priority.1);
-        let latest_fork = latest.and_then(|it| it.parent);
+        let is_tied = |span: &&Span| {
+            elements.iter().any(|element| are_tied(algorithm, element, &elements[span.range.start]))
+        };
+        let tied = branches.iter().map(|index| &self.spans[*index]).filter(is_tied);
+        let latest_fork = tied.max_by_key(|span| span.priority.time).and_then(|span| span.parent);
 
         for index in branches {
             let span = &mut self.spans[index];
             let importance =
                 if span.parent == latest_fork { Importance::LatestFork } else { Importance::Branch };
-            span.priority.0 = span.priority.0.max(importance);
+            span.priority.importance = span.priority.importance.max(importance);
         }
     }
 
@@ -91,14 +104,15 @@ impl SpanTree {
     fn has_sibling(&self, index: usize) -> bool {
         let Some(parent) = self.spans[index].parent else { return false };
         let side = if index < parent { &self.spans[..parent] } else { &self.spans[parent..] };
-        side.iter().filter(|it| it.parent == Some(parent)).count() > 1
+        side.iter().filter(|span| span.parent == Some(parent)).count() > 1
     }
 
     /// The row of each span. An only right child continues its parent's row, and any other child is one row lower.
     pub(super) fn rows(&self) -> Vec<i64> {
         let is_lower = |index: usize| self.spans[index].parent > Some(index) || self.has_sibling(index);
         let drops: Vec<i64> = (0..self.spans.len()).map(is_lower).map(i64::from).collect();
-        let row = |index: usize| drops[index] + self.ancestors(index).map(|it| drops[it]).sum::<i64>();
+        let row =
+            |index: usize| drops[index] + self.ancestors(index).map(|ancestor| drops[ancestor]).sum::<i64>();
         (0..self.spans.len()).map(row).collect()
     }
 
@@ -106,7 +120,8 @@ impl SpanTree {
     /// The characters in `starts` aren't joined to their parents on the left.
     pub(super) fn join_words(&mut self, elements: &[Element], palette: Palette, starts: &[Dot]) {
         for index in (1..self.spans.len()).rev() {
-            let [left, right] = [index - 1, index].map(|it| &self.spans[it]);
+            let left = &self.spans[index - 1];
+            let right = &self.spans[index];
             let Some(last) = elements[left.range.clone()].last() else { continue };
             let next = &elements[right.range.start];
 
@@ -125,7 +140,7 @@ impl SpanTree {
 
     /// The indexes of a span's ancestors, nearest first.
     fn ancestors(&self, index: usize) -> impl Iterator<Item = usize> {
-        std::iter::successors(self.spans[index].parent, |it: &usize| self.spans[*it].parent)
+        std::iter::successors(self.spans[index].parent, |ancestor: &usize| self.spans[*ancestor].parent)
     }
 
     /// Folds the two least important neighbors that are siblings, or ancestor and descendant. `is_eligible` must accept
@@ -139,23 +154,37 @@ impl SpanTree {
         self.fold_up_to(Importance::Branch, &|_| true)
     }
 
-    fn fold_up_to(&mut self, limit: Importance, is_eligible: &dyn Fn(usize) -> bool) -> bool {
-        let least_important = |generations: usize| {
-            let descends =
-                |from: usize, index: usize| self.ancestors(index).take(generations).any(|it| it == from);
-            let pairs = (1..self.spans.len()).filter(|index| is_eligible(index - 1) || is_eligible(*index));
-            let related = pairs.filter(|&index| {
-                self.spans[index - 1].parent == self.spans[index].parent
-                    || descends(index - 1, index)
-                    || descends(index, index - 1)
-            });
-            related.map(|index| (self.spans[index - 1].priority.max(self.spans[index].priority), index)).min()
+    /// Finds the pair of related neighbors with the lowest priority, and returns that priority and the index of the
+    /// second span. Spans are related if they are siblings, or one descends from the other within `generations`.
+    fn least_important_pair(
+        &self,
+        generations: usize,
+        is_eligible: &dyn Fn(usize) -> bool,
+    ) -> Option<(Priority, usize)> {
+        let descends_from = |index: usize, ancestor: usize| {
+            self.ancestors(index).take(generations).any(|other| other == ancestor)
         };
 
+        let pairs = (1..self.spans.len()).filter(|index| is_eligible(index - 1) || is_eligible(*index));
+        let related = pairs.filter(|&index| {
+            self.spans[index - 1].parent == self.spans[index].parent
+                || descends_from(index, index - 1)
+                || descends_from(index - 1, index)
+        });
+        related.map(|index| (self.spans[index - 1].priority.max(self.spans[index].priority), index)).min()
+    }
+
+    /// Like [`Self::fold`], but never folds a span that is more important than `limit`.
+    fn fold_up_to(&mut self, limit: Importance, is_eligible: &dyn Fn(usize) -> bool) -> bool {
         // Folding distant relatives changes the tree's shape more, so it is done only to keep the latest edits.
-        let nearby = least_important(1).filter(|((importance, _), _)| *importance < Importance::Latest);
-        let pair = nearby.or_else(|| least_important(usize::MAX));
-        let Some((_, index)) = pair.filter(|((importance, _), _)| *importance <= limit) else { return false };
+        let pair = match self.least_important_pair(1, is_eligible) {
+            Some((priority, index)) if priority.importance < Importance::Latest => Some((priority, index)),
+            _ => self.least_important_pair(usize::MAX, is_eligible),
+        };
+        let Some((priority, index)) = pair else { return false };
+        if priority.importance > limit {
+            return false;
+        }
 
         self.join(index);
         self.spans[index - 1].is_folded = true;
@@ -164,7 +193,7 @@ impl SpanTree {
 
     /// Appends a span to the one before it, which adopts its children.
     fn join(&mut self, index: usize) {
-        let is_ancestor = self.ancestors(index - 1).any(|it| it == index);
+        let is_ancestor = self.ancestors(index - 1).any(|ancestor| ancestor == index);
         let right = self.spans.remove(index);
         let left = &mut self.spans[index - 1];
         left.range.end = right.range.end;
@@ -173,8 +202,11 @@ impl SpanTree {
             left.parent = right.parent;
         }
 
-        for parent in self.spans.iter_mut().filter_map(|it| it.parent.as_mut()) {
-            *parent -= usize::from(*parent >= index);
+        // The removal has shifted the later spans.
+        for parent in self.spans.iter_mut().filter_map(|span| span.parent.as_mut()) {
+            if *parent >= index {
+                *parent -= 1;
+            }
         }
     }
 }

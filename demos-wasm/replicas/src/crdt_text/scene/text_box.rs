@@ -32,6 +32,8 @@ pub(super) fn editor(replica: &Replica, palette: Palette, is_running: bool) -> H
         words::NAMES.of(id),
         Flag("readonly", !is_running)
     );
+
+    // List a character's ID once for each of its UTF-16 code units.
     for element in &elements {
         for _ in 0..element.inserted.letter.len_utf16() {
             put!(html, "{} ", element.id);

@@ -36,49 +36,67 @@ pub(super) fn parent(algorithm: Algorithm, element: &Element) -> Option<Dot> {
 
 /// Whether two characters have the same position. Those with the same parent and side in Fugue's tree are always concurrent.
 pub(super) fn are_tied(algorithm: Algorithm, a: &Element, b: &Element) -> bool {
-    let position = |it: &Element| (it.inserted.parent, it.inserted.side, parent(algorithm, it));
+    let position =
+        |element: &Element| (element.inserted.parent, element.inserted.side, parent(algorithm, element));
     a.id.replica != b.id.replica && position(a) == position(b)
 }
 
 impl<'a> Branch<'a> {
+    /// Collects the characters that descend from `head` through insertions by its author alone.
     fn new(algorithm: Algorithm, documents: &[&'a Document], head: &'a Element) -> Self {
         let elements = documents.get(head.id.replica.index()).map_or(&[][..], |own| own.elements(algorithm));
-        let above = |element: &&'a Element| elements.get(find(elements, parent(algorithm, element)?)?);
+        let parent_of = |element: &&'a Element| elements.get(find(elements, parent(algorithm, element)?)?);
         let is_member = |element: &&'a Element| {
-            let line = std::iter::successors(Some(*element), above);
-            line.take_while(|it| it.id.replica == head.id.replica).any(|it| it.id == head.id)
+            let ancestors = std::iter::successors(Some(*element), parent_of);
+            ancestors
+                .take_while(|ancestor| ancestor.id.replica == head.id.replica)
+                .any(|ancestor| ancestor.id == head.id)
         };
         Self { head, characters: elements.iter().filter(is_member).collect() }
     }
 
     fn tiles(&self) -> Token {
-        Token::row(self.characters.iter().map(|it| tree::tile(it.inserted.letter))).gap(2)
+        Token::row(self.characters.iter().map(|character| tree::tile(character.inserted.letter))).gap(2)
     }
 
     /// The branch as one tile, abbreviated to fit in the row of a tie-break.
     fn word(&self, drawing: &Drawing, width_max: i64) -> Token {
-        let is_deleted = self.characters.iter().all(|it| it.is_deleted);
-        let shown = self.characters.iter().filter(|it| it.is_deleted == is_deleted);
-        let characters: Vec<Element> = shown.map(|it| **it).collect();
+        let is_deleted = self.characters.iter().all(|character| character.is_deleted);
+        let shown = self.characters.iter().filter(|character| character.is_deleted == is_deleted);
+        let characters: Vec<Element> = shown.map(|character| **character).collect();
+
         let mut words = (2..=12).rev().map(|length| tree::word(&characters, length));
-        words.find(|it| drawing.size_of(it).0 <= width_max).unwrap_or_else(|| tree::tile('…'))
+        words.find(|word| drawing.size_of(word).0 <= width_max).unwrap_or_else(|| tree::tile('…'))
     }
 }
 
 impl<'a> Tie<'a> {
     /// Finds the latest tie in the editors' documents: two characters that different editors concurrently inserted at
-    /// the same position. A decided tie is over once a character is inserted elsewhere.
+    /// the same position. A decided tie is no longer returned once a character is inserted elsewhere.
     pub(super) fn latest(algorithm: Algorithm, documents: &[&'a Document]) -> Option<Self> {
-        let own = |index: usize| {
-            documents[index].elements(algorithm).iter().filter(move |it| it.id.replica.index() == index)
+        let typed_by = |index: usize| {
+            documents[index]
+                .elements(algorithm)
+                .iter()
+                .filter(move |element| element.id.replica.index() == index)
         };
-        let editors = (0..documents.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
-        let pairs = editors.flat_map(|(first, second)| {
-            own(first).flat_map(move |a| {
-                own(second).filter(move |b| are_tied(algorithm, a, b)).map(move |b| [a, b])
-            })
-        });
-        let mut heads = pairs.max_by_key(|[a, b]| a.inserted.time + b.inserted.time)?;
+
+        let mut latest = None;
+        let mut latest_time = 0;
+        for second in 0..documents.len() {
+            for first in 0..second {
+                for a in typed_by(first) {
+                    for b in typed_by(second).filter(|b| are_tied(algorithm, a, b)) {
+                        let time = a.inserted.time + b.inserted.time;
+                        if time >= latest_time {
+                            latest = Some([a, b]);
+                            latest_time = time;
+                        }
+                    }
+                }
+            }
+        }
+        let mut heads: [&Element; 2] = latest?;
 
         // A document that has both characters shows which one comes first.
         let is_reversed = documents.iter().find_map(|document| {
@@ -91,8 +109,8 @@ impl<'a> Tie<'a> {
 
         let branches = heads.map(|head| Branch::new(algorithm, documents, head));
         let tie = Self { algorithm, branches, is_decided: is_reversed.is_some() };
-        let newest = (0..documents.len()).flat_map(own).max_by_key(|it| it.inserted.time)?;
-        (!tie.is_decided || tie.has(newest)).then_some(tie)
+        let newest = (0..documents.len()).flat_map(typed_by).max_by_key(|element| element.inserted.time)?;
+        if tie.is_decided && !tie.has(newest) { None } else { Some(tie) }
     }
 
     /// A tie that a replica decided when its document changed. Its branches consist only of their heads.
@@ -102,20 +120,25 @@ impl<'a> Tie<'a> {
         after: &'a Document,
     ) -> Option<Self> {
         let elements = after.elements(algorithm);
-        let mut added =
-            elements.iter().enumerate().filter(|(_, it)| find(before.elements(algorithm), it.id).is_none());
-        let (a, b) = added.find_map(|(index, new)| {
-            Some((index, elements.iter().position(|it| are_tied(algorithm, new, it))?))
-        })?;
-        let branches =
-            [a.min(b), a.max(b)].map(|index| Branch { head: &elements[index], characters: Vec::new() });
-        Some(Self { algorithm, branches, is_decided: true })
+        for (index, element) in elements.iter().enumerate() {
+            let is_new = find(before.elements(algorithm), element.id).is_none();
+            if is_new
+                && let Some(rival) = elements.iter().position(|other| are_tied(algorithm, element, other))
+            {
+                let in_text_order = [index.min(rival), index.max(rival)];
+                let branches =
+                    in_text_order.map(|head| Branch { head: &elements[head], characters: Vec::new() });
+                return Some(Self { algorithm, branches, is_decided: true });
+            }
+        }
+        None
     }
 
     /// The order of a decided tie, in a few words.
     pub(crate) fn verdict(&self) -> String {
         let [first, second] = self.heads().map(|head| head.replica);
-        format!("Same position: {first} before {second}, {}", self.criterion().1)
+        let (_, rule) = self.criterion();
+        format!("Same position: {first} before {second}, {rule}")
     }
 
     /// Returns the IDs of the two characters that compete for the position, which are the first of each branch.
@@ -139,18 +162,21 @@ impl<'a> Tie<'a> {
     }
 
     fn has(&self, element: &Element) -> bool {
-        self.branches.iter().flat_map(|branch| &branch.characters).any(|it| it.id == element.id)
+        self.branches.iter().flat_map(|branch| &branch.characters).any(|character| character.id == element.id)
     }
 
     /// Whether the only edits are the two tied words, each short and typed from left to right. If so, one drawing of
     /// the fork can replace the editors' trees.
     pub(super) fn is_only_edit(&self, documents: &[&Document], palette: Palette) -> bool {
         let is_word = |branch: &Branch<'_>| {
-            branch.characters.len() <= FORK_MAX && branch.characters.is_sorted_by_key(|it| it.id.number)
+            branch.characters.len() <= FORK_MAX
+                && branch.characters.is_sorted_by_key(|character| character.id.number)
         };
         let mut elements = documents.iter().flat_map(|document| document.elements(self.algorithm));
         self.branches.iter().all(is_word)
-            && elements.all(|it| !it.is_deleted && (self.has(it) || palette.color(it.id) == Color::Gray))
+            && elements.all(|element| {
+                !element.is_deleted && (self.has(element) || palette.color(element.id) == Color::Gray)
+            })
     }
 
     /// Draws the two branches one above the other, between the characters that surround their position.
@@ -165,15 +191,20 @@ impl<'a> Tie<'a> {
         let scale = drawing.pick(140, 100);
 
         let elements = documents[self.heads()[0].replica.index()].elements(self.algorithm);
-        let (before, rest) = elements.split_at(elements.iter().take_while(|it| !self.has(it)).count());
-        let length =
-            drawing.pick(3, if self.branches.iter().all(|it| it.characters.len() < 4) { 3 } else { 2 });
+        let fork_index = elements.iter().take_while(|element| !self.has(element)).count();
+        let (before, rest) = elements.split_at(fork_index);
+
+        // Show a few characters on each side of the fork.
+        let are_short = self.branches.iter().all(|branch| branch.characters.len() < 4);
+        let context_length = drawing.pick(3, if are_short { 3 } else { 2 });
         let context = |elements: Vec<&Element>, name| {
-            let tiles = elements.iter().map(|it| tree::tile(it.inserted.letter).color(Color::Gray));
+            let tiles = elements.iter().map(|element| tree::tile(element.inserted.letter).color(Color::Gray));
             (!elements.is_empty()).then(|| Part::from(Token::row(tiles).gap(2).scaled(scale)).named(name))
         };
-        let before = context(before.iter().skip(before.len().saturating_sub(length)).collect(), "before");
-        let after = context(rest.iter().filter(|it| !self.has(it)).take(length).collect(), "after");
+        let before =
+            context(before.iter().skip(before.len().saturating_sub(context_length)).collect(), "before");
+        let after =
+            context(rest.iter().filter(|element| !self.has(element)).take(context_length).collect(), "after");
 
         let colors = self.heads().map(|head| palette.color(head));
         let [first, second] = [0, 1].map(|side| {
@@ -191,36 +222,35 @@ impl<'a> Tie<'a> {
         drawing.arrange_in(area, Part::row(parts![before, branches, after]).gap(drawing.pick(64, 28)));
 
         for (side, color) in colors.into_iter().enumerate() {
-            let row = drawing.area(format!("branch {side}")).unwrap_or_default();
-            let before = drawing.area("before").map(|it| (it.right(), it.center().y, row.x - 4));
-            let after = drawing.area("after").map(|it| (it.x, it.center().y, row.right() + 4));
-            for (x, y, edge) in before.into_iter().chain(after) {
-                let corner = (x + (edge - x).signum() * drawing.pick(40, 14), row.center().y);
-                drawing.line(Line::new((x, y), corner).then((edge, corner.1)).color(color));
-            }
+            connect_branch(drawing, side, color);
         }
     }
 
     /// The two branches in one row, with the values that order them, once the tie is decided.
     pub(super) fn row(&self, drawing: &Drawing, palette: Palette) -> Option<Part> {
+        if !self.is_decided {
+            return None;
+        }
+
         let (values, rule) = self.criterion();
         let [first, second] = [0, 1].map(|side| {
             let value = Token::chip(&values[side]).style(Style::Outline).compact();
-            let room = drawing.pick(240, 100) - drawing.size_of(&value).0;
-            let mut parts = [self.branches[side].word(drawing, room), value];
-            parts.rotate_left(side);
+            let (value_width, _) = drawing.size_of(&value);
+            let word = self.branches[side].word(drawing, drawing.pick(240, 100) - value_width);
+            // Both values are next to the sign that compares them.
+            let parts = if side == 0 { [word, value] } else { [value, word] };
             Token::row(parts).color(palette.color(self.heads()[side]))
         });
+
         let sign = Token::icon(signs::horizontal(Some(self.order())));
-        self.is_decided.then(|| {
-            let rule = Token::column([Token::text("Tie-break").bold(), Token::note(rule)]).gap(0);
-            Part::wrap([rule, first, sign, second]).gap(6)
-        })
+        let rule = Token::column([Token::text("Tie-break").bold(), Token::note(rule)]).gap(0);
+        Some(Part::wrap([rule, first, sign, second]).gap(6))
     }
 
     pub(super) fn describe(&self) -> String {
         let [first, second] = self.heads().map(|head| head.replica);
         let (_, rule) = self.criterion();
+
         if self.is_decided {
             format!(
                 "{first} and {second} inserted at the same position. {first}’s text comes first, by the rule “{rule}”"
@@ -228,5 +258,24 @@ impl<'a> Tie<'a> {
         } else {
             format!("{first} and {second} have inserted at the same position")
         }
+    }
+}
+
+/// Joins one branch of a fork to the text before and after it. Each line slants to the branch's row and then runs level.
+fn connect_branch(drawing: &mut Drawing, side: usize, color: Color) {
+    let branch = drawing.area(format!("branch {side}")).unwrap_or_default();
+    let branch_y = branch.center().y;
+    let slant_width: i64 = drawing.pick(40, 14);
+    let gap = 4;
+
+    let line = |x: i64, y: i64, end_x: i64| {
+        let corner_x = x + (end_x - x).signum() * slant_width;
+        Line::new((x, y), (corner_x, branch_y)).then((end_x, branch_y)).color(color)
+    };
+    if let Some(before) = drawing.area("before") {
+        drawing.line(line(before.right(), before.center().y, branch.x - gap));
+    }
+    if let Some(after) = drawing.area("after") {
+        drawing.line(line(after.x, after.center().y, branch.right() + gap));
     }
 }

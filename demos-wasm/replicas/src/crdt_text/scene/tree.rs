@@ -52,7 +52,8 @@ pub(super) fn tile(letter: char) -> Token {
 
 /// One tile for several characters. If there are more than `length_max`, an ellipsis replaces the middle ones.
 pub(super) fn word(elements: &[Element], length_max: usize) -> Token {
-    let letters = |part: &[Element]| part.iter().map(|it| glyph(it.inserted.letter)).collect::<String>();
+    let letters =
+        |part: &[Element]| part.iter().map(|element| glyph(element.inserted.letter)).collect::<String>();
     let text = if elements.len() > length_max {
         let tail = elements.len() - (length_max - 1) / 2;
         format!("{}…{}", letters(&elements[..length_max / 2]), letters(&elements[tail..]))
@@ -63,15 +64,19 @@ pub(super) fn word(elements: &[Element], length_max: usize) -> Token {
 }
 
 fn span_color(span: &Span, elements: &[Element], palette: Palette) -> Color {
-    let first = elements[span.range.clone()].first().filter(|_| !span.is_folded);
-    first.map_or(Color::Gray, |it| palette.color(it.id))
+    match elements[span.range.clone()].first() {
+        Some(first) if !span.is_folded => palette.color(first.id),
+        _ => Color::Gray,
+    }
 }
 
+/// The tile of a span: a dot for the root, an excerpt for a folded span, or else a word, struck out if it is deleted.
 fn span_tile(span: &Span, elements: &[Element], length_max: usize) -> Token {
     let characters = &elements[span.range.clone()];
     let Some(first) = characters.first() else { return Token::icon(Icon::DOT).scaled(60) };
+
     let tile = if span.is_folded {
-        let live: Vec<Element> = characters.iter().filter(|it| !it.is_deleted).copied().collect();
+        let live: Vec<Element> = characters.iter().filter(|element| !element.is_deleted).copied().collect();
         if live.is_empty() {
             Token::chip("…").style(Style::Dashed).compact()
         } else {
@@ -93,10 +98,10 @@ fn edge(parent: Rect, child: Rect, row_gap: i64) -> Line {
     }
 
     let inset = parent.width.min(parent.height) / 2;
-    let from = if child.x < parent.x { parent.x + inset } else { parent.right() - inset };
-    let to = child.center().x;
-    let middle = child.y - row_gap / 2;
-    Line::new((from, parent.bottom()), (from, middle)).then((to, middle)).then((to, child.y))
+    let from_x = if child.x < parent.x { parent.x + inset } else { parent.right() - inset };
+    let to_x = child.center().x;
+    let turn_y = child.y - row_gap / 2;
+    Line::new((from_x, parent.bottom()), (from_x, turn_y)).then((to_x, turn_y)).then((to_x, child.y))
 }
 
 /// Whether each tree grows from a fixed corner at a fixed size, so that typing moves as few tiles as possible. A guided
@@ -123,51 +128,62 @@ pub(super) fn draw(
     elements: &[Element],
     style: TreeStyle,
 ) {
-    let is_alone = area.width > drawing.pick(800, 300);
-    let scale = tile_scale(drawing, area, elements.len(), is_alone);
-    let tile_height = drawing.size_of(&tile('a').scaled(scale)).1;
+    let is_full_width = area.width > drawing.pick(800, 300);
+    let scale = tile_scale(drawing, area, elements.len(), is_full_width);
+    let (_, tile_height) = drawing.size_of(&tile('a').scaled(scale));
     let gap = if is_anchored(drawing) { 8 } else { tile_height / 8 };
-    let tile = |span: &Span, length| span_tile(span, elements, length).scaled(scale);
-    let width = |tree: &SpanTree, length| {
-        tree.spans.iter().map(|span| drawing.size_of(&tile(span, length)).0 + gap).sum::<i64>() - gap
+
+    let tile = |span: &Span, word_length| span_tile(span, elements, word_length).scaled(scale);
+    let width = |tree: &SpanTree, word_length| {
+        tree.spans.iter().map(|span| drawing.size_of(&tile(span, word_length)).0 + gap).sum::<i64>() - gap
     };
 
     // Counting the spans first avoids measuring a large tree after every fold.
     let spans_max = usize::try_from(area.width / tile_height).unwrap_or(0);
-    let fits = |tree: &SpanTree, length| tree.spans.len() <= spans_max && width(tree, length) <= area.width;
+    let fits = |tree: &SpanTree, word_length| {
+        tree.spans.len() <= spans_max && width(tree, word_length) <= area.width
+    };
     let row_max = (area.height - tile_height) / (tile_height + ROW_GAP);
+
+    // A guided run keeps one tile for each character as long as they fit.
     let mut tree = SpanTree::new(elements, style.algorithm, style.last_deleted);
     if is_anchored(drawing) || !fits(&tree, 1) || tree.rows().iter().any(|row| *row > row_max) {
         tree.join_words(elements, style.palette, style.contested.as_slice().as_flattened());
     }
-    let length = compress(&mut tree, row_max, &fits);
+    let word_length = compress(&mut tree, row_max, &fits);
 
     let rows = tree.rows();
     let deepest = rows.iter().copied().max().unwrap_or(0);
-    let drop = ((area.height - tile_height) / deepest.max(1)).min(tile_height * 2);
-    // Shallow trees that are side by side start at the same height, so that the editors' texts line up.
-    let rise = if is_alone { 0 } else { tile_height.min((area.height - tile_height) / 2) };
-    let (mut x, top) = if is_anchored(drawing) {
-        (area.x, area.y + tile_height / 2)
-    } else {
-        (area.center().x - width(&tree, length) / 2, area.center().y - (drop * deepest / 2).max(rise))
-    };
+    let row_height = ((area.height - tile_height) / deepest.max(1)).min(tile_height * 2);
 
-    let color = |span| span_color(span, elements, style.palette);
-    let is_contested = |it: &Element| style.contested.is_some_and(|heads| heads.contains(&it.id));
-    let mut places = Vec::new();
-    for (span, row) in tree.spans.iter().zip(rows) {
-        let tile = tile(span, length)
-            .color(color(span))
-            .highlighted(elements[span.range.clone()].iter().any(is_contested));
-        let place = drawing.hold(editor, tile.align(Align::Start), (x, top + drop * row));
-        x = place.right() + gap;
-        places.push(place);
+    // Shallow trees that are side by side start at the same height, so that the editors' texts line up.
+    let rise_min = if is_full_width { 0 } else { tile_height.min((area.height - tile_height) / 2) };
+    let mut x = area.x;
+    let mut first_row_y = area.y + tile_height / 2;
+    if !is_anchored(drawing) {
+        x = area.center().x - width(&tree, word_length) / 2;
+        first_row_y = area.center().y - (row_height * deepest / 2).max(rise_min);
     }
 
-    for (span, place) in tree.spans.iter().zip(&places).rev() {
+    let color = |span| span_color(span, elements, style.palette);
+    let is_contested = |element: &Element| style.contested.is_some_and(|heads| heads.contains(&element.id));
+    let mut tile_areas = Vec::new();
+    for (span, row) in tree.spans.iter().zip(rows) {
+        let tile = tile(span, word_length)
+            .color(color(span))
+            .highlighted(elements[span.range.clone()].iter().any(is_contested));
+        let tile_area = drawing.hold(editor, tile.align(Align::Start), (x, first_row_y + row_height * row));
+        x = tile_area.right() + gap;
+        tile_areas.push(tile_area);
+    }
+
+    for (span, tile_area) in tree.spans.iter().zip(&tile_areas).rev() {
         if let Some(parent) = span.parent {
-            drawing.line(edge(places[parent], *place, drop - tile_height).color(color(span)).above_actors());
+            drawing.line(
+                edge(tile_areas[parent], *tile_area, row_height - tile_height)
+                    .color(color(span))
+                    .above_actors(),
+            );
         }
     }
 }
@@ -186,10 +202,10 @@ fn compress(tree: &mut SpanTree, row_max: i64, fits: &dyn Fn(&SpanTree, usize) -
 }
 
 /// The scale of the tiles, in percent. A short text is enlarged if its area has room.
-fn tile_scale(drawing: &Drawing, area: Rect, count: usize, is_alone: bool) -> i64 {
+fn tile_scale(drawing: &Drawing, area: Rect, count: usize, is_full_width: bool) -> i64 {
     match count {
         _ if is_anchored(drawing) => drawing.pick(94, 100),
-        ..=5 if is_alone => drawing.pick(190, 160),
+        ..=5 if is_full_width => drawing.pick(190, 160),
         ..=5 if area.width > 400 && area.height > 120 => 150,
         _ => 100,
     }
