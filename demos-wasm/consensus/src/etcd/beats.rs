@@ -8,19 +8,15 @@ use demos_engine::prelude::Beat;
 use demos_engine::sim::world::place_of;
 use demos_engine::sim::{Intervention, NodeId};
 
+/// The beat of one step, if it has one.
 pub(super) fn beat(step: &Step<'_, Node>) -> Option<Beat> {
     let id = step.id;
     let desk = match (step.before, step.after) {
         (Node::Server(_, before), Node::Server(_, after)) => return server(step, before, after),
         (Node::Desk(desk), _) => desk,
-        _ => {
-            return Some(Beat::new(match step.received.filter(|_| step.sent.is_some())? {
-                Message::News(.., revision) => format!("The watch brings the shop to revision {revision}"),
-                Message::All(..) => "The shop lists all keys again".to_owned(),
-                _ => "The watch fails: its revision was compacted".to_owned(),
-            }));
-        }
+        _ => return shop(step),
     };
+
     let beat = match (step.received, step.sent) {
         (_, None) if step.is_timeout && desk.raise != step.after.desk()?.raise => {
             Beat::outcome(format!("{id} gives up, unsure whether it wrote"))
@@ -34,9 +30,22 @@ pub(super) fn beat(step: &Step<'_, Node>) -> Option<Beat> {
     Some(beat.topic(id.0.into()))
 }
 
+/// The beat of a step in which the shop received a message and sent its next request.
+fn shop(step: &Step<'_, Node>) -> Option<Beat> {
+    let (Some(received), Some(_)) = (step.received, step.sent) else { return None };
+    Some(Beat::new(match received {
+        Message::News(.., revision) => format!("The watch brings the shop to revision {revision}"),
+        Message::All(..) => "The shop lists all keys again".to_owned(),
+        _ => "The watch fails: its revision was compacted".to_owned(),
+    }))
+}
+
+/// The beat of a step in which the server handled a write or a registration, expired a lease, or compacted its history.
 fn server(step: &Step<'_, Node>, before: &Server, after: &Server) -> Option<Beat> {
-    let (from, revision) = (step.from, after.store.revision());
+    let from = step.from;
+    let revision = after.store.revision();
     let has_changed = revision > before.store.revision();
+
     let text = match step.received {
         Some(Message::Set(price, _)) if has_changed => {
             // A later change must replace an outcome that names the earlier price.
@@ -56,10 +65,12 @@ fn server(step: &Step<'_, Node>, before: &Server, after: &Server) -> Option<Beat
     Some(Beat::new(text).topic(from.0.into()))
 }
 
+/// The last beat: what a client is waiting for, or else whether the shop has the latest price.
 pub(super) fn status(moment: &Moment<'_, Etcd>) -> Option<Beat> {
-    let (server, shop) =
-        (moment.world.node(STORE).process.server()?, moment.world.node(SHOP).process.shop()?);
-    let mut clients = DESKS.into_iter().filter(|id| requester(moment).is_none_or(|it| it == *id));
+    let server = moment.world.node(STORE).process.server()?;
+    let shop = moment.world.node(SHOP).process.shop()?;
+
+    let mut clients = DESKS.into_iter().filter(|id| requester(moment).is_none_or(|client| client == *id));
     if let Some(wait) = clients.find_map(|id| client_wait(moment, server, id)) {
         return Some(wait);
     }
@@ -70,26 +81,30 @@ pub(super) fn status(moment: &Moment<'_, Etcd>) -> Option<Beat> {
     }
 
     // A write that is in flight can change the price even if its client has stopped.
-    let write = moment.world.flights().iter().find(|it| matches!(it.message, Message::Set(..)));
-    if let Some(write) = write.filter(|_| is_active(moment, STORE)) {
+    let write = moment.world.flights().iter().find(|flight| matches!(flight.message, Message::Set(..)));
+    if let Some(write) = write
+        && is_active(moment, STORE)
+    {
         return Some(Beat::waiting(format!("{}’s write is still in flight", write.from)));
     }
 
-    let (revision, (latest, _)) = (server.store.revision(), price(server.store.versions())?);
-    let shown = price(&shop.heard).map(|it| it.0);
+    let revision = server.store.revision();
+    let (latest, _) = price(server.store.versions())?;
+    let shown = price(&shop.heard).map(|(amount, _)| amount);
+    let has_caught_up = shop.next > revision;
+    let watches_from_now = shop.asked.0 == 0 && shop.next.0 > 0;
+
     Some(match obstacle(moment, SHOP, STORE) {
         Some(_) if is_active(moment, STORE) => Beat::outcome("No events reach the shop for now"),
         Some(reason) => Beat::outcome(format!("No events arrive while {reason}")),
-        None if shop.next > revision && shown == Some(latest) => {
+        None if has_caught_up && shown == Some(latest) => {
             Beat::outcome(format!("The shop is up to date, at €{latest}"))
         }
-        None if shop.next > revision => Beat::outcome(format!("The shop has missed the change to €{latest}")),
-        None if moment.world.flights().iter().any(|it| it.to == SHOP || it.from == SHOP) => {
+        None if has_caught_up => Beat::outcome(format!("The shop has missed the change to €{latest}")),
+        None if moment.world.flights().iter().any(|flight| flight.to == SHOP || flight.from == SHOP) => {
             Beat::waiting(format!("The shop has yet to see revision {revision}"))
         }
-        None if shop.asked.0 == 0 && shop.next.0 > 0 => {
-            Beat::outcome(format!("The shop’s new watch skips revision {revision}"))
-        }
+        None if watches_from_now => Beat::outcome(format!("The shop’s new watch skips revision {revision}")),
         None => Beat::waiting("The shop is behind, and will ask again")
             .with_timer(SHOP, place_of::<Node>(Timer::Ask)),
     })
@@ -106,8 +121,8 @@ fn client_wait(moment: &Moment<'_, Etcd>, server: &Server, id: NodeId) -> Option
     if is_running && desk.raise != Raise::Idle {
         let is_underway = blocked.is_none()
             && moment.world.flights().iter().any(|flight| flight.to == id || flight.from == id);
-        let (request, next) =
-            if desk.raise == Raise::Reads { ("read", "retry") } else { ("write", "give up") };
+        let request = if desk.raise == Raise::Reads { "read" } else { "write" };
+        let next = if desk.raise == Raise::Reads { "retry" } else { "give up" };
         return Some(if is_underway {
             Beat::waiting(format!("{id} waits for the reply to its {request}"))
         } else {
@@ -123,12 +138,11 @@ fn client_wait(moment: &Moment<'_, Etcd>, server: &Server, id: NodeId) -> Option
         );
     }
 
-    (is_running && desk.is_open && !has_lease).then(|| {
-        Beat::waiting(
-            blocked.map_or_else(
-                || format!("{id} waits for a lease"),
-                |reason| format!("No lease while {reason}"),
-            ),
-        )
-    })
+    if is_running && desk.is_open && !has_lease {
+        return Some(Beat::waiting(match blocked {
+            Some(reason) => format!("No lease while {reason}"),
+            None => format!("{id} waits for a lease"),
+        }));
+    }
+    None
 }

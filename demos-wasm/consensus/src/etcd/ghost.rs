@@ -31,7 +31,9 @@ pub(super) fn revision(world: &World<Node>) -> u64 {
 /// Describes the first unmet recovery condition. The price must have been written after revision `since`, the watcher
 /// must have caught up, and exactly the registered clients must have a key.
 pub(super) fn unrecovered(world: &World<Node>, since: u64) -> Option<String> {
-    let (store, shop) = (&world.node(STORE).process.server()?.store, world.node(SHOP).process.shop()?);
+    let store = &world.node(STORE).process.server()?.store;
+    let shop = world.node(SHOP).process.shop()?;
+
     if price(store.versions()).is_none_or(|(_, written)| u64::from(written.0) <= since) {
         return Some("the price was not written".to_owned());
     }
@@ -42,12 +44,10 @@ pub(super) fn unrecovered(world: &World<Node>, since: u64) -> Option<String> {
             store.revision()
         ));
     }
+
     let is_wrong = |id: &NodeId| {
-        world
-            .node(*id)
-            .process
-            .desk()
-            .is_some_and(|client| client.is_open != store.get(&key_of(*id)).is_some())
+        let client = world.node(*id).process.desk();
+        client.is_some_and(|client| client.is_open != store.get(&key_of(*id)).is_some())
     };
     DESKS.into_iter().find(is_wrong).map(|id| format!("{id}’s key doesn’t match that client’s online status"))
 }
@@ -57,9 +57,11 @@ impl Truth {
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         let from = change.envelope.as_ref().map_or(id, |envelope| envelope.from);
+
         match (before, &world.node(id).process) {
             (Node::Server(_, before), Node::Server(_, after)) => {
                 self.observe_store(from, after);
+
                 let is_open = |id: NodeId| {
                     world.is_up(id) && world.node(id).process.desk().is_some_and(|desk| desk.is_open)
                 };
@@ -68,19 +70,23 @@ impl Truth {
                     .keys()
                     .find(|&&desk| after.store.get(&key_of(desk)).is_none() && is_open(desk));
                 self.mistaken = self.mistaken.or(deleted.copied());
+
                 let is_refusal =
                     change.sent.iter().any(|sent| matches!(sent.message, Message::Answer(false, _)));
-                self.beaten = self.beaten.or(is_refusal.then_some(from));
+                if is_refusal {
+                    self.beaten.get_or_insert(from);
+                }
             }
             (Node::Shop(_, before), Node::Shop(_, after)) => self.observe_shop(before, after),
             _ => {}
         }
     }
 
+    /// Records the store's new changes. A price that isn't one more than the previous price is a lost update.
     fn observe_store(&mut self, from: NodeId, server: &Server) {
         let last = self.changes.last().map_or(Revision::NONE, |version| version.revision);
         for version in server.store.versions().iter().filter(|version| version.revision > last) {
-            let earlier = price(&self.changes).filter(|_| version.key == PRICE);
+            let earlier = if version.key == PRICE { price(&self.changes) } else { None };
             self.changes.push(version.clone());
             if let (Some((earlier, _)), Some((now, _))) = (earlier, price(&self.changes))
                 && now != earlier + 1
@@ -90,6 +96,7 @@ impl Truth {
         }
     }
 
+    /// Records a compaction error, or the first revision that the shop moved past without receiving it.
     fn observe_shop(&mut self, before: &Shop, after: &Shop) {
         if before.next == Revision::NONE || before.next == after.next {
             return;
@@ -98,10 +105,11 @@ impl Truth {
             self.was_told = true;
             return;
         }
-        let is_due = |version: &&Version| (before.next..after.next).contains(&version.revision);
-        let heard = &after.heard[before.heard.len()..];
-        let mut due = self.changes.iter().filter(is_due).enumerate();
-        if let Some((_, version)) = due.find(|(place, version)| heard.get(*place) != Some(*version)) {
+
+        let is_expected = |version: &&Version| (before.next..after.next).contains(&version.revision);
+        let received = &after.heard[before.heard.len()..];
+        let mut expected = self.changes.iter().filter(is_expected).enumerate();
+        if let Some((_, version)) = expected.find(|(index, version)| received.get(*index) != Some(*version)) {
             self.missed.get_or_insert(version.revision);
         }
     }
@@ -131,12 +139,12 @@ pub(super) const INVARIANTS: [Invariant<Node, Truth>; 3] = [
         "etcd, API guarantees",
         |world, _, _| {
             let server = world.node(STORE).process.server()?;
-            let is_left = |desk: &NodeId| {
+            let has_orphaned_key = |desk: &NodeId| {
                 !server.leases.contains_key(desk) && server.store.get(&key_of(*desk)).is_some()
             };
             DESKS
                 .into_iter()
-                .find(is_left)
+                .find(has_orphaned_key)
                 .map(|desk| format!("{desk}’s lease has expired, but its key still exists"))
         },
     ),
@@ -149,6 +157,7 @@ pub(super) fn liveness(rules: Rules) -> Option<Liveness<Node, Truth>> {
     let liveness = Liveness::new(claim, 4_000, |world, _, since| unrecovered(world, since))
         .since(|world, _| revision(world))
         .after(|_| vec![Intervention::Request(DESKS[0], RAISE)]);
+
     // Check liveness only if `attach` is on. Otherwise, a key is expected to outlive its client.
-    rules.attach.then_some(liveness)
+    if rules.attach { Some(liveness) } else { None }
 }

@@ -126,6 +126,7 @@ impl Demo for Etcd {
         let mut store = Store::default();
         // A put without a lease can't fail.
         let _ = store.put(PRICE, FIRST_PRICE, None);
+
         let desks = DESKS.map(|_| Node::Desk(Desk::default()));
         let others = [Node::Server(self.rules, Server::new(store)), Node::Shop(self.rules, Shop::default())];
         World::new(others.into_iter().chain(desks))
@@ -139,8 +140,8 @@ impl Demo for Etcd {
         }
     }
 
-    fn command(&self, node: NodeId, ask: CommandId, _: u32) -> Option<Command> {
-        match ask {
+    fn command(&self, node: NodeId, request: CommandId, _: u32) -> Option<Command> {
+        match request {
             RAISE if node > SHOP => Some(Command::Raise),
             OPEN if node > SHOP => Some(Command::Open),
             COMPACT if node == STORE => Some(Command::Compact),
@@ -191,23 +192,23 @@ impl Demo for Etcd {
     fn view(node: &Place<Node>) -> NodeView {
         let shown =
             |versions: &[Version]| price(versions).map_or("–".to_owned(), |(price, _)| price.to_string());
+
         match &node.process {
             Node::Server(_, Server { store, .. }) => {
-                let (price, revision) = (shown(store.versions()), store.revision());
+                let price = shown(store.versions());
+                let revision = store.revision();
                 let view = NodeView::new(NodeStyle::Leading, format!("price €{price}, revision {revision}"));
                 with_changes(view.durable("price", price).durable("revision", revision), store.versions())
             }
             Node::Shop(_, Shop { heard, .. }) => {
                 let price = shown(heard);
-                with_changes(
-                    NodeView::new(NodeStyle::Plain, format!("shows €{price}")).volatile("price", price),
-                    heard,
-                )
+                let view = NodeView::new(NodeStyle::Plain, format!("shows €{price}"));
+                with_changes(view.volatile("price", price), heard)
             }
             Node::Desk(desk) => {
-                let raises = if desk.raise == Raise::Idle { "" } else { "raising the price" };
+                let activity = if desk.raise == Raise::Idle { "" } else { "raising the price" };
                 let style = if desk.raise == Raise::Idle { NodeStyle::Plain } else { NodeStyle::Busy };
-                NodeView::new(style, raises).inside(if desk.is_open { "online" } else { "" })
+                NodeView::new(style, activity).inside(if desk.is_open { "online" } else { "" })
             }
         }
     }
@@ -266,14 +267,14 @@ impl Demo for Etcd {
 
 /// Adds a node's changes to its view, as blocks labeled with their revisions.
 fn with_changes(mut view: NodeView, changes: &[Version]) -> NodeView {
-    view.log.extend(changes.iter().map(|change| {
+    for change in changes {
         let what = change.value.as_ref().map_or("deleted".to_owned(), |value| format!("set to {value}"));
-        Block {
+        view.log.push(Block {
             state: BlockState::Committed,
             label: change.revision.to_string(),
             words: format!("revision {}: {} {what}", change.revision, change.key),
             group: u32::from(change.key != PRICE),
-        }
-    }));
+        });
+    }
     view
 }

@@ -204,7 +204,7 @@ impl Server {
                     out.persist(self.disk());
                 }
             }
-            Event::Receive { from, message } => self.answer(rules, from, message, out),
+            Event::Receive { from, message } => self.respond(rules, from, message, out),
         }
 
         if self.store.revision() > before {
@@ -212,7 +212,7 @@ impl Server {
         }
     }
 
-    fn answer(&mut self, rules: Rules, from: NodeId, message: Message, out: &mut Effects<Node>) {
+    fn respond(&mut self, rules: Rules, from: NodeId, message: Message, out: &mut Effects<Node>) {
         match message {
             Message::Get => {
                 if let Some((price, revision)) = price(self.store.versions()) {
@@ -223,8 +223,9 @@ impl Server {
                 let condition = Condition::Changed(PRICE.to_owned(), read);
                 let conditions = if rules.compare { &[condition][..] } else { &[] };
                 let write = Write::Put(PRICE.to_owned(), price.to_string(), None);
-                let is_done = self.store.transact(conditions, &[write]) == Ok(true);
-                if is_done {
+                let has_succeeded = self.store.transact(conditions, &[write]) == Ok(true);
+
+                if has_succeeded {
                     explain!(
                         out,
                         "sets the price to €{price} at revision {}, as {from} requested",
@@ -237,13 +238,14 @@ impl Server {
                         "rejects the transaction from {from}: the price has changed since revision {read}"
                     );
                 }
-                out.send(from, Message::Answer(is_done, read));
+                out.send(from, Message::Answer(has_succeeded, read));
             }
             Message::Open => {
                 let lease = self.leases.get(&from).copied().unwrap_or_else(|| self.store.grant());
-                if self.leases.insert(from, lease).is_none()
-                    && self.store.put(&key_of(from), "yes", rules.attach.then_some(lease)).is_ok()
-                {
+                let is_new = self.leases.insert(from, lease).is_none();
+                let attached_lease = if rules.attach { Some(lease) } else { None };
+
+                if is_new && self.store.put(&key_of(from), "yes", attached_lease).is_ok() {
                     explain!(
                         out,
                         "grants {from} a lease and creates the key that marks the client as online"
@@ -277,6 +279,7 @@ impl Server {
         let Some(asked) = self.watch else { return };
         let now = self.store.revision();
         let from = if asked == Revision::NONE { now } else { asked };
+
         let changes = match self.store.since("", from) {
             Ok(changes) => changes,
             Err(_) if rules.told => {
@@ -284,10 +287,12 @@ impl Server {
                 self.watch = None;
                 return out.send(SHOP, Message::Compacted(asked));
             }
+            // With the rule disabled, send whatever survived the compaction.
             Err(_) => {
                 self.store.versions().iter().filter(|version| version.revision >= from).cloned().collect()
             }
         };
+
         if !changes.is_empty() {
             self.watch = None;
             out.send(SHOP, Message::News(asked, changes, now));
@@ -296,10 +301,11 @@ impl Server {
 }
 
 impl Shop {
-    fn ask(&mut self, rules: Rules, is_late: bool, out: &mut Effects<Node>) {
-        self.asked = if is_late && !rules.resume { Revision::NONE } else { self.next };
-        let is_new = self.next == Revision::NONE;
-        out.send(STORE, if is_new { Message::List } else { Message::Watch(self.asked) });
+    /// Requests all keys if the shop needs them, and otherwise renews the watch.
+    fn ask(&mut self, rules: Rules, has_timed_out: bool, out: &mut Effects<Node>) {
+        self.asked = if has_timed_out && !rules.resume { Revision::NONE } else { self.next };
+        let needs_list = self.next == Revision::NONE;
+        out.send(STORE, if needs_list { Message::List } else { Message::Watch(self.asked) });
         out.set_timer(Timer::Ask, RETRY_TIMEOUT);
     }
 
@@ -312,7 +318,8 @@ impl Shop {
             }
             Event::Receive { message: Message::All(all, revision), .. } if self.next == Revision::NONE => {
                 explain!(out, "has listed all keys, and watches from revision {}", revision.next());
-                (self.heard, self.next) = (all, revision.next());
+                self.heard = all;
+                self.next = revision.next();
                 self.ask(rules, false, out);
             }
             Event::Receive { message: Message::News(asked, changes, until), .. } if asked == self.asked => {
@@ -339,13 +346,10 @@ impl Desk {
         out.set_timer(Timer::Ask, RETRY_TIMEOUT);
     }
 
-    fn report(&self, out: &mut Effects<Node>) {
-        explain!(
-            routine,
-            out,
-            "{}",
-            if self.lease.is_some() { "sends a keep-alive" } else { "asks for a lease" }
-        );
+    /// Sends a keep-alive, or asks for a lease if the client has none.
+    fn keep_alive(&self, out: &mut Effects<Node>) {
+        let action = if self.lease.is_some() { "sends a keep-alive" } else { "asks for a lease" };
+        explain!(routine, out, "{action}");
         out.send(STORE, self.lease.map_or(Message::Open, Message::Alive));
         out.set_timer(Timer::Beat, KEEP_ALIVE_INTERVAL);
     }
@@ -359,7 +363,7 @@ impl Desk {
             Event::Command(Command::Open) => {
                 explain!(out, "registers as online");
                 self.is_open = true;
-                self.report(out);
+                self.keep_alive(out);
             }
             Event::Timeout(Timer::Ask) if self.raise == Raise::Reads => self.read(out),
             Event::Timeout(Timer::Ask) if self.raise != Raise::Idle => {
@@ -369,7 +373,7 @@ impl Desk {
                 );
                 self.raise = Raise::Idle;
             }
-            Event::Timeout(Timer::Beat) if self.is_open => self.report(out),
+            Event::Timeout(Timer::Beat) if self.is_open => self.keep_alive(out),
             Event::Receive { message, .. } => match message {
                 Message::Price(price, revision) if self.raise == Raise::Reads => {
                     explain!(
@@ -393,7 +397,7 @@ impl Desk {
                 Message::Expired(lease) if self.lease == Some(lease) => {
                     explain!(out, "learns that its lease has expired, and registers again");
                     self.lease = None;
-                    self.report(out);
+                    self.keep_alive(out);
                 }
                 _ => {}
             },
