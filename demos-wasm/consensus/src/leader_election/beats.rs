@@ -10,20 +10,24 @@ use demos_engine::sim::{Intervention, NodeId, TimerId};
 
 const TIMER: TimerId = TimerId(0);
 
+/// The beat of a step in which the lease changed hands, the reader made a request, or a server changed its role.
 pub(super) fn beat(step: &Step<'_, Node>) -> Option<Beat> {
     let Step { id, before, after, .. } = *step;
     let is_request = step.received.is_none() && !step.is_timeout;
+
     let text = match (before.role, after.role) {
         (Role::Stores, _) => match (holder(&before.store), holder(&after.store)) {
             (Some((old, _)), None) => format!("{old}’s lease expires in the store"),
             (None, Some((new, _))) => format!("The store grants {new} the lease"),
             _ => return None,
         },
+
         _ if is_request && after.algorithm == Algorithm::Lease => {
             format!("{id} asks the store for the lease")
         }
         (_, Role::Leads) if is_request => format!("{id} already leads, and announces it"),
         _ if is_request => format!("{id} starts an election"),
+
         (old, new) if old == new => return None,
         (Role::Leads, _) if step.is_timeout => format!("{id} sees its lease run out, and steps down"),
         (Role::Leads, _) => format!("{id} hears from {}, and steps down", step.from),
@@ -41,91 +45,123 @@ pub(super) fn beat(step: &Step<'_, Node>) -> Option<Beat> {
     Some(Beat::new(text).notable())
 }
 
+/// The last beat: what the election is waiting for, or else who leads.
 pub(super) fn status(demo: &LeaderElection, moment: &Moment<'_, LeaderElection>) -> Beat {
     let active: Vec<(NodeId, &Node)> = NodeId::all(demo.servers)
         .filter(|id| is_active(moment, *id))
         .map(|id| (id, &moment.world.node(id).process))
         .collect();
+
     let pending = match demo.algorithm {
         Algorithm::Bully => bully(moment, &active),
         Algorithm::Ring => ring(moment, &active),
         Algorithm::Lease => lease(moment, &active, NodeId(demo.servers)),
     };
-    pending.unwrap_or_else(|| match believers(moment.world)[..] {
+    if let Some(beat) = pending {
+        return beat;
+    }
+
+    match believers(moment.world)[..] {
         [leader] if is_active(moment, leader) => {
-            let count = active.iter().filter(|it| it.1.leader == Some(leader)).count();
+            let count = active.iter().filter(|(_, node)| node.leader == Some(leader)).count();
             Beat::outcome(format!("{leader} leads, recognized by {count} of {} servers", demo.servers))
         }
         ref all => Beat::outcome(describe_leaders(all)),
-    })
+    }
 }
 
 fn can_send(moment: &Moment<'_, LeaderElection>, from: NodeId, to: NodeId) -> bool {
     is_active(moment, from) && is_active(moment, to) && moment.log.scheduler().links().get(from, to).up
 }
 
+/// What a bully election is waiting for: a candidate's timeout, a leader's announcement, or a follower's timeout.
 fn bully(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)]) -> Option<Beat> {
-    if let Some(&(id, node)) = active.iter().rfind(|it| matches!(it.1.role, Role::Asks | Role::Halts)) {
+    let candidate = active.iter().rfind(|(_, node)| matches!(node.role, Role::Asks | Role::Halts));
+    if let Some(&(id, node)) = candidate {
         let what = if node.role == Role::Asks { "a higher server to answer" } else { "the others to halt" };
         return Some(Beat::waiting(format!("{id} waits for {what}")).with_timer(id, TIMER));
     }
-    let heard = |id| {
-        active
+
+    // The highest leader above a server whose heartbeats can reach that server.
+    let reachable_leader = |id: NodeId| {
+        let highest = active
             .iter()
-            .rfind(|it| it.0 > id && it.1.role == Role::Leads && can_send(moment, it.0, id))
-            .map(|it| it.0)
+            .rfind(|(other, node)| *other > id && node.role == Role::Leads && can_send(moment, *other, id));
+        highest.map(|(leader, _)| *leader)
     };
-    if let Some(leader) =
-        active.iter().find_map(|it| heard(it.0).filter(|leader| Some(*leader) > it.1.leader))
-    {
-        return Some(Beat::waiting(match believers(moment.world).len() {
-            count @ 2.. => format!("{count} servers lead; waiting for {leader}’s announcement"),
-            _ => format!("Waiting for {leader}’s announcement to arrive"),
-        }));
+    for &(id, node) in active {
+        if let Some(leader) = reachable_leader(id)
+            && node.leader.is_none_or(|known| leader > known)
+        {
+            return Some(Beat::waiting(match believers(moment.world).len() {
+                count @ 2.. => format!("{count} servers lead; waiting for {leader}’s announcement"),
+                _ => format!("Waiting for {leader}’s announcement to arrive"),
+            }));
+        }
     }
-    let orphans = active.iter().filter(|(id, node)| {
-        node.role == Role::Follows && (node.leader.is_none() || heard(*id) != node.leader)
+
+    let leaderless = active.iter().filter(|(id, node)| {
+        node.role == Role::Follows && (node.leader.is_none() || reachable_leader(*id) != node.leader)
     });
-    let &(id, _) = orphans.min_by_key(|it| moment.log.countdown(it.0, TIMER))?;
+    let &(id, _) = leaderless.min_by_key(|(id, _)| moment.log.countdown(*id, TIMER))?;
     Some(Beat::waiting(format!("Without heartbeats, {id} will time out")).with_timer(id, TIMER))
 }
 
+/// What keeps a ring election from finishing, or `None` once every server recognizes the highest one.
 fn ring(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)]) -> Option<Beat> {
     let mut links = moment.world.ids().zip(moment.world.ids().skip(1).chain([NodeId(0)]));
     if links.any(|(from, to)| !can_send(moment, from, to)) {
         return Some(Beat::outcome("The ring is broken, so no election can finish"));
     }
-    let leader = active.last()?.0;
-    active.iter().find(|it| it.1.role == Role::Asks || it.1.leader != Some(leader))?;
+
+    let &(highest, _) = active.last()?;
+    if active.iter().all(|(_, node)| node.role != Role::Asks && node.leader == Some(highest)) {
+        return None;
+    }
     if !moment.world.flights().is_empty() {
         return Some(Beat::waiting("The highest number is passed around the ring"));
     }
-    let &(id, _) = active.iter().min_by_key(|it| moment.log.countdown(it.0, TIMER))?;
+
+    let &(id, _) = active.iter().min_by_key(|(id, _)| moment.log.countdown(*id, TIMER))?;
     Some(Beat::waiting(format!("{id} will send its number")).with_timer(id, TIMER))
 }
 
+/// What a lease-based election is waiting for: the end of a lease, or a reply from the store.
 fn lease(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)], store: NodeId) -> Option<Beat> {
-    let owner = holder(&moment.world.node(store).process.store).map(|it| it.0);
+    let owner = holder(&moment.world.node(store).process.store).map(|(id, _)| id);
     let is_connected = |id| obstacle(moment, id, store).is_none();
-    if let Some(id) = owner.filter(|id| is_active(moment, store) && !can_send(moment, *id, store)) {
+
+    if let Some(id) = owner
+        && is_active(moment, store)
+        && !can_send(moment, id, store)
+    {
         return Some(
             Beat::waiting(format!("Without renewals, {id}’s lease will expire")).with_timer(store, TIMER),
         );
     }
-    if let Some((id, _)) = active.iter().find(|it| it.1.role == Role::Leads && !is_connected(it.0)) {
+    if let Some((id, _)) = active.iter().find(|(id, node)| node.role == Role::Leads && !is_connected(*id)) {
         return Some(Beat::waiting(format!("{id} can’t renew, and leads until its lease ends")));
     }
-    let asker = moment.log.episode()?.action().and_then(|it| it.nodes().0).filter(|id| *id != store);
-    if let Some(Intervention::Request(id, _)) = moment.log.episode()?.action()
+
+    let action = moment.log.episode()?.action();
+    if let Some(Intervention::Request(id, _)) = action
         && !is_connected(id)
     {
         return Some(Beat::outcome(format!("{id} gets no reply from the store")));
     }
-    let is_asking =
-        |id| Some(id) == asker && moment.world.flights().iter().any(|it| it.from == id || it.to == id);
-    active.iter().find(|(id, node)| {
-        is_connected(*id) && (owner.is_none() || node.leader != owner || is_asking(*id))
-    })?;
+
+    // The server that the reader acted on is also waiting while it has a message in flight.
+    let target = action.and_then(|action| action.nodes().0).filter(|id| *id != store);
+    let is_asking = |id| {
+        Some(id) == target && moment.world.flights().iter().any(|flight| flight.from == id || flight.to == id)
+    };
+    let is_any_waiting = active
+        .iter()
+        .any(|(id, node)| is_connected(*id) && (owner.is_none() || node.leader != owner || is_asking(*id)));
+    if !is_any_waiting {
+        return None;
+    }
+
     Some(Beat::waiting(if owner.is_some() {
         "Waiting for the store to name the holder"
     } else {

@@ -100,14 +100,16 @@ impl Node {
     }
 
     fn lead(&mut self, out: &Effects<Self>) {
-        (self.role, self.leader) = (Role::Leads, Some(out.id()));
+        self.role = Role::Leads;
+        self.leader = Some(out.id());
     }
 
     fn follow(&mut self, leader: Option<NodeId>, out: &mut Effects<Self>) {
         if self.role == Role::Leads {
             explain!(out, "steps down");
         }
-        (self.role, self.leader) = (Role::Follows, leader);
+        self.role = Role::Follows;
+        self.leader = leader;
         out.set_timer((), ELECTION_TIMEOUT);
     }
 
@@ -120,22 +122,28 @@ impl Node {
                 self.lead(out);
                 self.announce(out);
             }
+
             Event::Start | Event::Command(()) | Event::Timeout(())
                 if self.role != Role::Asks && out.peers().any(|peer| peer > id) =>
             {
                 explain!(out, "starts an election by contacting the higher-numbered servers");
                 self.role = Role::Asks;
                 self.leader = None;
-                out.peers().filter(|&peer| peer > id).for_each(|peer| out.send(peer, Message::AreYouUp));
+                for peer in out.peers().filter(|&peer| peer > id) {
+                    out.send(peer, Message::AreYouUp);
+                }
                 out.set_timer((), RESPONSE_TIMEOUT);
             }
             Event::Start | Event::Command(()) | Event::Timeout(()) => {
                 explain!(out, "finds no higher-numbered server and tells the lower-numbered ones to halt");
                 self.role = Role::Halts;
                 self.leader = None;
-                out.peers().filter(|&peer| peer < id).for_each(|peer| out.send(peer, Message::Halt));
+                for peer in out.peers().filter(|&peer| peer < id) {
+                    out.send(peer, Message::Halt);
+                }
                 out.set_timer((), RESPONSE_TIMEOUT);
             }
+
             Event::Receive { from, message: Message::AreYouUp } => {
                 out.send(from, Message::Up);
                 if self.role == Role::Follows {
@@ -155,7 +163,9 @@ impl Node {
     }
 
     fn announce(&self, out: &mut Effects<Self>) {
-        out.peers().for_each(|peer| out.send(peer, Message::Leads));
+        for peer in out.peers() {
+            out.send(peer, Message::Leads);
+        }
         out.set_timer((), HEARTBEAT_INTERVAL);
     }
 
@@ -184,6 +194,7 @@ impl Node {
                     out.send(next, Message::Elected(leader));
                 }
             }
+
             _ if self.role == Role::Leads => {
                 out.send(next, Message::Elected(id));
                 out.set_timer((), HEARTBEAT_INTERVAL);
@@ -198,26 +209,34 @@ impl Node {
         }
     }
 
-    fn hold(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
+    /// A server's part of the lease algorithm: it keeps asking the store to grant or renew the lease.
+    fn lease_client(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
         let clock = out.clock();
         match event {
-            Event::Receive { message: Message::Granted(asked, lease), .. } if clock < asked + LEASE => {
+            Event::Receive { message: Message::Granted(requested_at, lease), .. }
+                if clock < requested_at + LEASE =>
+            {
                 if self.role != Role::Leads {
                     explain!(out, "acquires lease {lease} and becomes leader");
                 }
                 self.lead(out);
-                (self.lease, self.until) = (Some(lease), asked + LEASE);
+                self.lease = Some(lease);
+                self.until = requested_at + LEASE;
                 self.schedule_request(out);
             }
             Event::Receive { message: Message::Taken(holder), .. } => {
-                (self.role, self.leader) = (Role::Follows, Some(holder));
+                self.role = Role::Follows;
+                self.leader = Some(holder);
             }
             Event::Receive { .. } => {}
+
             Event::Start | Event::Command(()) | Event::Timeout(()) => {
                 if self.role == Role::Leads && clock >= self.until {
                     explain!(out, "sees on its own clock that its lease has expired and steps down");
-                    (self.role, self.leader) = (Role::Follows, None);
+                    self.role = Role::Follows;
+                    self.leader = None;
                 }
+
                 let store = out.peers().last().unwrap_or(out.id());
                 out.send(store, Message::Acquire(clock));
                 self.schedule_request(out);
@@ -233,18 +252,23 @@ impl Node {
         out.set_timer((), wait..=wait);
     }
 
+    /// The store's part of the lease algorithm: it grants, renews, and expires the lease.
     fn serve(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
         match (event, holder(&self.store)) {
             (Event::Receive { from, message: Message::Acquire(_) }, Some((leader, _))) if leader != from => {
                 out.send(from, Message::Taken(leader));
             }
-            (Event::Receive { from, message: Message::Acquire(asked) }, held) => {
-                let lease = held.map_or_else(|| self.grant_lease(from, out), |(_, lease)| lease);
-                out.send(from, Message::Granted(asked, lease));
+            (Event::Receive { from, message: Message::Acquire(requested_at) }, held) => {
+                let lease = match held {
+                    Some((_, lease)) => lease,
+                    None => self.grant_lease(from, out),
+                };
+                out.send(from, Message::Granted(requested_at, lease));
                 // The store times the lease from now, whereas the holder times it from its request, so the lease
                 // expires at the holder first.
                 out.set_timer((), LEASE..=LEASE);
             }
+
             (Event::Timeout(()), Some((leader, lease))) => {
                 explain!(
                     out,
@@ -294,7 +318,7 @@ impl Process for Node {
             _ if self.role == Role::Stores => self.serve(event, out),
             Algorithm::Bully => self.bully(event, out),
             Algorithm::Ring => self.ring(event, out),
-            Algorithm::Lease => self.hold(event, out),
+            Algorithm::Lease => self.lease_client(event, out),
         }
     }
 }
