@@ -84,18 +84,22 @@ fn lock_wire(drawing: &Drawing, client: NodeId) -> Wire {
     let Some((from, to)) = drawing.pick(drawing.area(client).zip(drawing.area(LOCK)), None) else {
         return wire;
     };
-    let (start, end) =
-        if from.x < to.x { (from.right() + 4, to.x - 6) } else { (from.x - 4, to.right() + 6) };
-    wire.ends((start, from.y + 2), (end, to.bottom() - 22))
+
+    let is_on_left = from.x < to.x;
+    let start_x = if is_on_left { from.right() + 4 } else { from.x - 4 };
+    let end_x = if is_on_left { to.x - 6 } else { to.right() + 6 };
+    wire.ends((start_x, from.y + 2), (end_x, to.bottom() - 22))
 }
 
 fn icon(drawing: &Drawing, order: Order) -> Token {
-    Token::icon(product(order.token).1).color(drawing.color_of(order.till))
+    let (_, icon) = product(order.token);
+    Token::icon(icon).color(drawing.color_of(order.till))
 }
 
 /// An order's icon above the name of its product.
 fn labeled(drawing: &Drawing, order: Order) -> Token {
-    let name = Token::text(product(order.token).0).bold().scaled(94).color(drawing.color_of(order.till));
+    let (name, _) = product(order.token);
+    let name = Token::text(name).bold().scaled(94).color(drawing.color_of(order.till));
     Token::column([icon(drawing, order).scaled(130), name]).gap(1)
 }
 
@@ -106,22 +110,36 @@ fn small_file(drawing: &Drawing, orders: &[Order]) -> Token {
     Token::row(more.into_iter().chain([newest])).gap(1).framed().key("file")
 }
 
+/// Describes the file by its two newest orders.
+fn describe_orders(orders: &[Order]) -> String {
+    let newest = &orders[orders.len().saturating_sub(2)..];
+    let names: Vec<&str> = newest.iter().map(|order| product(order.token).0).collect();
+    match orders.len() - names.len() {
+        _ if names.is_empty() => "The order file contains no orders".to_owned(),
+        0 => format!("The order file contains {}", names.join(" and ")),
+        older => format!("The order file contains {} and {older} more", names.join(", ")),
+    }
+}
+
 impl Picture<'_> {
     /// Whether a client is still using the lease with this token.
     fn is_using(&self, id: NodeId, token: Revision) -> bool {
         self.moment.world.is_up(id)
-            && matches!(&self.moment.world.node(id).process, Node::Till(_, it) if it.believes() && it.token == token)
+            && matches!(&self.moment.world.node(id).process, Node::Till(_, client) if client.believes() && client.token == token)
     }
 
     /// Whether a message would distract from a guided run's notes.
     fn is_distraction(&self, transit: &Transit<'_, Message>) -> bool {
         let moment = self.moment;
         let client = if CLIENTS.contains(&transit.from) { transit.from } else { transit.to };
+
         match (transit.message, transit.fate) {
             _ if transit.is_delayed => false,
             // A reply would cover the outcome of the write that it answers.
             (Message::Written(_) | Message::Refused(_), Fate::InFlight(progress)) => progress < 100,
-            (Message::Release(_), Fate::InFlight(_)) => self.write.is_some_and(|it| it.client != client),
+            (Message::Release(_), Fate::InFlight(_)) => {
+                self.write.is_some_and(|write| write.client != client)
+            }
             // An abandoned read would look like access without the lock.
             (Message::Read(token) | Message::Contents(token, _), Fate::InFlight(_)) => {
                 !self.is_using(client, *token)
@@ -129,15 +147,17 @@ impl Picture<'_> {
             (Message::Taken, _) => self.holder.is_none_or(|(_, token)| self.is_using(client, token)),
             // A loss no longer matters once its client has moved on.
             (_, Fate::Lost) => {
-                moment.messages().any(|it| it.from == client && it.sent_step > transit.sent_step)
+                moment.messages().any(|later| later.from == client && later.sent_step > transit.sent_step)
             }
             _ => false,
         }
     }
 
     fn style(&self, transit: &Transit<'_, Message>) -> MessageStyle {
-        let (drawing, fencing) = (&self.drawing, self.rules.fencing);
+        let drawing = &self.drawing;
+        let fencing = self.rules.fencing;
         let refusal = |label| Token::badge(Icon::MINUS).color(Color::Gray).message_label(label);
+
         MessageStyle::payload(match transit.message {
             Message::Granted(_, token) => {
                 let lock =
@@ -152,9 +172,8 @@ impl Picture<'_> {
             Message::Contents(_, orders) => small_file(drawing, orders),
             Message::Write(token, orders) => {
                 let label = if self.is_using(transit.from, *token) { "write" } else { "old write" };
-                let parts = [small_file(drawing, orders)]
-                    .into_iter()
-                    .chain(fencing.then(|| Token::chip(token.to_string())));
+                let token_chip = fencing.then(|| Token::chip(token.to_string()));
+                let parts = [small_file(drawing, orders)].into_iter().chain(token_chip);
                 Token::row(parts).gap(2).key("file").message_label(label)
             }
             Message::Acquire(_) => Token::badge(Icon::QUESTION).message_label("lock?"),
@@ -166,25 +185,32 @@ impl Picture<'_> {
     }
 
     fn messages(&mut self) {
-        let styles = crate::styles(self.moment.messages(), |it| self.style(it), |it| self.is_distraction(it));
+        let styles = crate::styles(
+            self.moment.messages(),
+            |transit| self.style(transit),
+            |transit| self.is_distraction(transit),
+        );
         self.drawing.messages(self.moment.messages(), 0, styles);
     }
 
     /// The word for a service's fault in the wide arrangement, where a caption would look like a message's label.
     fn fault(&self, id: NodeId) -> Option<Token> {
-        let outage = self.moment.log.outages(id).pop().filter(|it| it.to.is_none())?;
+        let outage = self.moment.log.outages(id).pop().filter(|outage| outage.to.is_none())?;
         let word = if outage.kind == OutageKind::Paused { "paused" } else { "crashed" };
         self.drawing.pick(Some(Token::text(word).bold().color(Color::Ink)), None)
     }
 
+    /// Arranges the lock service and the padlocks at the top, then the clients and the storage, and the history last.
     fn layout(&mut self) {
-        let (service, storage) = (self.lock_service(), self.storage());
+        let service = self.lock_service();
+        let storage = self.storage();
         let [left, right] = CLIENTS.map(|id| self.client(id));
         let [left_lock, right_lock] = CLIENTS.map(|id| {
             // In the narrow arrangement, a wall passes just above the client.
             let has_wall = self.drawing.pick(false, !self.moment.log.is_connected(id, LOCK));
             self.padlock(id).align(Align::Center, if has_wall { Align::Start } else { Align::End })
         });
+
         let history = Part::space().named("history").min_size((0, self.drawing.pick(136, 92)));
         let top = Part::row([left_lock, service.align(Align::Center, Align::Start).grow(1), right_lock]);
         let top = top.min_size((0, self.drawing.pick(88, 84)));
@@ -192,10 +218,14 @@ impl Picture<'_> {
         let label = self.drawing.pick("New order", "New\norder");
         let [first, second] = CLIENTS.map(|id| self.moment.button(id, TAKE_ORDER, label));
         let buttons = first.zip(second);
+
         let mut rows = vec![top];
-        if self.drawing.pick(true, false) {
+        let is_wide = self.drawing.pick(true, false);
+        if is_wide {
             rows.push(Part::row([left, storage, right]).grow(1));
-            rows.extend(buttons.map(|(first, second)| Part::row([first, Part::space(), second])));
+            if let Some((first, second)) = buttons {
+                rows.push(Part::row([first, Part::space(), second]));
+            }
         } else {
             // Each button is below its client, in a corner beside the storage.
             let buttons = buttons.map(|(first, second)| {
@@ -212,87 +242,89 @@ impl Picture<'_> {
         }
     }
 
+    /// The lock service, which shows the holder and the time left on its lease.
     fn lock_service(&mut self) -> Part {
         let drawing = &mut self.drawing;
         let actor = Actor::of(LOCK, Silhouette::Server).size(drawing.pick((150, 68), (104, 58)));
         let actor = drawing.pick(actor.clone().without_caption(), actor);
+
         let Some((client, _)) = self.holder else {
             drawing.describe("The lock is free");
             let free = Token::row([Token::icon(OPEN_LOCK).scaled(130), Token::text("free")]);
             return actor.holding(free.color(Color::Gray).key("lock"));
         };
+
         drawing.describe(format!("{client} holds the lock"));
         let (left, total) = self.moment.log.countdown(LOCK, TimerId(1)).unwrap_or((0, LEASE));
         let lease = Token::row([Token::gauge(left, total, ""), Token::text(client.to_string()).bold()]);
         actor.holding(lease.gap(drawing.pick(10, 3)).color(drawing.color_of(client)).key("lease"))
     }
 
+    /// The storage service, with the order file, the latest lost order, and the highest fencing token.
     fn storage(&mut self) -> Part {
         let Node::File(_, file) = &self.moment.world.node(FILE).process else { return Part::space() };
-        let fault = self.fault(FILE).map(|word| Part::from(word).annotation());
-        let drawing = &mut self.drawing;
+        self.drawing.describe(describe_orders(&file.orders));
 
-        let newest = &file.orders[file.orders.len().saturating_sub(2)..];
-        let names: Vec<&str> = newest.iter().map(|order| product(order.token).0).collect();
-        drawing.describe(match file.orders.len() - names.len() {
-            _ if names.is_empty() => "The order file contains no orders".to_owned(),
-            0 => format!("The order file contains {}", names.join(" and ")),
-            older => format!("The order file contains {} and {older} more", names.join(", ")),
-        });
-        let erasure = self.moment.log.events().rev().find_map(|entry| match *entry.event {
-            ClientEvent::Wrote(_, Outcome::Erased(order)) => Some((entry.node, order)),
-            _ => None,
-        });
-
-        let scale = drawing.pick(if self.rules.fencing { 115 } else { 135 }, 100);
-        let order =
-            |order: &Order| labeled(drawing, *order).scaled(scale).key(format!("order {}", order.token));
-        let orders = match file.orders.len() {
+        let scale: i64 = self.drawing.pick(if self.rules.fencing { 115 } else { 135 }, 100);
+        let order = |order: &Order| {
+            labeled(&self.drawing, *order).scaled(scale).key(format!("order {}", order.token))
+        };
+        let orders: Part = match file.orders.len() {
             0 => Token::note("no orders").scaled(scale).into(),
             _ => Part::recent(file.orders.iter().map(order), |count| Token::note(format!("{count}\nolder"))),
         };
 
-        let mut contents = vec![orders];
-        if let Some((writer, lost)) = erasure {
-            let name = product(lost.token).0;
-            let losses =
-                self.moment.log.events::<ClientEvent>().filter(|entry| *entry.event == ClientEvent::Lost);
-            let label = Token::text(match losses.count() {
-                1 => drawing.pick(format!("{name}\nlost"), "lost".to_owned()),
-                count => format!("{count} {}lost", drawing.pick("orders\n", "")),
-            });
-            let picture = icon(drawing, lost).scaled(130).with_badge(Icon::CROSS, Color::Red);
-            let remains = Token::column([picture, label.bold().scaled(94).color(Color::Red)]).gap(1);
-            let is_new = self.write.is_some_and(|write| write.outcome == Outcome::Erased(lost));
-            let arrow = is_new.then(|| Token::icon(Icon::ARROW).scaled(75).color(Color::Red));
-            let scale = if file.orders.len() == 1 { scale } else { scale.min(120) };
-            contents.splice(..0, parts![remains.scaled(scale).key("lost order"), arrow]);
-            drawing.describe(format!("{writer} overwrote the {name} order from {}", lost.till));
-        }
+        let lost_scale = if file.orders.len() == 1 { scale } else { scale.min(120) };
+        let mut contents = self.lost_order(lost_scale);
+        contents.push(orders);
         if self.moment.ghost.lost.is_some() {
-            drawing.require("lost order");
+            self.drawing.require("lost order");
         }
 
-        let highest = self.rules.fencing.then(|| {
-            drawing.describe(format!("The highest token that Storage has seen is {}", file.seen));
+        let mut header = Vec::new();
+        if let Some(word) = self.fault(FILE) {
+            header.push(Part::from(word).annotation());
+        }
+        if self.rules.fencing {
+            self.drawing.describe(format!("The highest token that Storage has seen is {}", file.seen));
             let text = Token::text(format!("highest token {}", file.seen)).bold();
-            Part::from(Token::row([Token::icon(Icon::SHIELD).scaled(75), text]).key("highest"))
-        });
+            header.push(Part::from(Token::row([Token::icon(Icon::SHIELD).scaled(75), text]).key("highest")));
+        }
 
-        let actor = Actor::of(FILE, Silhouette::Store).size(drawing.pick((250, 164), (196, 104)));
-        let header = (fault.is_some() || highest.is_some())
-            .then(|| Part::row(fault.into_iter().chain(highest)).gap(22));
+        let header = if header.is_empty() { None } else { Some(Part::row(header).gap(22)) };
         let contents = Part::column(header.into_iter().chain([Part::row(contents).gap(6)])).gap(10);
-        drawing.pick(actor.clone().without_caption(), actor.caption(Side::Right)).holding(contents)
+        let actor = Actor::of(FILE, Silhouette::Store).size(self.drawing.pick((250, 164), (196, 104)));
+        self.drawing.pick(actor.clone().without_caption(), actor.caption(Side::Right)).holding(contents)
     }
 
-    /// A client, with its copy of the file from the time that it reads the file until its write is over.
+    /// The latest order that a write erased, if any, followed by an arrow while that write is shown.
+    fn lost_order(&mut self, scale: i64) -> Vec<Part> {
+        let erasure = self.moment.log.events::<ClientEvent>().rev().find_map(|entry| match *entry.event {
+            ClientEvent::Wrote(_, Outcome::Erased(order)) => Some((entry.node, order)),
+            _ => None,
+        });
+        let Some((writer, lost)) = erasure else { return Vec::new() };
+        let (name, _) = product(lost.token);
+        self.drawing.describe(format!("{writer} overwrote the {name} order from {}", lost.till));
+
+        let losses =
+            self.moment.log.events::<ClientEvent>().filter(|entry| *entry.event == ClientEvent::Lost);
+        let label = Token::text(match losses.count() {
+            1 => self.drawing.pick(format!("{name}\nlost"), "lost".to_owned()),
+            count => format!("{count} {}lost", self.drawing.pick("orders\n", "")),
+        });
+        let crossed_icon = icon(&self.drawing, lost).scaled(130).with_badge(Icon::CROSS, Color::Red);
+        let order = Token::column([crossed_icon, label.bold().scaled(94).color(Color::Red)]).gap(1);
+
+        let is_new = self.write.is_some_and(|write| write.outcome == Outcome::Erased(lost));
+        let arrow = is_new.then(|| Token::icon(Icon::ARROW).scaled(75).color(Color::Red));
+        Vec::from(parts![order.scaled(scale).key("lost order"), arrow])
+    }
+
+    /// A client, with its copy of the file from the time that it reads the file until its write has finished.
     fn client(&self, id: NodeId) -> Part {
-        let (Node::Till(_, client), Node::File(_, file)) =
-            (&self.moment.world.node(id).process, &self.moment.world.node(FILE).process)
-        else {
-            return Part::space();
-        };
+        let Node::Till(_, client) = &self.moment.world.node(id).process else { return Part::space() };
+        let Node::File(_, file) = &self.moment.world.node(FILE).process else { return Part::space() };
 
         let status = match &client.phase {
             Phase::Asks if self.has_unused_lease(id) => self.drawing.pick("wants new lease", "wants lock"),
@@ -310,30 +342,33 @@ impl Picture<'_> {
         };
         let is_in_use =
             self.moment.world.is_up(id) && (client.believes() || self.write.is_some_and(is_involved));
-        let copy = self.moment.log.events().rev().filter(|entry| entry.node == id).find_map(|entry| {
-            match entry.event {
-                ClientEvent::Copied(orders) => orders.last().map(|newest| (*newest, orders.len())),
-                _ => None,
-            }
-        });
-        let card =
-            copy.filter(|(newest, _)| is_in_use && newest.token == client.token).map(|(newest, length)| {
-                let more = (length > 1).then(|| Token::note("…"));
-                Token::row(more.into_iter().chain([labeled(&self.drawing, newest)]))
-                    .gap(1)
-                    .framed()
-                    .key("file")
-            });
+        let card = if is_in_use { self.file_copy(id, client.token) } else { None };
 
         let actor = Actor::of(id, Silhouette::Laptop).size(self.drawing.pick((144, 100), (88, 80)));
         actor.status(status).holding(card)
+    }
+
+    /// A client's latest copy of the file, if the newest order in it has this fencing token.
+    fn file_copy(&self, id: NodeId, token: Revision) -> Option<Token> {
+        let mut events = self.moment.log.events::<ClientEvent>().rev().filter(|entry| entry.node == id);
+        let (newest, count) = events.find_map(|entry| match entry.event {
+            ClientEvent::Copied(orders) => orders.last().map(|newest| (*newest, orders.len())),
+            _ => None,
+        })?;
+        if newest.token != token {
+            return None;
+        }
+
+        let more = (count > 1).then(|| Token::note("…"));
+        let row = Token::row(more.into_iter().chain([labeled(&self.drawing, newest)]));
+        Some(row.gap(1).framed().key("file"))
     }
 
     /// Whether the lock service holds a lease for a client that has crashed, has started over, or never got the grant.
     fn has_unused_lease(&self, id: NodeId) -> bool {
         let Some((_, token)) = self.holder.filter(|(holder, _)| *holder == id) else { return false };
         let is_in_flight = self.moment.world.flights().iter().any(
-            |it| matches!(it.message, Message::Granted(_, sent) | Message::Release(sent) if sent == token),
+            |flight| matches!(flight.message, Message::Granted(_, sent) | Message::Release(sent) if sent == token),
         );
         !(is_in_flight || self.is_using(id, token))
     }
@@ -344,6 +379,7 @@ impl Picture<'_> {
         let is_valid = self.holder == Some((id, client.token));
         let lock = Token::icon(Icon::LOCK).scaled(145);
         let is_using = self.is_using(id, client.token);
+
         if self.has_unused_lease(id) && !is_using {
             self.drawing.describe(format!("{id} no longer uses its lease, which has yet to expire"));
             return Token::column([lock, Token::note("abandoned\nlease")]).gap(0).color(Color::Gray).into();
@@ -351,16 +387,16 @@ impl Picture<'_> {
         if !(is_valid || is_using) {
             return Part::space();
         }
+
         let name = if self.rules.fencing { format!("token {}", client.token) } else { "lock".to_owned() };
         let mut parts = vec![if is_valid { lock } else { lock.style(Style::Dashed) }];
-        parts.extend((is_valid || self.rules.fencing).then(|| Token::text(name).bold()));
+        if is_valid || self.rules.fencing {
+            parts.push(Token::text(name).bold());
+        }
         if !is_valid {
             let has_newer = self.has_unused_lease(id) && !self.rules.fencing;
-            parts.push(
-                Token::text(if has_newer { "old lease\nexpired" } else { "expired" })
-                    .bold()
-                    .color(Color::Red),
-            );
+            let text = if has_newer { "old lease\nexpired" } else { "expired" };
+            parts.push(Token::text(text).bold().color(Color::Red));
             self.drawing.describe(format!("{id} still acts as the holder, although its lease has expired"));
         }
         Part::from(Token::column(parts).gap(0).key("lock")).held_by(id)
@@ -371,23 +407,19 @@ impl Picture<'_> {
         let Some(Write { client, token, outcome }) = self.write else { return };
 
         // A loss takes two writes, so the one that was erased is shown too.
-        if let Outcome::Erased(Order { till, .. }) = outcome
-            && till != client
-            && self.moment.log.is_connected(till, FILE)
+        if let Outcome::Erased(Order { till: owner, .. }) = outcome
+            && owner != client
+            && self.moment.log.is_connected(owner, FILE)
         {
-            let line = Line::connector().color(self.drawing.color_of(till)).arrow();
-            self.drawing.connect(till, FILE, line.label(Token::text("1. saved").bold()));
+            let line = Line::connector().color(self.drawing.color_of(owner)).arrow();
+            self.drawing.connect(owner, FILE, line.label(Token::text("1. saved").bold()));
         }
 
-        let is_connected = self.moment.log.is_connected(client, FILE);
+        let holds_lock = self.holder == Some((client, token));
         let (label, color) = match outcome {
-            Outcome::Saved if self.holder != Some((client, token)) => {
-                ("late write".to_owned(), self.drawing.color_of(client))
-            }
+            Outcome::Saved if !holds_lock => ("late write".to_owned(), self.drawing.color_of(client)),
             Outcome::Saved => ("saved".to_owned(), self.drawing.color_of(client)),
-            Outcome::Erased(_) if self.holder == Some((client, token)) => {
-                ("2. overwrote".to_owned(), Color::Red)
-            }
+            Outcome::Erased(_) if holds_lock => ("2. overwrote".to_owned(), Color::Red),
             Outcome::Erased(_) => ("2. late write".to_owned(), Color::Red),
             Outcome::Rejected(highest) => {
                 self.drawing.describe(format!(
@@ -403,6 +435,8 @@ impl Picture<'_> {
             Outcome::Erased(_) => line.thick().arrow(),
             Outcome::Rejected(_) => line.dashed().thick().ending(Token::icon(Icon::SHIELD).scaled(130)),
         };
+
+        let is_connected = self.moment.log.is_connected(client, FILE);
         if is_connected && self.moment.world.is_up(client) && self.moment.world.is_up(FILE) {
             self.drawing.connect(client, FILE, line);
         }
