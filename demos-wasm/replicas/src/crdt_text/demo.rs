@@ -139,10 +139,8 @@ impl Demo for CrdtText {
             Typing::Redo => (Key::Redo, replica.redoable(), "There is nothing to redo in this editor."),
         };
 
-        (
-            vec![requests::ask(Stroke { at: None, key }); steps],
-            if steps == 0 { empty_history_note } else { "" },
-        )
+        let note = if steps == 0 { empty_history_note } else { "" };
+        (vec![requests::ask(Stroke { at: None, key }); steps], note)
     }
 
     fn liveness(&self) -> Option<Liveness<Replica, GhostState>> {

@@ -358,6 +358,8 @@ fn fill_placeholders(now: &NowOf<'_, CrdtText>, words: &str) -> String {
             '②' => replica(now, S2).text(),
             'Ⓕ' => replica(now, S1).document().text(Algorithm::Fugue),
             'Ⓡ' => replica(now, S1).document().text(Algorithm::Rga),
+
+            // Fugue keeps the narration before the separator, and RGA keeps the narration after it.
             '‖' if replica(now, S1).config().algorithm == Algorithm::Fugue => break,
             '‖' => {
                 filled.clear();

@@ -101,12 +101,8 @@ impl GhostState {
         }
 
         let after = change.node.map_or(&seen_before, |id| &self.seen[id.index()]);
-        self.trace.observe(
-            world,
-            action,
-            change,
-            &Updates { records: &self.records, before: &seen_before, after },
-        );
+        let updates = Updates { records: &self.records, before: &seen_before, after };
+        self.trace.observe(world, action, change, &updates);
 
         // A failure discards buffered operations, and a wipe discards what the replica has seen.
         if let Action::Crash(id) | Action::PowerFailure(id) = action {
@@ -295,15 +291,17 @@ pub fn strong_eventual_consistency(
 /// Checks that merging is commutative.
 pub fn merge_commutes(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
     let rules = merging(world)?;
-    pairs(world, at).into_iter().find_map(|(left, right)| {
+
+    for (left, right) in pairs(world, at) {
         let a = payload(world, left);
         let b = payload(world, right);
-        (a.joined(b, rules) != b.joined(a, rules)).then(|| {
-            format!(
+        if a.joined(b, rules) != b.joined(a, rules) {
+            return Some(format!(
                 "the result of merging the states of {left} and {right} depends on the order of the merge"
-            )
-        })
-    })
+            ));
+        }
+    }
+    None
 }
 
 /// Checks that merging is associative.
@@ -311,19 +309,20 @@ pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeI
     let rules = merging(world)?;
     let others = pairs(world, at);
 
-    others.iter().zip(others.iter().skip(1)).find_map(|((left, middle), (_, right))| {
-        let a = payload(world, *left);
-        let b = payload(world, *middle);
-        let c = payload(world, *right);
-let grouped_left = a.joined(b, rules).joined(c, rules);
-let grouped_right = a.joined(&b.joined(c, rules), rules);
+    for (&(left, middle), &(_, right)) in others.iter().zip(others.iter().skip(1)) {
+        let a = payload(world, left);
+        let b = payload(world, middle);
+        let c = payload(world, right);
 
-(grouped_left != grouped_right).then(|| {
-            format!(
+        let grouped_left = a.joined(b, rules).joined(c, rules);
+        let grouped_right = a.joined(&b.joined(c, rules), rules);
+        if grouped_left != grouped_right {
+            return Some(format!(
                 "the result of merging the states of {left}, {middle} and {right} depends on which two are merged first"
-            )
-        })
-    })
+            ));
+        }
+    }
+    None
 }
 
 /// Checks that merging is idempotent. A violation is reported once it has made the replica's value wrong.

@@ -287,6 +287,7 @@ impl Replica {
 
         // Buffer the received state for forwarding, because it may also be new to this replica's peers.
         self.buffer_delta(from, other.clone());
+        // The sender already has the new delta. With an `end` of 0, only its own deltas count as acknowledged.
         self.acknowledge(from, 0);
         effects.persist(self.disk());
     }

@@ -91,6 +91,8 @@ pub(crate) const ALL: &[MissionOf<Crdt>] = &[
 fn later_write_status(now: &NowOf<'_, Crdt>) -> MissionStatus {
     let records = now.ghost.records();
     let position = |dot| records.iter().position(|record| record.dot == dot);
+
+    // The records are in the order in which the writes were made.
     let contexts = now.world.ids().filter_map(|id| now.ghost.seen(id));
     let mut losses = contexts
         .flat_map(|seen| lost_writes(records, seen))

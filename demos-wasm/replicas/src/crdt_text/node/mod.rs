@@ -172,9 +172,8 @@ impl Replica {
 
     /// The number of visible characters before the caret.
     pub fn caret(&self) -> usize {
-        let index = self.caret.and_then(|caret| find(self.elements(), caret));
-        index
-            .map_or(0, |index| self.elements()[..=index].iter().filter(|element| !element.is_deleted).count())
+        let Some(index) = self.caret.and_then(|caret| find(self.elements(), caret)) else { return 0 };
+        self.elements()[..=index].iter().filter(|element| !element.is_deleted).count()
     }
 
     /// The number of [`Key::Undo`] keystrokes needed to undo the last gesture, or 0 if there is none.

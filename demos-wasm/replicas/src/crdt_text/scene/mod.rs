@@ -325,13 +325,10 @@ fn token(operation: &Operation<Edit>, palette: Palette) -> Token {
 
 /// The last few of an editor's operations: its latest letters, or else one deletion or undo.
 fn word(operations: &[&Operation<Edit>], palette: Palette) -> Token {
-    let letters = operations
-        .iter()
-        .rev()
-        .take(WORD_MAX)
-        .take_while(|operation| matches!(operation.body, Edit::Insert(_)))
-        .count();
-    let (earlier, shown) = operations.split_at(operations.len().saturating_sub(letters.max(1)));
+    let latest = operations.iter().rev().take(WORD_MAX);
+    let letter_count = latest.take_while(|operation| matches!(operation.body, Edit::Insert(_))).count();
+    let (earlier, shown) = operations.split_at(operations.len().saturating_sub(letter_count.max(1)));
+
     let more = (!earlier.is_empty()).then(|| Token::note("…"));
     Token::row(more.into_iter().chain(shown.iter().map(|operation| token(operation, palette)))).gap(2)
 }

@@ -61,6 +61,7 @@ impl<'a> Branch<'a> {
 
     /// The branch as one tile, abbreviated to fit in the row of a tie-break.
     fn word(&self, drawing: &Drawing, width_max: i64) -> Token {
+        // Tombstones are shown only if the whole branch is deleted.
         let is_deleted = self.characters.iter().all(|character| character.is_deleted);
         let shown = self.characters.iter().filter(|character| character.is_deleted == is_deleted);
         let characters: Vec<Element> = shown.map(|character| **character).collect();
@@ -81,16 +82,17 @@ impl<'a> Tie<'a> {
                 .filter(move |element| element.id.replica.index() == index)
         };
 
+        // Among all pairs of editors, find the tied characters whose Lamport times have the largest sum.
         let mut latest = None;
-        let mut latest_time = 0;
+        let mut largest_sum = 0;
         for second in 0..documents.len() {
             for first in 0..second {
                 for a in typed_by(first) {
                     for b in typed_by(second).filter(|b| are_tied(algorithm, a, b)) {
-                        let time = a.inserted.time + b.inserted.time;
-                        if time >= latest_time {
+                        let sum = a.inserted.time + b.inserted.time;
+                        if sum >= largest_sum {
                             latest = Some([a, b]);
-                            latest_time = time;
+                            largest_sum = sum;
                         }
                     }
                 }

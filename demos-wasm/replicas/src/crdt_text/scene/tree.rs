@@ -179,11 +179,8 @@ pub(super) fn draw(
 
     for (span, tile_area) in tree.spans.iter().zip(&tile_areas).rev() {
         if let Some(parent) = span.parent {
-            drawing.line(
-                edge(tile_areas[parent], *tile_area, row_height - tile_height)
-                    .color(color(span))
-                    .above_actors(),
-            );
+            let line = edge(tile_areas[parent], *tile_area, row_height - tile_height);
+            drawing.line(line.color(color(span)).above_actors());
         }
     }
 }
