@@ -250,6 +250,7 @@ pub(super) const MISSIONS: &[MissionOf<VectorClocks>] = &[
     },
 ];
 
+/// Checks whether Cara's clock is `[2,3,1]`, and otherwise chooses a hint from the clocks of Ann, Ben, and Cara.
 fn exact_vector(now: &Now<'_>) -> MissionStatus {
     let hint = match EVERYONE.map(|id| clock(now, id).0) {
         [_, _, [2, 3, 1]] => {

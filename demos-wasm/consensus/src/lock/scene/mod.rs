@@ -124,8 +124,8 @@ fn describe_orders(orders: &[Order]) -> String {
 impl Picture<'_> {
     /// Whether a client is still using the lease with this token.
     fn is_using(&self, id: NodeId, token: Revision) -> bool {
-        self.moment.world.is_up(id)
-            && matches!(&self.moment.world.node(id).process, Node::Till(_, client) if client.believes() && client.token == token)
+        let Node::Till(_, client) = &self.moment.world.node(id).process else { return false };
+        self.moment.world.is_up(id) && client.believes() && client.token == token
     }
 
     /// Whether a message would distract from a guided run's notes.
@@ -367,9 +367,10 @@ impl Picture<'_> {
     /// Whether the lock service holds a lease for a client that has crashed, has started over, or never got the grant.
     fn has_unused_lease(&self, id: NodeId) -> bool {
         let Some((_, token)) = self.holder.filter(|(holder, _)| *holder == id) else { return false };
-        let is_in_flight = self.moment.world.flights().iter().any(
-            |flight| matches!(flight.message, Message::Granted(_, sent) | Message::Release(sent) if sent == token),
-        );
+        let is_in_flight = self.moment.world.flights().iter().any(|flight| match flight.message {
+            Message::Granted(_, sent) | Message::Release(sent) => sent == token,
+            _ => false,
+        });
         !(is_in_flight || self.is_using(id, token))
     }
 

@@ -48,13 +48,17 @@ pub(super) fn panel(
 /// Whether a fault or a repair has followed the latest event, which then no longer describes the present.
 pub(super) fn is_past(moment: &Moment<'_, VectorClocks>) -> bool {
     let latest = moment.log.events::<Ticked>().next_back().map_or(0, |event| event.step);
-    let mut later =
-        moment.log.interventions().iter().rev().take_while(|intervention| intervention.step > latest);
+    let mut later_actions = moment.log.interventions().iter().rev().take_while(|action| action.step > latest);
+    if later_actions.any(|action| !matches!(action.what, Intervention::Request(..) | Intervention::TakeOver))
+    {
+        return true;
+    }
+
+    // Sending is an event, so data that was sent after the latest event is a repeat of an earlier message.
     let is_resend = |transit: Transit<'_, Message>| {
         transit.sent_step > latest && matches!(transit.message, Message::Data(..))
     };
-    later.any(|intervention| !matches!(intervention.what, Intervention::Request(..) | Intervention::TakeOver))
-        || moment.messages().any(is_resend)
+    moment.messages().any(is_resend)
 }
 
 /// Adds the arrow from the incremented entry to its result, and describes the panel.
