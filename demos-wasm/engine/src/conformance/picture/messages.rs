@@ -2,7 +2,7 @@
 
 use super::{Frame, shapes};
 use crate::scene::drawing::DOTS_MAX;
-use crate::scene::drawing::geometry::{Area, AreaKind, Look, Stroke, StrokeKind};
+use crate::scene::drawing::paint::geometry::{Area, AreaKind, Look, Stroke, StrokeKind};
 use crate::sim::{Intervention, MessageId};
 
 const FATE_HELP: &str = "pass each `Transit` from `moment.messages()` to the drawing unchanged.";

@@ -16,7 +16,7 @@ use std::fmt;
 use crate::run::DemoRun;
 use crate::scene::Arrangement;
 use crate::scene::drawing::Rect;
-use crate::scene::drawing::geometry::{Area, AreaKind, Geometry, Stroke, StrokeKind};
+use crate::scene::drawing::paint::geometry::{Area, AreaKind, Geometry, Stroke, StrokeKind};
 use crate::sim::{MessageId, NodeId};
 
 pub use outline::{outline, visible_messages};

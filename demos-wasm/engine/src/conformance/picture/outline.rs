@@ -2,7 +2,7 @@
 
 use crate::run::DemoRun;
 use crate::scene::Arrangement;
-use crate::scene::drawing::geometry::{Area, AreaKind, Look};
+use crate::scene::drawing::paint::geometry::{Area, AreaKind, Look};
 use crate::sim::{MessageId, NodeId};
 
 /// The messages that the picture shows at time `cursor`, in microseconds, whatever their fate.

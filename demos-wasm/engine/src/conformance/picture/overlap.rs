@@ -1,7 +1,7 @@
 //! Rules for legibility: nothing is clipped or covered, and no path runs through something unrelated.
 
 use super::{Frame, shapes};
-use crate::scene::drawing::geometry::{Area, AreaKind, Stroke, StrokeKind};
+use crate::scene::drawing::paint::geometry::{Area, AreaKind, Stroke, StrokeKind};
 
 pub(super) const HELP: &str =
     "put it in a container, shorten it, or make the drawing taller with `with_height`.";

@@ -1,6 +1,6 @@
 //! Geometric tests for the rules.
 
-use crate::scene::drawing::geometry::{Area, AreaKind};
+use crate::scene::drawing::paint::geometry::{Area, AreaKind};
 use crate::scene::drawing::{Point, Rect};
 
 pub(super) type Segment = [Point; 2];

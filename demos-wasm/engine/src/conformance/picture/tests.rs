@@ -7,7 +7,7 @@ use crate::conformance::scenes::check_pictures;
 use crate::editor::DemoEntry;
 use crate::figure::{Entry, Figure};
 use crate::prelude::*;
-use crate::scene::drawing::geometry::Look;
+use crate::scene::drawing::paint::geometry::Look;
 use crate::scene::drawing::{Actor, Drawing, Fate, Line, Part, Point, Silhouette, Token};
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

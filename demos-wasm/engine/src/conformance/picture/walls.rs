@@ -2,7 +2,7 @@
 
 use super::Frame;
 use super::shapes::{self, Segment};
-use crate::scene::drawing::geometry::{AreaKind, Look, StrokeKind};
+use crate::scene::drawing::paint::geometry::{AreaKind, Look, StrokeKind};
 use crate::scene::drawing::{Point, Rect};
 use crate::sim::NodeId;
 

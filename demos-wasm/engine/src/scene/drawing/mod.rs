@@ -33,71 +33,48 @@
 //! }
 //! ```
 
-mod actor;
-mod arrange;
-mod attach;
-mod cards;
-mod chart;
-mod controls;
-mod dots;
-pub(crate) mod geometry;
-mod grid;
-mod icon;
-mod lanes;
-#[cfg(test)]
-mod layout_tests;
-mod line;
-mod measure;
-mod message_style;
-mod messages;
-mod moving;
-mod network;
-mod outline;
-mod painter;
-mod part;
-mod partition;
-mod passage;
-mod peers;
-mod render;
-mod routing;
-mod selection;
-mod silhouette;
-mod stacked;
+// Read `Drawing` below first, and then the folders in this order:
+//
+// 1. `elements`: What can a demo put in a drawing?
+// 2. `layout`: Where does each element go?
+// 3. `links`: How are network links and partitions drawn?
+// 4. `traffic`: How are messages drawn?
+// 5. `paint`: How does a drawing become SVG?
+
+mod elements;
+mod layout;
+mod links;
+pub(crate) mod paint;
 #[cfg(test)]
 mod tests;
-mod token;
-mod token_layout;
-mod track;
-mod transit;
-mod wall;
-mod wire;
+mod traffic;
 
 pub use super::log::Fate;
 pub use super::rect::Rect;
 pub use super::{Align, Arrangement, Color};
 pub use crate::parts;
 pub use crate::view::geometry::Point;
-pub use actor::{Actor, Side};
-pub use attach::Anchor;
-pub(crate) use cards::NodeCard;
-pub(crate) use controls::DragArea;
+pub use elements::actor::{Actor, Side};
+pub(crate) use elements::controls::DragArea;
+pub use elements::icon::Icon;
+pub use elements::lanes::Lanes;
+pub use elements::line::Line;
+pub use elements::silhouette::Silhouette;
+pub use elements::token::{Style, Token};
+pub use layout::attach::Anchor;
+pub(crate) use layout::cards::NodeCard;
+pub use layout::part::Part;
+pub use links::wire::Wire;
 #[cfg(all(feature = "tools", not(target_arch = "wasm32")))]
-pub(crate) use dots::DOTS_MAX;
-pub use icon::Icon;
-pub use lanes::Lanes;
-pub use line::Line;
-pub use message_style::MessageStyle;
-pub use part::Part;
-pub use silhouette::Silhouette;
-pub use token::{Style, Token};
-pub use transit::Transit;
-pub use wire::Wire;
+pub(crate) use traffic::dots::DOTS_MAX;
+pub use traffic::message_style::MessageStyle;
+pub use traffic::transit::Transit;
 
 use super::EventLog;
 use crate::names::Names;
 use crate::sim::NodeId;
-use messages::Message;
-use token_layout::Metrics;
+use layout::token_layout::Metrics;
+use traffic::messages::Message;
 
 /// A token at its position.
 #[derive(Debug, Clone)]

@@ -1,4 +1,4 @@
-use super::outline::around;
+use super::elements::outline::around;
 use super::*;
 
 fn disc(node: u8, center: (i64, i64)) -> Actor {

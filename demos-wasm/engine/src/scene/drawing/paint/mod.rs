@@ -1,0 +1,11 @@
+//! How does a drawing become SVG?
+//!
+//! In reading order:
+//!
+//! 1. `render` produces the SVG, and the text for screen readers.
+//! 2. `painter` has the SVG primitives.
+//! 3. `geometry` records what was painted, for the conformance suite.
+
+pub(crate) mod geometry;
+pub(super) mod painter;
+pub(super) mod render;

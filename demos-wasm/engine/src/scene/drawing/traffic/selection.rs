@@ -1,0 +1,173 @@
+//! Decides which messages a frame shows. Free play shows all that are in flight, and a guided run those in focus.
+
+use super::messages::Message;
+use crate::scene::Stage;
+use crate::scene::drawing::{Drawing, Fate, MessageStyle, Style, Token, Transit};
+use crate::sim::{EventKind, MessageId, MessageRecord, NodeId, Weight};
+
+/// The maximum number of lost messages that a guided run shows by default.
+const LOSSES_MAX: usize = 2;
+/// The number of later steps that can supersede a loss.
+const STEPS_MAX: usize = 400;
+
+/// Selects a guided run's messages from those in flight, followed by the ones that have ended, latest first.
+pub(crate) struct GuidedSelection {
+    /// The number of deliveries that can still be shown.
+    traces: usize,
+    losses: usize,
+    /// The step of the latest repair, before which losses no longer matter.
+    repaired: Option<usize>,
+    /// The links that already show a token.
+    occupied: Vec<(NodeId, NodeId)>,
+    /// The links that have delivered a message since the one under consideration.
+    working: Vec<(NodeId, NodeId)>,
+}
+
+impl GuidedSelection {
+    pub(crate) fn new(traces: usize, repaired: Option<usize>) -> Self {
+        Self { traces, losses: 0, repaired, occupied: Vec::new(), working: Vec::new() }
+    }
+
+    /// Decides whether to show `message`, and records its effect on the messages that are considered after it.
+    pub(crate) fn admits(&mut self, message: &Message, ended_step: Option<usize>) -> bool {
+        let link = message.link();
+        let has_token = message.style.token.is_some();
+        let is_wanted = match message.fate {
+            Fate::InFlight(_) => true,
+            Fate::Delivered => has_token && self.traces > 0,
+            Fate::Lost => {
+                let is_current = ended_step > self.repaired && !self.working.contains(&link);
+                has_token && is_current && self.losses < LOSSES_MAX
+            }
+        };
+        if message.fate == Fate::Delivered {
+            self.working.push(link);
+        }
+
+        // The demo's own choice overrides the default.
+        if let Some(is_in_focus) = message.style.is_in_focus {
+            if is_in_focus && has_token {
+                self.occupied.push(link);
+            }
+            return is_in_focus;
+        }
+
+        let has_room = message.is_in_flight() || !self.occupied.contains(&link);
+        if is_wanted && has_token {
+            if message.fate == Fate::Delivered {
+                self.traces -= 1;
+            } else if message.fate == Fate::Lost && has_room {
+                self.losses += 1;
+            }
+            self.occupied.push(link);
+        }
+        is_wanted && has_room
+    }
+}
+
+impl Drawing {
+    /// The messages to paint, with those in flight first.
+    pub(crate) fn current_messages(&self, stage: &Stage<'_>) -> Vec<Message> {
+        // While playback skips ahead, messages would only flicker.
+        if stage.view.overlay.passing.is_some() {
+            return Vec::new();
+        }
+
+        let mut messages = self.messages.clone();
+        if !stage.log.is_guided && !self.is_stacked {
+            messages.extend(self.undescribed_messages(stage));
+        }
+
+        messages.retain(|message| match message.fate {
+            // A hidden node's traffic would reveal its state. A guided run may show what its author has put in focus.
+            fate if (fate == Fate::Lost || !stage.log.is_guided) && stage.hides(message.from, message.to) => {
+                false
+            }
+            Fate::InFlight(_) => true,
+            _ if message.is_permanent(&stage.log) => true,
+            _ if stage.log.is_guided => !self.has_expired(stage, message.id),
+            _ if ended_before_pause(stage, message.id) => false,
+            // Away from a wire, a token arrives where its effect appears, which it would cover.
+            Fate::Delivered if message.ends.is_some() => is_prolonged(stage, message.id),
+            _ => is_lingering(stage, message.id),
+        });
+
+        crate::order::in_order(messages, |message| match message.fate {
+            Fate::InFlight(_) => 0,
+            Fate::Lost => 1,
+            Fate::Delivered => 2,
+        })
+    }
+
+    /// The messages in flight or recently ended that the demo has not described, with the look of their marks.
+    fn undescribed_messages(&self, stage: &Stage<'_>) -> Vec<Message> {
+        let log = stage.log;
+        let mut ids = log.recent_messages(log.scheduler.journeys().map(|(id, _)| id).collect());
+        // A message that the reader delayed before dropping it may be older than the recent ones.
+        for record in &log.records[log.first_recent_step()..] {
+            if let EventKind::Loss(id) = record.happening
+                && !ids.contains(&id)
+            {
+                ids.push(id);
+            }
+        }
+        ids.retain(|id| is_lingering(stage, *id) && self.messages.iter().all(|message| message.id != *id));
+
+        let message = |id| {
+            let mark = &log.message(id)?.0.mark;
+            let chip =
+                if mark.is_routine() { None } else { Some(Token::chip(&*mark.label).style(Style::Outline)) };
+            let transit = Transit::carrying(&log, id, &())?;
+            Some(Message::of(&transit, MessageStyle::from(chip), None))
+        };
+        ids.into_iter().filter_map(message).collect()
+    }
+
+    /// A guided run keeps a delivery until its link is cut, and a loss until a repair or until an important message
+    /// arrives over the same link in the same direction.
+    fn has_expired(&self, stage: &Stage<'_>, id: MessageId) -> bool {
+        let log = stage.log;
+        let Some((&MessageRecord { from, to, lost, ended_by: Some(step), .. }, _)) = log.message(id) else {
+            return false;
+        };
+        if !lost {
+            return stage.is_blocked(from, to);
+        }
+
+        let later = log.records.iter().skip(step + 1).take(STEPS_MAX);
+        let is_superseded = later.filter(|record| record.weight == Weight::Important).any(|record| {
+            let EventKind::Arrival(other) = record.happening else { return false };
+            log.message(other).is_some_and(|(other, _)| (other.from, other.to) == (from, to))
+        });
+        is_superseded || self.repaired > Some(step)
+    }
+}
+
+/// Whether free play shows a message: while it is in flight, until its token has reached the receiver, or briefly after
+/// its loss.
+fn is_lingering(stage: &Stage<'_>, id: MessageId) -> bool {
+    let log = stage.log;
+    let Some((record, fate)) = log.message(id) else { return false };
+    let end = record.ended_by.and_then(|step| Some((step, log.records.get(step)?.at.0 * 1_000)));
+    let Some((step, ended_at)) = end else { return true };
+    let is_latest = step + 1 == log.records.len();
+
+    if fate == Fate::Lost {
+        let is_recent = log.cursor < ended_at + log.view.loss_lifetime;
+        // After a repair, a mark would suggest that the fault remains. Without a clock that runs, only the latest step's
+        // losses are marked.
+        return is_recent && log.latest_repair() < Some(step) || is_latest && log.view.loss_lifetime == 0;
+    }
+
+    is_prolonged(stage, id) || is_latest && log.cursor == ended_at
+}
+
+/// Whether a message ended before an example's latest pause, during which its token would cover the result.
+fn ended_before_pause(Stage { log, .. }: &Stage<'_>, id: MessageId) -> bool {
+    log.message(id).and_then(|(record, _)| record.ended_by).is_some_and(|step| step < log.view.last_pause)
+}
+
+/// Whether a message has been visible for less than the minimum time.
+fn is_prolonged(Stage { log, .. }: &Stage<'_>, id: MessageId) -> bool {
+    log.message(id).is_some_and(|(record, _)| log.cursor < record.sent_at.0 * 1_000 + log.view.flight_min)
+}
