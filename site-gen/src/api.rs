@@ -3,20 +3,20 @@
 
 /// Results that are cached between builds.
 pub mod cache {
-    pub use crate::base::hash::Key;
+    pub use crate::base::caching::hash::Key;
     pub use crate::site::cache::*;
 }
 
 /// Checks that run on a whole site.
 pub mod check {
     pub use crate::base::diagnostic::grouping::once_a_kind;
-    pub use crate::base::rules::RULES;
+    pub use crate::base::diagnostic::rules::RULES;
     pub use crate::lints::*;
 }
 
 /// The settings of `site.toml`.
 pub mod config {
-    pub use crate::base::url::is_address;
+    pub use crate::base::web::url::is_address;
     pub use crate::site::config::*;
 }
 
@@ -27,17 +27,17 @@ pub mod diagnostic {
 
 /// The on-disk cache of results that are reused between runs.
 pub mod disk {
-    pub use crate::base::disk_cache::*;
+    pub use crate::base::caching::disk_cache::*;
 }
 
 /// Errors caused by the environment rather than the content.
 pub mod error {
-    pub use crate::base::error::*;
+    pub use crate::base::execution::error::*;
 }
 
 /// Language tags.
 pub mod language {
-    pub use crate::base::language::*;
+    pub use crate::base::locale::language::*;
 }
 
 /// The site model: pages, their navigation order, and the links between them.
@@ -47,7 +47,7 @@ pub mod model {
 
 /// The options of a build.
 pub mod options {
-    pub use crate::base::options::*;
+    pub use crate::base::execution::options::*;
 }
 
 /// The generated files, and how they are written.
@@ -62,7 +62,7 @@ pub mod parse {
 
 /// Progress reports during a build.
 pub mod progress {
-    pub use crate::base::progress::*;
+    pub use crate::base::execution::progress::*;
 }
 
 /// The search index.
@@ -72,16 +72,16 @@ pub mod search {
 
 /// The content and the theme, as read from disk.
 pub mod source {
-    pub use crate::base::path::SourcePath;
+    pub use crate::base::files::path::SourcePath;
     pub use crate::site::source::*;
 }
 
 /// Typographic quotes, dashes and ellipses.
 pub mod typography {
-    pub use crate::base::typography::*;
+    pub use crate::base::locale::typography::*;
 }
 
 /// Translations of the user interface.
 pub mod words {
-    pub use crate::base::words::*;
+    pub use crate::base::locale::words::*;
 }

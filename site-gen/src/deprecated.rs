@@ -1,6 +1,6 @@
 //! Names from the first release that have since been renamed.
 
-use crate::base::language;
+use crate::base::locale::language;
 use crate::site::config::Config;
 
 impl Config {

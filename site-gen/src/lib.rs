@@ -13,14 +13,14 @@ pub mod serve;
 mod site;
 
 pub use api::*;
-pub use base::date::BuildDate;
 pub use base::diagnostic::{Diagnostic, Severity};
-pub use base::error::Error;
-pub use base::options::{BuildOptions, DemoMode};
-pub use base::output::Output;
+pub use base::execution::error::Error;
+pub use base::execution::options::{BuildOptions, DemoMode};
+pub use base::execution::progress::{Progress, Silent};
 #[doc(hidden)]
-pub use base::path::{displayed, shell_word};
-pub use base::progress::{Progress, Silent};
+pub use base::files::path::{displayed, shell_word};
+pub use base::formats::date::BuildDate;
+pub use base::output::Output;
 pub use lints::ModuleTime;
 pub use pipeline::demo_list::{DemoList, list_demos};
 pub use pipeline::export::{Export, export_demos};

@@ -6,7 +6,7 @@ use super::shared::files::Folder;
 use super::shared::folders::content_outside;
 use super::{Detection, NamedFolder, detect};
 use crate::Diagnostic;
-use crate::base::path::{linked_path, normal};
+use crate::base::files::path::{linked_path, normal};
 
 /// Content folders that are recognized without any configuration, as pairs of a path that must exist and the content
 /// folder that it implies.

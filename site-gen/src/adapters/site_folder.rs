@@ -8,7 +8,7 @@ use walkdir::{DirEntry, WalkDir};
 use super::nested::CONFIGS;
 use super::shared::files::{Files, Folder};
 use super::{Detection, content_folder, detect, jekyll};
-use crate::base::path::is_hidden;
+use crate::base::files::path::is_hidden;
 use crate::site::is_non_documentation;
 use crate::site::source::has_pages;
 

@@ -7,8 +7,8 @@ use demos::editor::DemoEntry;
 use demos::pack::provider::{self, Inspection, Manifest, Migration, Request, Validation};
 use demos::player::Preview;
 
-use super::guard::catch_panic;
-use super::hash::{Key, Parts};
+use super::caching::hash::{Key, Parts};
+use super::execution::guard::catch_panic;
 
 /// A source of demos: either the built-in demos or a pack. All operations are deterministic.
 pub(crate) trait Provider: Send + Sync {

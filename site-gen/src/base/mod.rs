@@ -1,36 +1,23 @@
 //! Building blocks that don't depend on Markdown or sites. Every other layer may import them.
+//!
+//! In reading order:
+//!
+//! 1. `execution`: How does a build run?
+//! 2. `diagnostic`: How is a problem in the content reported?
+//! 3. `files`: Which file does a path refer to?
+//! 4. `formats`: How is a file that is not Markdown read?
+//! 5. `locale`: What depends on a page's language?
+//! 6. `web`: How are URLs, style sheets, and scripts handled?
+//! 7. `catalog`: Which demos can a site use?
+//! 8. `caching`: How are results reused?
+//! 9. `output`: Where do the generated files go?
 
-pub(crate) mod allow_list;
-pub(crate) mod asset_manifest;
-pub(crate) mod cache_file;
+pub(crate) mod caching;
 pub(crate) mod catalog;
-pub(crate) mod collation;
-pub(crate) mod color;
-pub(crate) mod css;
-pub(crate) mod css_fallback;
-pub(crate) mod date;
 pub(crate) mod diagnostic;
-pub(crate) mod disk_cache;
-pub(crate) mod error;
-pub(crate) mod glob;
-pub(crate) mod guard;
-pub(crate) mod hash;
-pub(crate) mod images;
-pub(crate) mod javascript;
-pub(crate) mod language;
-pub(crate) mod lookalikes;
-pub(crate) mod media;
-pub(crate) mod memo;
-pub(crate) mod minify;
-pub(crate) mod options;
+pub(crate) mod execution;
+pub(crate) mod files;
+pub(crate) mod formats;
+pub(crate) mod locale;
 pub(crate) mod output;
-pub(crate) mod parallel;
-pub(crate) mod path;
-pub(crate) mod progress;
-pub(crate) mod rules;
-pub(crate) mod template_errors;
-pub(crate) mod text;
-pub(crate) mod typography;
-pub(crate) mod url;
-pub(crate) mod values;
-pub(crate) mod words;
+pub(crate) mod web;

@@ -8,7 +8,7 @@ use demos::demos::{FAMILIES, Family};
 
 use super::Wanted;
 use super::compile::Compiled;
-use crate::base::hash::hashed_name;
+use crate::base::caching::hash::hashed_name;
 
 /// The scripts and WebAssembly modules that make demos interactive. All fields are empty if the demos are not compiled.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -15,9 +15,9 @@ use super::module_cache::{ModuleCache, Modules};
 use super::profile::Profile;
 use super::toolchain::ensure_target;
 use super::workspace::{Sources, sources_key};
-use crate::base::asset_manifest::family_script;
-use crate::base::hash::Parts;
-use crate::base::minify;
+use crate::base::caching::hash::Parts;
+use crate::base::web::asset_manifest::family_script;
+use crate::base::web::minify;
 use crate::{BuildOptions, DemoMode, Error, Progress};
 
 /// The path of the demos' handwritten JavaScript. It is appended to the generated bindings to save an HTTP request.

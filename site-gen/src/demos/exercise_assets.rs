@@ -1,9 +1,9 @@
 //! Publishes the files that exercises need: the editor, its style sheet, and the runtime.
 
 use super::exercise_runtime::ExerciseRuntime;
-use crate::base::asset_manifest::{EXERCISE_SCRIPT, EXERCISE_SHEET};
-use crate::base::hash::hashed_name;
-use crate::base::{css_fallback, minify};
+use crate::base::caching::hash::hashed_name;
+use crate::base::web::asset_manifest::{EXERCISE_SCRIPT, EXERCISE_SHEET};
+use crate::base::web::{css_fallback, minify};
 use crate::site::Site;
 use crate::site::source::{Theme, is_built_in};
 

@@ -19,11 +19,12 @@ use super::recipe::{ExerciseModule, INTERPRETER, SIMULATOR, build_exercise_modul
 use super::toolchain::{ensure_target, run};
 use super::workspace::{Sources, sources_key};
 use super::{fuel, has_no_demo_sources};
-use crate::base::asset_manifest::{
+use crate::base::caching::hash::hashed_name;
+use crate::base::execution::parallel;
+use crate::base::web::asset_manifest::{
     EXERCISE_FRAME, EXERCISE_PARSER, EXERCISE_PARSER_LICENSE, EXERCISE_RUNTIME, pack_script,
 };
-use crate::base::hash::hashed_name;
-use crate::base::{minify, parallel};
+use crate::base::web::minify;
 use crate::{BuildOptions, Error, Progress};
 
 /// The script that the development server publishes until the simulator is compiled.

@@ -11,7 +11,7 @@ use std::time::Instant;
 use std::{fmt, thread};
 
 use super::process_group::{self, ProcessGroup};
-use crate::base::hash::Key;
+use crate::base::caching::hash::Key;
 use crate::{Diagnostic, Error, Progress};
 
 /// Something to compile.

@@ -42,8 +42,8 @@ pub use self::sources::write_engine;
 use self::workspace::Sources;
 pub(crate) use self::workspace::checkout;
 pub use self::workspace::workspace;
-use crate::base::asset_manifest::{DEMO_LOADER, EDITOR_SCRIPT, PAGE_SCRIPT};
-use crate::base::minify;
+use crate::base::web::asset_manifest::{DEMO_LOADER, EDITOR_SCRIPT, PAGE_SCRIPT};
+use crate::base::web::minify;
 use crate::{BuildOptions, DemoMode, Error, Progress};
 
 /// The version of `wasm-bindgen` used for both the WebAssembly module and its JavaScript bindings. `Cargo.toml` pins

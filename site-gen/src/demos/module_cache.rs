@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::profile::Profile;
-use crate::base::disk_cache;
+use crate::base::caching::disk_cache;
 
 /// The JavaScript bindings and WebAssembly module of each family of demos.
 pub(super) type Modules = Vec<(Vec<u8>, Vec<u8>)>;

@@ -10,9 +10,9 @@ use base64::engine::general_purpose::STANDARD;
 
 use super::{Module, fuel};
 use crate::Error;
-use crate::base::asset_manifest::pack_script;
-use crate::base::hash::hashed_name;
-use crate::base::minify;
+use crate::base::caching::hash::hashed_name;
+use crate::base::web::asset_manifest::pack_script;
+use crate::base::web::minify;
 
 /// The assets of one pack.
 #[derive(Debug, Clone, PartialEq, Eq)]

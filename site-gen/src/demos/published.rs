@@ -9,7 +9,7 @@ use demos::pack::provider::Request;
 use super::packs::SiteDemos;
 use super::{Bundle, bundle_of, pack_assets};
 use crate::base::catalog::Demo;
-use crate::base::parallel;
+use crate::base::execution::parallel;
 use crate::site::Site;
 use crate::site::config::pack_config::EmitDemos;
 use crate::{BuildOptions, Diagnostic, Error, Progress};

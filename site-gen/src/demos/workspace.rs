@@ -6,8 +6,8 @@ use std::time::SystemTime;
 
 use super::sources;
 use crate::Error;
-use crate::base::disk_cache;
-use crate::base::hash::Key;
+use crate::base::caching::disk_cache;
+use crate::base::caching::hash::Key;
 
 /// Returns the folder whose `demos-wasm` is compiled for a site in `root`.
 ///

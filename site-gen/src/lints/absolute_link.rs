@@ -3,7 +3,7 @@
 use foldhash::HashSet;
 
 use crate::Diagnostic;
-use crate::base::path::linked_path;
+use crate::base::files::path::linked_path;
 use crate::site::config::Config;
 use crate::site::{EMBEDDED, Site, Target};
 

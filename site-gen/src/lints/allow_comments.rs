@@ -7,7 +7,7 @@ use std::sync::Arc;
 use foldhash::HashMap;
 
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::site::links::allow_comments::{MARK, allow_comment_lines, is_allowed};
 
 /// Returns the pages that may contain an allow comment, which are the only pages that [`unsilenced`] needs.

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use crate::Diagnostic;
-use crate::base::allow_list::Resource;
-use crate::base::css;
+use crate::base::web::allow_list::Resource;
+use crate::base::web::css;
 use crate::markdown::{Request, requests_in};
 use crate::site::branding::FOLDER;
 use crate::site::config::Config;

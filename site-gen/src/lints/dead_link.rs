@@ -6,7 +6,7 @@ use foldhash::{HashMap, HashSet};
 
 use super::suggestions::Files;
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::markdown::{Document, Link, link_definition};
 use crate::site::config::project::Absence;
 use crate::site::{MissingTargets, Site, TOLERATED_LINKS, Target, relative_url};

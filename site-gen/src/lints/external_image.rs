@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use foldhash::HashMap;
 
 use crate::Diagnostic;
-use crate::base::allow_list::{AllowList, Blocked, Resource};
 use crate::base::diagnostic::ALLOW_IMAGES;
-use crate::base::media::MediaKind;
+use crate::base::files::media::MediaKind;
+use crate::base::web::allow_list::{AllowList, Blocked, Resource};
 use crate::markdown::{Document, Piece, Value};
 use crate::site::{Site, Target};
 

@@ -7,7 +7,8 @@ use serde_json::{Map, Value};
 
 use crate::Diagnostic;
 use crate::base::diagnostic::{alternatives, nearest};
-use crate::base::{parallel, values};
+use crate::base::execution::parallel;
+use crate::base::formats::values;
 use crate::markdown::keys::{Key, Kind, Needs, SYNONYMS, is_privacy_flag};
 use crate::markdown::{Document, Wanted, front_matter_values};
 use crate::site::Site;

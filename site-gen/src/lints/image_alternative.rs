@@ -1,7 +1,7 @@
 //! `image-alternative`: an image has no alternative text for readers who can't see it.
 
 use crate::Diagnostic;
-use crate::base::parallel;
+use crate::base::execution::parallel;
 use crate::markdown::{Document, Piece};
 use crate::site::Site;
 use crate::site::cache::Cache;

@@ -85,7 +85,7 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::base::path::SourcePath;
+    use crate::base::files::path::SourcePath;
     use crate::markdown::{ParseOptions, parse};
 
     #[test]

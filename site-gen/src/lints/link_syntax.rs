@@ -3,8 +3,8 @@
 use std::cell::LazyCell;
 
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
-use crate::base::url::{decoded, for_markdown, fragment};
+use crate::base::files::path::SourcePath;
+use crate::base::web::url::{decoded, for_markdown, fragment};
 use crate::markdown::Document;
 use crate::site::{FilesByName, Site, relative_url};
 

@@ -36,8 +36,8 @@ pub use policy::with_levels;
 pub use promised_time::{ModuleTime, times};
 
 use crate::Diagnostic;
-use crate::base::hash::Parts;
-use crate::base::parallel;
+use crate::base::caching::hash::Parts;
+use crate::base::execution::parallel;
 use crate::markdown::Document;
 use crate::site::Site;
 use crate::site::cache::Cache;
@@ -81,7 +81,7 @@ fn inputs(check: &str, document: &Document) -> Parts {
 
 #[cfg(test)]
 mod tests {
-    use crate::base::rules::RULES;
+    use crate::base::diagnostic::rules::RULES;
 
     #[test]
     fn every_rule_is_in_the_manual_and_nothing_else_is() {

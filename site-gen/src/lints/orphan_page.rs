@@ -4,7 +4,7 @@
 use foldhash::HashSet;
 
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::site::{PageIndex, PageKind, Site, Target};
 
 /// The names of conventional repository files. Readers look for these by name, so they are never reported as orphans.

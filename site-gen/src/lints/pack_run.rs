@@ -3,7 +3,7 @@
 
 use crate::Diagnostic;
 use crate::base::diagnostic::Place;
-use crate::base::parallel;
+use crate::base::execution::parallel;
 use crate::markdown::{Document, Fence};
 use crate::site::Site;
 

@@ -8,9 +8,9 @@ use std::sync::Arc;
 
 use super::unsilenced;
 use crate::base::diagnostic::SIMPLIFIED;
-use crate::base::images::OUTSIDE;
-use crate::base::path::{SourcePath, displayed};
-use crate::base::rules::RuleId;
+use crate::base::diagnostic::rules::RuleId;
+use crate::base::files::images::OUTSIDE;
+use crate::base::files::path::{SourcePath, displayed};
 use crate::markdown::Document;
 use crate::site::config::{Config, Level};
 use crate::site::publication::Selection;

@@ -4,7 +4,7 @@
 use foldhash::HashMap;
 
 use crate::Diagnostic;
-use crate::base::path::case_folded;
+use crate::base::files::path::case_folded;
 use crate::site::{Page, Site};
 
 /// The names that Windows reserves for devices, with any extension.

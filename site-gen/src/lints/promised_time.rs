@@ -12,8 +12,8 @@
 use std::cell::LazyCell;
 use std::fmt;
 
-use crate::base::hash::Key;
-use crate::base::parallel;
+use crate::base::caching::hash::Key;
+use crate::base::execution::parallel;
 use crate::markdown::{Document, Field, Fold, Work, minutes, way};
 use crate::site::cache::Cache;
 use crate::site::{Page, PageKind, Rates, Site, Time};

@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use crate::Diagnostic;
-use crate::base::parallel;
-use crate::base::words::Tables;
+use crate::base::execution::parallel;
+use crate::base::locale::words::Tables;
 use crate::markdown::grading::{self, Locale, Question, SecondReading, Ungraded};
 use crate::markdown::{Document, Family, Piece, QUESTION};
 use crate::site::branding::frame::PageLayout;

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::Diagnostic;
-use crate::base::images::OUTSIDE;
-use crate::base::path::linked_path;
+use crate::base::files::images::OUTSIDE;
+use crate::base::files::path::linked_path;
 use crate::markdown::{Request, requests_in};
 use crate::site::{Site, Target};
 

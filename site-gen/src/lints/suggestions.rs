@@ -3,8 +3,8 @@
 use foldhash::HashMap;
 
 use crate::base::diagnostic::nearest;
-use crate::base::images::OUTSIDE;
-use crate::base::path::SourcePath;
+use crate::base::files::images::OUTSIDE;
+use crate::base::files::path::SourcePath;
 use crate::markdown::slug;
 use crate::site::Site;
 

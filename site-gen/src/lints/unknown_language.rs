@@ -3,7 +3,7 @@
 use foldhash::HashMap;
 
 use crate::Diagnostic;
-use crate::base::hash::key;
+use crate::base::caching::hash::key;
 use crate::markdown::{EXERCISE, WIDGET};
 use crate::render::{highlight, tokens};
 use crate::site::Site;

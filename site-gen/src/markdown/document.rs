@@ -11,9 +11,9 @@ use super::packed::Packed;
 use super::text::title_of_file;
 use super::{Asked, Fence, FrontMatter, Piece, QuestionId, front_matter, structure};
 use crate::Diagnostic;
+use crate::base::caching::hash::Key;
 use crate::base::diagnostic::Lines;
-use crate::base::hash::Key;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 
 /// A parsed page that has not yet been placed in a site.
 #[derive(Debug, Clone, Serialize, Deserialize)]

@@ -7,8 +7,8 @@ use serde_json::Value;
 
 use super::keys::{HIDDEN, LABEL, LANGUAGE, ORDER, is_privacy_flag, unparsed_flag};
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
-use crate::base::values::colon_hint;
+use crate::base::files::path::SourcePath;
+use crate::base::formats::values::colon_hint;
 
 /// The metadata declared at the top of a page.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -159,7 +159,7 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
             let general =
                 || "correct this line; a value that starts with punctuation needs quotes".to_owned();
             let problem = problem.hint(colon.unwrap_or_else(general));
-            let problem = crate::base::lookalikes::explain(problem, text);
+            let problem = crate::base::diagnostic::lookalikes::explain(problem, text);
 
             // Only warn if the front matter contains `{{`. The file is probably a template for new pages, and must not
             // fail the whole build.
@@ -206,11 +206,12 @@ pub(crate) fn flags_below_comments(text: &str) -> Vec<String> {
     };
 
     // If the front matter is also malformed, assume that it ends at the first blank line.
-    let entries = crate::base::guard::catch_panic(|| values(rest)).flatten().unwrap_or_else(|| {
-        let lines = rest.lines().take_while(|line| !line.trim().is_empty());
-        let pairs = lines.filter_map(|line| line.split_once([':', '=']));
-        pairs.map(|(key, value)| (key.trim_end().to_owned(), unparsed_flag(value))).collect()
-    });
+    let entries =
+        crate::base::execution::guard::catch_panic(|| values(rest)).flatten().unwrap_or_else(|| {
+            let lines = rest.lines().take_while(|line| !line.trim().is_empty());
+            let pairs = lines.filter_map(|line| line.split_once([':', '=']));
+            pairs.map(|(key, value)| (key.trim_end().to_owned(), unparsed_flag(value))).collect()
+        });
 
     let flags = entries.into_iter().filter(|(key, value)| {
         key.eq_ignore_ascii_case("draft") && !is_off(value) || is_privacy_flag(key, value)
@@ -227,7 +228,7 @@ fn after_comment(text: &str) -> Option<&str> {
 }
 
 fn is_off(flag: &Value) -> bool {
-    let text = crate::base::values::scalar(flag).unwrap_or_default().to_lowercase();
+    let text = crate::base::formats::values::scalar(flag).unwrap_or_default().to_lowercase();
     ["", "0", "false", "no", "off"].contains(&text.as_str())
 }
 
@@ -335,7 +336,7 @@ fn yaml(source: &str) -> Result<Values, Failure> {
         return Ok(Values::new());
     }
 
-    crate::base::guard::yaml::<Values>(source).map_err(|error| {
+    crate::base::execution::guard::yaml::<Values>(source).map_err(|error| {
         let place = error.location().map_or(0, |location| {
             let line = usize::try_from(location.line()).unwrap_or(1).max(1);
             let column = usize::try_from(location.column()).unwrap_or(1).max(1);
@@ -369,7 +370,8 @@ struct Reader<'a> {
 impl Reader<'_> {
     fn read(&mut self, mut values: Values) -> FrontMatter {
         if let Some(tag) = values.get("lang").and_then(Value::as_str)
-            && let Some(problem) = crate::base::language::check(tag, "front-matter", self.path.as_str())
+            && let Some(problem) =
+                crate::base::locale::language::check(tag, "front-matter", self.path.as_str())
         {
             let is_advice = problem.severity != crate::Severity::Error;
             self.problems.push(Diagnostic { is_advice, ..problem.at(self.text, self.place("lang")) });

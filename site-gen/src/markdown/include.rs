@@ -10,7 +10,7 @@ use super::include_tag::{self, Tag};
 use super::shortcode::Shortcode;
 use super::source::code::{Code, Nesting};
 use super::source::lines::prefix_length;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 
 /// The contents of a page's included files, keyed by file name as written. The key of a nested include is prefixed with
 /// the including file's name and a line break.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, LazyLock};
 
 use super::{Included, WikiTarget};
-use crate::base::allow_list::AllowList;
+use crate::base::web::allow_list::AllowList;
 
 /// The files, values and settings of one page.
 ///

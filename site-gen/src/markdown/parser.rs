@@ -17,10 +17,10 @@ use super::{
     body, foreign, front_matter, passes, prepare, structure,
 };
 use crate::Severity;
+use crate::base::caching::hash::{Key, Parts};
 use crate::base::catalog::Catalog;
 use crate::base::diagnostic::Lines;
-use crate::base::hash::{Key, Parts};
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 
 /// The word count below which a page is considered a stub, whose real content comes from a template.
 const STUB_WORD_LIMIT: usize = 30;

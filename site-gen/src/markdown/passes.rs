@@ -7,7 +7,7 @@ use super::prepare::{self, Prepared};
 use super::source::code::Nesting;
 use super::{BodyVisibility, ComponentTemplates, Concealment, PageValues, Source, Traced};
 use crate::Diagnostic;
-use crate::base::guard;
+use crate::base::execution::guard;
 
 /// The passes, in the two stages of a build that run them.
 struct Order<'a> {

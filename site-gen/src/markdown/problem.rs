@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::base::diagnostic::Place;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::{Diagnostic, Severity};
 
 /// A problem found while parsing the body, not yet associated with a file.

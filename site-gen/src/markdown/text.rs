@@ -3,7 +3,7 @@
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::{body, foreign};
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 
 /// Derives a title from a file name: `module-1.2-some-name.md` gives `Module 1.2: Some name`, and `some_name.md` gives
 /// `Some name`. An index page uses its folder's name.

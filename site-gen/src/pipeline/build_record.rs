@@ -6,10 +6,10 @@ use std::path::Path;
 use serde::{Deserialize, Serialize};
 
 use super::stages::Inputs;
-use crate::base::disk_cache::DiskCache;
-use crate::base::hash::{Key, Parts, key, program};
+use crate::base::caching::disk_cache::DiskCache;
+use crate::base::caching::hash::{Key, Parts, key, program};
+use crate::base::execution::parallel;
 use crate::base::output::Manifest;
-use crate::base::parallel;
 use crate::{BuildOptions, BuildReport, Diagnostic, Outcome, demos};
 
 /// The maximum number of output folders with a saved record.

@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use super::discover::{Found, discover};
 use super::{BuildReport, Generated, Made, prepare, stages};
+use crate::base::diagnostic::rules::RuleId;
 use crate::base::output::{BuildSettings, Memory};
-use crate::base::rules::RuleId;
 use crate::demos::jobs::Jobs;
 use crate::demos::packs::{Loader, Purpose};
 use crate::site::cache::Cache;

@@ -3,10 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use crate::adapters::{self, Discovery, Rules};
+use crate::base::diagnostic::rules::RuleId;
+use crate::base::files::path::{displayed, is_hidden, real_path};
+use crate::base::formats::text::{self, ReadError};
 use crate::base::output;
-use crate::base::path::{displayed, is_hidden, real_path};
-use crate::base::rules::RuleId;
-use crate::base::text::{self, ReadError};
 use crate::site::config::Config;
 use crate::site::config::project::Project;
 use crate::{BuildDate, BuildOptions, Diagnostic, Error, Severity};

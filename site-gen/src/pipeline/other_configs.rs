@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 
 use super::discover::{Found, discover_leniently};
 use crate::adapters::Selected;
-use crate::base::date::Clock;
-use crate::base::images::has_image_extension;
-use crate::base::path::{SourcePath, displayed, is_open, real_path, shell_word};
+use crate::base::files::images::has_image_extension;
+use crate::base::files::path::{SourcePath, displayed, is_open, real_path, shell_word};
+use crate::base::formats::date::Clock;
 use crate::site::publication::other_config::OtherConfig;
 use crate::site::publication::{Selection, Verdict};
 use crate::site::source::SourceTree;

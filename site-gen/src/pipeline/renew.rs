@@ -8,8 +8,8 @@ use demos::pack::provider::{Migration, Request};
 
 use crate::base::catalog::Failure;
 use crate::base::diagnostic::Place;
-use crate::base::path::displayed;
-use crate::base::text;
+use crate::base::files::path::displayed;
+use crate::base::formats::text;
 use crate::demos::packs::Loader;
 use crate::markdown::Fence;
 use crate::pipeline::discover::discover;

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::discover::discover;
 use crate::base::diagnostic::{alternatives, nearest};
-use crate::base::path::displayed;
+use crate::base::files::path::displayed;
 use crate::site::source::{Theme, built_in_template, built_in_templates};
 use crate::{BuildOptions, Error};
 

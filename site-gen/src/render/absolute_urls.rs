@@ -6,9 +6,9 @@
 use bytes::Bytes;
 
 use super::text::escaped;
-use crate::base::hash::Key;
+use crate::base::caching::hash::Key;
+use crate::base::files::path::normal;
 use crate::base::output::Destination;
-use crate::base::path::normal;
 use crate::markdown::rewrite_attributes;
 use crate::site::config::Config;
 use crate::site::urls::url_style::UrlStyle;

@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use super::demo_styles;
 use crate::Output;
-use crate::base::asset_manifest::{DEMO_SHEET, HEAD_SCRIPT, is_only_joined};
-use crate::base::hash::Parts;
-pub use crate::base::hash::hashed_name;
-use crate::base::memo::Memo;
-use crate::base::{css_fallback, minify};
+use crate::base::caching::hash::Parts;
+pub use crate::base::caching::hash::hashed_name;
+use crate::base::caching::memo::Memo;
+use crate::base::web::asset_manifest::{DEMO_SHEET, HEAD_SCRIPT, is_only_joined};
+use crate::base::web::{css_fallback, minify};
 use crate::site::{relative_url, source};
 
 /// A map from logical names (paths in `static/`) to URLs relative to the site root.
@@ -181,7 +181,7 @@ mod tests {
         assert_ne!(hashed_name("a.js", b"1"), hashed_name("a.js", b"2"));
         assert_eq!(
             hashed_name("x/a.js", b"1").len(),
-            "assets/x/a-.js".len() + crate::base::hash::HASH_DIGITS
+            "assets/x/a-.js".len() + crate::base::caching::hash::HASH_DIGITS
         );
     }
 }

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 
 use pulldown_cmark::Event;
 
-use crate::base::language;
+use crate::base::locale::language;
 use crate::markdown::Piece;
 use crate::site::Page;
 

@@ -7,10 +7,10 @@ use demos::pack::provider::Request;
 
 use super::text::escaped;
 use crate::Output;
-use crate::base::asset_manifest::{DEMO_SHEET, FROZEN_SHEETS};
+use crate::base::caching::hash::hashed_name;
 use crate::base::catalog::Demo;
-use crate::base::hash::hashed_name;
-use crate::base::{css_fallback, minify};
+use crate::base::web::asset_manifest::{DEMO_SHEET, FROZEN_SHEETS};
+use crate::base::web::{css_fallback, minify};
 use crate::markdown::Fence;
 use crate::site::{Site, relative_url};
 

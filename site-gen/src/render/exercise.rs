@@ -3,7 +3,7 @@
 use super::body::Sheet;
 use super::highlight;
 use super::text::{escaped, escaped_text};
-use crate::base::words::say;
+use crate::base::locale::words::say;
 use crate::markdown::{Document, Exercise, ExerciseFence};
 use crate::site::{Page, relative_url};
 

@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 
 use super::{exercise, site_files};
 use crate::Diagnostic;
+use crate::base::caching::hash::{Key, Parts};
 use crate::base::diagnostic::SIMPLIFIED;
-use crate::base::hash::{Key, Parts};
+use crate::base::execution::parallel;
 use crate::base::output::Destination;
-use crate::base::parallel;
-use crate::base::url::fragment;
+use crate::base::web::url::fragment;
 use crate::markdown::{Document, Edit, ExerciseFence, Link, edited};
 use crate::site::config::Config;
 use crate::site::publication::Visibility;

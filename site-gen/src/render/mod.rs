@@ -43,11 +43,11 @@ use bytes::Bytes;
 
 pub use page::{CONTENT_SECURITY_POLICY, TRUSTING_POLICY, has_demo};
 
+use crate::base::caching::hash::{Key, Parts};
 use crate::base::catalog::Demo;
-use crate::base::guard::guarded;
-use crate::base::hash::{Key, Parts};
+use crate::base::execution::guard::guarded;
+use crate::base::execution::parallel;
 use crate::base::output::Destination;
-use crate::base::parallel;
 use crate::demos::{Bundle, LiveDemos};
 use crate::site::branding::GENERATED_SHEET;
 use crate::site::branding::frame::PageLayout;
@@ -361,7 +361,8 @@ fn cards(site: &Site, config: &Config, theme: &Theme, cache: &Cache) -> Vec<Opti
     parallel::map(&site.pages, |page| {
         let words = Words { site: config.title_in(site.language(page), &theme.words), title: &page.title };
         let parts = ["card", painter.key(), words.site, words.title];
-        let bytes = Bytes::from(cache.result(crate::base::hash::key(&parts), || painter.draw(&words))?);
+        let bytes =
+            Bytes::from(cache.result(crate::base::caching::hash::key(&parts), || painter.draw(&words))?);
         let name = page.url.trim_end_matches("index.html").trim_end_matches('/').replace('/', "-");
         // File systems limit names to 255 bytes. The hash keeps truncated names unique.
         let name =

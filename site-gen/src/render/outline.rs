@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::bidi;
-use crate::base::language;
+use crate::base::locale::language;
 use crate::markdown::{Document, Piece};
 use crate::site::config::Config;
 
@@ -55,7 +55,7 @@ fn insert(entries: &mut Vec<Entry>, entry: Entry) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::path::SourcePath;
+    use crate::base::files::path::SourcePath;
     use crate::markdown::{ParseOptions, parse};
 
     #[test]

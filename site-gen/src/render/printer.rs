@@ -7,9 +7,10 @@ use super::page::{Chapter, Chapters, PageKeys, Shared};
 use super::printable::Printable;
 use super::templates::Templates;
 use crate::Diagnostic;
-use crate::base::guard::guarded;
+use crate::base::caching::hash;
+use crate::base::execution::guard::guarded;
+use crate::base::execution::parallel;
 use crate::base::output::Destination;
-use crate::base::{hash, parallel};
 use crate::site::source::{Theme, built_in_template};
 
 /// The template of a printable page. It is compiled only if `one_page` is enabled, so a theme otherwise doesn't need

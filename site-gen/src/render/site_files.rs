@@ -8,9 +8,11 @@ use percent_encoding::{CONTROLS, utf8_percent_encode};
 use super::page::CONTENT_SECURITY_POLICY;
 use super::text::{escaped, without_forbidden_chars};
 use crate::Output;
-use crate::base::hash::hashed_name;
+use crate::base::caching::hash::hashed_name;
+use crate::base::execution::parallel;
+use crate::base::locale::language;
 use crate::base::output::Destination;
-use crate::base::{language, minify, parallel};
+use crate::base::web::minify;
 use crate::site::config::Config;
 use crate::site::{Page, PageIndex, Site, relative_url};
 

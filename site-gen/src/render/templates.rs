@@ -8,10 +8,10 @@ use tera::{Context, Kwargs, State, Tera};
 
 use super::text::without_forbidden_chars;
 use crate::Diagnostic;
-use crate::base::hash::Parts;
-use crate::base::memo::Memo;
-use crate::base::template_errors::TemplateFiles;
-use crate::base::words::say;
+use crate::base::caching::hash::Parts;
+use crate::base::caching::memo::Memo;
+use crate::base::diagnostic::template_errors::TemplateFiles;
+use crate::base::locale::words::say;
 use crate::site::source::Theme;
 
 /// Compiled templates.

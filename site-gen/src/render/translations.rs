@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::assets;
-use crate::base::language;
-use crate::base::words::with_former_keys;
+use crate::base::locale::language;
+use crate::base::locale::words::with_former_keys;
 use crate::site::source::{Theme, is_built_in};
 use crate::site::{Site, branding};
 use crate::{Diagnostic, Output};

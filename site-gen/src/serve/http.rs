@@ -19,7 +19,7 @@ use tokio::sync::watch;
 use super::address::{is_accepted_host, reachable};
 use super::events::Events;
 use super::{Answer, Changes, answer, answer::content_type};
-use crate::base::url::decoded;
+use crate::base::web::url::decoded;
 use crate::demos::jobs::{Delay, Job};
 use crate::{Diagnostic, Error, Output};
 

@@ -23,9 +23,9 @@ use std::sync::{Arc, mpsc};
 use std::time::Instant;
 
 use crate::base::diagnostic::for_people;
+use crate::base::diagnostic::rules::RuleId;
+use crate::base::files::path::displayed;
 use crate::base::output::Written;
-use crate::base::path::displayed;
-use crate::base::rules::RuleId;
 use crate::demos::jobs::{Delay, Jobs, Report};
 use crate::pipeline::discover::{Found, discover};
 use crate::{BuildDate, BuildOptions, BuildReport, Builder, Diagnostic, Error, Generated, Made, Progress};

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use notify::RecursiveMode;
 
 use crate::BuildOptions;
-use crate::base::path::{is_hidden, real_path};
+use crate::base::files::path::{is_hidden, real_path};
 use crate::demos::packs::CrateSources;
 use crate::demos::widget;
 use crate::pipeline::discover::Found;

@@ -12,7 +12,7 @@ use notify::{EventKind, RecommendedWatcher, RecursiveMode, Watcher as _};
 use super::Event;
 use super::snapshot::Snapshot;
 use super::sources::Sources;
-use crate::base::path::{displayed, real_path};
+use crate::base::files::path::{displayed, real_path};
 use crate::demos::jobs::Report;
 use crate::pipeline::discover::Found;
 use crate::{BuildOptions, Error, demos};

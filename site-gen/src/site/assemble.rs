@@ -15,9 +15,9 @@ use super::publication::{Selection, Verdict};
 use super::urls::moved_content;
 use super::{Contents, Folder, Page, PageIndex, Site, Target, languages, linked_files};
 use crate::Diagnostic;
-use crate::base::images::OUTSIDE;
-use crate::base::parallel;
-use crate::base::path::SourcePath;
+use crate::base::execution::parallel;
+use crate::base::files::images::OUTSIDE;
+use crate::base::files::path::SourcePath;
 use crate::markdown::Document;
 
 impl Site {

@@ -11,10 +11,10 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::BuildOptions;
-use crate::base::cache_file::CacheFile;
+use crate::base::caching::cache_file::CacheFile;
+use crate::base::caching::hash::{Key, Parts, key, program};
 use crate::base::catalog::Catalog;
-use crate::base::hash::{Key, Parts, key, program};
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::markdown::{self, Document, Included, PageInputs, ParseOptions, parse_for_site};
 
 /// The maximum number of cache files to keep. Each site has its own file.
@@ -45,7 +45,7 @@ impl Cache {
                 let root = options.root().canonicalize().ok()?;
                 let name = blake3::Hash::from(key(&[&root.display().to_string(), program])).to_hex();
                 let file = CacheFile::open(&folder.join(name.as_str()));
-                crate::base::disk_cache::keep_latest(&folder, FILES_MAX);
+                crate::base::caching::disk_cache::keep_latest(&folder, FILES_MAX);
                 file
             });
             self.file = opened.or_else(CacheFile::temporary);

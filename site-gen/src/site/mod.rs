@@ -52,7 +52,7 @@ pub(crate) use publication::snippets::Includers;
 pub(crate) use publication::unpublished::{is_draft, is_marked_as_draft};
 
 use self::config::project::Absence;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 
 /// The folder of standalone demo pages.
 pub(crate) const EMBEDDED: &str = "embed/";
@@ -102,7 +102,7 @@ pub struct Site {
     /// The style sheet and scripts that all exercises share.
     pub(crate) exercises: exercises::Published,
     /// The other hosts that pages may load from.
-    pub(crate) allow: crate::base::allow_list::AllowList,
+    pub(crate) allow: crate::base::web::allow_list::AllowList,
     /// The site's own grammars.
     pub(crate) syntaxes: config::syntaxes::Syntaxes,
     /// The format of page URLs.

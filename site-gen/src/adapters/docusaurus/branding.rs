@@ -5,8 +5,8 @@ use crate::adapters::shared::branding::{Collector, Menu, entries, object, text, 
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::scripts::{Scripts, strings};
 use crate::adapters::shared::sidebar::{Context, Reader};
-use crate::base::javascript::{self, Node};
-use crate::base::url::is_address;
+use crate::base::formats::javascript::{self, Node};
+use crate::base::web::url::is_address;
 use crate::site::branding::Branding;
 use crate::site::navigation::SidebarItem;
 

@@ -13,9 +13,9 @@ use crate::adapters::shared::publisher::{
     Context, Location, Publisher, Source, Verdicts, each, folder_url, lost_urls,
 };
 use crate::adapters::shared::script_values::Js;
-use crate::base::glob::PatternSyntax;
-use crate::base::path::{SourcePath, normal};
-use crate::base::values::{self, Format};
+use crate::base::files::glob::PatternSyntax;
+use crate::base::files::path::{SourcePath, normal};
+use crate::base::formats::values::{self, Format};
 use crate::markdown::slug;
 use crate::site::config::project::{Layout, Mount};
 use crate::site::navigation::order::without_number;

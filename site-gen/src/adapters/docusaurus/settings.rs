@@ -12,7 +12,7 @@ use crate::adapters::shared::frame::{
 use crate::adapters::shared::script_evaluator::Evaluator;
 use crate::adapters::shared::script_values::literal_text;
 use crate::adapters::shared::scripts::Script;
-use crate::base::values;
+use crate::base::formats::values;
 use crate::site::config::project::Project;
 
 pub(super) fn read(

@@ -6,8 +6,8 @@ use super::{default_language, menus};
 use crate::adapters::shared::branding::{Collector, Menu};
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::settings::Settings;
-use crate::base::url::is_address;
-use crate::base::values::{self, member};
+use crate::base::formats::values::{self, member};
+use crate::base::web::url::is_address;
 use crate::site::branding::Branding;
 
 pub(super) fn read(site: &Located<'_>, settings: &Settings, menu_files: &Settings) -> Branding {

@@ -7,7 +7,7 @@ use walkdir::WalkDir;
 
 use crate::adapters::shared::files::{ConfigFile, Folder};
 use crate::adapters::shared::settings::Settings;
-use crate::base::values::member;
+use crate::base::formats::values::member;
 
 const EXTENSIONS: [&str; 4] = ["toml", "yaml", "yml", "json"];
 
@@ -119,7 +119,7 @@ impl<'a> LanguageSettings<'a> {
     /// Returns the setting at a dotted path such as `sitemap.disable`, preferring the language's value to the site's.
     pub(super) fn get(self, path: &str) -> Option<&'a Value> {
         let own = member(self.site, "languages").and_then(|languages| member(languages, self.language));
-        own.into_iter().chain([self.site]).find_map(|table| crate::base::values::at(table, path))
+        own.into_iter().chain([self.site]).find_map(|table| crate::base::formats::values::at(table, path))
     }
 
     /// Whether a Boolean setting is on.

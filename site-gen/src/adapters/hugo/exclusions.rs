@@ -7,8 +7,8 @@ use crate::adapters::shared::exclusions::{Exclusion, Scope, Setting, undecided, 
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::publisher::Location;
 use crate::adapters::shared::settings::{Settings, strings};
-use crate::base::glob::PatternSyntax;
-use crate::base::values::{self, member};
+use crate::base::files::glob::PatternSyntax;
+use crate::base::formats::values::{self, member};
 
 /// Reads `ignoreFiles`, and reports unsupported settings that can hide pages.
 pub(super) fn read(

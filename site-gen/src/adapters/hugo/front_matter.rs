@@ -6,9 +6,9 @@ use serde_json::{Map, Value};
 use super::config::LanguageSettings;
 use crate::adapters::shared::publisher::Source;
 use crate::adapters::shared::settings::strings;
-use crate::base::date::{self, PageDate};
-use crate::base::guard;
-use crate::base::values::{self, member};
+use crate::base::execution::guard;
+use crate::base::formats::date::{self, PageDate};
+use crate::base::formats::values::{self, member};
 use crate::markdown::front_matter_values;
 
 /// Reads YAML, TOML, JSON or Org front matter. Returns `None` if the file has none.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::publisher::{Entry, Kind};
 use crate::Diagnostic;
 use crate::adapters::shared::publisher::Verdicts;
-use crate::base::path::{SourcePath, normal};
+use crate::base::files::path::{SourcePath, normal};
 use crate::site::publication::Verdict;
 
 /// Returns a note for each image or download whose URL changes. Hugo publishes such a file below its bundle's URL or

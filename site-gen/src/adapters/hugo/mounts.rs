@@ -12,7 +12,7 @@ use crate::adapters::shared::files::Located;
 use crate::adapters::shared::folders::copy_folders;
 use crate::adapters::shared::publisher::{Location, Source};
 use crate::adapters::shared::settings::{Settings, strings};
-use crate::base::values::{self, member};
+use crate::base::formats::values::{self, member};
 use crate::markdown::is_plain;
 use crate::site::config::project::{Absence, Mount, Project};
 use crate::site::publication::Verdict;

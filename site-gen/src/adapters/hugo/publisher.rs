@@ -14,8 +14,8 @@ use crate::Diagnostic;
 use crate::adapters::shared::layouts;
 use crate::adapters::shared::publisher::{Context, Publisher, Source, Verdicts, lost_urls};
 use crate::adapters::shared::settings::strings;
-use crate::base::path::{SourcePath, normal};
-use crate::base::values::{self, member};
+use crate::base::files::path::{SourcePath, normal};
+use crate::base::formats::values::{self, member};
 use crate::site::pages::cascade::{Rule, folders_above};
 use crate::site::publication::{Publication, Verdict, Visibility};
 

@@ -5,7 +5,7 @@ use walkdir::WalkDir;
 
 use super::inner;
 use crate::adapters::shared::files::Located;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::site::config::project::{IncludeRules, Project, ShortcodeFile};
 
 /// The folders that contain shortcode templates, in order of precedence.

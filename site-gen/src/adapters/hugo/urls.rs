@@ -10,8 +10,8 @@ use super::config::LanguageSettings;
 use super::front_matter::{Dates, Fields};
 use super::publisher::{Entry, Kind};
 use crate::adapters::shared::publisher::folder_url;
-use crate::base::path::normal;
-use crate::base::values::member;
+use crate::base::files::path::normal;
+use crate::base::formats::values::member;
 use crate::site::pages::cascade::Rule;
 
 /// The inputs from which a page's URL is built.

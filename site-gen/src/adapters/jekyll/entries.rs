@@ -9,8 +9,8 @@ use crate::adapters::shared::exclusions::{Exclusion, Scope, Setting, verbatim};
 use crate::adapters::shared::files::{ConfigFile, Located};
 use crate::adapters::shared::publisher::{Location, Source};
 use crate::adapters::shared::settings::{Settings, strings};
-use crate::base::glob::{PatternSyntax, Patterns};
-use crate::base::path::normal;
+use crate::base::files::glob::{PatternSyntax, Patterns};
+use crate::base::files::path::normal;
 use crate::site::publication::Verdict;
 use crate::site::publication::host_files::is_host_file;
 

@@ -18,11 +18,12 @@ use crate::adapters::shared::publisher::{
     Context, Location, Publisher, Source, Verdicts, each, folder_url, lost_urls, page,
 };
 use crate::adapters::shared::settings::{Settings, strings};
-use crate::base::date::{self, PageDate};
-use crate::base::glob::{PatternSyntax, Patterns};
-use crate::base::images::has_image_extension;
-use crate::base::path::{SourcePath, normal};
-use crate::base::{guard, values};
+use crate::base::execution::guard;
+use crate::base::files::glob::{PatternSyntax, Patterns};
+use crate::base::files::images::has_image_extension;
+use crate::base::files::path::{SourcePath, normal};
+use crate::base::formats::date::{self, PageDate};
+use crate::base::formats::values;
 use crate::markdown::front_matter_values;
 use crate::site::publication::Verdict;
 

@@ -6,9 +6,9 @@ use serde_json::Value;
 use super::entries::Entry;
 use super::publisher::split_date;
 use crate::adapters::shared::publisher::{folder_url, without_extension};
-use crate::base::path::{SourcePath, normal};
-use crate::base::url::decoded;
-use crate::base::values;
+use crate::base::files::path::{SourcePath, normal};
+use crate::base::formats::values;
+use crate::base::web::url::decoded;
 
 /// The placeholders for the parts of a date, with their formats.
 const DATE_PARTS: [(&str, &str); 8] = [

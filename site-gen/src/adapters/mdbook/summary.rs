@@ -6,8 +6,8 @@ use crate::Diagnostic;
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::publisher::{Location, Source};
 use crate::adapters::shared::settings::Settings;
-use crate::base::guard;
-use crate::base::path::{SourcePath, linked_path};
+use crate::base::execution::guard;
+use crate::base::files::path::{SourcePath, linked_path};
 use crate::markdown::{ParseOptions, includes, inline_directives, parse};
 
 const FILE: &str = "SUMMARY.md";

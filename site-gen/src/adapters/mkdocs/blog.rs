@@ -6,9 +6,9 @@ use serde_json::Value;
 
 use crate::adapters::shared::publisher::{Context, Source};
 use crate::adapters::shared::settings::{COMPUTED, strings};
-use crate::base::date::PageDate;
-use crate::base::path::normal;
-use crate::base::values;
+use crate::base::files::path::normal;
+use crate::base::formats::date::PageDate;
+use crate::base::formats::values;
 use crate::markdown::slug;
 use crate::site::publication::Verdict;
 

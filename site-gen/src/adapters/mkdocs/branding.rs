@@ -4,8 +4,8 @@ use super::enabled;
 use crate::adapters::shared::branding::{Collector, Menu};
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::settings::{Settings, strings};
-use crate::base::color::Color;
-use crate::base::values;
+use crate::base::formats::values;
+use crate::base::web::color::Color;
 use crate::site::branding::Branding;
 
 /// For each of Material's named colors, a shade that works as a text color. Grays are omitted because gray links would

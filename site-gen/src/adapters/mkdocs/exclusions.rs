@@ -7,8 +7,8 @@ use crate::adapters::shared::exclusions::{Exclusion, Scope, Setting, verbatim};
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::publisher::Location;
 use crate::adapters::shared::settings::Settings;
-use crate::base::glob::PatternSyntax;
-use crate::base::values;
+use crate::base::files::glob::PatternSyntax;
+use crate::base::formats::values;
 
 /// The pattern that MkDocs excludes by default. It is prepended to `exclude_docs`, so a later pattern can include the
 /// folder again.

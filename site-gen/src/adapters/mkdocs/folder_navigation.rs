@@ -9,8 +9,8 @@ use super::plugins;
 use crate::Diagnostic;
 use crate::adapters::shared::files::{ConfigFile, Located};
 use crate::adapters::shared::settings::Settings;
-use crate::base::path::{SourcePath, is_hidden, normal};
-use crate::base::url::is_address;
+use crate::base::files::path::{SourcePath, is_hidden, normal};
+use crate::base::web::url::is_address;
 use crate::markdown::title_of_name;
 
 /// The plugins, each with the default name of its files.

@@ -7,8 +7,8 @@ use crate::Diagnostic;
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::frame::{ALL_LEVELS, announcement, edit_url, reference, unused_templates};
 use crate::adapters::shared::settings::{Settings, strings};
-use crate::base::url::is_address;
-use crate::base::values;
+use crate::base::formats::values;
+use crate::base::web::url::is_address;
 use crate::site::branding::frame::{Announcement, Frame, Versions};
 
 pub(super) fn read(site: &Located<'_>, settings: &Settings, diagnostics: &mut Vec<Diagnostic>) -> Frame {

@@ -20,8 +20,8 @@ use super::shared::{base_path, generated, locales};
 use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 
-use crate::base::path::{SourcePath, linked_path};
-use crate::base::values;
+use crate::base::files::path::{SourcePath, linked_path};
+use crate::base::formats::values;
 use crate::markdown::{Brackets, Changes, Concealment, Dialect, IdStyle, MARKS, Syntax, TemplateLanguage};
 use crate::site::config::project::{IncludeRules, Mount, Project, Redirect, Variables};
 

@@ -5,8 +5,8 @@ use std::path::Path;
 use serde_json::Value;
 
 use crate::adapters::shared::settings;
-use crate::base::path::{SourcePath, normal};
-use crate::base::values;
+use crate::base::files::path::{SourcePath, normal};
+use crate::base::formats::values;
 use crate::site::{Contents, plain_title};
 
 /// How the theme presents the navigation.

@@ -14,9 +14,10 @@ use crate::adapters::shared::publisher::{
 };
 use crate::adapters::shared::settings::{self, COMPUTED, Settings, strings};
 use crate::adapters::shared::{layouts, plugins};
-use crate::base::glob::{PatternSyntax, Patterns};
-use crate::base::path::{SourcePath, normal};
-use crate::base::{language, text, values};
+use crate::base::files::glob::{PatternSyntax, Patterns};
+use crate::base::files::path::{SourcePath, normal};
+use crate::base::formats::{text, values};
+use crate::base::locale::language;
 use crate::site::publication::Verdict;
 
 /// The plugins that are either supported or known not to hide pages.

@@ -13,7 +13,7 @@ use super::files::ConfigFile;
 use super::publisher::Source;
 use super::settings::COMPUTED;
 use crate::Diagnostic;
-use crate::base::values::{locate, scalar};
+use crate::base::formats::values::{locate, scalar};
 use crate::markdown::Wanted;
 use crate::markdown::keys::{KEYS, Kind};
 
@@ -131,7 +131,7 @@ fn collect<'a>(
         path.truncate(depth);
     };
 
-    for item in crate::base::values::list(value) {
+    for item in crate::base::formats::values::list(value) {
         match item {
             Value::Object(table) => {
                 for (key, inner) in table {

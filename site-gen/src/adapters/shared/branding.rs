@@ -9,12 +9,12 @@ use std::path::{Path, PathBuf};
 use super::files::{ConfigFile, Folder};
 use super::scripts::{Script, Scripts, literal};
 use super::settings::Settings;
-use crate::base::allow_list::Origin;
-use crate::base::color::Color;
-use crate::base::css;
 use crate::base::diagnostic::Place;
-use crate::base::javascript::{self, Node};
-use crate::base::url::is_address;
+use crate::base::formats::javascript::{self, Node};
+use crate::base::web::allow_list::Origin;
+use crate::base::web::color::Color;
+use crate::base::web::css;
+use crate::base::web::url::is_address;
 use crate::markdown::PlainText;
 use crate::site::branding::{Branding, Link, NamedFile, Schemes, Setting, Source};
 

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use walkdir::{DirEntry, WalkDir};
 
 use super::files::Located;
-use crate::base::path::is_hidden;
+use crate::base::files::path::is_hidden;
 use crate::markdown::Components;
 
 /// The maximum number of files to read from one folder.

@@ -8,8 +8,8 @@ use super::files::{ConfigFile, Located};
 use super::publisher::{Location, Source};
 use super::script_values::Js;
 use super::settings::{COMPUTED, Settings};
-use crate::base::glob::{PatternError, PatternSyntax, Patterns};
-use crate::base::values;
+use crate::base::files::glob::{PatternError, PatternSyntax, Patterns};
+use crate::base::formats::values;
 use crate::site::publication::Verdict;
 use crate::{Diagnostic, Severity};
 

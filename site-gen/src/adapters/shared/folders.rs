@@ -8,7 +8,7 @@ use walkdir::WalkDir;
 use super::files::{Folder, Located};
 use super::publisher::{Location, lost_urls};
 use crate::Diagnostic;
-use crate::base::path::{SourcePath, linked_path};
+use crate::base::files::path::{SourcePath, linked_path};
 use crate::site::config::project::{Absence, Mount, Project};
 
 /// Records that the original generator publishes `static/`, and records the URLs of any symbolic links in it that point

@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::files::{ConfigFile, Folder, Located};
 use super::settings::Settings;
 use crate::Diagnostic;
-use crate::base::path::displayed;
+use crate::base::files::path::displayed;
 use crate::site::config::project::{Project, Redirect};
 use crate::site::hosts::{AZURE, HostFile, PAGES_WORKFLOW};
 

@@ -21,7 +21,7 @@ mod sidebar_keys;
 
 use std::collections::BTreeMap;
 
-use crate::base::language;
+use crate::base::locale::language;
 use crate::site::config::project::Absence;
 
 /// The maximum number of languages in a project. Each language gets a copy of every page.

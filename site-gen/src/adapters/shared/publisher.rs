@@ -9,9 +9,9 @@ use serde_json::Value;
 use super::audit::Audit;
 use super::exclusions::Exclusion;
 use crate::Diagnostic;
-use crate::base::date::Clock;
-use crate::base::path::SourcePath;
-use crate::base::values;
+use crate::base::files::path::SourcePath;
+use crate::base::formats::date::Clock;
+use crate::base::formats::values;
 use crate::site::publication::{Publication, Verdict, Visibility};
 
 /// The publishing rules that another site generator applies to one project.
@@ -196,7 +196,7 @@ impl Location {
 
 /// Returns the path of the `index.html` file that serves a URL such as `/guide/setup/` or `guide/setup`.
 pub(in crate::adapters) fn folder_url(url: &str) -> String {
-    crate::base::path::normal("", &format!("{url}/index.html"))
+    crate::base::files::path::normal("", &format!("{url}/index.html"))
 }
 
 /// Creates the verdict that publishes a page. `original_urls` are its URLs under the original generator, and

@@ -8,7 +8,7 @@ use super::files::{ConfigFile, Folder};
 use super::script_values::{JOINED_PATH, Js};
 use super::scripts::EXTENSIONS;
 use crate::adapters::NamedFolder;
-use crate::base::javascript::{self, Node};
+use crate::base::formats::javascript::{self, Node};
 
 /// The maximum number of expressions evaluated for one project. The limit is needed because variables can refer to each
 /// other.

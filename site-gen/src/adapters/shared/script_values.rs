@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use serde_json::{Map, Value};
 
 use super::settings::COMPUTED;
-use crate::base::path::real_path;
+use crate::base::files::path::real_path;
 
 /// The name of a [`Js::Call`] whose arguments are a script's folder and the segments that are joined to it.
 pub(super) const JOINED_PATH: &str = "__dirname";
@@ -233,5 +233,5 @@ fn last_property<'a>(
 
 /// Returns the string at a dotted path in the result of [`Js::to_value`], unless it is computed.
 pub(in crate::adapters) fn literal_text<'a>(config: &'a Value, path: &str) -> Option<&'a str> {
-    crate::base::values::at(config, path)?.as_str().filter(|text| *text != COMPUTED)
+    crate::base::formats::values::at(config, path)?.as_str().filter(|text| *text != COMPUTED)
 }

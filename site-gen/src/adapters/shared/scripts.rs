@@ -9,8 +9,8 @@ use foldhash::HashMap;
 use super::files::{ConfigFile, Folder};
 use super::javascript_syntax;
 use crate::Diagnostic;
-use crate::base::javascript::{self, Node};
-use crate::base::path::linked_path;
+use crate::base::files::path::linked_path;
+use crate::base::formats::javascript::{self, Node};
 use crate::site::config::project::{Mount, Project, Redirect};
 
 /// The extensions of scripts, in order of precedence.

@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 
 use super::files::{ConfigFile, Folder};
 use crate::Diagnostic;
-use crate::base::values::{self, Format};
+use crate::base::formats::values::{self, Format};
 
 /// The placeholder that [`with_marks`] substitutes for a value from an environment variable.
 pub(in crate::adapters) const COMPUTED: &str = crate::markdown::UNKNOWN;

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::audit::{line, listed};
 use super::scripts::Script;
 use crate::Diagnostic;
-use crate::base::javascript::{self, Node};
-use crate::base::values::locate;
+use crate::base::formats::javascript::{self, Node};
+use crate::base::formats::values::locate;
 
 /// The maximum number of keys to collect from one script. Each needs a search for its line.
 const KEYS_MAX: usize = 100;

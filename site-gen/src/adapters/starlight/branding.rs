@@ -3,7 +3,7 @@
 use crate::adapters::shared::branding::{Collector, Menu, entries, object, text, value};
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::scripts::{Scripts, literal, strings};
-use crate::base::javascript;
+use crate::base::formats::javascript;
 use crate::site::branding::Branding;
 
 pub(super) fn read(site: &Located<'_>, scripts: &Scripts) -> Branding {

@@ -18,9 +18,9 @@ use super::shared::sidebar::{Context, Format, Reader};
 use super::shared::{base_path, components, generated, plugins};
 use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
-use crate::base::javascript::{self, Node};
-use crate::base::path::normal;
-use crate::base::values;
+use crate::base::files::path::normal;
+use crate::base::formats::javascript::{self, Node};
+use crate::base::formats::values;
 use crate::markdown::{Concealment, IdStyle, Syntax, TemplateLanguage};
 use crate::site::config::project::{Absence, Project, UrlNames};
 

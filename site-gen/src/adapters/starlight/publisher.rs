@@ -12,9 +12,9 @@ use crate::adapters::shared::publisher::{
 use crate::adapters::shared::script_evaluator::Evaluator;
 use crate::adapters::shared::script_values::Js;
 use crate::adapters::shared::scripts::Scripts;
-use crate::base::glob::PatternSyntax;
-use crate::base::path::normal;
-use crate::base::values;
+use crate::base::files::glob::PatternSyntax;
+use crate::base::files::path::normal;
+use crate::base::formats::values;
 use crate::markdown::slug;
 use crate::site::publication::Verdict;
 

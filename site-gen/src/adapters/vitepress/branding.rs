@@ -7,8 +7,8 @@ use crate::adapters::shared::files::Located;
 use crate::adapters::shared::script_evaluator::Evaluator;
 use crate::adapters::shared::script_values::Js;
 use crate::adapters::shared::scripts::{Scripts, literal};
-use crate::base::javascript::{self, Node};
-use crate::base::url::is_address;
+use crate::base::formats::javascript::{self, Node};
+use crate::base::web::url::is_address;
 use crate::site::branding::Branding;
 
 /// The usual names of the style sheet that a theme's script imports.

@@ -15,9 +15,9 @@ use crate::adapters::shared::publisher::{
 use crate::adapters::shared::script_evaluator::Evaluator;
 use crate::adapters::shared::script_values::Js;
 use crate::adapters::shared::scripts::Scripts;
-use crate::base::glob::PatternSyntax;
-use crate::base::javascript;
-use crate::base::path::normal;
+use crate::base::files::glob::PatternSyntax;
+use crate::base::files::path::normal;
+use crate::base::formats::javascript;
 use crate::site::config::project::{Mount, Project};
 use crate::site::publication::Verdict;
 

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use annotate_snippets::{AnnotationKind, Level, Origin, Renderer, Snippet, renderer::DecorStyle};
 
+use super::rules::RuleId;
 use super::{ALLOW_IMAGES, Diagnostic, Severity, grouping};
-use crate::base::rules::RuleId;
 
 impl Diagnostic {
     /// Formats the diagnostic as human-readable text, with `file:line:column`, the source line, a caret, and the hint.

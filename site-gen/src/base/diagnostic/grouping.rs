@@ -4,9 +4,9 @@ use std::cmp::Reverse;
 
 use foldhash::{HashMap, HashSet};
 
+use super::rules::RuleId;
 use super::{Diagnostic, Severity, translations};
-use crate::base::language;
-use crate::base::rules::RuleId;
+use crate::base::locale::language;
 
 /// Keeps only the first diagnostic for each cause, and appends the number of occurrences to its message. A mistake that
 /// several translations share is also reported only once.

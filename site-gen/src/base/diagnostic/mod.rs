@@ -2,8 +2,11 @@
 
 mod format;
 pub(crate) mod grouping;
+pub(crate) mod lookalikes;
 mod place;
+pub(crate) mod rules;
 mod suggestions;
+pub(crate) mod template_errors;
 mod translations;
 
 use std::ops::Range;
@@ -13,7 +16,7 @@ use serde::{Deserialize, Serialize};
 pub use self::format::{for_people, with_every_place};
 pub use self::place::{Lines, Place};
 pub use self::suggestions::{alternatives, nearest};
-use super::rules::RuleId;
+use rules::RuleId;
 
 /// The severity of a diagnostic. An error fails the build, and a warning fails it only with `--strict`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -62,12 +65,12 @@ pub(crate) const ALLOW_IMAGES: &str = "allow all of the site's images";
 /// The end of the cause of a problem in text that is not published. No setting makes it more than a note.
 const UNPUBLISHED: &str = " in unpublished pages";
 
-/// The name of a diagnostic rule, which is one of [`RULES`](crate::base::rules::RULES).
+/// The name of a diagnostic rule, which is one of [`RULES`](rules::RULES).
 pub type Rule = &'static str;
 
 fn known_rule<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Rule, D::Error> {
     let name = <&str>::deserialize(deserializer)?;
-    let rule = crate::base::rules::RULES.iter().copied().find(|rule| *rule == name);
+    let rule = rules::RULES.iter().copied().find(|rule| *rule == name);
     rule.ok_or_else(|| serde::de::Error::custom("unknown rule"))
 }
 

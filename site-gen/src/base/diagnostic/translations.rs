@@ -2,9 +2,9 @@
 
 use foldhash::HashMap;
 
+use super::rules::RuleId;
 use crate::Diagnostic;
-use crate::base::language;
-use crate::base::rules::RuleId;
+use crate::base::locale::language;
 
 /// The rules whose diagnostics are merged across translations. The first quoted text in each message identifies the
 /// mistake.

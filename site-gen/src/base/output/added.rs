@@ -11,8 +11,8 @@ use std::path::{Path, PathBuf};
 
 use super::marker::Marker;
 use super::{MARKER, Manifest};
-use crate::base::parallel;
-use crate::base::path::displayed;
+use crate::base::execution::parallel;
+use crate::base::files::path::displayed;
 use crate::{Diagnostic, Error};
 
 /// The folders or files of Git, Mercurial, Subversion, Jujutsu, Sapling, Bazaar, Pijul, Darcs and Fossil.

@@ -14,7 +14,7 @@ use std::time::Duration;
 use tempfile::TempDir;
 
 use crate::Error;
-use crate::base::parallel;
+use crate::base::execution::parallel;
 
 /// The name prefixes of the folders that hold the new site before a swap and the old site after it.
 pub(super) const NEW: &str = ".site-gen-new-";

@@ -10,9 +10,9 @@ use walkdir::{DirEntry, WalkDir};
 
 use super::MARKER;
 use super::added::{DOMAIN, is_version_control};
-use crate::base::hash::Key;
-use crate::base::parallel;
-use crate::base::path::case_folded;
+use crate::base::caching::hash::Key;
+use crate::base::execution::parallel;
+use crate::base::files::path::case_folded;
 
 /// The files that a build has written, with the hash of each file's inputs and its metadata on disk.
 #[derive(Debug, Default, Serialize, Deserialize)]

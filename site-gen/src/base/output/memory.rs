@@ -7,8 +7,8 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use bytes::Bytes;
 
 use super::{BuildSettings, Destination, Manifest, Output, Spare, Staged};
-use crate::base::hash::Key;
-use crate::base::parallel;
+use crate::base::caching::hash::Key;
+use crate::base::execution::parallel;
 use crate::{Diagnostic, Error};
 
 type Files = BTreeMap<String, (Key, Bytes)>;

@@ -41,8 +41,8 @@ pub(crate) use staged::Staged;
 
 use self::place::Place;
 use self::spare::Spare;
-use crate::base::hash::Key;
-use crate::base::parallel;
+use super::caching::hash::Key;
+use super::execution::parallel;
 use crate::{Diagnostic, Error};
 
 /// The file that marks a folder as created by this program. Only marked folders are replaced.

@@ -10,7 +10,7 @@ use std::path::Path;
 use super::held::Held;
 use super::manifest::{Manifest, stamp};
 use super::place::Place;
-use crate::base::hash::Key;
+use crate::base::caching::hash::Key;
 
 /// A former output folder. It is removed on drop.
 #[derive(Debug)]

@@ -13,7 +13,7 @@ use super::marker::Marker;
 use super::place::{Place, is_irreplaceable, suggest_other_folder};
 use super::{BuildSettings, Committed, Destination, MARKER, Spare};
 use crate::Error;
-use crate::base::hash::Key;
+use crate::base::caching::hash::Key;
 
 /// Writes `parts` to a new file and returns its length and modification time. Fails if the file already exists.
 fn write_new_file(path: &Path, parts: impl Iterator<Item = impl AsRef<[u8]>>) -> io::Result<Stamp> {
@@ -220,7 +220,7 @@ fn is_plain_file(path: &Path, length: usize) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::parallel;
+    use crate::base::execution::parallel;
 
     #[test]
     fn many_threads_may_write_the_same_file() {

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use toml::{Table, Value};
 
 use crate::Error;
-use crate::base::hash::{Key, Parts};
+use crate::base::caching::hash::{Key, Parts};
 use crate::demos::crate_files::{self, Selection};
 
 /// The name of the folder in which the generator keeps the engine's source.

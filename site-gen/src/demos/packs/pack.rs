@@ -11,8 +11,8 @@ use demos::player::Preview;
 use super::Purpose;
 use super::sandbox::{Fault, Sandbox};
 use crate::Error;
+use crate::base::caching::hash::{Key, Parts};
 use crate::base::catalog::{Failure, Provider};
-use crate::base::hash::{Key, Parts};
 use crate::demos::pack_assets::{self, PackAssets};
 
 /// The fuel limit for one call to a pack. One unit of fuel is about one WebAssembly instruction.

@@ -1,7 +1,7 @@
 //! A record of the inputs that a `pack.wasm` was compiled from. The record is stored at the end of the module in a
 //! custom section, which runtimes ignore.
 
-use crate::base::hash::Key;
+use crate::base::caching::hash::Key;
 
 /// The header of a custom section (id 0) of 79 bytes. The section contains the length of its name, the name, and two
 /// hashes.

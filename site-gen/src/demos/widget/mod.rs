@@ -19,8 +19,8 @@ use std::path::{Path, PathBuf};
 
 use self::package::Package;
 use super::jobs::{Job, Jobs};
-use crate::base::hash::{HASH_DIGITS, Key, Parts, hashed_name};
-use crate::base::minify;
+use crate::base::caching::hash::{HASH_DIGITS, Key, Parts, hashed_name};
+use crate::base::web::minify;
 use crate::markdown::WIDGET;
 use crate::site::Site;
 use crate::site::config::Config;

@@ -10,7 +10,7 @@ use walkdir::WalkDir;
 
 use super::Failure;
 use crate::Error;
-use crate::base::path::is_hidden;
+use crate::base::files::path::is_hidden;
 use crate::site::config::widgets::Target;
 
 /// The suffix of the WebAssembly module's file name.

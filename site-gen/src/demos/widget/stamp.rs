@@ -10,9 +10,9 @@ use serde::{Deserialize, Serialize};
 use super::package::{Package, SNIPPETS, with_lf};
 use super::{PKG, hash};
 use crate::Error;
-use crate::base::hash::Parts;
+use crate::base::caching::hash::Parts;
+use crate::base::files::path::is_hidden;
 use crate::base::output::MARKER;
-use crate::base::path::is_hidden;
 use crate::demos::crate_files::{self, Selection};
 use crate::site::config::widgets::Target;
 

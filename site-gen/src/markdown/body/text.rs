@@ -5,7 +5,7 @@ use std::ops::Range;
 use pulldown_cmark::{Event, TagEnd};
 
 use super::Walker;
-use crate::base::language::is_ideograph;
+use crate::base::locale::language::is_ideograph;
 use crate::markdown::image_layout::{self, ImageLayout};
 use crate::markdown::inline::{autolinks, emoji};
 use crate::markdown::metadata::Located;

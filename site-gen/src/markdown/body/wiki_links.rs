@@ -65,7 +65,7 @@ impl WikiTarget {
     /// Returns the equivalent Markdown link to `url`.
     pub(crate) fn markdown(&self, url: &str) -> String {
         let prefix = if self.is_image { "!" } else { "" };
-        format!("{prefix}[{}]({})", self.label, crate::base::url::for_markdown(url))
+        format!("{prefix}[{}]({})", self.label, crate::base::web::url::for_markdown(url))
     }
 }
 

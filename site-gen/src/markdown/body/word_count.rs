@@ -1,6 +1,6 @@
 //! Word counts, for reading times.
 
-use crate::base::language::{is_ideograph, is_letter};
+use crate::base::locale::language::{is_ideograph, is_letter};
 
 /// Counts the words in a text. A word is a run of non-whitespace characters that contains a letter or digit. In scripts
 /// without spaces, two Chinese or Japanese characters, or five Thai characters, count as one word.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value};
 
 use super::calls::Call;
-use crate::base::javascript::{self, Node};
+use crate::base::formats::javascript::{self, Node};
 use crate::markdown::foreign::braces;
 use crate::markdown::html;
 use crate::markdown::source::tags::Form;

@@ -39,7 +39,7 @@ use super::source::tags::Form;
 use super::{Dialect, Source, front_matter};
 use crate::Diagnostic;
 use crate::base::diagnostic::Lines;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 
 /// The folders in `templates/` that hold components.
 pub(crate) const COMPONENT_FOLDERS: [&str; 2] = ["components/", "shortcodes/"];

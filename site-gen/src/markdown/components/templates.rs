@@ -14,7 +14,7 @@ use super::names::key;
 use super::parts::{self, INCLUDE, MARKS};
 use super::{MAX_OUTPUT_BYTES, TOO_LARGE};
 use crate::Diagnostic;
-use crate::base::template_errors::TemplateFiles;
+use crate::base::diagnostic::template_errors::TemplateFiles;
 
 /// The maximum number of values that `range` returns during one call. It bounds loops that output nothing.
 const MAX_RANGE_VALUES: usize = 1_000_000;

@@ -23,7 +23,7 @@ pub(crate) use self::critic::Changes;
 use super::components::definition_hint;
 use super::{Dialect, Source, front_matter};
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::markdown::source::code::{Code, Nesting};
 
 /// The template language that a generator applies to its pages.

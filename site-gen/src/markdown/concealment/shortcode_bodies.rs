@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::markdown::BodyVisibility;
 use crate::markdown::source::tags;
 

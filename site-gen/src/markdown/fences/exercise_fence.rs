@@ -7,8 +7,8 @@ use std::fmt;
 use std::ops::Range;
 use std::sync::Arc;
 
+use crate::base::caching::hash::{Key, Parts};
 use crate::base::diagnostic::alternatives;
-use crate::base::hash::{Key, Parts};
 use crate::markdown::{Document, Fence, Link};
 use crate::{Diagnostic, Severity};
 

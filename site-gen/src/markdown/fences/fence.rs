@@ -9,7 +9,7 @@ use super::line_numbers::LineNumbers;
 use crate::Diagnostic;
 use crate::base::catalog::{Catalog, Demo};
 use crate::base::diagnostic::Place;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::markdown::demo_fence::{self, DemoFence};
 use crate::markdown::exercise_fence::ExerciseFence;
 use crate::markdown::mapped_text::MappedText;
@@ -147,7 +147,11 @@ impl Fence {
                 hint: fault.hint.clone(),
                 ..Diagnostic::error(fault.rule, path.as_str(), &fault.message).in_place(place(span))
             };
-            if fault.is_syntax_error { crate::base::lookalikes::explain(problem, text) } else { problem }
+            if fault.is_syntax_error {
+                crate::base::diagnostic::lookalikes::explain(problem, text)
+            } else {
+                problem
+            }
         };
         self.demo_faults.iter().map(diagnostic).collect()
     }

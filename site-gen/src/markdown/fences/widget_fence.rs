@@ -9,8 +9,8 @@ use serde_json::Value as Json;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
+use crate::base::caching::hash::Parts;
 use crate::base::diagnostic::alternatives;
-use crate::base::hash::Parts;
 use crate::markdown::{Document, Fence, Link};
 use crate::{Diagnostic, Severity};
 
@@ -92,7 +92,8 @@ impl Reader<'_> {
                 let problem = self
                     .error(error.span(), message)
                     .hint("write one `key = value` per line, with text in quotes");
-                self.problems.push(crate::base::lookalikes::explain(problem, &self.document.text));
+                self.problems
+                    .push(crate::base::diagnostic::lookalikes::explain(problem, &self.document.text));
                 return widget;
             }
         };

@@ -7,7 +7,7 @@ use foldhash::HashSet;
 
 use super::program::{MAX_TAG_BYTES, braces, quoted};
 use super::{BADGE, Found, icon, is_decorative, literal};
-use crate::base::images::named_in;
+use crate::base::files::images::named_in;
 use crate::markdown::components::definition_hint;
 use crate::markdown::html::{self, Tag, Token};
 use crate::markdown::include::fenced;

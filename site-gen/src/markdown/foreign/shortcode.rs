@@ -1,6 +1,6 @@
 //! Hugo shortcodes: `{{< name key="value" >}}` and `{{% name %}}`. Container shortcodes are handled in `admonitions`.
 
-use crate::base::images::has_image_extension;
+use crate::base::files::images::has_image_extension;
 use crate::markdown::admonitions::arguments;
 use crate::markdown::components::LAYOUT_TERMS;
 

@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use crate::base::url::is_address;
-use crate::base::values::scalar;
+use crate::base::formats::values::scalar;
+use crate::base::web::url::is_address;
 
 /// The keys that set a page's position among its siblings. The first that a page has applies, as in the next two lists.
 pub(crate) const ORDER: &[&str] = &["order", "sidebar.order", "sidebar_position", "weight", "nav_order"];

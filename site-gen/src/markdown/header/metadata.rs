@@ -366,7 +366,7 @@ fn text(events: &[Located]) -> String {
 #[cfg(test)]
 mod tests {
 
-    use crate::base::path::SourcePath;
+    use crate::base::files::path::SourcePath;
     use crate::markdown::{ParseOptions, parse};
 
     fn fields(markdown: &str) -> Vec<(String, String)> {

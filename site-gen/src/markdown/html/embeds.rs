@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use crate::base::allow_list::{Origin, Resource};
+use crate::base::web::allow_list::{Origin, Resource};
 use crate::markdown::body::Walker;
 use crate::markdown::html::{self, Request, Tag};
 use crate::markdown::{Piece, Problem, Value};

@@ -5,8 +5,8 @@ use std::ops::Range;
 use foldhash::HashSet;
 use pulldown_cmark::{Event, Parser};
 
-use crate::base::allow_list::Resource;
-use crate::base::url::is_address;
+use crate::base::web::allow_list::Resource;
+use crate::base::web::url::is_address;
 use crate::markdown::admonitions::{self, ContainerKind};
 use crate::markdown::body::{Walker, words};
 use crate::markdown::components::KEEPS_CLASS;

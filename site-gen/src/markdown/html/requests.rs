@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use super::{Tag, Token, tokens, unescaped};
-use crate::base::allow_list::Resource;
+use crate::base::web::allow_list::Resource;
 
 /// A resource, inline code or element that the Content Security Policy restricts.
 #[derive(Debug, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::javascript::{self, Node};
+use crate::base::formats::javascript::{self, Node};
 use crate::markdown::attributes;
 
 /// The settings that a `<Tabs>` tag declares for its tabs.

@@ -1,7 +1,7 @@
 use std::sync::LazyLock;
 
 use super::*;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 
 fn page(text: &str) -> Source<'_> {
     static PATH: LazyLock<SourcePath> = LazyLock::new(|| SourcePath::new("page.md"));

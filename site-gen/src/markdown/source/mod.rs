@@ -11,7 +11,7 @@ pub(super) mod tags;
 mod tests;
 
 use super::{Dialect, front_matter, prepare};
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 
 /// A file, as a pass receives it.
 #[derive(Clone, Copy)]

@@ -6,7 +6,7 @@ use demos::sim::Rng;
 use pulldown_cmark::{Event, LinkType, Options, Parser, Tag};
 
 use super::code::{Code, Nesting};
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::markdown::prepare::{Context, prepare};
 use crate::markdown::{Dialect, Source, literal_chars};
 

@@ -257,7 +257,7 @@ impl Mark {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::path::SourcePath;
+    use crate::base::files::path::SourcePath;
     use crate::markdown::{ParseOptions, parse};
 
     /// Parses a page and returns a short text label for each of its structure marks.

@@ -139,7 +139,7 @@ fn workloads(pieces: &[Piece], document: &Document) -> (Work, Vec<Fold>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::path::SourcePath;
+    use crate::base::files::path::SourcePath;
     use crate::markdown::{ParseOptions, parse};
 
     fn reading_path_of(markdown: &str) -> (Work, Vec<Fold>) {

@@ -1,6 +1,6 @@
 //! Decides whether two dollar signs enclose a formula, or belong to prices and variables.
 
-use crate::base::language::is_ideograph;
+use crate::base::locale::language::is_ideograph;
 use crate::markdown::Dialect;
 
 /// The word endings that may follow any formula directly, as in `$k$th`.

@@ -2,7 +2,7 @@
 
 use math_core::{LatexToMathML, MathCoreConfig, MathDisplay};
 
-use crate::base::guard::catch_panic_on_stack;
+use crate::base::execution::guard::catch_panic_on_stack;
 use crate::markdown::equations;
 use crate::markdown::html::{self, Token};
 use crate::markdown::macros::Macros;

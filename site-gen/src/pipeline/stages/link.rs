@@ -5,8 +5,8 @@ use std::mem;
 use std::sync::Arc;
 
 use super::{Context, Linked, Parsed};
-use crate::base::path::SourcePath;
-use crate::base::rules::RuleId;
+use crate::base::diagnostic::rules::RuleId;
+use crate::base::files::path::SourcePath;
 use crate::lints::policy;
 use crate::markdown::Document;
 use crate::pipeline::files::mark_branding;

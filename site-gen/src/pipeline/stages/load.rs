@@ -5,8 +5,8 @@ use std::path::PathBuf;
 
 use super::{Context, Inputs};
 use crate::adapters::Selected;
-use crate::base::date::Clock;
-use crate::base::path::{SourcePath, displayed};
+use crate::base::files::path::{SourcePath, displayed};
+use crate::base::formats::date::Clock;
 use crate::demos::packs::{Loader, SiteDemos};
 use crate::lints::policy::Problems;
 use crate::markdown::PageInputs;

@@ -3,8 +3,8 @@
 use pulldown_cmark::Event;
 
 use super::Writer;
-use crate::base::media::MediaKind;
-use crate::base::url;
+use crate::base::files::media::MediaKind;
+use crate::base::web::url;
 use crate::markdown::{LINK_CLASS, Link, Piece, Value};
 use crate::render::text::escaped;
 use crate::render::{image_backdrop, image_size};

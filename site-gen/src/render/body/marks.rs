@@ -1,7 +1,7 @@
 //! The elements around sections, questions and footnotes.
 
 use super::{Sheet, Writer};
-use crate::base::words::say;
+use crate::base::locale::words::say;
 use crate::markdown::Mark;
 use crate::render::text::escaped;
 

@@ -3,7 +3,7 @@
 use pulldown_cmark::{Alignment, Event, Tag, TagEnd};
 
 use super::Writer;
-use crate::base::words::say;
+use crate::base::locale::words::say;
 use crate::markdown::Piece;
 use crate::render::text::escaped;
 

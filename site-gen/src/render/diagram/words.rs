@@ -17,7 +17,7 @@ pub(super) fn in_reading_order(grid: &Grid, frames: &[Frame]) -> String {
     for row in 0..grid.rows.len() {
         for (column, _, text) in grid.stretches(row) {
             let text = text.trim().to_owned();
-            if !text.contains(crate::base::language::is_letter) {
+            if !text.contains(crate::base::locale::language::is_letter) {
                 continue;
             }
             let frame = frames.iter().position(|frame| frame.contains(row, column));

@@ -30,7 +30,7 @@ use std::ops::Range;
 use serde_json::Value;
 
 use super::text::escaped_text;
-use crate::base::guard::catch_panic_on_stack;
+use crate::base::execution::guard::catch_panic_on_stack;
 use kind::Kind;
 use library::Spacing;
 use source::{Leniency, Prepared, Source};

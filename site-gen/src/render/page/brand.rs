@@ -4,8 +4,8 @@ use serde::Serialize;
 use unicode_width::UnicodeWidthStr;
 
 use super::Shared;
-use crate::base::allow_list::with_scheme;
-use crate::base::words::say;
+use crate::base::locale::words::say;
+use crate::base::web::allow_list::with_scheme;
 use crate::site::branding::MenuLink;
 use crate::site::branding::frame::PageLayout;
 use crate::site::{Page, Site, Target, relative_url};

@@ -4,7 +4,7 @@ use foldhash::HashMap;
 use serde::{Deserialize, Serialize};
 
 use super::{Shared, frame, has_demo};
-use crate::base::hash::{Key, Parts};
+use crate::base::caching::hash::{Key, Parts};
 use crate::markdown::Document;
 use crate::render::body::Sheet;
 use crate::render::outline::{self, Entry};

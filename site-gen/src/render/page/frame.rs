@@ -6,7 +6,7 @@ use tera::Context;
 
 use super::{Shared, home};
 use crate::Output;
-use crate::base::url::is_address;
+use crate::base::web::url::is_address;
 use crate::render::assets::AssetUrls;
 use crate::site::branding::frame::PageLayout;
 use crate::site::config::Config;
@@ -95,7 +95,7 @@ impl Shared<'_> {
             has_outline: !(is_home || is_reference && hides_outline(page)),
             print_url: self.whole_site_url(page),
             announcement: frame.announcement.as_ref().map(|announcement| Announcement {
-                text: crate::base::words::say(self.tables.of(language), &announcement.text),
+                text: crate::base::locale::words::say(self.tables.of(language), &announcement.text),
                 url: site.menus.announcement.as_ref().map(|link| self.menu_url(link, page)),
             }),
             versions: frame.versions.as_ref().and_then(|versions| {

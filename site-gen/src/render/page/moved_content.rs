@@ -1,7 +1,7 @@
 //! The hidden elements that forward a page's former anchors and share links. `static/moved.js` reads them.
 
 use super::Shared;
-use crate::base::words::say;
+use crate::base::locale::words::say;
 use crate::render::demo::settings_text;
 use crate::render::text::escaped;
 use crate::site::urls::moved_content::{Figure, Location};

@@ -6,8 +6,8 @@ use tera::Value;
 
 use super::{LinkTo, Shared, Translation};
 use crate::Diagnostic;
-use crate::base::language;
-use crate::base::words::say;
+use crate::base::locale::language;
+use crate::base::locale::words::say;
 use crate::render::demo_styles::linked_thumbnail;
 use crate::render::playground::{self, Playground, UsedDemo};
 use crate::render::site_files;

@@ -4,7 +4,8 @@ use foldhash::HashMap;
 use tera::{Context, Value};
 
 use super::{Chapter, Shared, Translation, frame, has_demo, has_formula, object};
-use crate::base::{language, parallel};
+use crate::base::execution::parallel;
+use crate::base::locale::language;
 use crate::render::body::original_anchors;
 use crate::render::outline::Entry;
 use crate::render::printable::{Printable, Scope};

@@ -15,9 +15,9 @@ pub mod tokens;
 pub mod weigh;
 pub mod write;
 
-use crate::base::hash::{Key, Parts};
+use crate::base::caching::hash::{Key, Parts};
+use crate::base::execution::parallel;
 use crate::base::output::Destination;
-use crate::base::parallel;
 use crate::site::cache::Cache;
 use crate::site::{Page, Site};
 use terms::Terms;

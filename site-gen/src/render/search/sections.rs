@@ -4,7 +4,7 @@ use foldhash::HashSet;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::base::catalog::Demo;
-use crate::base::language::is_letter;
+use crate::base::locale::language::is_letter;
 use crate::markdown::{DemoFence, Document, Exercise, Family, Fence, Mark, Piece, formula_text, unescaped};
 use crate::site::{Page, PageKind, Site};
 
@@ -320,7 +320,7 @@ fn is_inline(tag: &Tag<'_>) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::path::SourcePath;
+    use crate::base::files::path::SourcePath;
     use crate::markdown::{ParseOptions, parse};
     use crate::site::Site;
     use crate::site::config::Config;

@@ -21,7 +21,7 @@
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::{compose, is_combining_mark};
 
-use crate::base::language::{is_letter, is_unspaced};
+use crate::base::locale::language::{is_letter, is_unspaced};
 
 /// The way in which a term was derived from the text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -22,7 +22,7 @@ use serde_json::{Value, json};
 
 use super::sections::Section;
 use super::terms::{Shard, Terms, merged};
-use crate::base::hash::{Key, name_with_hash};
+use crate::base::caching::hash::{Key, name_with_hash};
 use crate::base::output::Destination;
 use crate::site::{Page, Site, relative_url};
 

@@ -2,9 +2,9 @@
 
 use serde_json::Value;
 
-use crate::base::hash;
-use crate::base::path::SourcePath;
-use crate::base::url::is_address;
+use crate::base::caching::hash;
+use crate::base::files::path::SourcePath;
+use crate::base::web::url::is_address;
 use crate::render::navigation::{progress_attributes, title};
 use crate::render::text::escaped;
 use crate::site::branding::frame::{EntryStyle, Frame};

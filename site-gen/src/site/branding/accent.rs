@@ -2,8 +2,8 @@
 
 use super::{Schemes, Setting};
 use crate::Diagnostic;
-use crate::base::color::Color;
-use crate::base::css;
+use crate::base::web::color::Color;
+use crate::base::web::css;
 
 /// The minimum contrast ratio that WCAG level AA requires for text.
 const CONTRAST_MIN: f64 = 4.5;

@@ -2,9 +2,9 @@
 
 use std::io::Cursor;
 
-use crate::base::color::Color;
-use crate::base::hash::Parts;
-use crate::base::memo::Memo;
+use crate::base::caching::hash::Parts;
+use crate::base::caching::memo::Memo;
+use crate::base::web::color::Color;
 
 /// Up to this luminance, a color's contrast with the default dark background is below 2:1.
 const MAX_DARK_LUMINANCE: f64 = 0.065;

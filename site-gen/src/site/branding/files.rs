@@ -6,11 +6,12 @@ use std::path::{Path, PathBuf};
 
 use super::{FOLDER, NamedFile, Source, image_check};
 use crate::Diagnostic;
-use crate::base::allow_list::{Origin, Resource};
-use crate::base::css::{self, Reference};
-use crate::base::path::{displayed, is_open, linked_path};
-use crate::base::url::decoded;
-use crate::base::{images, text};
+use crate::base::files::images;
+use crate::base::files::path::{displayed, is_open, linked_path};
+use crate::base::formats::text;
+use crate::base::web::allow_list::{Origin, Resource};
+use crate::base::web::css::{self, Reference};
+use crate::base::web::url::decoded;
 use crate::site::config::Config;
 use crate::site::publication::active_content::could_run_script;
 

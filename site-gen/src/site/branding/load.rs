@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use super::files::{Files, Kind};
 use super::{Branding, NamedFile, accent, dark_logo};
 use crate::Diagnostic;
-use crate::base::allow_list::Resource;
+use crate::base::web::allow_list::Resource;
 use crate::site::config::Config;
 use crate::site::source::{Theme, is_built_in};
 

@@ -2,8 +2,8 @@
 
 use super::Link;
 use crate::Diagnostic;
-use crate::base::path::normal;
-use crate::base::url::fragment;
+use crate::base::files::path::normal;
+use crate::base::web::url::fragment;
 use crate::site::config::Config;
 use crate::site::links::{self, LinkIndex};
 use crate::site::{AnchorState, PageIndex, Site, Target};

@@ -23,8 +23,8 @@ use std::path::PathBuf;
 pub(crate) use self::load::{BrandAssets, FOLDER, GENERATED_SHEET, load, watched_files};
 pub(crate) use self::menus::{MenuLink, Menus};
 use crate::Diagnostic;
-use crate::base::color::Color;
 use crate::base::diagnostic::Place;
+use crate::base::web::color::Color;
 
 /// The location of a setting in a configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use toml::de::DeValue;
 use super::project::{Project, Variables};
 use super::{Reader, Value};
 use crate::Diagnostic;
-use crate::base::path::{displayed, real_path};
+use crate::base::files::path::{displayed, real_path};
 use crate::site::branding::Setting;
 
 /// The values that `site.toml` sets.

@@ -7,7 +7,7 @@ use pulldown_cmark::Event;
 use super::Config;
 use super::progress_key::{first_page, is_front, site_name, summary_of};
 use crate::Diagnostic;
-use crate::base::language;
+use crate::base::locale::language;
 use crate::markdown::{Document, Piece};
 use crate::site::is_draft;
 use crate::site::pages::titles::is_generic;

@@ -10,7 +10,7 @@ use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 use super::Config;
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::markdown::{Document, title_of_name};
 use crate::site::pages::not_found::is_not_found;
 use crate::site::pages::titles::is_generic;
@@ -126,7 +126,7 @@ fn names_site(document: &Document, project: &str) -> bool {
     let end =
         heading.filter(|_| document.front_matter.title.is_none()).map_or(0, |heading| heading.span.start);
     let text = document.text.get(document.start..).unwrap_or_default();
-    let above = crate::base::guard::catch_panic(|| {
+    let above = crate::base::execution::guard::catch_panic(|| {
         let events = Parser::new(text).into_offset_iter();
         Vec::from_iter(events.take_while(|(_, span)| document.start + span.start < end))
     });

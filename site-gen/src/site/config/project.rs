@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::base::values;
+use crate::base::formats::values;
 use crate::markdown::{BodyVisibility, Concealment, Dialect, Syntax};
 use crate::site::branding::Branding;
 use crate::site::branding::frame::Frame;

@@ -8,10 +8,10 @@ use std::sync::Arc;
 use syntect::parsing::syntax_definition::{ContextReference, MatchOperation, Pattern};
 use syntect::parsing::{ParseSyntaxError, SyntaxDefinition, SyntaxReference, SyntaxSet, SyntaxSetBuilder};
 
-use crate::base::hash::Parts;
-use crate::base::memo::Memo;
-use crate::base::path::displayed;
-use crate::base::text;
+use crate::base::caching::hash::Parts;
+use crate::base::caching::memo::Memo;
+use crate::base::files::path::displayed;
+use crate::base::formats::text;
 use crate::site::branding::NamedFile;
 use crate::{BuildOptions, Diagnostic};
 

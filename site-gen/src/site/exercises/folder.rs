@@ -9,10 +9,12 @@ use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 use super::imports;
+use crate::base::caching::hash;
+use crate::base::diagnostic::lookalikes;
 use crate::base::diagnostic::{Place, alternatives};
-use crate::base::path::SourcePath;
-use crate::base::text::{self, ReadError};
-use crate::base::{guard, hash, lookalikes};
+use crate::base::execution::guard;
+use crate::base::files::path::SourcePath;
+use crate::base::formats::text::{self, ReadError};
 use crate::markdown::{self, Document, EXERCISE, Mark, ParseOptions, Piece, WIDGET};
 use crate::{Diagnostic, Severity};
 

@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 
 use super::folder::{FILE_BYTES_MAX, File};
 use crate::Diagnostic;
-use crate::base::path::{is_open, real_path};
-use crate::base::text::{self, ReadError};
+use crate::base::files::path::{is_open, real_path};
+use crate::base::formats::text::{self, ReadError};
 
 /// Returns the text of `model` with its imports expanded, and adds every file that it looked for to `requested`.
 ///

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::folder::{Folder, Setting};
 use crate::Diagnostic;
-use crate::base::hash::Parts;
+use crate::base::caching::hash::Parts;
 use crate::markdown::{Exercise, Series};
 
 /// The enabled exercises, by name. The value is `None` if the folder is invalid, which has already been reported.

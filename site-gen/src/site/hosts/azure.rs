@@ -8,8 +8,8 @@ use super::pattern::{Pattern, escaped};
 use super::reach::{Reach, UrlForms};
 use super::rules::{List, NOBODY, Rule, leads_to_sign_in};
 use super::{HostFile, applies_to_get, items};
-use crate::base::url::decoded;
-use crate::base::values::Format;
+use crate::base::formats::values::Format;
+use crate::base::web::url::decoded;
 
 pub(super) fn rules(file: &HostFile) -> Vec<Rule<'_>> {
     let settings = file.settings(Format::Json);

@@ -32,7 +32,7 @@ use super::Site;
 use super::config::Config;
 use super::source::Theme;
 use crate::Diagnostic;
-use crate::base::values::{self, Format};
+use crate::base::formats::values::{self, Format};
 
 const RULE: &str = "host-file";
 

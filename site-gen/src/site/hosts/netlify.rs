@@ -6,8 +6,8 @@ use super::pattern::Pattern;
 use super::reach::Reach;
 use super::rules::{List, Precedence, Response, Rule, without_origin};
 use super::{HostFile, items};
-use crate::base::url::is_address;
-use crate::base::values::{self, Format};
+use crate::base::formats::values::{self, Format};
+use crate::base::web::url::is_address;
 
 /// A redirect in either syntax.
 struct Entry<'a> {

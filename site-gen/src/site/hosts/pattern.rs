@@ -2,7 +2,7 @@
 
 use onig::{MatchParam, Regex, Region, SearchOptions};
 
-use crate::base::url::decoded;
+use crate::base::web::url::decoded;
 
 /// The maximum length of a regular expression, in bytes.
 const EXPRESSION_MAX: usize = 8_192;

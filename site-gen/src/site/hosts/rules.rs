@@ -6,7 +6,7 @@ use super::HostFile;
 use super::pattern::Pattern;
 use super::reach::Reach;
 use crate::Diagnostic;
-use crate::base::url::{decoded, is_address};
+use crate::base::web::url::{decoded, is_address};
 use crate::site::config::Config;
 
 /// The audience of a URL that the host refuses to serve.

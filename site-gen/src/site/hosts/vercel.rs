@@ -7,7 +7,7 @@ use super::reach::{Reach, UrlForms};
 use super::rules::{List, Precedence, Response, Rule};
 use super::{HostFile, RULE, applies_to_get, items};
 use crate::Diagnostic;
-use crate::base::values::{self, Format};
+use crate::base::formats::values::{self, Format};
 use crate::site::config::Config;
 use crate::site::urls::url_style::UrlStyle;
 

@@ -93,7 +93,7 @@ fn answers(output: &[u8]) -> Vec<Option<String>> {
         let mut words = head.rsplit(' ');
         let length = words.next().and_then(|length| length.parse::<usize>().ok());
         let text = length.filter(|_| words.next() == Some("blob")).and_then(|length| rest.get(..length));
-        answers.push(text.map(|text| crate::base::text::decode(text.to_vec()).unwrap_or_default()));
+        answers.push(text.map(|text| crate::base::formats::text::decode(text.to_vec()).unwrap_or_default()));
         rest = text.and_then(|text| rest.get(text.len() + 1..)).unwrap_or(rest);
     }
     answers

@@ -15,8 +15,9 @@ mod translated_names;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::base::path::SourcePath;
-use crate::base::{guard, language, parallel};
+use crate::base::execution::{guard, parallel};
+use crate::base::files::path::SourcePath;
+use crate::base::locale::language;
 use crate::markdown::{Document, ParseOptions, parse};
 use crate::site::config::Config;
 use crate::site::publication::Selection;

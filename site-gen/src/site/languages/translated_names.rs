@@ -1,7 +1,7 @@
 //! Translates the site's title and the labels of its navigation with the site's own tables in `templates/words/`.
 
 use super::home_of;
-use crate::base::words::Tables;
+use crate::base::locale::words::Tables;
 use crate::site::Site;
 use crate::site::config::Config;
 

@@ -5,8 +5,8 @@ use std::ops::Range;
 
 use foldhash::HashMap;
 
-use crate::base::path::SourcePath;
-use crate::base::url::for_markdown;
+use crate::base::files::path::SourcePath;
+use crate::base::web::url::for_markdown;
 use crate::markdown::{Document, WikiFault, WikiTarget};
 use crate::site::config::Config;
 use crate::site::{Page, Site, Target};

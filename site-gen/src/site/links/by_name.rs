@@ -7,10 +7,10 @@ use std::sync::Arc;
 use foldhash::{HashMap, HashSet};
 
 use super::relative_url;
-use crate::base::images::has_image_extension;
-use crate::base::media::MediaKind;
-use crate::base::path::{SourcePath, case_folded, normal};
-use crate::base::url::is_address;
+use crate::base::files::images::has_image_extension;
+use crate::base::files::media::MediaKind;
+use crate::base::files::path::{SourcePath, case_folded, normal};
+use crate::base::web::url::is_address;
 use crate::markdown::{Document, WikiFault, WikiTarget, slug};
 use crate::site::config::Config;
 use crate::site::publication::Selection;

@@ -9,9 +9,9 @@ use foldhash::HashMap;
 
 use super::{Target, relative_url};
 use crate::Diagnostic;
-use crate::base::images::{has_image_extension, shared_url};
-use crate::base::path::{SourcePath, case_folded, normal};
-use crate::base::url::{decoded, for_markdown, fragment};
+use crate::base::files::images::{has_image_extension, shared_url};
+use crate::base::files::path::{SourcePath, case_folded, normal};
+use crate::base::web::url::{decoded, for_markdown, fragment};
 use crate::site::config::Config;
 use crate::site::config::project::Absence;
 use crate::site::{Homes, Site, languages};

@@ -6,8 +6,8 @@ use std::path::Path;
 use foldhash::{HashMap, HashSet};
 
 use crate::Diagnostic;
-use crate::base::images::OUTSIDE;
-use crate::base::path::SourcePath;
+use crate::base::files::images::OUTSIDE;
+use crate::base::files::path::SourcePath;
 use crate::site::config::Config;
 use crate::site::config::project::{Absence, Project};
 use crate::site::publication::{Selection, Verdict};

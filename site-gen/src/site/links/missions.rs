@@ -1,7 +1,7 @@
 //! Resolves a link such as `#mission:stop-all-writes` to the share link that opens that mission in one of the page's demos.
 
 use super::{Anchor, AnchorState, Target};
-use crate::base::url::decoded;
+use crate::base::web::url::decoded;
 use crate::markdown::{Link, slug};
 use crate::site::urls::moved_content::FigureIds;
 use crate::site::{Page, Site};

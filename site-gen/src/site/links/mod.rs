@@ -27,7 +27,7 @@ pub(super) use resolver::{from_page, from_root, moved, targets};
 pub(crate) use share_links::SHARE_PREFIX;
 
 use super::PageIndex;
-use crate::base::url::decoded;
+use crate::base::web::url::decoded;
 
 /// The target of a link.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -134,7 +134,7 @@ fn encoded(path: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::path::normal;
+    use crate::base::files::path::normal;
 
     #[test]
     fn urls_are_relative_and_name_the_file() {

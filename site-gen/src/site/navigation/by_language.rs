@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::listed::listed_page;
 use super::{Contents, Listed, sidebar_pages};
 use crate::Diagnostic;
-use crate::base::path::{SourcePath, normal};
+use crate::base::files::path::{SourcePath, normal};
 use crate::markdown::Document;
 use crate::site::config::Config;
 use crate::site::publication::{Selection, Visibility};

@@ -5,8 +5,8 @@ use std::cmp::Reverse;
 use foldhash::{HashMap, HashSet};
 use pulldown_cmark::{Event, Tag, TagEnd};
 
-use crate::base::path::linked_path;
-use crate::base::url::is_address;
+use crate::base::files::path::linked_path;
+use crate::base::web::url::is_address;
 use crate::markdown::Piece;
 use crate::site::languages::Placed;
 use crate::site::{Site, join, links};

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Contents, Entry, Role, Translations};
-use crate::base::path::SourcePath;
-use crate::base::url::is_address;
+use crate::base::files::path::SourcePath;
+use crate::base::web::url::is_address;
 use crate::site::branding::frame::EntryStyle;
 use crate::site::publication::Visibility;
 use crate::site::{PageIndex, Site, join};

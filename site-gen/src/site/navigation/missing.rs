@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::listed::{listed_file, listed_page};
 use super::{Contents, MISSING_ENTRIES, MISSING_HINT, MISSING_MAX, SourceFile};
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::site::publication::Verdict;
 use crate::site::{MissingTargets, Page, Site, TOLERATED_LINKS};
 

@@ -33,8 +33,8 @@ pub(crate) use sidebar::{Sidebar, SidebarItem, SidebarLink, UnlistedPages};
 use super::branding::frame::EntryStyle;
 use super::{NAME_MAX, Site, parent};
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
-use crate::base::url::is_address;
+use crate::base::files::path::SourcePath;
+use crate::base::web::url::is_address;
 
 /// The maximum number of entries for missing pages that are reported.
 pub(super) const MISSING_MAX: usize = 300;

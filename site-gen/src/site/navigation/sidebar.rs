@@ -8,8 +8,8 @@ use foldhash::HashMap;
 
 use super::{Contents, MISSING_ENTRIES, MISSING_HINT, MISSING_MAX, SourceFile};
 use crate::Diagnostic;
-use crate::base::path::normal;
-use crate::base::url::decoded;
+use crate::base::files::path::normal;
+use crate::base::web::url::decoded;
 use crate::markdown::Document;
 use crate::site::branding::frame::EntryStyle;
 use crate::site::links::without_numbers;

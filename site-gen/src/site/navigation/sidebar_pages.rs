@@ -6,7 +6,7 @@ use std::sync::Arc;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::{Contents, MISSING_ENTRIES, MISSING_HINT, MISSING_MAX, UnlistedPages};
-use crate::base::path::normal;
+use crate::base::files::path::normal;
 use crate::markdown::{Document, Piece};
 use crate::site::{join, parent};
 

@@ -3,8 +3,8 @@
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::{Contents, Entry, Role};
-use crate::base::path::normal;
-use crate::base::url::{decoded, is_address};
+use crate::base::files::path::normal;
+use crate::base::web::url::{decoded, is_address};
 use crate::markdown::{Document, Link, Piece};
 
 impl Contents {
@@ -135,7 +135,7 @@ fn with_first_part(document: &Document) -> Vec<Piece> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::path::SourcePath;
+    use crate::base::files::path::SourcePath;
     use crate::markdown::{ParseOptions, parse};
 
     #[test]

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use super::listed::{listed_file, listed_page};
 use super::{Contents, Entry, Navigations};
-use crate::base::path::SourcePath;
-use crate::base::url::{decoded, is_address};
+use crate::base::files::path::SourcePath;
+use crate::base::web::url::{decoded, is_address};
 use crate::markdown::Document;
 use crate::site::config::Config;
 use crate::site::links::allow_comments::allowed_destinations;
@@ -117,7 +117,7 @@ fn entry_path(site: &Site, target: Target) -> Option<String> {
         }
         Target::File(path) => Some(path),
         Target::External(url) => {
-            Some(crate::base::allow_list::with_scheme(&url)).filter(|url| is_address(url))
+            Some(crate::base::web::allow_list::with_scheme(&url)).filter(|url| is_address(url))
         }
         Target::Blocked(_) | Target::Other(_) | Target::Refused | Target::Dead(_) => None,
     }

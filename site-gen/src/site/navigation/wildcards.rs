@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use super::{Contents, Entry};
-use crate::base::glob::{PatternSyntax, Patterns};
-use crate::base::url::is_address;
+use crate::base::files::glob::{PatternSyntax, Patterns};
+use crate::base::web::url::is_address;
 use crate::markdown::Document;
 
 impl Contents {

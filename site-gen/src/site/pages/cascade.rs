@@ -3,9 +3,10 @@
 use foldhash::HashMap;
 use serde_json::{Map, Value};
 
-use crate::base::glob::{PatternSyntax, Patterns};
-use crate::base::path::SourcePath;
-use crate::base::{language, values};
+use crate::base::files::glob::{PatternSyntax, Patterns};
+use crate::base::files::path::SourcePath;
+use crate::base::formats::values;
+use crate::base::locale::language;
 use crate::site::config::Config;
 use crate::site::{join, parent};
 

@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::folders::FolderContents;
 use super::titles;
 use crate::Diagnostic;
-use crate::base::{text, values};
+use crate::base::formats::{text, values};
 use crate::markdown::Document;
 use crate::site::{NAME_MAX, Page, Site, join, links};
 

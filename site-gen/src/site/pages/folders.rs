@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::titles::{self, Titled, is_generic};
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::markdown::{Document, title_of_name};
 use crate::site::config::Config;
 use crate::site::languages::Placed;

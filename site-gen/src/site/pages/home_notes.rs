@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::site::{PageKind, Site};
 
 /// The special pages of a GitHub wiki, each with the name that gives it the same role here.

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use foldhash::HashMap;
 
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::site::config::Config;
 
 /// The date of each page's last commit, in the form `2024-05-31`.

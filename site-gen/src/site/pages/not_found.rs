@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::Diagnostic;
-use crate::base::language;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
+use crate::base::locale::language;
 use crate::markdown::Document;
 use crate::site::config::Config;
 use crate::site::{Page, PageKind, Site, Target, relative_url};

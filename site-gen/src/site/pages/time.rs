@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::base::catalog::Demo;
-use crate::base::guard::catch_panic;
+use crate::base::execution::guard::catch_panic;
 use crate::markdown::{DemoFence, Document, PlainText, Work, words};
 use crate::site::cache::Cache;
 

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use foldhash::HashSet;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
-use crate::base::guard::catch_panic;
-use crate::base::path::SourcePath;
+use crate::base::execution::guard::catch_panic;
+use crate::base::files::path::SourcePath;
 use crate::markdown::{Document, title_of_name};
 use crate::site::config::Config;
 use crate::site::languages::Placed;

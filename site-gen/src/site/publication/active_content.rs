@@ -7,7 +7,7 @@
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 
 use crate::Diagnostic;
-use crate::base::images::has_image_extension;
+use crate::base::files::images::has_image_extension;
 use crate::site::source::SourceTree;
 
 /// The extensions of files that browsers open as documents, running their scripts.

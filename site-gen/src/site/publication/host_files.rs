@@ -11,8 +11,8 @@ use walkdir::WalkDir;
 
 use super::active_content::could_run_script;
 use crate::Diagnostic;
-use crate::base::path::{SourcePath, displayed, is_hidden, real_path};
-use crate::base::text::ReadError;
+use crate::base::files::path::{SourcePath, displayed, is_hidden, real_path};
+use crate::base::formats::text::ReadError;
 use crate::site::config::Config;
 use crate::site::hosts::{AZURE, HostFile};
 use crate::site::source::{SourceTree, Theme, WELL_KNOWN, is_generated};

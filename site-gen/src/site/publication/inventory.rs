@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::host_files::is_host_file;
 use super::{Verdict, Visibility};
 use crate::Diagnostic;
-use crate::base::path::{SourcePath, displayed};
+use crate::base::files::path::{SourcePath, displayed};
 use crate::site::config::Config;
 use crate::site::{Page, Site};
 

@@ -28,7 +28,7 @@ use std::sync::Arc;
 
 use self::other_config::OtherConfig;
 use super::Includers;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 
 /// The listings in which a published page appears.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -6,7 +6,7 @@ use super::other_config::OtherConfig;
 use super::private_files::HiddenText;
 use super::{Verdict, withhold};
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::site::config::Config;
 use crate::site::{Page, Site, join};
 

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use super::Verdict;
 use crate::Diagnostic;
-use crate::base::path::{SourcePath, displayed};
+use crate::base::files::path::{SourcePath, displayed};
 use crate::site::{Site, Target, linked_files};
 
 /// A `site.toml`, or another generator's configuration, that covers some of a build's pages.

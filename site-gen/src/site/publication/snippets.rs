@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::non_pages::Roles;
 use super::{Selection, Verdict};
 use crate::Diagnostic;
-use crate::base::path::{SourcePath, linked_path};
+use crate::base::files::path::{SourcePath, linked_path};
 use crate::markdown::{Document, active_directives, commented_includes, includes};
 use crate::site::config::Config;
 use crate::site::is_draft;

@@ -1,7 +1,7 @@
 //! Suggests `[withhold]` patterns, and detects those that are relative to `site.toml` instead of the content folder.
 
 use crate::Diagnostic;
-use crate::base::path::normal;
+use crate::base::files::path::normal;
 use crate::site::Site;
 use crate::site::config::Config;
 

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use super::Sandbox;
-use crate::base::images::{self, has_image_extension, outside_url, shared_files, shared_url};
-use crate::base::path::{SourcePath, linked_path};
+use crate::base::files::images::{self, has_image_extension, outside_url, shared_files, shared_url};
+use crate::base::files::path::{SourcePath, linked_path};
 use crate::markdown::PageInputs;
 use crate::site::config::project::{Layout, mounted};
 

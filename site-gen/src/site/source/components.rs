@@ -8,11 +8,11 @@ use serde_json::{Map, Value, json};
 
 use super::Theme;
 use crate::Diagnostic;
+use crate::base::caching::hash::{Key, Parts};
 use crate::base::diagnostic::Lines;
-use crate::base::hash::{Key, Parts};
-use crate::base::parallel;
-use crate::base::path::SourcePath;
-use crate::base::template_errors::TemplateFiles;
+use crate::base::diagnostic::template_errors::TemplateFiles;
+use crate::base::execution::parallel;
+use crate::base::files::path::SourcePath;
 use crate::markdown::{
     COMPONENT_FOLDERS, ComponentTemplates, PageValues, Passes, Source, Traced, front_matter_values,
     written_headings,

@@ -5,8 +5,8 @@ use std::collections::{BTreeSet, VecDeque};
 use std::path::{Path, PathBuf};
 
 use super::Sandbox;
-use crate::base::images;
-use crate::base::path::SourcePath;
+use crate::base::files::images;
+use crate::base::files::path::SourcePath;
 use crate::markdown::{
     IncludeFailure, IncludedFile, PageInputs, Passes, REQUIRED_INCLUDE, Source, active_directives,
     commented_includes, includes, shortcode_includes,

@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use walkdir::WalkDir;
 
 use super::{PageTexts, SourceTree, relative};
-use crate::base::images::has_image_extension;
-use crate::base::path::{SourcePath, is_hidden};
+use crate::base::files::images::has_image_extension;
+use crate::base::files::path::{SourcePath, is_hidden};
 use crate::site::config::Config;
 use crate::site::config::project::{Mount, Project};
 use crate::site::publication::Selection;

@@ -34,9 +34,9 @@ pub(crate) use sandbox::Sandbox;
 pub use theme::Theme;
 pub(crate) use theme::{built_in_template, built_in_templates, is_built_in};
 
-use crate::base::parallel;
-use crate::base::path::{SourcePath, is_hidden, is_open};
-use crate::base::text::ReadError;
+use crate::base::execution::parallel;
+use crate::base::files::path::{SourcePath, is_hidden, is_open};
+use crate::base::formats::text::ReadError;
 use crate::markdown::Included;
 use crate::{Diagnostic, Error};
 

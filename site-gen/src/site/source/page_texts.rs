@@ -11,7 +11,7 @@ use std::time::{Duration, SystemTime};
 use foldhash::{HashMap, HashSet};
 
 use super::pages::has_references;
-use crate::base::text::{self, ReadError};
+use crate::base::formats::text::{self, ReadError};
 
 /// The coarsest timestamp resolution of common file systems. A file that was modified more recently than this can
 /// change again without getting a new timestamp.

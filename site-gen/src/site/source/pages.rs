@@ -8,8 +8,9 @@ use std::sync::Arc;
 
 use super::definitions::Definitions;
 use super::{PageTexts, Sandbox, SiteComponents, SourceTree};
-use crate::base::path::SourcePath;
-use crate::base::{guard, images, parallel};
+use crate::base::execution::{guard, parallel};
+use crate::base::files::images;
+use crate::base::files::path::SourcePath;
 use crate::markdown::{
     PageInputs, ParseOptions, SiteSettings, Source, Wanted, includes, inline_directives, parse,
     shortcode_includes,

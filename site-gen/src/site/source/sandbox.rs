@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 use super::{SourceTree, relative};
-use crate::base::images::has_image_extension;
-use crate::base::path::{SourcePath, is_open, real_path};
-use crate::base::rules::RuleId;
-use crate::base::text;
+use crate::base::diagnostic::rules::RuleId;
+use crate::base::files::images::has_image_extension;
+use crate::base::files::path::{SourcePath, is_open, real_path};
+use crate::base::formats::text;
 use crate::markdown::IncludeFailure;
 use crate::site::config::project::{Mount, Project};
 use crate::site::publication::{Selection, Verdict};

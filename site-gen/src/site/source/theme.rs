@@ -9,9 +9,9 @@ use walkdir::WalkDir;
 
 use super::components::may_be_component;
 use super::relative;
-use crate::base::path::{is_backup, is_hidden};
-use crate::base::text;
-use crate::base::words::Tables;
+use crate::base::files::path::{is_backup, is_hidden};
+use crate::base::formats::text;
+use crate::base::locale::words::Tables;
 use crate::{Diagnostic, Error};
 
 static BUILT_IN_TEMPLATES: Dir<'_> = include_dir!("$INCLUDE_ROOT/templates");

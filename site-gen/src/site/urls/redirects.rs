@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use foldhash::{HashMap, HashSet};
 
 use crate::Diagnostic;
-use crate::base::path::normal;
+use crate::base::files::path::normal;
 use crate::markdown::{Document, is_plain};
 use crate::site::config::project::Project;
 use crate::site::{EMBEDDED, Page, PageIndex, SEARCH_INDEX, Site, join};

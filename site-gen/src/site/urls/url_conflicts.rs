@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::redirects;
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::markdown::{is_plain, slug};
 use crate::site::config::project::Project;
 use crate::site::{EMBEDDED, Page, PageIndex, Site, Target, join};

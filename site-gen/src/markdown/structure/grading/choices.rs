@@ -7,7 +7,7 @@ use pulldown_cmark::{Event, Tag};
 use super::Ungraded;
 use super::cursor::{AND, Cursor, EXPLANATION, OR};
 use super::runs::{self, BOLD_EDGE, flattened};
-use crate::base::words::{Words, say};
+use crate::base::locale::words::{Words, say};
 use crate::markdown::Piece;
 use crate::markdown::structure::blocks::{Block, text};
 

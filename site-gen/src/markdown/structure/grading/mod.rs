@@ -29,7 +29,7 @@ pub(crate) use self::second_reading::SecondReading;
 use self::statement::{Statement, admits_another};
 use super::Mark;
 use super::blocks::{Block, blocks, end_of_question, text};
-use crate::base::words::Words;
+use crate::base::locale::words::Words;
 use crate::markdown::Piece;
 
 /// The language of a page.

@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::choices::name;
 use super::cursor::Cursor;
 use super::runs::{BOLD_EDGE, Position, Run};
-use crate::base::words::{Words, say};
+use crate::base::locale::words::{Words, say};
 use crate::markdown::Piece;
 
 /// The explanation of one choice.

@@ -2,7 +2,7 @@
 
 use super::cursor::Cursor;
 use super::runs::{BOLD_EDGE, Run};
-use crate::base::words::Words;
+use crate::base::locale::words::Words;
 
 /// The starts of the labels that always state a correct answer. A site's translation of "Correct answer" is one too.
 const EXPLICIT_LABELS: &str = "correct answer|right answer|correct choice|correct option|правильн|richtige antwort|\

@@ -1,5 +1,5 @@
 use super::*;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::markdown::{ParseOptions, parse};
 
 const NUMBERED: &str = "Which one?\n\n1. Two\n2. Three\n3. Four, at least";

@@ -12,8 +12,8 @@ use std::sync::Arc;
 use foldhash::HashSet;
 
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
-use crate::base::path::linked_path;
+use crate::base::files::path::SourcePath;
+use crate::base::files::path::linked_path;
 use crate::markdown::{Document, FrontMatter};
 use crate::site::Contents;
 use crate::site::config::Config;

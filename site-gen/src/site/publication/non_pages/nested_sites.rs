@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::{is_non_documentation, take_unlinked};
 use crate::Diagnostic;
-use crate::base::path::SourcePath;
+use crate::base::files::path::SourcePath;
 use crate::markdown::Document;
 use crate::site::config::Config;
 use crate::site::publication::withhold::literal_pattern;

@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 use foldhash::HashMap;
 use unicode_normalization::UnicodeNormalization as _;
 
-use crate::base::path::{case_folded, normal};
-use crate::base::url::decoded;
+use crate::base::files::path::{case_folded, normal};
+use crate::base::web::url::decoded;
 use crate::site::links::Fallbacks;
 
 /// The maximum length of the folders before a mentioned name, in bytes.

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use super::{is_marked_as_draft, unparsed_entries};
 use crate::Diagnostic;
-use crate::base::values;
+use crate::base::formats::values;
 use crate::markdown::keys::{is_privacy_flag, unparsed_flag};
 use crate::markdown::{Document, PageInputs, flags_below_comments, front_matter_values};
 use crate::site::config::Config;

@@ -2,8 +2,9 @@
 
 use serde_json::{Map, Value};
 
-use super::diagnostic::Diagnostic;
-use super::{guard, lookalikes};
+use crate::base::diagnostic::Diagnostic;
+use crate::base::diagnostic::lookalikes;
+use crate::base::execution::guard;
 
 /// The format of a configuration file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

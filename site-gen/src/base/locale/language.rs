@@ -1,6 +1,6 @@
 //! Language tags, such as `uk` or `pt-BR`.
 
-use super::diagnostic::{Diagnostic, Rule};
+use crate::base::diagnostic::{Diagnostic, Rule};
 
 /// The maximum length of a language tag, in bytes.
 pub(crate) const TAG_MAX: usize = 255;

@@ -6,7 +6,7 @@ use std::path::{Component, MAIN_SEPARATOR, Path, PathBuf};
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization as _;
 
-use super::url::decoded;
+use crate::base::web::url::decoded;
 
 /// A file's path relative to the content folder, with `/` as the separator on every system. It is never absolute and
 /// never contains `..`.

@@ -3,7 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::base::path::linked_path;
+use super::path::linked_path;
 
 /// The file extensions of images and videos.
 const IMAGE_EXTENSIONS: [&str; 9] = ["avif", "gif", "jpeg", "jpg", "mp4", "png", "svg", "webm", "webp"];

@@ -3,7 +3,7 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use super::path::displayed;
+use crate::base::files::path::displayed;
 
 /// An error that prevents the program from running. Problems in the content are [`crate::Diagnostic`]s instead.
 #[derive(Debug, thiserror::Error)]

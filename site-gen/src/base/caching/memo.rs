@@ -32,7 +32,7 @@ impl<T> Memo<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::hash::key;
+    use crate::base::caching::hash::key;
 
     #[test]
     fn only_the_least_recently_used_value_is_computed_again() {

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use encoding_rs::{DecoderResult, Encoding};
 
-use super::diagnostic::{Diagnostic, Place};
+use crate::base::diagnostic::{Diagnostic, Place};
 
 /// The maximum number of bytes examined to guess an encoding.
 const SAMPLE_MAX: usize = 64 << 10;

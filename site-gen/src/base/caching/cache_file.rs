@@ -12,7 +12,7 @@ use std::time::SystemTime;
 
 use foldhash::HashMap;
 
-use crate::base::hash::Key;
+use super::hash::Key;
 
 /// The file size at which no more records are added, in bytes. For a larger site, the remaining results are recomputed
 /// in every build.

@@ -1,6 +1,6 @@
 //! The kinds of file that authors put in image syntax.
 
-use super::allow_list::Resource;
+use crate::base::web::allow_list::Resource;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum MediaKind {

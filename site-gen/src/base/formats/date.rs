@@ -9,7 +9,7 @@ use jiff::fmt::{rfc2822, strtime};
 use jiff::tz::TimeZone;
 use serde_json::Value;
 
-use super::error::Error;
+use crate::base::execution::error::Error;
 
 /// The standard environment variable that sets the date of a reproducible build, in seconds since the Unix epoch.
 const VARIABLE: &str = "SOURCE_DATE_EPOCH";

@@ -1,7 +1,7 @@
 //! Explains syntax errors that are caused by an invisible character, or by a character that looks like the intended
 //! one.
 
-use super::diagnostic::Diagnostic;
+use super::Diagnostic;
 
 /// Returns a description and a suggested fix if `character` is one that word processors and web pages insert in place
 /// of plain ASCII.

@@ -102,11 +102,11 @@ mod tests {
         for (problem, message) in [
             (
                 guarded("a.md", || -> () { panic!("no such note") }),
-                "this page: no such note (site-gen/src/base/guard.rs:",
+                "this page: no such note (site-gen/src/base/execution/guard.rs:",
             ),
             (
                 guarded("a.md", || -> () { panic!("no {position}") }),
-                "this page: no 7 (site-gen/src/base/guard.rs:",
+                "this page: no 7 (site-gen/src/base/execution/guard.rs:",
             ),
         ] {
             let problem = problem.unwrap_err();

@@ -1,0 +1,13 @@
+//! How is a file that is not Markdown read?
+//!
+//! In reading order:
+//!
+//! 1. `text` decodes any text file.
+//! 2. `values` parses YAML, TOML, and JSON.
+//! 3. `date` parses dates.
+//! 4. `javascript` reads lists and strings from JavaScript and TypeScript.
+
+pub(crate) mod date;
+pub(crate) mod javascript;
+pub(crate) mod text;
+pub(crate) mod values;

@@ -1,0 +1,19 @@
+//! How are URLs, style sheets, and scripts handled?
+//!
+//! In reading order:
+//!
+//! 1. `url` recognizes and decodes URLs.
+//! 2. `allow_list` lists the external hosts that pages may load from.
+//! 3. `asset_manifest` lists the published scripts and style sheets, with their sources.
+//! 4. `minify` removes comments and indentation.
+//! 5. `css_fallback` adds fallbacks for older browsers.
+//! 6. `css` finds the files and values in a style sheet.
+//! 7. `color` computes contrast.
+
+pub(crate) mod allow_list;
+pub(crate) mod asset_manifest;
+pub(crate) mod color;
+pub(crate) mod css;
+pub(crate) mod css_fallback;
+pub(crate) mod minify;
+pub(crate) mod url;
