@@ -5,7 +5,8 @@ use foldhash::HashMap;
 use crate::Diagnostic;
 use crate::base::caching::hash::key;
 use crate::markdown::{EXERCISE, WIDGET};
-use crate::render::{highlight, tokens};
+use crate::render::highlight;
+use crate::render::theme::tokens;
 use crate::site::Site;
 use crate::site::cache::Cache;
 

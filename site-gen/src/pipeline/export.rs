@@ -9,7 +9,7 @@ use crate::base::diagnostic::{alternatives, nearest};
 use crate::base::output;
 use crate::demos::LiveDemos;
 use crate::demos::packs::{Loader, Purpose};
-use crate::render::embed;
+use crate::render::interactive::embed;
 use crate::site::source::Theme;
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, Progress, Severity};
 

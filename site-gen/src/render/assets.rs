@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::demo_styles;
+use super::interactive::demo_styles;
 use crate::Output;
 use crate::base::caching::hash::Parts;
 pub use crate::base::caching::hash::hashed_name;

@@ -1,39 +1,32 @@
 //! Renders a `Site` to an `Output`, passing every page through its template in parallel.
 
-mod absolute_urls;
+// Read `render` below first, and then the modules in this order:
+//
+// 1. `theme` and `assets`: What does the theme contribute to a page?
+// 2. `page`: Which variables does a template receive?
+// 3. `body`: How does a document become HTML? It calls `highlight`, `diagram`, and `mermaid` for code blocks.
+// 4. `navigation`: How do readers find pages and headings?
+// 5. `interactive`: How are demos, exercises, and widgets shown?
+// 6. `print`: How are pages joined for printing?
+// 7. `search` and `card`: How are the search index and the social cards built?
+// 8. `machine_readable`: Which files are for programs instead of readers?
+// 9. `html`: How are text and URLs written in HTML?
+
 pub mod assets;
-mod bidi;
 mod body;
 mod card;
-mod columns;
-mod demo;
-mod demo_styles;
 pub mod diagram;
-pub(crate) mod embed;
-mod exercise;
 pub mod highlight;
-mod image_backdrop;
-mod image_size;
-pub(crate) mod markdown;
+mod html;
+pub(crate) mod interactive;
+pub(crate) mod machine_readable;
 #[cfg_attr(not(feature = "mermaid"), path = "mermaid/disabled.rs")]
 mod mermaid;
-mod modules;
 mod navigation;
-mod outline;
 mod page;
-mod playground;
-mod printable;
-mod printer;
-mod ranges;
+mod print;
 pub(crate) mod search;
-mod sidebar;
-mod single_page;
-mod site_files;
-mod templates;
-mod text;
-pub(crate) mod tokens;
-pub(crate) mod translations;
-mod widget;
+pub(crate) mod theme;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -57,12 +50,12 @@ use crate::site::source::Theme;
 use crate::site::{EMBEDDED, PageKind, Site};
 use crate::{Diagnostic, Output};
 use card::{Painter, Words};
-use navigation::Navigation;
+use interactive::playground::Playground;
+use navigation::book::Navigation;
 use page::{PageKeys, Shared};
-use playground::Playground;
-use printer::Printer;
-use templates::Templates;
-use tokens::Tokens;
+use print::printer::Printer;
+use theme::templates::Templates;
+use theme::tokens::Tokens;
 
 /// The maximum length, in bytes, of the part of a social card's file name that comes from the page's URL.
 const MAX_CARD_NAME_BYTES: usize = 120;

@@ -2,11 +2,14 @@
 
 use std::sync::Arc;
 
+use super::columns;
 use super::{Sheet, Writer};
 use crate::Diagnostic;
 use crate::markdown::{Document, Fence, WidgetFence};
-use crate::render::text::escaped;
-use crate::render::{columns, demo, demo_styles, diagram, exercise, highlight, mermaid, tokens, widget};
+use crate::render::html::text::escaped;
+use crate::render::interactive::{demo, demo_styles, exercise, widget};
+use crate::render::theme::tokens;
+use crate::render::{diagram, highlight, mermaid};
 use crate::site::cache::Cache;
 use crate::site::config::syntaxes::Syntaxes;
 use crate::site::{module_number, relative_url};

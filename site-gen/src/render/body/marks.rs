@@ -3,7 +3,7 @@
 use super::{Sheet, Writer};
 use crate::base::locale::words::say;
 use crate::markdown::Mark;
-use crate::render::text::escaped;
+use crate::render::html::text::escaped;
 
 impl Writer<'_> {
     pub(super) fn mark(&mut self, mark: Mark) {

@@ -1,11 +1,15 @@
 //! Renders a document's pieces as HTML.
 
+pub(super) mod columns;
 mod fences;
 mod folds;
+pub(super) mod image_backdrop;
+pub(super) mod image_size;
 mod line_breaks;
 mod links;
 mod lists;
 mod marks;
+pub(super) mod modules;
 mod questions;
 mod tables;
 mod tabs;
@@ -17,9 +21,8 @@ pub(super) use self::fences::undrawn;
 use self::lists::{has_only_tasks, is_task};
 use self::tabs::TabGroup;
 use super::assets::AssetUrls;
-use super::modules;
-use super::text::escaped;
-use super::tokens::Tokens;
+use super::html::text::escaped;
+use super::theme::tokens::Tokens;
 use crate::base::locale::typography::Typography;
 use crate::base::locale::words::{Words, say};
 use crate::markdown::grading::Locale;
@@ -28,6 +31,7 @@ use crate::site::cache::Cache;
 use crate::site::config::project::CodeRules;
 use crate::site::urls::moved_content::FigureIds;
 use crate::site::{Page, Site, relative_url};
+use ::modules;
 
 /// The context for rendering pieces.
 #[derive(Clone, Copy)]

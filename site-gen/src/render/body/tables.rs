@@ -5,7 +5,7 @@ use pulldown_cmark::{Alignment, Event, Tag, TagEnd};
 use super::Writer;
 use crate::base::locale::words::say;
 use crate::markdown::Piece;
-use crate::render::text::escaped;
+use crate::render::html::text::escaped;
 
 /// The length, in bytes, from which a cell's text counts as a description.
 const MIN_DESCRIPTION_BYTES: usize = 30;

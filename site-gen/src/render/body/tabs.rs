@@ -2,7 +2,7 @@
 
 use super::Writer;
 use crate::markdown::{Piece, SELECTED_TAB, TAB_LINK};
-use crate::render::text::escaped;
+use crate::render::html::text::escaped;
 
 /// An open group of tabs. Groups and tabs are counted from 1.
 pub(super) struct TabGroup {

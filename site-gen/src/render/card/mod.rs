@@ -8,7 +8,7 @@ use tiny_skia_path::{Path, PathBuilder, Rect, Stroke, StrokeDash};
 use ttf_parser::{Face, GlyphId, OutlineBuilder, Tag};
 
 use self::sheet::{HEIGHT, Ink, Rgb, Sheet, TOKENS, WIDTH};
-use super::tokens::Tokens;
+use super::theme::tokens::Tokens;
 use crate::site::source::Theme;
 
 const LEFT: f32 = 84.0;

@@ -12,8 +12,8 @@ mod words;
 
 use grid::Grid;
 
-use super::columns;
-use super::text::{escaped, escaped_text};
+use super::body::columns;
+use super::html::text::{escaped, escaped_text};
 
 /// The minimum number of line-drawing characters needed to treat a text without boxes as a diagram.
 const MIN_LINE_CELLS: usize = 4;

@@ -23,7 +23,7 @@ use self::budget::Condensed;
 pub(crate) use self::budget::MAX_LINE;
 pub(super) use self::lines::clear_line_caches;
 use self::scanner::Scanner;
-use super::text::{escaped_text as escaped, push_escaped};
+use super::html::text::{escaped_text as escaped, push_escaped};
 use crate::base::diagnostic::nearest;
 use crate::site::config::syntaxes::Syntaxes;
 

@@ -29,7 +29,7 @@ use std::ops::Range;
 
 use serde_json::Value;
 
-use super::text::escaped_text;
+use super::html::text::escaped_text;
 use crate::base::execution::guard::catch_panic_on_stack;
 use kind::Kind;
 use library::Spacing;

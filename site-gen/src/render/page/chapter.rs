@@ -7,10 +7,10 @@ use super::{Shared, frame, has_demo};
 use crate::base::caching::hash::{Key, Parts};
 use crate::markdown::Document;
 use crate::render::body::Sheet;
-use crate::render::outline::{self, Entry};
-use crate::render::printable::Printable;
-use crate::render::single_page::Move;
-use crate::render::text::without_forbidden_chars;
+use crate::render::html::text::without_forbidden_chars;
+use crate::render::navigation::outline::{self, Entry};
+use crate::render::print::printable::Printable;
+use crate::render::print::single_page::Move;
 use crate::site::{Page, PageIndex};
 
 /// Returns the hash of all inputs of a page.

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::Shared;
-use crate::render::bidi;
-use crate::render::text::escaped;
+use crate::render::html::bidi;
+use crate::render::html::text::escaped;
 use crate::site::{Listed, Page, PageIndex, PageKind, relative_url};
 
 /// An entry of the template variable `children`.

@@ -21,12 +21,15 @@ pub(super) use self::chapter::{Chapter, Chapters, PageKeys};
 pub(super) use self::frame::{REFERENCE_SHEET, remove_unused_assets};
 use super::assets::{AssetUrls, NOT_FOUND_SHEET};
 use super::body::{Sheet, original_anchors};
-use super::navigation::Navigation;
-use super::outline;
-use super::printable::{self, Printables};
-use super::text::escaped;
-use super::tokens::Tokens;
-use super::{bidi, demo, markdown, sidebar, site_files};
+use super::html::bidi;
+use super::html::text::escaped;
+use super::interactive::demo;
+use super::machine_readable::{markdown, site_files};
+use super::navigation::book::Navigation;
+use super::navigation::outline;
+use super::navigation::sidebar;
+use super::print::printable::{self, Printables};
+use super::theme::tokens::Tokens;
 use crate::base::caching::hash::{Key, Parts};
 use crate::base::catalog::Demo;
 use crate::base::locale::language;
@@ -146,7 +149,7 @@ impl Shared<'_> {
                     parts.add(self.navigation.name(*page)).add(format!("{anchor:?}"));
                 }
                 other => {
-                    parts.add(format!("{other:?}{:?}", super::image_size::of(site, other)));
+                    parts.add(format!("{other:?}{:?}", super::body::image_size::of(site, other)));
                 }
             }
         }
@@ -247,7 +250,7 @@ impl Shared<'_> {
         fence.settings.scenario = scenario.map(str::to_owned);
         let make = || demo::figure(&fence, demo, demo.id());
         let figure = self.cache.block(&["demo alone", &demo.key(), scenario.unwrap_or_default()], make);
-        let figure = super::demo_styles::linked_figure(&figure, self.assets, url);
+        let figure = super::interactive::demo_styles::linked_figure(&figure, self.assets, url);
         context.insert_value("figure", Value::safe_string(&figure));
         context
     }

@@ -2,8 +2,8 @@
 
 use super::Shared;
 use crate::base::locale::words::say;
-use crate::render::demo::settings_text;
-use crate::render::text::escaped;
+use crate::render::html::text::escaped;
+use crate::render::interactive::demo::settings_text;
 use crate::site::urls::moved_content::{Figure, Location};
 use crate::site::{Page, relative_url};
 

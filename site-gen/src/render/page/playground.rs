@@ -8,10 +8,10 @@ use super::{LinkTo, Shared, Translation};
 use crate::Diagnostic;
 use crate::base::locale::language;
 use crate::base::locale::words::say;
-use crate::render::demo_styles::linked_thumbnail;
-use crate::render::playground::{self, Playground, UsedDemo};
-use crate::render::site_files;
-use crate::render::templates::Templates;
+use crate::render::interactive::demo_styles::linked_thumbnail;
+use crate::render::interactive::playground::{self, Playground, UsedDemo};
+use crate::render::machine_readable::site_files;
+use crate::render::theme::templates::Templates;
 use crate::site::{Page, PageKind, relative_url};
 
 /// The card for one demo on the playground's overview page.

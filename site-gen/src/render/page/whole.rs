@@ -7,8 +7,8 @@ use super::{Chapter, Shared, Translation, frame, has_demo, has_formula, object};
 use crate::base::execution::parallel;
 use crate::base::locale::language;
 use crate::render::body::original_anchors;
-use crate::render::outline::Entry;
-use crate::render::printable::{Printable, Scope};
+use crate::render::navigation::outline::Entry;
+use crate::render::print::printable::{Printable, Scope};
 use crate::site::navigation::Role;
 use crate::site::{Page, PageKind, relative_url};
 

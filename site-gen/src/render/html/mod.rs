@@ -1,0 +1,11 @@
+//! How are text and URLs written in HTML?
+//!
+//! In reading order:
+//!
+//! 1. `text` escapes text.
+//! 2. `bidi` keeps the direction of code in right-to-left text.
+//! 3. `absolute_urls` rewrites the URLs of finished pages.
+
+pub(super) mod absolute_urls;
+pub(super) mod bidi;
+pub(super) mod text;

@@ -1,0 +1,59 @@
+//! Renders a demo's `<figure>`, with a static preview and a step-by-step description that work without JavaScript.
+
+use demos::figure::{Settings, Value};
+
+use crate::base::catalog::Demo;
+use crate::markdown::DemoFence;
+use crate::render::html::text::escaped;
+
+/// Renders a demo's `<figure>` element. `id` must be unique on the page.
+#[must_use]
+pub(crate) fn figure(demo: &DemoFence, provided: &Demo, id: &str) -> String {
+    // A failed preview has already been reported by an earlier stage.
+    let Ok(still) = provided.provider().preview(&demo.request()) else { return String::new() };
+    let family = provided.family();
+    let predict =
+        demo.predict.as_ref().map_or(String::new(), |text| format!(" data-predict=\"{}\"", escaped(text)));
+    let ask = demo.ask.as_ref().map_or(String::new(), |id| format!(" data-ask=\"{}\"", escaped(id)));
+    let caption = demo.caption.as_deref().unwrap_or(&provided.manifest().summary);
+    format!(
+        "<figure class=\"demo\" id=\"{id}\" data-demo=\"{name}\" data-family=\"{family}\" data-settings=\"{settings}\"{ask}{predict}>\n\
+         <div class=\"demo-stage\">{stage}</div>\n\
+         <details class=\"demo-story\"><summary>What happens, step by step</summary>\n{story}\n</details>\n\
+         <figcaption>{caption}</figcaption>\n</figure>\n",
+        id = escaped(id),
+        name = escaped(&demo.id),
+        settings = escaped(&demo.run.clone().unwrap_or_else(|| settings_text(&demo.settings))),
+        stage = still.stage,
+        story = still.story,
+        caption = escaped(caption),
+    )
+}
+
+/// Formats the seed, the options by name, and the scenario, as in `seed=7;nodes=5;scenario=split-vote`.
+pub(crate) fn settings_text(settings: &Settings) -> String {
+    let mut parts = vec![format!("seed={}", settings.seed)];
+    parts.extend(settings.options.iter().map(|(name, value)| match value {
+        Value::Integer(number) => format!("{name}={number}"),
+        Value::Flag(flag) => format!("{name}={flag}"),
+        Value::Text(text) => format!("{name}={text}"),
+    }));
+    parts.extend(settings.scenario.iter().map(|scenario| format!("scenario={scenario}")));
+    parts.join(";")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn settings_come_as_seed_options_scenario() {
+        let settings = Settings {
+            seed: 7,
+            scenario: Some("split-vote".to_owned()),
+            options: vec![("fast".to_owned(), Value::Flag(true)), ("nodes".to_owned(), Value::Integer(5))],
+        };
+        assert_eq!(settings_text(&settings), "seed=7;fast=true;nodes=5;scenario=split-vote");
+        assert_eq!(settings_text(&Settings::default()), "seed=0");
+    }
+}

@@ -1,0 +1,119 @@
+//! Machine-readable files: redirects from old URLs, `sitemap.xml`, `robots.txt` and `.nojekyll`.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use percent_encoding::{CONTROLS, utf8_percent_encode};
+
+use crate::Output;
+use crate::base::caching::hash::hashed_name;
+use crate::base::execution::parallel;
+use crate::base::locale::language;
+use crate::base::output::Destination;
+use crate::base::web::minify;
+use crate::render::html::text::{escaped, without_forbidden_chars};
+use crate::render::page::CONTENT_SECURITY_POLICY;
+use crate::site::config::Config;
+use crate::site::{Page, PageIndex, Site, relative_url};
+
+/// Returns the absolute URL of a page, or `None` without a base URL.
+#[must_use]
+pub(crate) fn canonical(config: &Config, page: &Page) -> Option<String> {
+    let base = config.base_url.as_ref()?;
+    let url = format!("{base}{}", utf8_percent_encode(&relative_url("index.html", &page.url), CONTROLS));
+    Some(config.url_style.apply(&url).to_owned())
+}
+
+/// Returns the absolute URL of a file that isn't a page, or `None` without a base URL.
+#[must_use]
+pub(crate) fn published(config: &Config, file: &str) -> Option<String> {
+    let base = config.base_url.as_ref()?;
+    Some(config.url_style.apply(&format!("{base}{}", relative_url("index.html", file))).to_owned())
+}
+
+/// Adds the machine-readable files. The author's own files take precedence.
+pub(crate) fn add(site: &Site, config: &Config, output: &mut Output) {
+    // Without this file, GitHub Pages omits paths that start with an underscore or a dot.
+    output.files.entry(".nojekyll".to_owned()).or_default();
+    let Some(base) = &config.base_url else { return };
+    let mut add = |name: &str, text: String| {
+        output.files.entry(name.to_owned()).or_insert_with(|| text.into());
+    };
+    add("sitemap.xml", sitemap(site, config));
+    add("robots.txt", format!("User-agent: *\nAllow: /\n\nSitemap: {base}sitemap.xml\n"));
+}
+
+/// The redirect script, which preserves the fragment of an old URL.
+const SCRIPT: &str = include_str!("redirect.js");
+
+/// Returns the HTML-escaped URL of the redirect script, relative to the file at `from`.
+fn script_url(from: &str) -> String {
+    escaped(&relative_url(from, &hashed_name("redirect.js", SCRIPT.as_bytes())))
+}
+
+/// Writes the redirect pages, and copies the HTML of each page in `respelled` to the page's old URLs that cannot
+/// be redirects.
+///
+/// This runs after the pages are written, because a case-insensitive file system keeps the first spelling of a folder's
+/// name.
+pub(crate) fn add_old_urls(
+    site: &Site,
+    config: &Config,
+    respelled: &BTreeMap<PageIndex, Bytes>,
+    destination: &dyn Destination,
+) {
+    if site.redirects.is_empty() && site.other_spellings.is_empty() {
+        return;
+    }
+    destination.add(&hashed_name("redirect.js", SCRIPT.as_bytes()), minify::script(SCRIPT).into());
+    parallel::map(&site.redirects, |(url, page)| {
+        destination.add(url, without_forbidden_chars(redirect(url, &site.pages[*page], config)).into());
+    });
+    for (url, html) in site.other_spellings.iter().filter_map(|(url, page)| Some((url, respelled.get(page)?)))
+    {
+        destination.add(url, html.clone());
+    }
+}
+
+/// Adds the redirect script to a page's HTML, so that the same HTML also works as a copy at an old URL.
+pub(crate) fn for_any_spelling(html: &str, page: &Page) -> String {
+    let own = escaped(&(page.root() + &relative_url("", &page.url)));
+    let script = format!("<script src=\"{}\" data-page=\"{own}\"></script>\n</head>", script_url(&page.url));
+    html.replacen("</head>", &script, 1)
+}
+
+/// Renders a page that redirects from the URL `from` to `page`. The page works without scripts, and includes a link in
+/// case the browser does not redirect.
+fn redirect(from: &str, page: &Page, config: &Config) -> String {
+    let script = script_url(from);
+    let to = escaped(&relative_url(from, &page.url));
+    let canonical = canonical(config, page)
+        .map_or_else(String::new, |url| format!("<link rel=\"canonical\" href=\"{}\">\n", escaped(&url)));
+    format!(
+        "<!doctype html>\n<html lang=\"{language}\"{direction}>\n<head>\n<meta charset=\"utf-8\">\n\
+         <meta http-equiv=\"Content-Security-Policy\" content=\"{CONTENT_SECURITY_POLICY}\">\n\
+         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
+         <meta name=\"color-scheme\" content=\"light dark\">\n\
+         <meta name=\"robots\" content=\"noindex\">\n\
+         <meta http-equiv=\"refresh\" content=\"0; url={to}\">\n<script src=\"{script}\"></script>\n{canonical}\
+         <link rel=\"icon\" href=\"data:,\">\n<title>{title}</title>\n</head>\n<body>\n\
+         <main>\n<h1>{title}</h1>\n<p>This page has moved: <a href=\"{to}\">{title}</a></p>\n</main>\n</body>\n</html>\n",
+        language = escaped(&page.language.replace('_', "-")),
+        direction =
+            language::direction(&page.language).map_or_else(String::new, |to| format!(" dir=\"{to}\"")),
+        title = escaped(&page.title),
+    )
+}
+
+fn sitemap(site: &Site, config: &Config) -> String {
+    let mut xml = String::from(
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n",
+    );
+    for page in site.pages.iter().filter(|page| site.is_in_sitemap(page)) {
+        let Some(url) = canonical(config, page) else { continue };
+        let date =
+            site.last_updated(page).map(|date| format!("<lastmod>{date}</lastmod>")).unwrap_or_default();
+        xml.push_str(&format!("<url><loc>{}</loc>{date}</url>\n", escaped(&url).replace('\'', "&apos;")));
+    }
+    xml + "</urlset>\n"
+}
