@@ -50,12 +50,17 @@ use crate::site::source::Theme;
 use crate::site::{EMBEDDED, PageKind, Site};
 use crate::{Diagnostic, Output};
 use card::{Painter, Words};
+use html::absolute_urls::AbsoluteUrls;
 use interactive::playground::Playground;
+use interactive::{demo_styles, embed};
+use machine_readable::site_files;
 use navigation::book::Navigation;
 use page::{PageKeys, Shared};
-use print::printer::Printer;
+use print::printable;
+use print::printer::{self, Printer};
 use theme::templates::Templates;
-use theme::tokens::Tokens;
+use theme::tokens::{self, Tokens};
+use theme::translations;
 
 /// The maximum length, in bytes, of the part of a social card's file name that comes from the page's URL.
 const MAX_CARD_NAME_BYTES: usize = 120;
@@ -81,7 +86,7 @@ pub(crate) fn render(
     pages_ready: impl FnOnce(Mistakes, Vec<String>),
 ) -> Vec<Diagnostic> {
     let Job { site, config, theme, templates, live, cache } = job;
-    let absolute = absolute_urls::AbsoluteUrls::new(site, config, destination);
+    let absolute = AbsoluteUrls::new(site, config, destination);
     let destination = absolute.as_ref().map_or(destination, |absolute| absolute as &dyn Destination);
     let bundle = live.map(|live| &live.bundle);
     let mut output = Output::default();

@@ -1,7 +1,12 @@
 //! The scene kit. A demo describes what to show as data, and the engine lays it out, animates it and describes it to screen readers.
 //!
-//! A [`Scene`] is either a [`drawing`], which has a wide and a narrow arrangement and shows things, or a vertical stack of panels,
-//! which need no coordinates. The engine converts the stack to a drawing that has only a narrow arrangement.
+//! Start with [`drawing`], which has an example. Every built-in [`Scene`] is a drawing: a picture of nodes, their data, and their
+//! messages, with a wide and a narrow arrangement.
+//!
+//! # Panels
+//!
+//! A scene can also be a vertical stack of panels. The engine converts the stack to a drawing that has only a narrow arrangement,
+//! so prefer a drawing for a new demo.
 //!
 //! | Panel | Shows | The engine adds |
 //! |---|---|---|

@@ -1,4 +1,11 @@
 //! Problems in the content, and their severities.
+//!
+//! Read [`Diagnostic`] first, and then:
+//!
+//! 1. `rules` and `place` classify and locate a problem.
+//! 2. `suggestions`, `lookalikes`, and `template_errors` help to write its message and hint.
+//! 3. `grouping` and `translations` merge problems that have the same cause.
+//! 4. `format` prints them.
 
 mod format;
 pub(crate) mod grouping;

@@ -1,4 +1,10 @@
 //! Renders a document's pieces as HTML.
+//!
+//! Read this file first, and then the module for the element that you need:
+//!
+//! 1. Inline content: `links`, with `image_size` and `image_backdrop`, and `line_breaks`.
+//! 2. Blocks: `fences`, with `columns`, and `lists`, `tables`, `tabs`, and `folds`.
+//! 3. The parts of a course: `marks`, `questions`, and `modules`.
 
 pub(super) mod columns;
 mod fences;

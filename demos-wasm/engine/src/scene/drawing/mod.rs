@@ -140,7 +140,7 @@ pub struct Drawing {
     sentences: Vec<String>,
     /// Extra sentences for screen readers, which supplement `sentences` or the descriptions of the actors.
     summaries: Vec<String>,
-    grid: Option<std::sync::Arc<dyn grid::GridLayer>>,
+    grid: Option<std::sync::Arc<dyn layout::grid::GridLayer>>,
 }
 
 impl Drawing {
@@ -291,7 +291,7 @@ impl Drawing {
     /// If a shared outline would also enclose a non-member, each member gets a separate outline. Use different paddings
     /// for outlines that overlap.
     pub fn outline(&mut self, members: &[NodeId], color: Color, padding: i64) -> Option<Rect> {
-        let (data, bounds) = outline::around(&self.actors, members, padding)?;
+        let (data, bounds) = elements::outline::around(&self.actors, members, padding)?;
         self.backdrops.push(Backdrop::Outline(data, color));
         Some(bounds)
     }
