@@ -53,8 +53,8 @@ fn while_the_assumptions_hold_there_is_one_leader_despite_crashes() {
                 let at = run.now().0 + random.within(&(1..=400));
                 play_until(&mut run, at);
                 let id = run.roster().at(u8::try_from(random.within(&(0..=count - 1))).unwrap());
-                let deed = if run.is_up(id) { Intervention::Crash(id) } else { Intervention::Restart(id) };
-                assert!(run.intervene(run.now(), deed));
+                let action = if run.is_up(id) { Intervention::Crash(id) } else { Intervention::Restart(id) };
+                assert!(run.intervene(run.now(), action));
             }
             assert_eq!(broken(&run), Vec::<String>::new(), "{algorithm}, {nodes} servers, seed {seed}");
             for id in run.roster().ids().filter(|&id| !run.is_up(id)).collect::<Vec<_>>() {
@@ -76,7 +76,7 @@ fn while_the_assumptions_hold_there_is_one_leader_despite_crashes() {
 #[test]
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn however_late_messages_are_a_lease_has_one_holder_at_a_time() {
-    let harms = &[
+    let faults = &[
         Fault::Crash,
         Fault::PowerFailure,
         Fault::Restart,
@@ -86,7 +86,7 @@ fn however_late_messages_are_a_lease_has_one_holder_at_a_time() {
         Fault::Lose,
         Fault::Duplicate,
     ];
-    let hint = Hint::ANYTHING.with_faults(harms).with_stale_percent(0);
+    let hint = Hint::ANYTHING.with_faults(faults).with_stale_percent(0);
     let figure = registered("leader-election");
     let schedules = cases(2_000, 2_000);
     let mut hunt = RandomSearch::new(figure, settings("lease", 3, 0), hint, schedules);
@@ -144,9 +144,9 @@ fn a_store_that_forgets_a_running_lease_breaks_the_epoch_and_one_that_remembers_
         let mut run = open("lease", 3, 1);
         let first = believers(&run)[0];
         let wipe = forgets.then_some(Intervention::Wipe(store));
-        let deeds = [Intervention::Cut(first, store), Intervention::Crash(store)];
-        for deed in deeds.into_iter().chain(wipe).chain([Intervention::Restart(store)]) {
-            assert!(run.intervene(run.now(), deed));
+        let actions = [Intervention::Cut(first, store), Intervention::Crash(store)];
+        for action in actions.into_iter().chain(wipe).chain([Intervention::Restart(store)]) {
+            assert!(run.intervene(run.now(), action));
         }
         play_until(&mut run, 1_500);
         assert_ne!(believers(&run), [first]);

@@ -15,7 +15,7 @@ use super::node::server::{Role, Server};
 use super::node::store::key_name;
 use super::node::{Command, Member, Reply};
 use super::scene::members::has_missed_its_removal;
-use super::scene::tally::confirmed_by;
+use super::scene::tally::acknowledged_by;
 use super::scene::tokens::entry_label;
 use super::scene::view::operation_label;
 use crate::beats::Step;
@@ -181,7 +181,7 @@ fn last_missing_voter(world: &World<Member>, client: &Client) -> Option<NodeId> 
         .server()
         .filter(|server| server.is_leader() && world.is_up(server.id))?;
     let index = request_indexes(leader, client).find(|index| *index > leader.commit_index)?;
-    let acknowledged = confirmed_by(leader, |progress| progress.match_index >= index);
+    let acknowledged = acknowledged_by(leader, |progress| progress.match_index >= index);
     let missing = leader.configuration.electors().except(acknowledged);
 
     let mut running = missing.iter().filter(|id| world.is_up(*id));
@@ -200,7 +200,7 @@ fn bare_majority(world: &World<Member>, leader: NodeId, client: &Client) -> Opti
 
     let leader = world.node(leader).process.server()?;
     let index = request_indexes(leader, client).next()?;
-    let servers = confirmed_by(leader, |progress| progress.match_index >= index);
+    let servers = acknowledged_by(leader, |progress| progress.match_index >= index);
     if !is_minimal_quorum(leader.configuration, servers) {
         return None;
     }
@@ -293,7 +293,7 @@ fn add_commit_beats(
 
         let topic = Topic::of(index, entry);
         let name = name(before, index, entry);
-        let acknowledged = confirmed_by(before, |progress| progress.match_index >= index);
+        let acknowledged = acknowledged_by(before, |progress| progress.match_index >= index);
         let copies = acknowledged.with(from).and(electors).count();
 
         let text = if is_deduplicated(before, ghost, index, entry) {

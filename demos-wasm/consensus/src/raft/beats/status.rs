@@ -8,7 +8,7 @@ use crate::raft::node::message::Message;
 use crate::raft::node::server::{Role, Server};
 use crate::raft::node::{Member, Timer};
 use crate::raft::scene::events::Event;
-use crate::raft::scene::tally::confirmed_by;
+use crate::raft::scene::tally::acknowledged_by;
 use crate::raft::scene::{Cluster, logs, members, set};
 use demos_engine::prelude::Beat;
 use demos_engine::sim::world::place_of;
@@ -75,7 +75,7 @@ impl<'a> Cluster<'a> {
     /// The only voter whose acknowledgment can still commit the entry at `index`, if there is just one.
     fn awaited_voter(&self, leader: &Server, index: LogIndex) -> Option<NodeId> {
         let missing =
-            self.reach(leader).except(confirmed_by(leader, |progress| progress.match_index >= index));
+            self.reach(leader).except(acknowledged_by(leader, |progress| progress.match_index >= index));
         if missing.count() == 1 && self.is_healthy_leader(leader) { missing.iter().next() } else { None }
     }
 
@@ -141,7 +141,7 @@ impl<'a> Cluster<'a> {
             return self.commit_wait(server, read.index);
         }
 
-        let confirmations = confirmed_by(server, |progress| progress.round >= read.round).count();
+        let confirmations = acknowledged_by(server, |progress| progress.round >= read.round).count();
         let count = format!("{confirmations} of {} confirm", self.size());
         if can_commit {
             Beat::waiting(format!("{count}; {} needs a majority", server.id))
@@ -428,7 +428,7 @@ fn retry_wait(client: &Client, reason: &str) -> Beat {
 /// never sends them again, except in a later snapshot.
 fn has_lost_entries(leader: &Server, follower: &Server) -> bool {
     let last = follower.log().last_index();
-    confirmed_by(leader, |progress| {
+    acknowledged_by(leader, |progress| {
         progress.match_index > last && progress.match_index >= leader.log().base_index()
     })
     .has(follower.id)

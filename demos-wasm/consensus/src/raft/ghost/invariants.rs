@@ -12,43 +12,43 @@ const ELECTION_SAFETY: Invariant = Invariant::new(
     "Election Safety",
     "at most one leader is elected in a term",
     "Raft paper, §5.2",
-    |_, ghost, _| breach(ghost, Property::ElectionSafety),
+    |_, ghost, _| describe_violation(ghost, Property::ElectionSafety),
 );
 const LEADER_APPEND_ONLY: Invariant = Invariant::new(
     "Leader Append-Only",
     "a leader never overwrites or deletes entries in its own log",
     "Raft paper, §5.3",
-    |_, ghost, _| breach(ghost, Property::LeaderAppendOnly),
+    |_, ghost, _| describe_violation(ghost, Property::LeaderAppendOnly),
 );
 const LOG_MATCHING: Invariant = Invariant::new(
     "Log Matching",
     "if two logs have an entry with the same index and term, they are identical up to that entry",
     "Raft paper, §5.3",
-    |_, ghost, _| breach(ghost, Property::LogMatching),
+    |_, ghost, _| describe_violation(ghost, Property::LogMatching),
 );
 const LEADER_COMPLETENESS: Invariant = Invariant::new(
     "Leader Completeness",
     "a committed entry is in the log of every later leader",
     "Raft paper, §5.4",
-    |_, ghost, _| breach(ghost, Property::LeaderCompleteness),
+    |_, ghost, _| describe_violation(ghost, Property::LeaderCompleteness),
 );
 const STATE_MACHINE_SAFETY: Invariant = Invariant::new(
     "State Machine Safety",
     "no two servers apply different entries at the same index",
     "Raft paper, §5.4.3",
-    |_, ghost, _| breach(ghost, Property::StateMachineSafety),
+    |_, ghost, _| describe_violation(ghost, Property::StateMachineSafety),
 );
 const LINEARIZABILITY: Invariant = Invariant::new(
     "Linearizability",
     "every response is one that a single copy of the data could have given",
     "Herlihy and Wing, 1990; Raft dissertation, §6.3",
-    |_, ghost, _| breach(ghost, Property::Linearizability),
+    |_, ghost, _| describe_violation(ghost, Property::Linearizability),
 );
 const QUORUMS_OVERLAP: Invariant = Invariant::new(
     "Quorum overlap",
     "any two quorums have a server in common",
     "Raft paper, §6; Raft dissertation, §4.1",
-    |_, ghost, _| breach(ghost, Property::QuorumsOverlap),
+    |_, ghost, _| describe_violation(ghost, Property::QuorumsOverlap),
 );
 
 /// The five safety properties in figure 3 of the Raft paper.
@@ -75,7 +75,7 @@ pub(in crate::raft) const WITH_QUORUMS: &[Invariant] = &[
 ];
 
 /// Describes the violation of a property, if there is one.
-pub(in crate::raft) fn breach(ghost: &GhostState, property: Property) -> Option<String> {
+pub(in crate::raft) fn describe_violation(ghost: &GhostState, property: Property) -> Option<String> {
     Some(match ghost.breach(property)? {
         Breach::TwoLeaders { term, first, second } if first == second => {
             format!(

@@ -8,7 +8,7 @@ use super::{
     ScenarioOf, Term, all_started, applied_everywhere, first_leader, hints, ids, leader, list,
     opened_with_one_entry, options, requests, response_count, server, settled, up,
 };
-use crate::raft::ghost::invariants::breach;
+use crate::raft::ghost::invariants::describe_violation;
 use crate::raft::ghost::{Breach, Property};
 use crate::raft::node::configuration::{Configuration, Servers};
 use crate::raft::node::log::Payload;
@@ -212,7 +212,7 @@ const ONE_TERM: MissionOf<Raft> = Mission {
     },
     task: "Two servers can act as leader at the same time. Can you get two leaders elected in the same term?",
     standing: |now, _, _| {
-        if let Some(evidence) = breach(now.ghost, Property::ElectionSafety) {
+        if let Some(evidence) = describe_violation(now.ghost, Property::ElectionSafety) {
             return MissionStatus::Done { because: format!("{evidence}."), evidence: Vec::new() };
         }
 

@@ -2,7 +2,7 @@
 
 use super::tally::Tally;
 use super::{Cluster, Event, View, members, ring, tokens};
-use crate::raft::ghost::invariants::breach;
+use crate::raft::ghost::invariants::describe_violation;
 use crate::raft::node::log::count;
 use crate::raft::node::server::Server;
 use demos_engine::names::capital;
@@ -54,7 +54,7 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
     }
 
     if let Some(violation) = cluster.ghost.breaches().first()
-        && let Some(evidence) = breach(cluster.ghost, violation.property())
+        && let Some(evidence) = describe_violation(cluster.ghost, violation.property())
     {
         drawing.describe(capital(evidence));
     }

@@ -1,6 +1,6 @@
 //! Records the events that the scenes need to show but that the servers no longer store.
 
-use super::tally::confirmed_by;
+use super::tally::acknowledged_by;
 use super::view::label;
 use crate::raft::ghost::GhostState;
 use crate::raft::node::Member;
@@ -133,7 +133,7 @@ fn record_replication(
     let index = after.commit_index;
     let has_committed = index > before.commit_index;
     if after.is_leader() && has_committed {
-        let holders = confirmed_by(after, |progress| progress.match_index >= index);
+        let holders = acknowledged_by(after, |progress| progress.match_index >= index);
         record(Event::Committed { term: after.term(), index, holders });
     }
 

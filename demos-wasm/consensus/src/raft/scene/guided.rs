@@ -160,7 +160,7 @@ fn is_counted(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_
                 && agreement == Agreement::Matches(receiver.commit_index)
                 && cluster.focus != Focus::Terms
                 && cluster.ghost.breaches().is_empty()
-                && !cluster.answers_heartbeat(transit)
+                && !cluster.is_heartbeat_reply(transit)
         }
         _ => false,
     }

@@ -216,7 +216,7 @@ impl<'a> Cluster<'a> {
 
     /// The places at which a server's entry, or its lack of one, violates an invariant.
     fn violations(&self) -> impl Iterator<Item = (NodeId, LogIndex)> + use<'a> {
-        self.ghost.breaches().iter().flat_map(|breach| match *breach {
+        self.ghost.breaches().iter().flat_map(|violation| match *violation {
             Breach::Incomplete { leader: server, index } | Breach::Different { server, index } => {
                 vec![(server, index)]
             }
@@ -241,7 +241,7 @@ impl<'a> Cluster<'a> {
             && self.writes().all(|entry| label(entry).len() <= 3)
             && self.servers().all(|server| server.log().entries().iter().filter(is_write).eq(self.writes()))
             && !self.recent().any(|logged| matches!(logged.event, Event::Deleted(_, text) if text != "no-op"))
-            && self.ghost.breaches().iter().all(|breach| matches!(breach, Breach::TwoLeaders { .. }))
+            && self.ghost.breaches().iter().all(|violation| matches!(violation, Breach::TwoLeaders { .. }))
     }
 
     /// Whether at least three servers are running, and all of them are candidates in the same term.
@@ -254,7 +254,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Whether a message was sent in response to a heartbeat, which its content doesn't reveal.
-    fn answers_heartbeat(&self, reply: &Transit<'_, Message>) -> bool {
+    fn is_heartbeat_reply(&self, reply: &Transit<'_, Message>) -> bool {
         self.cause(reply).is_some_and(|request| request.is_heartbeat)
     }
 

@@ -68,8 +68,8 @@ fn was_member(server: &Server) -> bool {
 
 /// Whether the server is one of two leaders of the same term.
 pub(super) fn has_rival(cluster: &Cluster<'_>, server: &Server) -> bool {
-    let breach = cluster.ghost.breach(Property::ElectionSafety);
-    server.is_leader() && matches!(breach, Some(Breach::TwoLeaders { term, .. }) if term == server.term())
+    let violation = cluster.ghost.breach(Property::ElectionSafety);
+    server.is_leader() && matches!(violation, Some(Breach::TwoLeaders { term, .. }) if term == server.term())
 }
 
 pub(super) fn role_color(cluster: &Cluster<'_>, server: &Server) -> Color {

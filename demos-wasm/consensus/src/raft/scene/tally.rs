@@ -34,7 +34,7 @@ pub(super) struct Tally<'a> {
 }
 
 /// The leader and the servers whose replication progress meets `condition`.
-pub(in crate::raft) fn confirmed_by(server: &Server, condition: impl Fn(&Progress) -> bool) -> Servers {
+pub(in crate::raft) fn acknowledged_by(server: &Server, condition: impl Fn(&Progress) -> bool) -> Servers {
     let mut servers = Servers::only(server.id);
     if let Some(leader) = server.leader() {
         for (progress, id) in leader.progress.iter().zip(0..) {
@@ -67,7 +67,7 @@ impl<'a> Tally<'a> {
             cluster.world.nodes().iter().filter_map(|node| node.process.client()?.requests.pending());
         let is_awaited = requests.any(|operation| operation.kind == linearizability::Kind::Read);
         if is_awaited && let Some(read) = leader.reads.first() {
-            let members = confirmed_by(server, |progress| progress.round >= read.round);
+            let members = acknowledged_by(server, |progress| progress.round >= read.round);
             return Some(Self::open(server, Kind::Confirmations, members));
         }
 
@@ -107,7 +107,7 @@ impl<'a> Tally<'a> {
         let acknowledged = Self::open(
             server,
             Kind::Acknowledgments,
-            confirmed_by(server, |progress| progress.match_index >= last),
+            acknowledged_by(server, |progress| progress.match_index >= last),
         );
         if server.log().get(last).is_some_and(|entry| !cluster.is_committed(last, entry)) {
             let is_replicating = is_from_own_term || acknowledged.members.count() > 1;

@@ -183,9 +183,9 @@ fn equal_timeouts_never_elect_and_a_spread_does() {
     };
     assert_eq!(leaders(0), 0);
     assert!(leaders(150) > 0);
-    let told = play("split-vote", 7, &[("spread", Value::Integer(150))]);
+    let narrated = play("split-vote", 7, &[("spread", Value::Integer(150))]);
     let said =
-        told.records().iter().filter_map(|record| record.note.as_deref()).collect::<Vec<_>>().join(" ");
+        narrated.records().iter().filter_map(|record| record.note.as_deref()).collect::<Vec<_>>().join(" ");
     assert!(!said.contains("same millisecond") && said.contains("leader of term"), "{said}");
 }
 
@@ -391,16 +391,16 @@ fn a_client_has_no_disk_to_wipe() {
 /// time `until`.
 fn replay_link(figure: &dyn Figure, state: &str, until: u64) -> DemoRun {
     let mut run = figure.open(&demos_engine::player::parse_settings(state)).unwrap();
-    let deeds = state.split(";do=").nth(1).unwrap();
+    let actions = state.split(";do=").nth(1).unwrap();
     let mut last = (0, 0);
-    for deed in deeds.split(',') {
-        let parts: Vec<&str> = deed.split('.').collect();
+    for action in actions.split(',') {
+        let parts: Vec<&str> = action.split('.').collect();
         last = match parts[..] {
             [step, at, _] => (step.parse().unwrap(), at.parse().unwrap()),
             _ => (last.0 + 1, last.1),
         };
         run.seek(last.0);
-        assert!(run.intervene(Tick(last.1), parts.last().unwrap().parse().unwrap()), "{deed}");
+        assert!(run.intervene(Tick(last.1), parts.last().unwrap().parse().unwrap()), "{action}");
     }
     while run.next_at().is_some_and(|at| at.0 <= until) && run.forward() {}
     run

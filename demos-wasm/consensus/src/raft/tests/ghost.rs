@@ -173,7 +173,7 @@ fn a_server_elected_twice_in_a_term_is_not_reported_as_two_servers() {
     let mut ghost = GhostState::default();
     observe(&mut ghost, &servers, 0, before.clone());
     observe(&mut ghost, &servers, 0, before);
-    let message = crate::raft::ghost::invariants::breach(&ghost, Property::ElectionSafety);
+    let message = crate::raft::ghost::invariants::describe_violation(&ghost, Property::ElectionSafety);
     assert_eq!(
         message.as_deref(),
         Some("S1 was elected twice in term 3, because it lost its record of the first election")

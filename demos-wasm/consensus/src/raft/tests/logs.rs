@@ -78,10 +78,12 @@ fn every_follower_of_figure_7_ends_with_the_leaders_log() {
         let mut messages = sent(&fire_timer(&mut leading, Timer::Heartbeat));
         let mut refused = 0;
         while let Some((_, message)) = messages.into_iter().find(|(to, _)| *to == S2) {
-            let answer = sent(&receive(&mut follower, S1, message)).pop().unwrap().1;
-            refused +=
-                u32::from(matches!(answer, Message::Appended { agreement: Agreement::Conflicts { .. }, .. }));
-            messages = sent(&receive(&mut leading, S2, answer));
+            let response = sent(&receive(&mut follower, S1, message)).pop().unwrap().1;
+            refused += u32::from(matches!(
+                response,
+                Message::Appended { agreement: Agreement::Conflicts { .. }, .. }
+            ));
+            messages = sent(&receive(&mut leading, S2, response));
         }
         assert_eq!(terms(raft(&follower).log()), [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8]);
         assert!(refused <= max_rounds, "{its_log:?} took {refused} refusals");

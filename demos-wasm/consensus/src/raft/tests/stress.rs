@@ -98,7 +98,7 @@ fn a_million_walks_break_nothing() {
     let mut tally = Tally::default();
     let mut leaders = 0;
     let mut committed = 0;
-    let mut answers = 0;
+    let mut responses = 0;
     let mut undecided = 0;
     for seed in 0..1_000_000_u64 {
         let voters = [3, 4, 5, 7][usize::try_from(seed % 4).unwrap()];
@@ -111,11 +111,11 @@ fn a_million_walks_break_nothing() {
         tally.add(&walk.tally);
         leaders += walk.ghost.leaders().len();
         committed += walk.ghost.committed().len();
-        answers += walk.ghost.operations().operations().iter().filter(|it| it.returned.is_some()).count();
+        responses += walk.ghost.operations().operations().iter().filter(|it| it.returned.is_some()).count();
         undecided += usize::from(!walk.ghost.undecided().is_empty());
         if (seed + 1).is_multiple_of(50_000) {
             println!(
-                "{} walks, {} events: {tally:?}; {leaders} leaders, {committed} committed, {answers} answers, {undecided} undecided",
+                "{} walks, {} events: {tally:?}; {leaders} leaders, {committed} committed, {responses} answers, {undecided} undecided",
                 seed + 1,
                 tally.events()
             );

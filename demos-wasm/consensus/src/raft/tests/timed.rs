@@ -190,7 +190,7 @@ fn leases_hold_while_drift_is_within_the_bound() {
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn timed_runs_elect_leaders_hold_leases_and_serve_reads() {
     let mut leaders = 0;
-    let mut answers = 0;
+    let mut responses = 0;
     let mut leases = 0;
     for seed in 0..50 {
         let mut timed = Timed::new(config(Rules::ALL, seed), seed, 0);
@@ -201,11 +201,11 @@ fn timed_runs_elect_leaders_hold_leases_and_serve_reads() {
             leases += usize::from(process.server().is_some_and(Server::holds_lease));
         }
         let operations = timed.walk.ghost.operations().operations();
-        answers += operations.iter().filter(|operation| operation.returned.is_some()).count();
+        responses += operations.iter().filter(|operation| operation.returned.is_some()).count();
         leaders += timed.walk.ghost.leaders().len();
     }
-    println!("{leaders} leaders, {answers} answers, a lease at {leases} of 400 looks");
-    assert!(leaders > 100 && answers > 3_000 && leases > 150);
+    println!("{leaders} leaders, {responses} answers, a lease at {leases} of 400 looks");
+    assert!(leaders > 100 && responses > 3_000 && leases > 150);
 }
 
 #[test]
@@ -213,5 +213,5 @@ fn timed_runs_elect_leaders_hold_leases_and_serve_reads() {
 fn without_the_drift_bound_a_read_under_a_lease_is_stale() {
     let rules = Rules { lease_drift_bound: false, ..Rules::ALL };
     let found = (0..2_000).find_map(|seed| Some((seed, run(rules, seed)?)));
-    assert_eq!(found.map(|(_, breach)| breach.property()), Some(Property::Linearizability));
+    assert_eq!(found.map(|(_, violation)| violation.property()), Some(Property::Linearizability));
 }
