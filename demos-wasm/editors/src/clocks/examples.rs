@@ -265,16 +265,16 @@ fn local_times(drawing: &ClockDocument, Message { send, receive }: Message) -> (
         drawing.diagram().place(event).map(|place| drawing.name(place.process)).unwrap_or_default()
     };
     let (sent, arrived) = (clock(send), clock(receive));
-    let mut told = format!(
+    let mut explanation = format!(
         "{}’s clock showed {sent} ms when event {send} sent a message, and {}’s clock showed {arrived} ms when event {receive} received it.",
         name(send),
         name(receive)
     );
     if drawing.shows[HYBRID] {
         let [cause, effect] = [send, receive].map(|event| drawing.label(HYBRID, event));
-        told.push_str(&format!(" The hybrid clock keeps them in order: {cause}, then {effect}."));
+        explanation.push_str(&format!(" The hybrid clock keeps them in order: {cause}, then {effect}."));
     }
-    (sent, arrived, told)
+    (sent, arrived, explanation)
 }
 
 fn seems_early(drawing: &ClockDocument, answer: usize) -> Judgement {
@@ -282,13 +282,15 @@ fn seems_early(drawing: &ClockDocument, answer: usize) -> Judgement {
         drawing.diagram().arriving(event).first().map(|&message| local_times(drawing, message))
     };
     let asked = [of(EventId(1)), of(EventId(3))];
-    let early = asked.iter().position(|told| told.as_ref().is_some_and(|(sent, arrived, _)| arrived < sent));
-    let is_early =
-        asked.get(answer).is_some_and(|told| told.as_ref().is_some_and(|(sent, arrived, _)| arrived < sent));
+    let early =
+        asked.iter().position(|timing| timing.as_ref().is_some_and(|(sent, arrived, _)| arrived < sent));
+    let is_early = asked
+        .get(answer)
+        .is_some_and(|timing| timing.as_ref().is_some_and(|(sent, arrived, _)| arrived < sent));
     let right = if is_early { answer } else { early.unwrap_or(2) };
     let shown = asked.get(answer).or(early.and_then(|early| asked.get(early)));
     let because = match shown {
-        Some(Some((.., told))) => told.clone(),
+        Some(Some((.., explanation))) => explanation.clone(),
         Some(None) => "That event doesn’t receive a message.".to_owned(),
         None => {
             "Events b and d are both stamped no earlier than the events that sent their messages.".to_owned()
@@ -356,8 +358,8 @@ fn done(because: String, evidence: Vec<EventId>) -> (MissionStatus, Vec<EventId>
     (MissionStatus::Done { because, evidence: Vec::new() }, evidence)
 }
 
-fn open(told: String) -> (MissionStatus, Vec<EventId>) {
-    (MissionStatus::Open(told), Vec::new())
+fn open(explanation: String) -> (MissionStatus, Vec<EventId>) {
+    (MissionStatus::Open(explanation), Vec::new())
 }
 
 fn uncaused_order(drawing: &ClockDocument) -> (MissionStatus, Vec<EventId>) {
@@ -394,11 +396,11 @@ fn lying_clock(drawing: &ClockDocument) -> (MissionStatus, Vec<EventId>) {
     let shortest = messages
         .map(|&message| (local_times(drawing, message), message))
         .min_by_key(|((sent, arrived, _), _)| arrived - sent);
-    let Some(((sent, arrived, told), Message { send, receive })) = shortest else {
+    let Some(((sent, arrived, explanation), Message { send, receive })) = shortest else {
         return open("There are no messages. Drag from one line to another to draw one.".to_owned());
     };
     match arrived - sent {
-        ..0 => done(told, vec![send, receive]),
+        ..0 => done(explanation, vec![send, receive]),
         0 => open(format!(
             "According to the local clocks, event {receive} receives the message at the instant when event {send} sends it. Skew the clock further."
         )),

@@ -107,7 +107,7 @@ impl ClockDocument {
                 let before = count(Relation::Before);
                 let after = count(Relation::After);
                 let concurrent = count(Relation::Concurrent);
-                let description = self.told(first, &[]);
+                let description = self.describe_event(first, &[]);
 
                 put!(
                     html,

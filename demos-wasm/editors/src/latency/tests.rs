@@ -378,12 +378,18 @@ fn a_slider_that_moves_is_one_edit() {
 #[test]
 fn the_static_preview_has_a_scene_a_question_and_a_collapsed_answer() {
     for example in EXAMPLES {
-        let still = preview(DemoEntry::Editor(&Latency), &settings(example.id), None, None, None).unwrap();
-        assert!(still.stage.contains("<svg") && still.stage.contains("class=\"question\""));
-        assert!(still.summary.len() > 20 && !still.summary.contains("63"), "{}", still.summary);
-        assert!(still.story.matches("<li>").count() == 3, "{}", still.story);
+        let static_preview =
+            preview(DemoEntry::Editor(&Latency), &settings(example.id), None, None, None).unwrap();
+        assert!(static_preview.stage.contains("<svg") && static_preview.stage.contains("class=\"question\""));
+        assert!(
+            static_preview.summary.len() > 20 && !static_preview.summary.contains("63"),
+            "{}",
+            static_preview.summary
+        );
+        assert!(static_preview.story.matches("<li>").count() == 3, "{}", static_preview.story);
         for control in ["<button", "<input", "<select", "<textarea"] {
-            let mut tags = still.stage.split(control).skip(1).map(|rest| rest.split('>').next().unwrap());
+            let mut tags =
+                static_preview.stage.split(control).skip(1).map(|rest| rest.split('>').next().unwrap());
             assert!(tags.all(|tag| tag.contains(" disabled") || tag.contains(" readonly")), "{control}");
         }
     }

@@ -70,7 +70,7 @@ impl ClockDocument {
                 event.0,
                 if is_focus { 0 } else { -1 },
                 is_chosen,
-                self.told(event, relations),
+                self.describe_event(event, relations),
                 demos_engine::view::Flag("data-focus", is_focus),
                 self.touch_radius(grid, event).unwrap_or(TOUCH)
             );

@@ -57,7 +57,7 @@ impl ClockDocument {
     }
 
     /// Describes an event for screen readers: its name, action, timestamps, and relation to the selected event.
-    pub(in crate::clocks) fn told(&self, event: EventId, relations: &[Relation]) -> String {
+    pub(in crate::clocks) fn describe_event(&self, event: EventId, relations: &[Relation]) -> String {
         let mut text = format!("event {}", words::event(self.diagram(), event));
         if let Some(said) = self.log.as_ref().and_then(|log| log.texts.get(event.index())) {
             text.push_str(": ");

@@ -20,8 +20,8 @@ impl ClockDocument {
             Question::Cut(cut) => Some((cut, asked.given.is_some())),
             _ => None,
         });
-        if let Some((cut, is_told)) = asked {
-            self.cut_line(html, grid, cut, is_told, false);
+        if let Some((cut, shows_verdict)) = asked {
+            self.cut_line(html, grid, cut, shows_verdict, false);
         } else if let Some(cut) = &self.cut {
             self.cut_line(html, grid, cut, self.may_explain_cut(), live);
         }
@@ -53,7 +53,7 @@ impl ClockDocument {
         }
     }
 
-    fn cut_line(&self, html: &mut Html, grid: &Grid, cut: &Cut, is_told: bool, live: bool) {
+    fn cut_line(&self, html: &mut Html, grid: &Grid, cut: &Cut, shows_verdict: bool, live: bool) {
         let mut corners = Vec::with_capacity(cut.events().len());
         for (place, &count) in cut.events().iter().enumerate() {
             let process = ProcessId::at(place);
@@ -79,7 +79,7 @@ impl ClockDocument {
             put!(html, "\"/>");
         }
 
-        if is_told {
+        if shows_verdict {
             for (class, messages) in [
                 ("offender", cut.offenders(self.diagram(), &self.stamps)),
                 ("underway", cut.under_way(self.diagram(), &self.stamps)),

@@ -63,15 +63,15 @@ fn the_cuts_within_and_around_are_the_largest_and_the_smallest_of_all() {
                 assert!(!is_inside(other, cut) || is_inside(other, &within));
                 assert!(!is_inside(cut, other) || is_inside(&around, other));
             }
-            let mended = cut.mended(&diagram, &stamps);
+            let repaired = cut.mended(&diagram, &stamps);
             let far = |other: &Cut| -> u32 {
                 other.events().iter().zip(cut.events()).map(|(left, right)| left.abs_diff(*right)).sum()
             };
             let nearest = consistent.iter().map(|other| far(other)).min().unwrap();
-            assert_eq!(far(&mended), far(&within).min(far(&around)));
-            assert_eq!(far(&mended) == 0, cut.is_consistent(&diagram, &stamps));
+            assert_eq!(far(&repaired), far(&within).min(far(&around)));
+            assert_eq!(far(&repaired) == 0, cut.is_consistent(&diagram, &stamps));
             inconsistent += usize::from(nearest > 0);
-            not_nearest += usize::from(far(&mended) > nearest);
+            not_nearest += usize::from(far(&repaired) > nearest);
         }
     }
     // As the documentation of `mended` states, a combination of removing and adding events occasionally gives a closer
@@ -99,12 +99,12 @@ fn an_inconsistent_cut_names_the_message_from_the_future() {
         words::cut(&diagram, &stamps, &cut),
         "Inconsistent cut: event c receives a message that event b has not sent yet."
     );
-    let mended = cut.mended(&diagram, &stamps);
-    assert_eq!(mended.events(), [2, 2, 1]);
+    let repaired = cut.mended(&diagram, &stamps);
+    assert_eq!(repaired.events(), [2, 2, 1]);
     assert_eq!(
-        words::cut(&diagram, &stamps, &mended),
+        words::cut(&diagram, &stamps, &repaired),
         "Consistent cut: every received message has been sent; one message is in flight."
     );
     assert_eq!(cut.largest_within(&diagram, &stamps).events(), [1, 0, 1]);
-    assert_eq!(mended.last(&diagram, super::super::ProcessId(2)), Some(EventId(4)));
+    assert_eq!(repaired.last(&diagram, super::super::ProcessId(2)), Some(EventId(4)));
 }

@@ -176,8 +176,8 @@ fn exceeded_limits_are_reported() {
     assert!(import(captured(&[("a", &clock(0, 127))])).is_ok());
     for (log, line) in [([(0, 1_000), (1_000, 1_001)], 1), ([(0, 100), (100, 200)], 2)] {
         let log = log.map(|(from, to)| clock(from, to));
-        let told = format!("line {line}: the clocks name more than 128 hosts");
-        assert_eq!(refused(&[("a", &log[0]), ("a", &log[1])]), told);
+        let expected = format!("line {line}: the clocks name more than 128 hosts");
+        assert_eq!(refused(&[("a", &log[0]), ("a", &log[1])]), expected);
     }
 }
 

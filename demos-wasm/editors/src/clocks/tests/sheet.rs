@@ -457,14 +457,15 @@ fn lines_of_a_log_that_match_nothing_are_named_and_counted() {
     // Add a two-line header, and a stack trace between two events.
     let log = format!("{EXPRESSION}\n\n{TALK}\npanic!\n  at shop\n\nretries\n");
     draw(&mut *sheet, &log);
-    let told = "3 lines don’t match the expression and were skipped: 12 to 13, 15.";
-    says(&*sheet, "log", told);
-    says(&*sheet, "said", told);
+    let warning = "3 lines don’t match the expression and were skipped: 12 to 13, 15.";
+    says(&*sheet, "log", warning);
+    says(&*sheet, "said", warning);
     let many: Vec<u32> = (1..=40).map(|line| 2 * line).collect();
-    let told = words::left_out(&many);
+    let warning = words::left_out(&many);
     assert!(
-        told.starts_with("40 lines ") && told.ends_with(": 2, 4, 6, 8, 10, 12, 14, 16, 18, 20 and more."),
-        "{told}"
+        warning.starts_with("40 lines ")
+            && warning.ends_with(": 2, 4, 6, 8, 10, 12, 14, 16, 18, 20 and more."),
+        "{warning}"
     );
     assert_eq!(words::left_out(&[7]), "1 line doesn’t match the expression and was skipped: 7.");
 }

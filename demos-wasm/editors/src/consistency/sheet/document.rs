@@ -108,13 +108,13 @@ impl editor::Document for HistoryDocument {
 
     fn standing(&self) -> Option<MissionStatus> {
         let Task::Achieve { holds, fails, .. } = self.example.task else { return None };
-        let told = |model: Model| self.reason(model);
+        let reason = |model: Model| self.reason(model);
         self.is_opening().then(|| match (self.holds(holds), self.holds(fails)) {
-            (true, false) => MissionStatus::Done { because: told(fails), evidence: Vec::new() },
-            (true, true) => MissionStatus::Open(format!("Both models still hold. {}", told(fails))),
+            (true, false) => MissionStatus::Done { because: reason(fails), evidence: Vec::new() },
+            (true, true) => MissionStatus::Open(format!("Both models still hold. {}", reason(fails))),
             (false, _) => MissionStatus::Open(format!(
                 "That edit violates the model that must still hold. {}",
-                told(holds)
+                reason(holds)
             )),
         })
     }

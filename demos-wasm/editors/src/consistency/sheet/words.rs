@@ -131,10 +131,10 @@ impl HistoryDocument {
     /// says why the weakest violated model fails and names the strongest of the three that holds.
     pub(super) fn judge_violated_models(&self) -> Judgement {
         let out = self.fits[..MARKED.len()].iter().filter(|fits| !**fits).count();
-        let mut told = vec![self.reason(Model::ALL[out.saturating_sub(1)])];
+        let mut sentences = vec![self.reason(Model::ALL[out.saturating_sub(1)])];
         if (1..MARKED.len()).contains(&out) {
-            told.push(format!("{} still holds.", property(Model::ALL[out])));
+            sentences.push(format!("{} still holds.", property(Model::ALL[out])));
         }
-        Judgement::answer((1 << out) - 1, told.join(" "))
+        Judgement::answer((1 << out) - 1, sentences.join(" "))
     }
 }

@@ -235,10 +235,10 @@ fn the_map_follows_a_call_while_it_is_dragged() {
     let mut sheet = sheet("one-copy");
     assert_eq!(part(&*sheet, "models"), "", "that is the question");
     sheet.handle("choose:1", "");
-    let told = part(&*sheet, "story");
+    let story = part(&*sheet, "story");
     assert!(
-        told.contains("<strong>Correct.</strong> Linearizability is violated by a stale read: cart reads paid = nil after payment has finished writing 1."),
-        "{told}"
+        story.contains("<strong>Correct.</strong> Linearizability is violated by a stale read: cart reads paid = nil after payment has finished writing 1."),
+        "{story}"
     );
     assert!(
         part(&*sheet, "models").contains("✗ Not linearizable")
@@ -273,9 +273,9 @@ fn marked_models_are_judged_once_the_answer_is_moved_by_pointer_keys_or_button()
                 );
                 sheet.handle(command, value);
             }
-            let told = part(&*sheet, "story");
-            assert!(told.contains(if marks == 1 { "is-right" } else { "is-wrong" }), "{marks}: {told}");
-            assert!(!told.contains("choose:"), "the bet is closed");
+            let story = part(&*sheet, "story");
+            assert!(story.contains(if marks == 1 { "is-right" } else { "is-wrong" }), "{marks}: {story}");
+            assert!(!story.contains("choose:"), "the bet is closed");
         }
     }
 }
