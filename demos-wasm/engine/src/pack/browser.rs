@@ -80,7 +80,7 @@ impl Host for Recorder {
 }
 
 /// Handles a request whose operation starts with `page.`.
-pub(super) fn answer(demos: &[DemoEntry], request: &[&str]) -> Result<Vec<String>, String> {
+pub(super) fn respond(demos: &[DemoEntry], request: &[&str]) -> Result<Vec<String>, String> {
     MOUNTED.with_borrow_mut(|mounted| match *request {
         ["page.mount", facts] => {
             let facts = FigureFacts::parse(facts);

@@ -42,7 +42,7 @@ pub fn respond(demos: &[DemoEntry], request: &[u8]) -> Vec<u8> {
 fn dispatch(demos: &[DemoEntry], request: &[&str]) -> Result<Vec<String>, String> {
     match request.first() {
         None => Err("the request is empty".to_owned()),
-        Some(operation) if operation.starts_with("page.") => browser::answer(demos, request),
+        Some(operation) if operation.starts_with("page.") => browser::respond(demos, request),
         Some(_) => provider::answer(demos, request),
     }
 }

@@ -30,7 +30,7 @@ const STALL_MAX: u64 = 8_000_000;
 /// The longest real time that is played at one speed, in microseconds.
 const SLICE: u64 = 20_000;
 /// The real time between two frames for readers who prefer reduced motion. Every message appears in at least one.
-const STILL: u64 = 400_000;
+const REDUCED_MOTION_INTERVAL: u64 = 400_000;
 /// The number of steps to search for the end of a wait, in all and in one slice.
 const AHEAD_MAX: usize = 2_000;
 const AHEAD_PER_SLICE: usize = 50;
@@ -234,7 +234,7 @@ impl Player {
 
         let tempo = &mut self.playback.tempo;
         tempo.unplayed += elapsed;
-        if is_discrete && tempo.unplayed < STILL {
+        if is_discrete && tempo.unplayed < REDUCED_MOTION_INTERVAL {
             return;
         }
 

@@ -279,8 +279,8 @@ impl Episode {
     /// The episode to resume later if an action replaces this one at time `now`, in microseconds.
     pub(super) fn unfinished(&self, now: u64) -> Option<Box<Self>> {
         let is_request = matches!(self.action, Some(Intervention::Request(..))) && self.topic().is_some();
-        let is_told = !self.is_open() && self.shown_from <= now;
-        if !is_request || is_told {
+        let is_reported = !self.is_open() && self.shown_from <= now;
+        if !is_request || is_reported {
             return self.interrupted.clone();
         }
 
