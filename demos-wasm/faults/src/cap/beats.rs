@@ -87,7 +87,7 @@ pub(super) fn status(demo: &Cap, moment: &Moment<'_, Cap>) -> Option<Beat> {
     };
 
     let client = request.client;
-    Some(Beat::outcome(match request.answer {
+    Some(Beat::outcome(match request.response {
         Some(Answer::Price(price)) if request.is_stale(&requests) => {
             format!("{client} reads €{price}, which is stale")
         }
@@ -105,7 +105,7 @@ pub(super) fn status(demo: &Cap, moment: &Moment<'_, Cap>) -> Option<Beat> {
 fn wait(demo: &Cap, moment: &Moment<'_, Cap>, request: &Request) -> Option<Beat> {
     let client = request.client;
     let home = beside(client, demo.servers);
-    if request.answer.is_some() || !moment.world.is_up(client) || is_lost(moment.world, client, home) {
+    if request.response.is_some() || !moment.world.is_up(client) || is_lost(moment.world, client, home) {
         return None;
     }
 

@@ -68,11 +68,11 @@ impl Answers {
             let operation = self.history.invoke(id.0.into(), PRICE, kind);
             self.latest.insert(id, Latest { operation, asked_at: change.clock, answered: None });
         }
-        if let (Some(&answer), Some(latest)) = (change.replies.first(), self.latest.get_mut(&id)) {
+        if let (Some(&response), Some(latest)) = (change.replies.first(), self.latest.get_mut(&id)) {
             let down = world.servers().filter(|&server| !world.is_up(server)).count();
             latest.answered = Some((change.clock.saturating_sub(latest.asked_at), down));
             let operation = latest.operation;
-            self.judge(id, operation, answer);
+            self.judge(id, operation, response);
         }
         if let Some(pending) = node.pending.as_ref().filter(|pending| pending.tries >= TRIES_MAX) {
             let why = || format!("{id} couldn’t reach a majority and didn’t respond to {}", pending.ticket.0);
@@ -81,8 +81,8 @@ impl Answers {
         self.note_heard(id, change);
     }
 
-    fn judge(&mut self, client: NodeId, operation: usize, answer: Answer) {
-        match answer {
+    fn judge(&mut self, client: NodeId, operation: usize, response: Answer) {
+        match response {
             Answer::Price(price) => self.history.complete(operation, Outcome::Saw(value(price))),
             Answer::Done => self.history.complete(operation, Outcome::Done),
             // A rejected write may still have been stored, so its outcome stays unknown.
@@ -94,14 +94,14 @@ impl Answers {
             let verdict = verdict_on(&self.history, PRICE);
             self.is_undecided = verdict == Verdict::Undecided;
             self.wrong =
-                (verdict == Verdict::NotLinearizable).then(|| self.explain(client, operation, answer));
+                (verdict == Verdict::NotLinearizable).then(|| self.explain(client, operation, response));
         }
     }
 
     /// Explains a linearizability violation. The usual cause is a read that missed a write that had completed before
     /// the read began.
-    fn explain(&self, client: NodeId, operation: usize, answer: Answer) -> String {
-        let Answer::Price(price) = answer else {
+    fn explain(&self, client: NodeId, operation: usize, response: Answer) -> String {
+        let Answer::Price(price) = response else {
             return format!("no order of the writes explains the response to {client}");
         };
         let operations = self.history.operations();
@@ -140,19 +140,19 @@ pub(super) const INVARIANTS: [Invariant<Node, Answers>; 3] = [
         "Linearizability",
         "reads and writes behave as if there were a single copy of the price",
         "Gilbert and Lynch 2002, §2.1",
-        |_, answers, _| answers.wrong.clone(),
+        |_, ghost, _| ghost.wrong.clone(),
     ),
     Invariant::new(
         "Availability",
         "every request that reaches a running server gets a result, even during a partition",
         "Gilbert and Lynch 2002, §2.2",
-        |_, answers, _| answers.unanswered.clone(),
+        |_, ghost, _| ghost.unanswered.clone(),
     ),
     Invariant::new(
         "Validity",
         "a server returns only prices that it has received",
         "Gilbert and Lynch 2002, §3.1",
-        |_, answers, _| answers.guessed.clone(),
+        |_, ghost, _| ghost.guessed.clone(),
     ),
 ];
 

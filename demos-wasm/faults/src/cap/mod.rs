@@ -179,17 +179,17 @@ impl Demo for Cap {
         &ghost::INVARIANTS
     }
 
-    fn undecided(answers: &Answers) -> Option<(usize, String)> {
-        answers.is_undecided.then(|| (0, "too many operations are pending".to_owned()))
+    fn undecided(ghost: &Answers) -> Option<(usize, String)> {
+        ghost.is_undecided.then(|| (0, "too many operations are pending".to_owned()))
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Answers>> {
         Some(ghost::liveness())
     }
 
-    fn observe(answers: &mut Answers, world: &World<Node>, action: Action, change: &Change<Node>) {
-        answers.was_partitioned |= matches!(action, Action::Lose(_)) && answers.wrong.is_none();
-        answers.observe(world, change);
+    fn observe(ghost: &mut Answers, world: &World<Node>, action: Action, change: &Change<Node>) {
+        ghost.was_partitioned |= matches!(action, Action::Lose(_)) && ghost.wrong.is_none();
+        ghost.observe(world, change);
     }
 
     fn scenarios() -> &'static [Scenario<Node, Answers>] {

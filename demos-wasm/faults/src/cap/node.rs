@@ -220,7 +220,7 @@ impl Node {
             stored: BTreeSet::new(),
             tries: 0,
         });
-        if self.rules.majority { self.query_peers(out) } else { self.answer_alone(out) }
+        if self.rules.majority { self.query_peers(out) } else { self.respond_alone(out) }
     }
 
     fn query_peers(&self, out: &mut Effects<Self>) {
@@ -242,7 +242,7 @@ impl Node {
         let version = match pending.ask {
             Ask::Price if is_unanimous => {
                 explain!(out, "finds that a majority agrees on €{}", newest.price);
-                return self.answer(Answer::Price(newest.price), out);
+                return self.respond(Answer::Price(newest.price), out);
             }
             // A read writes the newest version back, so that no later read returns an older version.
             Ask::Price => newest,
@@ -258,8 +258,8 @@ impl Node {
         let Some(pending) = &mut self.pending else { return };
         if pending.stored.insert(from) && pending.stored.len() == out.majority() {
             let price = pending.version.map_or(FIRST_PRICE, |version| version.price);
-            let answer = if pending.ask == Ask::Price { Answer::Price(price) } else { Answer::Done };
-            self.answer(answer, out);
+            let response = if pending.ask == Ask::Price { Answer::Price(price) } else { Answer::Done };
+            self.respond(response, out);
         }
     }
 
@@ -289,21 +289,21 @@ impl Node {
             Alone::Refuses => self.refuse(out),
             Alone::Answers => {
                 explain!(out, "can’t reach a majority");
-                self.answer_alone(out);
+                self.respond_alone(out);
             }
         }
     }
 
     fn refuse(&mut self, out: &mut Effects<Self>) {
         explain!(out, "can’t reach a majority and rejects the request");
-        self.answer(Answer::Refused, out);
+        self.respond(Answer::Refused, out);
     }
 
-    fn answer_alone(&mut self, out: &mut Effects<Self>) {
+    fn respond_alone(&mut self, out: &mut Effects<Self>) {
         let Some(Pending { ticket, ask, .. }) = self.pending else { return };
         explain!(out, "responds to {} from its local copy", ticket.0);
         let Ask::Set(price) = ask else {
-            return self.answer(Answer::Price(self.disk.version.price), out);
+            return self.respond(Answer::Price(self.disk.version.price), out);
         };
 
         if self.disk.version.by != ticket {
@@ -312,13 +312,13 @@ impl Node {
         for peer in out.peers() {
             out.send(peer, Message::Store(ticket, self.disk.version));
         }
-        self.answer(Answer::Done, out);
+        self.respond(Answer::Done, out);
     }
 
-    fn answer(&mut self, answer: Answer, out: &mut Effects<Self>) {
+    fn respond(&mut self, response: Answer, out: &mut Effects<Self>) {
         if let Some(Pending { ticket: (client, number), .. }) = self.pending.take() {
             out.cancel_timer(());
-            out.send(client, Message::Answer(number, answer));
+            out.send(client, Message::Answer(number, response));
         }
     }
 
@@ -362,7 +362,7 @@ impl Process for Node {
             Event::Start if out.id().is_client() => self.ask(Ask::Price, out),
             Event::Start => {}
             Event::Command(Command::Ask(ask)) => self.ask(ask, out),
-            Event::Command(Command::AnswerAlone) => self.answer_alone(out),
+            Event::Command(Command::AnswerAlone) => self.respond_alone(out),
             Event::Command(Command::Refuse) => self.refuse(out),
             Event::Timeout(()) => self.time_out(out),
             Event::Receive { from, message } => match message {

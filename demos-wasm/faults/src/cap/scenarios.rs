@@ -26,7 +26,7 @@ fn newest_price(now: &NowOf<'_, Cap>) -> Price {
 }
 
 /// Whether servers respond without consulting each other, because the majority rule is off or there is only one server.
-fn answers_alone(now: &NowOf<'_, Cap>) -> bool {
+fn responds_alone(now: &NowOf<'_, Cap>) -> bool {
     !now.world.node(BEN).process.rules.majority || now.world.roster().servers == 1
 }
 
@@ -103,7 +103,7 @@ const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Cap> {
 }
 
 /// The guided runs. The first is the default.
-pub(super) const ALL: &[ScenarioOf<Cap>] = &[NO_ANSWER, OLD_PRICE, TWO_CHANGES, NOTHING_CUT];
+pub(super) const ALL: &[ScenarioOf<Cap>] = &[NO_RESPONSE, OLD_PRICE, TWO_CHANGES, NOTHING_CUT];
 
 /// A question about the result of Ben's read. The answer depends on the servers' policy, so `text` must state that
 /// policy.
@@ -151,7 +151,7 @@ const fn broken_guarantee(text: &'static str) -> QuestionOf<Cap> {
     }
 }
 
-const NO_ANSWER: ScenarioOf<Cap> = Scenario {
+const NO_RESPONSE: ScenarioOf<Cap> = Scenario {
     questions: &[
         bens_response(
             "These servers consult a majority before they respond. During a network partition, Ann raises the price on the majority side. \
@@ -259,7 +259,7 @@ const NOTHING_CUT: ScenarioOf<Cap> = Scenario {
         choices: Choices::Answers(&["Yes", "No, it asks another server first"]),
         judge: |now, _, _| {
             let (took, _) = now.ghost.latest(BEN);
-            if answers_alone(now) {
+            if responds_alone(now) {
                 return Judgement::answer(
                     0,
                     format!("Ben’s server consulted no other server, so the read took {took} ms."),
@@ -293,7 +293,7 @@ const NOTHING_CUT: ScenarioOf<Cap> = Scenario {
             when: |now| latest_response(now, ANN).is_some(),
             act: |_| Vec::new(),
             say: |now| {
-                let why = if answers_alone(now) {
+                let why = if responds_alone(now) {
                     "Her server didn’t wait for any other server"
                 } else {
                     "Her server needed two round trips to a majority: one to find the newest version and one to store the new price"

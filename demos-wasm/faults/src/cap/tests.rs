@@ -27,11 +27,11 @@ fn a_partition_violates_exactly_one_guarantee() {
     for (servers, seed) in
         ["three", "five"].into_iter().flat_map(|servers| (0..20).map(move |seed| (servers, seed)))
     {
-        for (alone, promise) in
+        for (alone, guarantee) in
             [("waits", "Availability"), ("refuses", "Availability"), ("answers", "Linearizability")]
         {
             let options = format!("servers={servers};alone={alone}");
-            assert_eq!(guided("no-answer", &options, seed).1, [promise], "{options} {seed}");
+            assert_eq!(guided("no-answer", &options, seed).1, [guarantee], "{options} {seed}");
         }
     }
 }
@@ -78,23 +78,23 @@ fn no_server_returns_a_price_that_it_has_not_received() {
 /// invariant can.
 #[test]
 fn a_server_that_guesses_the_new_price_breaks_validity_and_nothing_else() {
-    for (price, promise) in [(FIRST_PRICE, "Linearizability"), (12, "Validity")] {
+    for (price, guarantee) in [(FIRST_PRICE, "Linearizability"), (12, "Validity")] {
         let honest = Node::new(Rules { majority: false, alone: Alone::Answers });
         let mut servers = vec![honest.clone(); 3];
         servers[super::node::beside(BEN, 3).index()].disk.version.price = price;
         let mut world = World::with_clients(servers, vec![Node { asked: Some(Ask::Price), ..honest }; 2]);
-        let mut answers = Answers::default();
+        let mut ghost = Answers::default();
         for (client, ask) in [(ANN, Ask::Set(12)), (BEN, Ask::Price)] {
             let mut change = world.command(client, super::Command::Ask(ask));
             while let Some(step) = change {
-                answers.observe(&world, &step);
+                ghost.observe(&world, &step);
                 // Deliver only the client's messages, to simulate a partition between the servers.
                 let next = world.flights().iter().find(|one| one.from == client || one.to == client);
                 change = next.map(|one| one.id).and_then(|id| world.apply(Action::Deliver(id)));
             }
         }
-        let broken = INVARIANTS.iter().filter(|one| (one.broken)(&world, &answers, None).is_some());
-        assert_eq!(broken.map(|one| one.info.name).collect::<Vec<_>>(), [promise]);
+        let broken = INVARIANTS.iter().filter(|one| (one.broken)(&world, &ghost, None).is_some());
+        assert_eq!(broken.map(|one| one.info.name).collect::<Vec<_>>(), [guarantee]);
     }
 }
 

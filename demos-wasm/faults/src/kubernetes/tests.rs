@@ -208,7 +208,7 @@ fn no_state_of_a_small_cluster_violates_an_invariant_unless_a_rule_is_off() {
 }
 
 /// Delivers `message` to `node` and returns the messages that the node sends in response.
-fn answers(node: &mut Node, from: NodeId, message: Message) -> Vec<Message> {
+fn replies(node: &mut Node, from: NodeId, message: Message) -> Vec<Message> {
     let effects = node.react(Event::Receive { from, message });
     let sent = effects.into_iter().filter_map(|effect| match effect {
         Effect::Send { message, .. } => Some(message),
@@ -225,8 +225,8 @@ fn a_write_with_a_stale_version_is_rejected() {
         let termination =
             Message::Write { name, read: pod.version, pod: Some(Pod { is_ending: true, ..pod }) };
         let running = Message::Write { name, read: pod.version, pod: Some(pod) };
-        assert_eq!(answers(&mut api, CONTROLLER, termination), []);
-        let refused = answers(&mut api, pod.machine, running);
+        assert_eq!(replies(&mut api, CONTROLLER, termination), []);
+        let refused = replies(&mut api, pod.machine, running);
         assert_eq!(refused == [Message::Conflict(name)], version);
         assert_eq!(api.objects.pods[&name].is_ending, version, "else the order to stop is gone");
     }
@@ -237,12 +237,12 @@ fn a_restarted_machine_ignores_older_revisions() {
     let old = Node::new(API, RULES).objects;
     let new = Objects { revision: 5, ..Objects::default() };
     let mut machine = Node::new(MACHINES[0], RULES);
-    answers(&mut machine, API, Message::News(old.clone()));
+    replies(&mut machine, API, Message::News(old.clone()));
     assert_eq!(machine.objects.on(MACHINES[0]).len(), 1);
     let mut machine = machine.recover(&new);
-    answers(&mut machine, API, Message::News(old));
+    replies(&mut machine, API, Message::News(old));
     assert!(!machine.has_read && machine.objects.on(MACHINES[0]).is_empty());
-    answers(&mut machine, API, Message::News(new));
+    replies(&mut machine, API, Message::News(new));
     assert!(machine.has_read);
 }
 

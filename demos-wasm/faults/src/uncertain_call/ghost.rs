@@ -150,8 +150,8 @@ pub(super) fn liveness(rules: Rules) -> Liveness<Node, Truth> {
     let liveness =
         Liveness::new("a new order is paid and confirmed", 2 * drained, |world, truth: &Truth, before| {
             let newest = shop(world)?.orders().checked_sub(1).filter(|newest| u64::from(*newest) >= before);
-            let is_confirmed = truth.thanked().any(|buyer| Some(buyer.0) == newest);
-            (!is_confirmed).then(|| "the newest order has not been confirmed".to_owned())
+            let is_acknowledged = truth.thanked().any(|buyer| Some(buyer.0) == newest);
+            (!is_acknowledged).then(|| "the newest order has not been confirmed".to_owned())
         });
     liveness
         .since(|world, _| shop(world).map_or(0, |shop| shop.orders().into()))

@@ -62,8 +62,8 @@ fn request_label(ask: Ask) -> String {
     }
 }
 
-fn result_label(answer: Option<Answer>) -> String {
-    match answer {
+fn result_label(response: Option<Answer>) -> String {
+    match response {
         None => "waiting".to_owned(),
         Some(Answer::Price(price)) => format!("€{price}"),
         Some(Answer::Done) => "OK".to_owned(),
@@ -161,7 +161,7 @@ impl View<'_, '_> {
             None
         };
 
-        let mut result = match request.answer {
+        let mut result = match request.response {
             None if is_lost => Token::chip("no reply").color(Color::Red).style(Style::Dashed),
             None => Token::icon(Icon::CLOCK).scaled(drawing.pick(170, 150)),
             Some(Answer::Price(price)) if is_stale => {
@@ -171,7 +171,7 @@ impl View<'_, '_> {
             Some(Answer::Done) => Token::chip("OK").color(Color::Green).scaled(115),
             Some(Answer::Refused) => Token::chip("error").color(Color::Red).scaled(115),
         };
-        if violation.is_some() && request.answer.is_none() {
+        if violation.is_some() && request.response.is_none() {
             result = result.color(Color::Red);
         }
 
@@ -180,10 +180,10 @@ impl View<'_, '_> {
         let title = Token::text(format!("{number}{}", request_label(request.ask))).bold();
         let token = Token::column([title, result.highlighted(violation.is_some())]).gap(drawing.pick(10, 6));
 
-        let outcome = if request.answer.is_none() && is_lost {
+        let outcome = if request.response.is_none() && is_lost {
             "no reply".to_owned()
         } else {
-            result_label(request.answer)
+            result_label(request.response)
         };
         drawing.describe(format!("{id}’s {}: {outcome}", request_label(request.ask)));
 
@@ -197,9 +197,9 @@ impl View<'_, '_> {
         if shows_earlier
             && let Some(earlier) = self.latest(id).nth(1)
             && earlier.number > 0
-            && earlier.answer.is_some()
+            && earlier.response.is_some()
         {
-            let text = format!("earlier\n{}: {}", request_label(earlier.ask), result_label(earlier.answer));
+            let text = format!("earlier\n{}: {}", request_label(earlier.ask), result_label(earlier.response));
             parts.push(Part::from(Token::note(text)).padding(0, 8));
         }
         parts
@@ -217,14 +217,16 @@ impl View<'_, '_> {
         let is_recent = request.end() + OUTLINE_TIME > log.now();
         let is_waiting = |client| {
             let latest = self.latest(client).next();
-            latest.is_some_and(|latest| latest.answer.is_none() && latest.number == request.number + 1)
+            latest.is_some_and(|latest| latest.response.is_none() && latest.number == request.number + 1)
         };
         is_recent || is_waiting(ANN) || is_waiting(BEN)
     }
 
     /// Whether a request is a client's completed initial read, and a later request has been made.
     fn is_background(&self, request: &Request) -> bool {
-        request.number == 0 && request.answer.is_some() && self.requests.iter().any(|other| other.number > 0)
+        request.number == 0
+            && request.response.is_some()
+            && self.requests.iter().any(|other| other.number > 0)
     }
 
     /// Whether the client's server has rejected the request, or is still running and has timed out waiting for a
@@ -233,7 +235,7 @@ impl View<'_, '_> {
         let home = beside(request.client, self.servers);
         let is_blocked = request.consulted.is_none()
             && request.progress(self.moment, home).is_some_and(|(_, is_late)| is_late);
-        request.answer == Some(Answer::Refused) || request.answer.is_none() && is_blocked
+        request.response == Some(Answer::Refused) || request.response.is_none() && is_blocked
     }
 
     /// Outlines the servers that a client's latest request has reached, and labels the outline with their count and
@@ -303,7 +305,7 @@ impl View<'_, '_> {
         let is_cut = !self.moment.log.is_connected(transit.from, transit.to);
         match (transit.fate, transit.message) {
             (_, Message::Stored(_)) => false,
-            (Fate::Lost, _) => is_cut || request.answer.is_none(),
+            (Fate::Lost, _) => is_cut || request.response.is_none(),
             (_, Message::Have(..)) => !is_cut && request.number > 0 && request.ask == Ask::Price,
             (_, message) => !is_cut && !matches!(message, Message::Which(_)),
         }

@@ -28,7 +28,7 @@ pub(crate) fn facts(world: &World<Node>, change: &Change<Node>) -> Option<Fact> 
         return Some(Fact::event(response.to, Event::Consulted(servers)));
     };
     match change.replies.first() {
-        Some(answer) => Some(Fact::event(id, Event::Responded(*answer))),
+        Some(response) => Some(Fact::event(id, Event::Responded(*response))),
         None => (node.disk.numbers != before.disk.numbers).then(|| Fact::event(id, Event::Requested(ask))),
     }
 }
@@ -46,7 +46,7 @@ pub(crate) struct Request {
     /// The request's position among the requests of both clients, from 1; 0 for a client's initial read.
     pub(super) number: usize,
     pub(super) ask: Ask,
-    pub(crate) answer: Option<Answer>,
+    pub(crate) response: Option<Answer>,
     /// The request's latency, or its waiting time so far, in milliseconds.
     pub(super) elapsed: u64,
     /// The servers that the client's server had heard from when it responded.
@@ -70,7 +70,7 @@ impl Request {
                         client: fact.node,
                         number,
                         ask: *ask,
-                        answer: None,
+                        response: None,
                         elapsed: log.now().saturating_sub(fact.at.0),
                         consulted: None,
                         began: fact.step,
@@ -78,8 +78,8 @@ impl Request {
                         sent_at: fact.at.0,
                     });
                 }
-                (Event::Responded(answer), Some(request)) => {
-                    request.answer = Some(*answer);
+                (Event::Responded(response), Some(request)) => {
+                    request.response = Some(*response);
                     (request.ended, request.elapsed) = (Some(fact.step), fact.at.0 - request.sent_at);
                 }
                 (Event::Consulted(servers), Some(request)) => request.consulted = Some(servers.clone()),
@@ -96,8 +96,8 @@ impl Request {
 
     /// Whether the request is a read that returned a price that an acknowledged write had already replaced.
     pub(crate) fn is_stale(&self, all: &[Self]) -> bool {
-        let Some(Answer::Price(price)) = self.answer else { return false };
-        let precedes = |write: &Self, step| write.answer == Some(Answer::Done) && write.ended < Some(step);
+        let Some(Answer::Price(price)) = self.response else { return false };
+        let precedes = |write: &Self, step| write.response == Some(Answer::Done) && write.ended < Some(step);
         let Some(latest) =
             all.iter().filter(|write| precedes(write, self.began)).max_by_key(|write| write.began)
         else {
@@ -112,7 +112,7 @@ impl Request {
     /// majority.
     pub(super) fn progress(&self, moment: &Moment<'_, Cap>, server: NodeId) -> Option<(Vec<NodeId>, bool)> {
         let node = &moment.world.node(server).process;
-        match node.pending.as_ref().filter(|_| moment.world.is_up(server) && self.answer.is_none()) {
+        match node.pending.as_ref().filter(|_| moment.world.is_up(server) && self.response.is_none()) {
             Some(pending) => Some((pending.responders(), pending.tries > 0)),
             None => self.consulted.clone().map(|servers| (servers, node.rules.majority)),
         }
