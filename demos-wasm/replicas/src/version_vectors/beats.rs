@@ -53,8 +53,8 @@ pub(super) fn of(world: &World<Node>, ghost: &GhostState, change: &Change<Node>)
     })
 }
 
-fn action(Command { deed, server, .. }: Command) -> String {
-    match deed {
+fn action(Command { deed: action, server, .. }: Command) -> String {
+    match action {
         Deed::Read => format!("asks {server} for the cart"),
         Deed::Add(item) => format!("adds {item} via {server}"),
         Deed::Remove(item) => format!("removes {item} via {server}"),

@@ -191,8 +191,8 @@ impl Demo for VersionVectors {
     }
 
     fn command(&self, node: NodeId, request: CommandId, number: u32) -> Option<Command> {
-        let (_, server, deed) = self.commands(node).find(|(known, ..)| *known == request)?;
-        Some(Command { deed, server, mark: Mark::new(number) })
+        let (_, server, action) = self.commands(node).find(|(known, ..)| *known == request)?;
+        Some(Command { deed: action, server, mark: Mark::new(number) })
     }
 
     fn invariants() -> &'static [Invariant<Node, GhostState>] {

@@ -195,15 +195,15 @@ impl Rules {
         Self { kind, missing: 0 }
     }
 
-    /// Returns a copy in which the rule that `breach` refers to is also disabled.
+    /// Returns a copy in which the rule that `violation` refers to is also disabled.
     #[must_use]
-    pub fn without(self, breach: Breach) -> Self {
-        Self { missing: self.missing | 1 << breach as u8, ..self }
+    pub fn without(self, violation: Breach) -> Self {
+        Self { missing: self.missing | 1 << violation as u8, ..self }
     }
 
-    /// Whether the rule that `breach` refers to is disabled.
-    pub fn lacks(self, breach: Breach) -> bool {
-        self.missing >> breach as u8 & 1 == 1
+    /// Whether the rule that `violation` refers to is disabled.
+    pub fn lacks(self, violation: Breach) -> bool {
+        self.missing >> violation as u8 & 1 == 1
     }
 
     /// The time for an update's timestamp: the clock reading, or just after the latest timestamp seen if that is later.

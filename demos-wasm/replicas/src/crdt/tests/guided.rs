@@ -143,9 +143,9 @@ fn of_a_set_that_has_six_elements_deltas_are_shorter_than_states_with_every_seed
             let [_, bytes, as_states] = tally(&run)[..] else { panic!("{kind}, seed {seed}") };
             assert!(bytes < as_states, "{kind}, {replicas} replicas, seed {seed}: {bytes}, {as_states}");
             // S2's message doesn't mention the six existing elements.
-            let told = notes(&run)[1];
-            assert!(told.starts_with("The phone sends the delta {"), "{kind}, seed {seed}: {told}");
-            assert!(!told.contains("milk") && !told.contains("Laptop"), "{kind}, seed {seed}: {told}");
+            let note = notes(&run)[1];
+            assert!(note.starts_with("The phone sends the delta {"), "{kind}, seed {seed}: {note}");
+            assert!(!note.contains("milk") && !note.contains("Laptop"), "{kind}, seed {seed}: {note}");
         }
         notes(&guided("bytes", vec![text("type", kind)], 0))[1].to_owned()
     });
@@ -270,7 +270,7 @@ fn suggested_experiments_have_the_stated_outcome() {
 #[test]
 fn with_a_rule_disabled_the_page_names_a_law_and_shows_the_smallest_history() {
     let rules = Crdt::OPTIONS.iter().filter(|spec| spec.is_rule());
-    for (rule, breach) in rules.zip(Breach::ALL) {
+    for (rule, broken_rule) in rules.zip(Breach::ALL) {
         for (kind, name) in Kind::ALL.into_iter().zip(names("type")) {
             for (replication, how) in Replication::ALL.into_iter().zip(names("replication")) {
                 let options = vec![
@@ -283,8 +283,9 @@ fn with_a_rule_disabled_the_page_names_a_law_and_shows_the_smallest_history() {
                 let is_shown = bench.contains("class=\"proof\"");
                 // A guided run asks about the effect of raw clock timestamps, so the page doesn't reveal that effect in
                 // advance.
-                let is_told = breach.concerns(kind, replication) && breach != Breach::ClockAlone;
-                assert_eq!(is_shown, is_told, "{name} by {how} without {}", rule.name);
+                let is_expected =
+                    broken_rule.concerns(kind, replication) && broken_rule != Breach::ClockAlone;
+                assert_eq!(is_shown, is_expected, "{name} by {how} without {}", rule.name);
             }
         }
     }

@@ -183,13 +183,13 @@ fn a_million_long_histories_of_every_type_break_no_law() {
 #[test]
 fn random_histories_find_every_missing_rule() {
     for kind in Kind::ALL {
-        for breach in Breach::ALL {
+        for broken_rule in Breach::ALL {
             for replication in Replication::ALL {
-                if breach.concerns(kind, replication) {
-                    let rules = Rules::of(kind).without(breach);
+                if broken_rule.concerns(kind, replication) {
+                    let rules = Rules::of(kind).without(broken_rule);
                     let caught =
                         (0..2_000).find(|&seed| FaultyWorld::new(rules, replication, seed).run(40).is_err());
-                    assert!(caught.is_some(), "{kind:?} with {breach:?} by {replication:?}");
+                    assert!(caught.is_some(), "{kind:?} with {broken_rule:?} by {replication:?}");
                 }
             }
         }

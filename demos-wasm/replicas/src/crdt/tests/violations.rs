@@ -20,11 +20,11 @@ fn with_all_rules_no_small_history_breaks_a_law() {
 }
 
 /// The first law that is violated when a rule is disabled, and the number of steps needed to violate it.
-fn first(kind: Kind, breach: Breach, replication: Replication) -> (Law, usize) {
-    let found = smallest(Rules::of(kind).without(breach), replication, 6);
-    let counterexample = found
-        .counterexample
-        .unwrap_or_else(|| panic!("{breach:?} breaks nothing in {} situations of {kind:?}", found.examined));
+fn first(kind: Kind, broken_rule: Breach, replication: Replication) -> (Law, usize) {
+    let found = smallest(Rules::of(kind).without(broken_rule), replication, 6);
+    let counterexample = found.counterexample.unwrap_or_else(|| {
+        panic!("{broken_rule:?} breaks nothing in {} situations of {kind:?}", found.examined)
+    });
     assert!(
         counterexample.law == Law::Meant || counterexample.sides[0] != counterexample.sides[1],
         "the sides differ"
@@ -65,15 +65,24 @@ fn each_disabled_rule_violates_the_law_that_it_protects() {
         (LwwRegister, ClockAlone, State, (Law::Meant, 3)),
         (LwwRegister, ClockAlone, Operation, (Law::Meant, 3)),
     ];
-    for (kind, breach, replication, law) in expected {
-        assert_eq!(first(kind, breach, replication), law, "{kind:?} with {breach:?} by {replication:?}");
+    for (kind, broken_rule, replication, law) in expected {
+        assert_eq!(
+            first(kind, broken_rule, replication),
+            law,
+            "{kind:?} with {broken_rule:?} by {replication:?}"
+        );
     }
     // Check that the list covers exactly the combinations in which a rule applies.
     for kind in Kind::ALL {
-        for breach in Breach::ALL {
+        for broken_rule in Breach::ALL {
             for replication in [State, Operation] {
-                let listed = expected.iter().any(|(k, b, r, _)| (*k, *b, *r) == (kind, breach, replication));
-                assert_eq!(listed, breach.concerns(kind, replication), "{kind:?} {breach:?} {replication:?}");
+                let listed =
+                    expected.iter().any(|(k, b, r, _)| (*k, *b, *r) == (kind, broken_rule, replication));
+                assert_eq!(
+                    listed,
+                    broken_rule.concerns(kind, replication),
+                    "{kind:?} {broken_rule:?} {replication:?}"
+                );
             }
         }
     }
@@ -83,11 +92,11 @@ fn each_disabled_rule_violates_the_law_that_it_protects() {
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn disabling_an_irrelevant_rule_violates_nothing() {
     for kind in Kind::ALL {
-        for breach in Breach::ALL {
+        for broken_rule in Breach::ALL {
             for replication in [Replication::State, Replication::Operation] {
-                if !breach.concerns(kind, replication) {
-                    let found = smallest(Rules::of(kind).without(breach), replication, 4);
-                    assert_eq!(found.counterexample, None, "{kind:?} {breach:?} {replication:?}");
+                if !broken_rule.concerns(kind, replication) {
+                    let found = smallest(Rules::of(kind).without(broken_rule), replication, 4);
+                    assert_eq!(found.counterexample, None, "{kind:?} {broken_rule:?} {replication:?}");
                 }
             }
         }

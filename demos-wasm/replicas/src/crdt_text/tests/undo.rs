@@ -265,10 +265,10 @@ fn the_description_of_an_undo_names_its_target() {
             run.forward();
         }
     }
-    let told = run.records()[start..].iter().map(|record| record.sentence.as_str());
-    let told: Vec<&str> = told.filter(|told| !told.contains("acknowledg")).collect();
+    let sentences = run.records()[start..].iter().map(|record| record.sentence.as_str());
+    let sentences: Vec<&str> = sentences.filter(|sentence| !sentence.contains("acknowledg")).collect();
     assert_eq!(
-        told,
+        sentences,
         [
             "Ann deletes “H” and now sees “i !”.",
             "Ben applies an operation (Ann deletes “H”) and now sees “i !”.",

@@ -40,8 +40,8 @@ fn is_synced(now: &NowOf<'_, VersionVectors>) -> bool {
 
 /// Returns whether the clients are idle and no sync message from S2 is in flight.
 fn s1_is_synced(now: &NowOf<'_, VersionVectors>) -> bool {
-    let is_telling = |message: &Message| matches!(message, Message::Sync(_));
-    settled(now) && !now.world.flights().iter().any(|flight| flight.from == S2 && is_telling(&flight.message))
+    let is_sync = |message: &Message| matches!(message, Message::Sync(_));
+    settled(now) && !now.world.flights().iter().any(|flight| flight.from == S2 && is_sync(&flight.message))
 }
 
 /// Whether all servers store the same versions.
@@ -51,8 +51,8 @@ fn servers_agree(now: &NowOf<'_, VersionVectors>) -> bool {
 
 /// Returns an intervention that makes a client perform an action through a server. Clients and servers are numbered
 /// from 1.
-fn ask(client: u8, deed: Deed, server: u8) -> Intervention {
-    Intervention::Request(NodeId::client(client - 1), request(deed, NodeId(server - 1)))
+fn ask(client: u8, action: Deed, server: u8) -> Intervention {
+    Intervention::Request(NodeId::client(client - 1), request(action, NodeId(server - 1)))
 }
 
 fn partition_servers() -> Vec<Intervention> {

@@ -111,10 +111,10 @@ impl Shop {
     }
 
     /// Makes a client or server perform an action through S1. Each action has a later timestamp than the last.
-    fn ask(&mut self, id: NodeId, deed: Deed) {
+    fn ask(&mut self, id: NodeId, action: Deed) {
         self.requests += 1;
         let context = StepContext { clock: u64::from(self.requests), ..StepContext::default() };
-        let command = Command { deed, server: S1, mark: Mark::new(self.requests) };
+        let command = Command { deed: action, server: S1, mark: Mark::new(self.requests) };
         let change = self.world.command_in(context, id, command).unwrap();
         self.ghost.observe(&self.world, Action::Request(id, CommandId::USUAL), &change);
     }
@@ -172,10 +172,10 @@ fn a_write_is_persisted_before_it_is_reported() {
     let [mut server, mut client] = [S1, C1].map(|id| world.node(id).process.clone());
     let add = Command { deed: Deed::Add(Item::Milk), server: S1, mark: Mark::new(1) };
     let effects = client.react(Event::Command(add));
-    let [Effect::Persist(State::Client(kept)), Effect::Send { message, .. }] = effects.as_slice() else {
+    let [Effect::Persist(State::Client(saved)), Effect::Send { message, .. }] = effects.as_slice() else {
         panic!("{effects:?}")
     };
-    assert_eq!(kept.writes, 1, "or the number would be given twice");
+    assert_eq!(saved.writes, 1, "or the number would be given twice");
     let arrives = || Event::Receive { from: C1, message: message.clone() };
     let effects = server.react(arrives());
     assert!(matches!(effects.as_slice(), [Effect::Persist(_), Effect::Send { .. }]), "{effects:?}");

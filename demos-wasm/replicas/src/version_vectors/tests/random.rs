@@ -91,7 +91,7 @@ impl Run {
         let (Some(id), Some(server)) = (self.pick(&clients), self.pick(&servers)) else { return };
         let Some(item) = self.pick(&[Item::Milk, Item::Bread, Item::Eggs]) else { return };
         let last = if faults.forgetting { 11 } else { 8 };
-        let deed = match self.generator.within(&(0..=last)) {
+        let action = match self.generator.within(&(0..=last)) {
             0..=3 => Deed::Read,
             4 | 5 => Deed::Add(item),
             6 => Deed::Merge,
@@ -101,7 +101,7 @@ impl Run {
         };
         let clock = if faults.skewed && id.index() % 2 == 1 { 0 } else { clock };
         self.requests += 1;
-        let command = Command { deed, server, mark: Mark::new(self.requests) };
+        let command = Command { deed: action, server, mark: Mark::new(self.requests) };
         let context = StepContext { clock, ..StepContext::default() };
         if let Some(change) = self.world.command_in(context, id, command) {
             self.note(Action::Request(id, CommandId::default()), &change);
