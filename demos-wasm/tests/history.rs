@@ -274,7 +274,10 @@ fn intervening_in_the_past_replaces_later_interventions() {
     let flights = run.flights().len();
     run.seek(150);
     assert!(run.intervene(run.now(), skew(2)));
-    assert_eq!(run.interventions().iter().map(|deed| deed.what).collect::<Vec<_>>(), [skew(2)]);
+    assert_eq!(
+        run.interventions().iter().map(|intervention| intervention.what).collect::<Vec<_>>(),
+        [skew(2)]
+    );
     assert_eq!(run.branches().len(), 1);
     assert!(run.flights().len() < flights);
     for (number, flight) in run.flights().iter().enumerate() {

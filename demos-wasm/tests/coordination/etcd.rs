@@ -10,7 +10,7 @@ use demos::parts::store::{Condition, LeaseId, Refusal, Revision, Store, Version,
 fn the_store_responds_like_etcd() {
     let (_, transcript) = read("etcd.txt");
     let mut ours = StoreCli { store: Store::default(), leases: Vec::new() };
-    assert_eq!(replay(&transcript, |command| ours.answer(&words(command)).join("\n")), transcript);
+    assert_eq!(replay(&transcript, |command| ours.respond(&words(command)).join("\n")), transcript);
 }
 
 /// The simulated key-value store, wrapped in the command interface of `etcdctl`.
@@ -67,7 +67,7 @@ impl StoreCli {
         Write::Put(words[1].clone(), words[2].clone(), lease)
     }
 
-    fn answer(&mut self, command: &[String]) -> Vec<String> {
+    fn respond(&mut self, command: &[String]) -> Vec<String> {
         let is_prefix = command.iter().any(|word| word == "--prefix");
         let at = command.iter().find_map(|word| word.strip_prefix("--rev=")?.parse().ok());
         let lease = |word: &str| LeaseId(word.trim_start_matches("lease-").parse().unwrap());
@@ -110,7 +110,7 @@ impl StoreCli {
                 if is_done {
                     lines.extend(writes.iter().map(|_| self.revision()));
                 } else {
-                    lines.extend(self.answer(&words(otherwise)));
+                    lines.extend(self.respond(&words(otherwise)));
                 }
                 lines
             }
@@ -171,7 +171,7 @@ impl Cluster {
         let mut cluster =
             Self { _members: running, endpoints: endpoints.join(","), leases: Vec::new(), _disks: disks };
         for _ in 0..60 {
-            if cluster.answer("get nothing").contains("Count") {
+            if cluster.respond("get nothing").contains("Count") {
                 return cluster;
             }
             std::thread::sleep(Duration::from_millis(500));
@@ -179,7 +179,7 @@ impl Cluster {
         panic!("etcd doesn't answer");
     }
 
-    fn answer(&mut self, command: &str) -> String {
+    fn respond(&mut self, command: &str) -> String {
         let mut command = words(command);
         if command[0] == "sleep" {
             std::thread::sleep(Duration::from_secs(command[1].parse().unwrap()));
@@ -233,5 +233,5 @@ fn the_etcd_recording_matches_a_real_server() {
     let version = installed_version(Command::new("etcd").arg("--version"), "etcd-server");
     installed_version(Command::new("etcdctl").env("ETCDCTL_API", "3").arg("version"), "etcd-client");
     let mut cluster = Cluster::start();
-    compare("etcd.txt", version.lines().next().unwrap(), |command| cluster.answer(command));
+    compare("etcd.txt", version.lines().next().unwrap(), |command| cluster.respond(command));
 }

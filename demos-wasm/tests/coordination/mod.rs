@@ -21,14 +21,14 @@ fn file(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/coordination").join(name)
 }
 
-/// Passes each command in a transcript to `answer`, and returns the transcript with the new responses. Command lines
+/// Passes each command in a transcript to `respond`, and returns the transcript with the new responses. Command lines
 /// start with `$ `, and all other lines except comments are responses.
-fn replay(transcript: &str, mut answer: impl FnMut(&str) -> String) -> String {
+fn replay(transcript: &str, mut respond: impl FnMut(&str) -> String) -> String {
     let mut output = String::new();
     for line in transcript.lines() {
         if let Some(command) = line.strip_prefix("$ ") {
-            let answer = answer(command);
-            output += &format!("{line}\n{answer}{}", if answer.is_empty() { "" } else { "\n" });
+            let response = respond(command);
+            output += &format!("{line}\n{response}{}", if response.is_empty() { "" } else { "\n" });
         } else if line.is_empty() || line.starts_with('#') {
             output += &format!("{line}\n");
         }
@@ -45,9 +45,9 @@ fn read(name: &str) -> (String, String) {
 }
 
 /// Compares a live program's responses with the recorded transcript, or updates the transcript.
-fn compare(name: &str, version: &str, answer: impl FnMut(&str) -> String) {
+fn compare(name: &str, version: &str, respond: impl FnMut(&str) -> String) {
     let (_, transcript) = read(name);
-    let actual = replay(&transcript, answer);
+    let actual = replay(&transcript, respond);
     // Another version of the program may give the same answers.
     if actual != transcript {
         expect_test::expect_file![file(name)].assert_eq(&format!("# {version}\n{actual}"));

@@ -18,7 +18,7 @@ const JAR: &str = "/usr/share/java/zookeeper.jar";
 fn the_tree_responds_like_zookeeper() {
     let (_, transcript) = read("zookeeper.txt");
     let mut ours = TreeCli { tree: Tree::default(), watches: Watches::default(), sessions: BTreeMap::new() };
-    assert_eq!(replay(&transcript, |command| ours.answer(command)), transcript);
+    assert_eq!(replay(&transcript, |command| ours.respond(command)), transcript);
 }
 
 /// The simulated znode tree, wrapped in the command interface of `zkCli.sh`.
@@ -29,12 +29,12 @@ struct TreeCli {
 }
 
 impl TreeCli {
-    fn answer(&mut self, line: &str) -> String {
+    fn respond(&mut self, line: &str) -> String {
         let (name, command) = line.split_once(": ").unwrap();
         let session = *self.sessions.entry(name.to_owned()).or_insert_with(|| self.tree.open());
         let before = self.tree.revision();
         let mut output: Vec<(String, String)> =
-            self.execute(session, command).into_iter().map(|answer| (name.to_owned(), answer)).collect();
+            self.execute(session, command).into_iter().map(|response| (name.to_owned(), response)).collect();
         for (watcher, path, kind) in self.watches.fire(&self.tree.events_after(before)) {
             let kind = match kind {
                 EventKind::Created => "NodeCreated",
@@ -224,7 +224,7 @@ impl LiveEnsemble {
         heard
     }
 
-    fn answer(&mut self, line: &str) -> String {
+    fn respond(&mut self, line: &str) -> String {
         let (name, command) = line.split_once(": ").unwrap();
         if !self.sessions.contains_key(name) {
             let session = self.connect(name);
@@ -267,5 +267,5 @@ fn the_zookeeper_recording_matches_a_real_server() {
     let packages = "libzookeeper-java and default-jre-headless";
     let version = installed_version(&mut java("org.apache.zookeeper.version.VersionInfoMain"), packages);
     let mut living = LiveEnsemble::start();
-    compare("zookeeper.txt", version.trim(), |command| living.answer(command));
+    compare("zookeeper.txt", version.trim(), |command| living.respond(command));
 }

@@ -16,15 +16,15 @@ fn leadership_count(run: &DemoRun) -> usize {
 /// Counts the servers that the leader knew to have stored a write when it responded to the client: the leader itself
 /// and every follower that had acknowledged the entry.
 fn holders(run: &DemoRun) -> usize {
-    let Some(answer) = arrived(run, "client-answer").next() else { return 0 };
-    let asked =
-        arrived(run, "client-ask").filter(|ask| ask.to == answer.from && ask.ended_by < Some(answer.sent_by));
+    let Some(response) = arrived(run, "client-answer").next() else { return 0 };
+    let asked = arrived(run, "client-ask")
+        .filter(|ask| ask.to == response.from && ask.ended_by < Some(response.sent_by));
     let asked = asked.last().and_then(|ask| ask.ended_by).unwrap_or(0);
     let has_entry = |ack: &&MessageRecord| {
         arrived(run, "entries").any(|sent| sent.sent_by >= asked && sent.ended_by == Some(ack.sent_by))
     };
     let known =
-        arrived(run, "ack").filter(|ack| ack.to == answer.from && ack.ended_by <= Some(answer.sent_by));
+        arrived(run, "ack").filter(|ack| ack.to == response.from && ack.ended_by <= Some(response.sent_by));
     1 + known.filter(has_entry).map(|ack| ack.from).collect::<BTreeSet<_>>().len()
 }
 
@@ -69,8 +69,8 @@ pub(super) const TRUTHS: &[Truth] = &[
     }),
     ("raft", "old-leader-read", |run| {
         let healed = run.records().iter().rposition(|record| record.happening == EventKind::Network);
-        let mut answers = arrived(run, "client-answer").filter(|answer| answer.to == NodeId::client(1));
-        Choice::Answer(if answers.any(|answer| answer.ended_by < healed) { 0 } else { 2 })
+        let mut responses = arrived(run, "client-answer").filter(|response| response.to == NodeId::client(1));
+        Choice::Answer(if responses.any(|response| response.ended_by < healed) { 0 } else { 2 })
     }),
     ("raft", "asked-twice", |run| first_if(is_broken(run, "Linearizability"))),
     ("raft", "when-to-vote", |run| {
