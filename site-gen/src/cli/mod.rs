@@ -187,14 +187,14 @@ struct BuildArguments {
     #[arg(long, value_enum, default_value_t)]
     demos: Demos,
     /// URL at which the site will be published [default: `base_url` in the configuration]
-    #[arg(long, value_name = "URL", value_parser = address)]
+    #[arg(long, value_name = "URL", value_parser = parse_url)]
     base_url: Option<String>,
     /// Include drafts
     #[arg(long)]
     drafts: bool,
 }
 
-fn address(url: &str) -> Result<String, String> {
+fn parse_url(url: &str) -> Result<String, String> {
     if site_gen::config::is_address(url) {
         return Ok(url.to_owned());
     }

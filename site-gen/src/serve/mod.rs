@@ -148,7 +148,7 @@ pub fn run_with(
         options,
         date,
         out,
-        kept_setting: None,
+        blocking_setting: None,
         progress,
         server: &server,
         builder: Builder::for_server(jobs.clone()),
@@ -187,7 +187,7 @@ struct Session<'a> {
     /// The folder to which each build is written, if any.
     out: Option<PathBuf>,
     /// The setting that prevented the last write. It is reported only once.
-    kept_setting: Option<&'static str>,
+    blocking_setting: Option<&'static str>,
     progress: &'a dyn Progress,
     server: &'a Server,
     /// The builder, which caches results between builds so that an edit rebuilds only the affected parts.
@@ -341,14 +341,14 @@ impl Session<'_> {
 
         match written {
             Written::Replaced(removal) => {
-                if self.kept_setting.take().is_some() {
+                if self.blocking_setting.take().is_some() {
                     self.progress.note(&format!("updating `{}` again", displayed(out)));
                 }
                 for_people(removal.as_deref(), false).iter().for_each(|text| self.progress.note(text));
             }
-            Written::Skipped(setting) if self.kept_setting == Some(setting) => {}
+            Written::Skipped(setting) if self.blocking_setting == Some(setting) => {}
             Written::Skipped(setting) => {
-                self.kept_setting = Some(setting);
+                self.blocking_setting = Some(setting);
                 self.progress.note(&format!(
                     "not updating `{}`, because {setting}; build again to publish your changes, or pass `--out` \
                      to save this preview",

@@ -142,8 +142,9 @@ impl<'a> Statement<'a> {
     pub(in crate::markdown) fn at(text: &'a str) -> Option<Self> {
         let rest = text.strip_prefix("{%")?;
         // Stopping at the next statement keeps the search linear on a page with many unclosed ones.
-        let mut signs = rest.match_indices('%').map(|(at, _)| rest.split_at(at));
-        let (written, end) = signs.find(|(before, end)| end.starts_with("%}") || before.ends_with('{'))?;
+        let mut percent_splits = rest.match_indices('%').map(|(at, _)| rest.split_at(at));
+        let (written, end) =
+            percent_splits.find(|(before, end)| end.starts_with("%}") || before.ends_with('{'))?;
 
         let inside = written.trim_matches(|c: char| matches!(c, '-' | '+') || c.is_whitespace());
         let (name, arguments) = inside.split_once(char::is_whitespace).unwrap_or((inside, ""));

@@ -10,7 +10,7 @@ use crate::render::html::text::escaped;
 #[must_use]
 pub(crate) fn figure(demo: &DemoFence, provided: &Demo, id: &str) -> String {
     // A failed preview has already been reported by an earlier stage.
-    let Ok(still) = provided.provider().preview(&demo.request()) else { return String::new() };
+    let Ok(preview) = provided.provider().preview(&demo.request()) else { return String::new() };
     let family = provided.family();
     let predict =
         demo.predict.as_ref().map_or(String::new(), |text| format!(" data-predict=\"{}\"", escaped(text)));
@@ -24,8 +24,8 @@ pub(crate) fn figure(demo: &DemoFence, provided: &Demo, id: &str) -> String {
         id = escaped(id),
         name = escaped(&demo.id),
         settings = escaped(&demo.run.clone().unwrap_or_else(|| settings_text(&demo.settings))),
-        stage = still.stage,
-        story = still.story,
+        stage = preview.stage,
+        story = preview.story,
         caption = escaped(caption),
     )
 }

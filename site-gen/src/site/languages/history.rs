@@ -79,13 +79,13 @@ fn texts(folder: &Path, names: &str) -> Option<Vec<Option<String>>> {
     // The output is usable regardless of the exit status.
     let _ = git.wait();
     read.ok()?;
-    Some(answers(&output))
+    Some(parse_responses(&output))
 }
 
 /// Parses the output of `git cat-file --batch`. Each object is a `<hash> blob <length>` line followed by the text and a
 /// line break. A missing object is a single line.
-fn answers(output: &[u8]) -> Vec<Option<String>> {
-    let mut answers = Vec::new();
+fn parse_responses(output: &[u8]) -> Vec<Option<String>> {
+    let mut responses = Vec::new();
     let mut rest = output;
     while let Some(end) = rest.iter().position(|byte| *byte == b'\n') {
         let head = String::from_utf8_lossy(&rest[..end]);
@@ -93,10 +93,11 @@ fn answers(output: &[u8]) -> Vec<Option<String>> {
         let mut words = head.rsplit(' ');
         let length = words.next().and_then(|length| length.parse::<usize>().ok());
         let text = length.filter(|_| words.next() == Some("blob")).and_then(|length| rest.get(..length));
-        answers.push(text.map(|text| crate::base::formats::text::decode(text.to_vec()).unwrap_or_default()));
+        responses
+            .push(text.map(|text| crate::base::formats::text::decode(text.to_vec()).unwrap_or_default()));
         rest = text.and_then(|text| rest.get(text.len() + 1..)).unwrap_or(rest);
     }
-    answers
+    responses
 }
 
 #[cfg(test)]
@@ -106,7 +107,7 @@ mod tests {
     #[test]
     fn git_batch_output_is_split_into_objects() {
         let output = b"1a blob 4\na\nb\n\nabc:./x y missing\n2b blob 0\n\n3c blob 1\nz\n";
-        let texts: Vec<_> = answers(output);
+        let texts: Vec<_> = parse_responses(output);
         assert_eq!(texts, [Some("a\nb\n".to_owned()), None, Some(String::new()), Some("z".to_owned())]);
     }
 

@@ -219,9 +219,8 @@ impl<'a, 's> Resolver<'a, 's> {
         let written = path;
         let path = normal(base, &written);
         let is_by_browser = self.is_relative_to_url(&written, &fragment);
-        let from_address =
-            || self.page_by_url(&normal(self.page.url.trim_end_matches("index.html"), &written));
-        if let Some(page) = is_by_browser.then(from_address).flatten().or_else(|| self.page_at(&path)) {
+        let from_url = || self.page_by_url(&normal(self.page.url.trim_end_matches("index.html"), &written));
+        if let Some(page) = is_by_browser.then(from_url).flatten().or_else(|| self.page_at(&path)) {
             if self.switches_language(&path, page, &fragment) {
                 return Target::Page { page, anchor: self.named.anchor(self.site, page, &fragment) };
             }
@@ -456,14 +455,13 @@ impl<'a, 's> Resolver<'a, 's> {
     }
 
     /// Finds the page at a URL. In another generator's project, the match ignores case and a Markdown extension.
-    fn page_by_url(&self, address: &str) -> Option<PageIndex> {
-        let endings: &[&str] = if self.project.has_tool() { &[".html", ".md", ".mdx"] } else { &[".html"] };
-        let address = endings.iter().find_map(|ending| address.strip_suffix(ending)).unwrap_or(address);
-        let (folder, name) = address.rsplit_once('/').unwrap_or(("", address));
-        let url = normal(
-            if ["index", "_index", "README"].contains(&name) { folder } else { address },
-            "index.html",
-        );
+    fn page_by_url(&self, url: &str) -> Option<PageIndex> {
+        let extensions: &[&str] =
+            if self.project.has_tool() { &[".html", ".md", ".mdx"] } else { &[".html"] };
+        let url = extensions.iter().find_map(|extension| url.strip_suffix(extension)).unwrap_or(url);
+        let (folder, name) = url.rsplit_once('/').unwrap_or(("", url));
+        let url =
+            normal(if ["index", "_index", "README"].contains(&name) { folder } else { url }, "index.html");
         let served = || self.named.by_url.get(&as_served(&url)).filter(|_| self.project.has_tool());
         let readme = (name == "README").then(|| self.named.by_url.get(&normal(folder, "readme/index.html")));
         readme.flatten().or_else(|| self.named.by_url.get(&url)).or_else(served).copied()
@@ -483,11 +481,11 @@ impl<'a, 's> Resolver<'a, 's> {
     fn published_elsewhere(&self, path: &str, is_folder: bool, fragment: &str) -> Option<Target> {
         let as_folder = format!("{path}/");
         let matching = self.external.iter().filter(|(prefix, _)| as_folder.starts_with(prefix.as_str()));
-        let (prefix, address) = matching.max_by_key(|(prefix, _)| prefix.len())?;
+        let (prefix, base_url) = matching.max_by_key(|(prefix, _)| prefix.len())?;
         let rest = as_folder[prefix.len()..].trim_end_matches('/');
         // Keep the `.md` extension for a repository browser such as GitHub, which shows Markdown under its file name.
         let is_repository =
-            ["/blob/", "/tree/", "/raw/", "/src/branch/"].iter().any(|view| address.contains(view));
+            ["/blob/", "/tree/", "/raw/", "/src/branch/"].iter().any(|view| base_url.contains(view));
         let rest = match rest.strip_suffix(".md").filter(|_| !is_repository) {
             Some("README" | "index") => String::new(),
             Some(page) => format!("{}/", page.trim_end_matches("/README").trim_end_matches("/index")),
@@ -495,6 +493,6 @@ impl<'a, 's> Resolver<'a, 's> {
             None => rest.to_owned(),
         };
         let fragment = if fragment.is_empty() { String::new() } else { format!("#{fragment}") };
-        Some(Target::External(format!("{address}{}{fragment}", encoded(&rest))))
+        Some(Target::External(format!("{base_url}{}{fragment}", encoded(&rest))))
     }
 }

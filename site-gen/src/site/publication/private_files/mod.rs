@@ -126,10 +126,10 @@ impl HiddenText {
 
         // A URL that ends in a file's whole path may be that of this site, or of its repository.
         for path in &remote_paths {
-            let mut endings =
+            let mut suffixes =
                 std::iter::successors(Some(path.as_str()), |rest| Some(rest.split_once('/')?.1))
                     .take(DEPTH_MAX);
-            files.extend(endings.find_map(|ending| index.resolve("", ending)));
+            files.extend(suffixes.find_map(|suffix| index.resolve("", suffix)));
         }
         files
     }
