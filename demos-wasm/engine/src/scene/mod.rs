@@ -104,7 +104,7 @@ pub(crate) struct Layout {
         not(all(feature = "tools", not(target_arch = "wasm32"))),
         expect(dead_code, reason = "for checks")
     )]
-    pub(crate) geometry: drawing::geometry::Geometry,
+    pub(crate) geometry: drawing::paint::geometry::Geometry,
 }
 
 impl Scene {

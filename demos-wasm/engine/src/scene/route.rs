@@ -35,7 +35,7 @@ pub(super) fn distance_to_segment(point: Point, [a, b]: Segment) -> i64 {
 
 /// A quadratic Bézier curve.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Route {
+pub(crate) struct Route {
     pub(super) from: Point,
     pub(super) control: Point,
     pub(super) to: Point,
@@ -123,7 +123,7 @@ impl Route {
 
 /// One or more curves that are joined end to end.
 #[derive(Debug, Clone)]
-pub(super) struct Path {
+pub(crate) struct Path {
     first: Route,
     rest: Vec<Route>,
 }

@@ -254,8 +254,8 @@ pub(super) fn check(
     problems.content.extend(lints::absolute_link::check(&site, config));
     problems.content.extend(lints::ignored_front_matter::check(&site, config, template_keys));
     problems.content.extend(lints::question_answers::check(&site, config, &theme.words, cache));
-    problems.content.extend(render::markdown::unexpanded_includes(&site, config));
-    problems.content.extend(render::translations::missing(&site, theme));
+    problems.content.extend(render::machine_readable::markdown::unexpanded_includes(&site, config));
+    problems.content.extend(render::theme::translations::missing(&site, theme));
     problems.content.extend(lints::large_file::in_content(&site));
     problems.elsewhere.extend(lints::large_file::elsewhere(
         &site,
@@ -366,7 +366,7 @@ pub(super) fn index(
     progress.stage("indexing");
     rayon::join(
         || render::search::add(site, &context.config.language, cache, destination),
-        || render::markdown::add(site, &context.config, destination),
+        || render::machine_readable::markdown::add(site, &context.config, destination),
     );
 }
 

@@ -37,7 +37,6 @@ use crate::site::cache::Cache;
 use crate::site::config::project::CodeRules;
 use crate::site::urls::moved_content::FigureIds;
 use crate::site::{Page, Site, relative_url};
-use ::modules;
 
 /// The context for rendering pieces.
 #[derive(Clone, Copy)]

@@ -66,7 +66,12 @@ fn move_script(folder: &str, urls: &mut AssetUrls, output: &mut Output) {
 }
 
 /// Returns the template context of a demo's standalone page at `url`.
-pub(crate) fn context(shared: &Shared<'_>, url: &str, demo: &Demo, is_exported: bool) -> tera::Context {
+pub(in crate::render) fn context(
+    shared: &Shared<'_>,
+    url: &str,
+    demo: &Demo,
+    is_exported: bool,
+) -> tera::Context {
     let mut context = shared.demo(url, demo, None, &shared.config.language);
     let manifest = shared.cache.block(&["demo manifest", &demo.key()], || manifest(demo).to_string());
     context.insert("manifest", &*manifest);

@@ -214,7 +214,7 @@ fn link_attributes(from: &Page, to: &Page) -> String {
 }
 
 /// Returns the attributes by which `progress.js` identifies a page's navigation entry, and counts the modules.
-pub(crate) fn progress_attributes(site: &Site, page: &Page) -> String {
+pub(super) fn progress_attributes(site: &Site, page: &Page) -> String {
     let kind = if page.kind == PageKind::Module { " data-kind=\"module\"" } else { "" };
     format!(" data-page=\"{}\"{kind}", escaped(site.original_url(page)))
 }

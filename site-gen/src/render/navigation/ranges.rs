@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 /// The maximum number of entries in a range, and of ranges in a larger range.
-pub(crate) const RANGE_MAX: usize = 100;
+pub(super) const RANGE_MAX: usize = 100;
 
 /// Divides a list of `count` entries into consecutive rows. Each entry near the position `current` has its own row.
 pub(crate) fn rows(count: usize, current: usize) -> Vec<Range<usize>> {

@@ -85,7 +85,7 @@ struct Placed {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Role {
+pub(crate) enum Role {
     /// A label or other annotation.
     Annotation,
     /// Data that a node holds.

@@ -8,7 +8,7 @@ mod writer;
 use foldhash::HashMap;
 
 use self::tree::Node;
-pub(crate) use self::writer::COMPLETE_MAX;
+pub(super) use self::writer::COMPLETE_MAX;
 use self::writer::{Writer, push_url};
 use super::ranges::RANGE_MAX;
 use crate::base::caching::hash::{self, Key};

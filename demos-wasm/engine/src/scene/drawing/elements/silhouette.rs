@@ -40,7 +40,7 @@ impl Silhouette {
         }
     }
 
-    pub(crate) fn has_room_for_name(self) -> bool {
+    pub(super) fn has_room_for_name(self) -> bool {
         matches!(self, Self::Disc | Self::Server | Self::Store | Self::Heading)
     }
 
@@ -63,7 +63,7 @@ impl Silhouette {
     }
 
     /// The center of the name, for a name that is inside the silhouette.
-    pub(crate) fn name_position(self, body: Rect, metrics: Metrics) -> Point {
+    pub(super) fn name_position(self, body: Rect, metrics: Metrics) -> Point {
         match self {
             Self::Server => Point { y: body.y + 7 + line_height(metrics.font(100)) / 2, ..body.center() },
             Self::Store => Point { y: body.y + lid(true, metrics), ..body.center() },

@@ -79,7 +79,7 @@ impl Grid {
     }
 
     /// The diameter of a node's disc. It leaves room between the discs for messages and partition walls.
-    pub(crate) fn diameter(&self, metrics: Metrics) -> i64 {
+    pub(super) fn diameter(&self, metrics: Metrics) -> i64 {
         (self.spacing() * 62 / 100).max(metrics.pick(28, 23)).min(metrics.pick(52, 40)).min(self.spacing())
     }
 

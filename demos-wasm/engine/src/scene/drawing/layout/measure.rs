@@ -70,7 +70,7 @@ pub(crate) fn span(lengths: impl Iterator<Item = i64>, gap: i64) -> i64 {
 }
 
 /// Converts between a width and height, and a length and thickness in this direction.
-pub(crate) fn orient(direction: Direction, (a, b): Size) -> Size {
+pub(super) fn orient(direction: Direction, (a, b): Size) -> Size {
     if direction == Direction::Down { (b, a) } else { (a, b) }
 }
 
@@ -160,7 +160,7 @@ impl Part {
     }
 
     /// The part's height when it is `width` wide, which is more than its preferred height if its contents wrap.
-    pub(crate) fn height_at(&self, width: i64, metrics: Metrics) -> i64 {
+    pub(super) fn height_at(&self, width: i64, metrics: Metrics) -> i64 {
         if width >= self.preferred.0 && self.children.iter().all(|child| child.grow == 0) {
             return self.preferred.1;
         }
@@ -183,20 +183,20 @@ impl Part {
         self.preferred.1.max(height + 2 * self.padding.1)
     }
 
-    pub(crate) fn width_demand(&self) -> Demand {
+    pub(super) fn width_demand(&self) -> Demand {
         Demand { smallest: self.smallest.0, preferred: self.preferred.0, grow: self.grow }
     }
 
-    pub(crate) fn width_demands(&self) -> Vec<Demand> {
+    pub(super) fn width_demands(&self) -> Vec<Demand> {
         self.children.iter().map(Self::width_demand).collect()
     }
 
-    pub(crate) fn height_demand(&self, width: i64, metrics: Metrics) -> Demand {
+    pub(super) fn height_demand(&self, width: i64, metrics: Metrics) -> Demand {
         let preferred = self.height_at(width, metrics);
         Demand { smallest: self.smallest.1 + preferred - self.preferred.1, preferred, grow: self.grow }
     }
 
-    pub(crate) fn is_row(&self) -> bool {
+    pub(super) fn is_row(&self) -> bool {
         matches!(self.kind, Kind::Sequence(Direction::Across))
     }
 
@@ -205,12 +205,12 @@ impl Part {
     }
 
     /// The space between a grid's columns, which is the largest gap of its rows.
-    pub(crate) fn column_gap(&self) -> i64 {
+    pub(super) fn column_gap(&self) -> i64 {
         self.rows().map(|row| row.gap).max().unwrap_or(0)
     }
 
     /// The demands of a grid's columns, if each cell prefers the size `size_of(cell)`.
-    pub(crate) fn column_demands(&self, size_of: fn(&Self) -> Size) -> Vec<Demand> {
+    pub(super) fn column_demands(&self, size_of: fn(&Self) -> Size) -> Vec<Demand> {
         let column_count = self.rows().map(|row| row.children.len()).max().unwrap_or(0);
         let mut columns = vec![Demand::default(); column_count];
 
@@ -242,7 +242,7 @@ impl Part {
 
     /// Returns the children that a list of recent parts shows in `length`, and the number that it omits. The last
     /// child and the essential ones are always shown.
-    pub(crate) fn recent_children(&self, length: i64, metrics: Metrics) -> (Vec<&Self>, usize) {
+    pub(super) fn recent_children(&self, length: i64, metrics: Metrics) -> (Vec<&Self>, usize) {
         let mut shown: Vec<&Self> = self.children.iter().collect();
         let Kind::Recent(note) = self.kind else { return (shown, 0) };
 

@@ -73,7 +73,7 @@ impl End<'_> {
     }
 
     /// The point on the outline in the direction of `target`.
-    pub(crate) fn port(self, target: Point) -> Point {
+    pub(super) fn port(self, target: Point) -> Point {
         let (center, (area, is_round)) = (self.center(), self.outline());
         if is_round {
             return center.step(target, area.height / 2);

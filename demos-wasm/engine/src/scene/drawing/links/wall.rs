@@ -45,7 +45,7 @@ impl Wall {
     }
 
     /// Whether a path crosses the wall, or passes within `margin` units of it.
-    pub(crate) fn crowds(&self, path: &Path, margin: i64) -> bool {
+    pub(super) fn crowds(&self, path: &Path, margin: i64) -> bool {
         let mut nearby = path.segments().filter(|segment| touches(*segment, self.bounds.grown(margin)));
         self.crosses(path)
             || nearby.any(|it| {
@@ -54,7 +54,7 @@ impl Wall {
     }
 
     /// The number of actors, tokens, and labels that the wall would touch.
-    pub(crate) fn collisions(&self, painter: &Painter<'_>) -> usize {
+    pub(super) fn collisions(&self, painter: &Painter<'_>) -> usize {
         let nearby = painter.obstacles.iter().filter(|obstacle| obstacle.area.grown(2).overlaps(self.bounds));
         nearby
             .filter(|obstacle| self.segments().any(|segment| obstacle.is_near(segment, self.half + 1)))
@@ -62,7 +62,7 @@ impl Wall {
     }
 
     /// Whether the gaps around obstacles and the paths in `passing` would leave at most half of the wall.
-    pub(crate) fn is_obscured(&self, painter: &Painter<'_>, passing: &[&Path]) -> bool {
+    pub(super) fn is_obscured(&self, painter: &Painter<'_>, passing: &[&Path]) -> bool {
         2 * self.stretches(painter, passing).iter().map(|it| length(it)).sum::<i64>() <= length(&self.points)
     }
 
@@ -186,7 +186,7 @@ impl Painter<'_> {
     }
 
     /// Writes a wall's label next to it, and returns whether there was room.
-    pub(crate) fn wall_label(&mut self, wall: &Wall) -> bool {
+    pub(super) fn wall_label(&mut self, wall: &Wall) -> bool {
         let count = self.labels.len();
         let (Some(&first), Some(&last)) = (wall.points.first(), wall.points.last()) else { return false };
         let area = wall.bounds;

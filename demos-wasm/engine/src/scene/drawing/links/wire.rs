@@ -88,7 +88,7 @@ impl Drawing {
     }
 
     /// The ends of a wire; `None` unless both actors are drawn.
-    pub(crate) fn ends_of(&self, wire: &Wire) -> Option<[End<'_>; 2]> {
+    pub(super) fn ends_of(&self, wire: &Wire) -> Option<[End<'_>; 2]> {
         if wire.a == wire.b {
             return None;
         }
@@ -99,7 +99,7 @@ impl Drawing {
     }
 
     /// The demo's wires, and those that faulty links need.
-    pub(crate) fn all_wires(&self, stage: &Stage<'_>) -> Vec<Wire> {
+    pub(super) fn all_wires(&self, stage: &Stage<'_>) -> Vec<Wire> {
         let added = self.grid.as_ref().map_or_else(|| self.wires_for_cuts(stage), |grid| grid.wires(stage));
         self.wires.iter().copied().chain(added).filter(|wire| self.ends_of(wire).is_some()).collect()
     }

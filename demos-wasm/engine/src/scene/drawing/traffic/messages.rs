@@ -20,7 +20,7 @@ const COPIES_MAX: usize = 4;
 /// The diameter of a message that is drawn as a dot.
 const DOT_SIZE: i64 = 10;
 /// The diameter of the cross that marks a loss without a payload.
-pub(crate) const CROSS_SIZE: i64 = 16;
+pub(super) const CROSS_SIZE: i64 = 16;
 
 /// A message with its appearance.
 #[derive(Debug, Clone)]
@@ -324,14 +324,14 @@ fn label(message: &Message, color: Color) -> (&str, Color) {
 
 impl Painter<'_> {
     /// Paints a message's token at the origin, on an opaque background so that the wire doesn't show through its gaps.
-    pub(crate) fn message_token(&mut self, token: &Token, color: Color) {
+    pub(super) fn message_token(&mut self, token: &Token, color: Color) {
         let (width, height) = self.metrics.size(token, 100);
         self.rect("screen", color, Rect::around(ORIGIN, width - 4, height - 4), height / 3);
         self.token(token, ORIGIN, Inherited::new(color));
     }
 
     /// Paints a message as a dot at the origin.
-    pub(crate) fn message_dot(&mut self, message: &Message, color: Color, size: i64) {
+    pub(super) fn message_dot(&mut self, message: &Message, color: Color, size: i64) {
         let (class, radius) =
             if message.style.is_hollow { ("hollow", size / 2 - 1) } else { ("solid rim", size / 2) };
         self.circle(class, color, ORIGIN, radius);

@@ -46,7 +46,7 @@ impl<'a> Track<'a> {
 
     /// Finds the position nearest to `wanted` that `fits`, in thousandths of the path. It is `offset` units beside the
     /// path, and before the wall if there is one.
-    pub(crate) fn find_room(
+    pub(super) fn find_room(
         &self,
         wanted: i64,
         wall_at: Option<i64>,
@@ -61,7 +61,7 @@ impl<'a> Track<'a> {
     }
 
     /// Paints a message's path, and a chevron ahead of its payload if that is shown and there is room.
-    pub(crate) fn paint_trail(
+    pub(super) fn paint_trail(
         &self,
         painter: &mut Painter<'_>,
         message: &Message,
