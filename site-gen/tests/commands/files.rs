@@ -1,5 +1,7 @@
 //! Tests `site-gen files`, the build summary, and the effect of the build date.
 
+use serde_json::json;
+
 use crate::support::Project;
 use crate::support::built::assert_lacks;
 use crate::support::migrated::{HUGO, assert_reported, records, report};

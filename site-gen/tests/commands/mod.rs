@@ -9,6 +9,7 @@ mod files;
 mod init;
 mod init_workflow;
 mod new_demo;
+mod new_exercise;
 mod renew;
 mod template;
 

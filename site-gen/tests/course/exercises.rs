@@ -4,7 +4,6 @@ use std::fs;
 
 use site_gen::{BuildOptions, Generated, Severity, Silent, generate};
 
-use crate::support::Project;
 use crate::support::exercises::{FENCE, build, options, project};
 use crate::support::widgets::File;
 
@@ -216,16 +215,6 @@ fn a_cached_build_follows_every_file() {
         assert!(fs::read_to_string(root.path().join("dist").join(PAGE)).unwrap().contains(word), "{file}");
     }
     assert!(fs::read_to_string(root.path().join("dist/module-1-one/index.md")).unwrap().contains("charlie"));
-}
-
-#[test]
-fn the_scaffold_passes_a_strict_check() {
-    let site = Project::starter();
-    let output = site.site_gen(&["new", "exercise", "late-updates"]);
-    assert!(output.contains("model.js"), "{output}");
-    site.site_gen(&["build", "--strict", "--demos", "none"]);
-    let page = site.read("dist/late-updates/index.html");
-    assert!(page.contains("data-exercise=\"late-updates\""));
 }
 
 #[test]

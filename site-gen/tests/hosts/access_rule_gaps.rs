@@ -1,7 +1,7 @@
 //! Tests that an access rule is read as broadly as its owner meant it, and reported where its host reads it more strictly.
 //! `tests/hosts/vercel-rules.mjs` compares more of Vercel's patterns with Vercel's own compiler.
 
-use super::{NATIVE, assert_confined};
+use crate::support::protected::{NATIVE, assert_confined};
 use crate::support::written::{build, build_strictly};
 
 const AZURE: &str = "static/staticwebapp.config.json";

@@ -1,8 +1,8 @@
 //! Tests that the text behind a host's access rule is not reachable outside that rule.
 
-use super::{NATIVE, assert_confined};
 use crate::support::Project;
 use crate::support::program::program;
+use crate::support::protected::{NATIVE, assert_confined};
 use crate::support::written::{DOCUSAURUS_CLASSIC, Written, build, build_strictly};
 
 const MIGRATED: [(&str, &str); 3] =

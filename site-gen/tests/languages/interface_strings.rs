@@ -6,9 +6,8 @@ use site_gen::source::Theme;
 use site_gen::words::Words;
 
 use super::placeholders;
-use crate::support::Project;
 use crate::support::built::{assert_contains, assert_lacks};
-use crate::support::project::fixture_files;
+use crate::support::{Project, fixture_files};
 
 /// Returns the name and strings of each built-in translation file.
 fn tables() -> Vec<(String, Words)> {

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use site_gen::{BuildOptions, BuildReport, Builder, Made, Silent};
+use site_gen::{BuildOptions, BuildReport, Builder, Generated, Made, Silent};
 
 use crate::support::Project;
 

@@ -1,8 +1,8 @@
 //! Tests the snippets, images and downloads that only drafts and protected pages use.
 
-use crate::hosts::{NATIVE, assert_confined};
 use crate::support::Project;
 use crate::support::built::native;
+use crate::support::protected::{NATIVE, assert_confined};
 use crate::support::samples::STAFF;
 use crate::support::written::{Written, assert_shows_only, build, build_strictly};
 

@@ -12,6 +12,7 @@ pub(crate) mod navigation_theme;
 pub(crate) mod page;
 pub(crate) mod program;
 mod project;
+pub(crate) mod protected;
 pub(crate) mod samples;
 pub(crate) mod server;
 #[cfg(unix)]
