@@ -87,8 +87,8 @@ fn parse_admin_command(text: &str) -> Option<Command> {
     })
 }
 
-/// Returns the requests that a node currently accepts, with their button labels. If `has_members` is true, a leader
-/// also accepts membership changes and snapshot requests.
+/// Returns the requests that the reader can send to a node, with their button labels. The node may still reject them.
+/// If `has_members` is true, those of a leader include membership changes and snapshots.
 pub(super) fn available_requests(
     world: &World<Member>,
     node: NodeId,

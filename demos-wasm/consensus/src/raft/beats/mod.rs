@@ -53,6 +53,7 @@ impl Topic {
         }
     }
 
+    /// Reverses `encode`. Entries' terms and serial numbers start at 1, so the zero fields identify the variant.
     fn decode(topic: u64) -> Self {
         let [client, low, middle, high, term @ ..] = topic.to_le_bytes();
         let index_or_serial = u32::from_le_bytes([low, middle, high, 0]);
@@ -68,6 +69,7 @@ impl Topic {
     }
 }
 
+/// The beats of one simulation step, in the order in which they are narrated.
 pub(super) fn beats(
     world: &World<Member>,
     ghost: &GhostState,
@@ -214,7 +216,8 @@ fn is_minimal_quorum(configuration: Configuration, servers: Servers) -> bool {
     configuration.decides(servers) && servers.iter().all(|id| !configuration.decides(servers.without(id)))
 }
 
-/// What a server does about a request, other than committing it.
+/// The beat of a server that takes a snapshot, or of a leader that appends an entry, starts or abandons a transfer, or
+/// works on a read. Commits have beats of their own.
 fn request_beat(
     step: &Step<'_, Member>,
     before: &Server,
@@ -236,9 +239,11 @@ fn request_beat(
     {
         let appends = format!("{id} appends {}", name(after, last, entry));
         let beat = Topic::of(last, entry).beat(format!("{appends} and sends copies"));
+        // A leader without followers sends no copies.
         return Some(if step.sent.is_some() { beat } else { beat.shown_as(appends) });
     }
 
+    // A confirmed read that has left the queue was served in this step.
     for read in &leader_before.reads {
         if read.round <= after.confirmed_round() && !leader_after.reads.contains(read) {
             let topic = Topic::Request(read.client, read.serial);
@@ -253,6 +258,7 @@ fn request_beat(
         }));
     }
 
+    // A request that was neither appended nor redirected is a read that bypasses the log.
     let &Message::Request { serial, .. } = step.received? else { return None };
     let text = match step.sent? {
         Message::Response { .. } if after.holds_lease() => {
@@ -265,7 +271,8 @@ fn request_beat(
     Some(Topic::Request(step.from, serial).beat(text))
 }
 
-/// Adds a beat for each entry that a leader has committed on hearing from `from`, latest first.
+/// Adds a beat for each entry that a leader has committed on hearing from `from`, latest first, and an outcome for each
+/// OK that it gives the reader. Skips no-ops, and entries that an earlier leader had committed.
 fn add_commit_beats(
     from: NodeId,
     before: &Server,
@@ -294,6 +301,7 @@ fn add_commit_beats(
         let topic = Topic::of(index, entry);
         let name = name(before, index, entry);
         let acknowledged = acknowledged_by(before, |progress| progress.match_index >= index);
+        // `before` doesn't include the acknowledgment that has just arrived.
         let copies = acknowledged.with(from).and(electors).count();
 
         let text = if is_deduplicated(before, ghost, index, entry) {
@@ -328,62 +336,92 @@ fn election_beat(
     before: &Server,
     after: &Server,
 ) -> Option<Beat> {
-    let id = step.id;
-    let term = after.term();
-    let electors = after.configuration.electors();
-    let is_campaign = step.is_timeout && step.sent.is_some();
-    let mut servers = world.nodes().iter().filter_map(|node| node.process.server());
-
-    let text = match (&before.role, &after.role) {
-        (Role::Leader(_), Role::Leader(_)) => return None,
-        (Role::Leader(_), _) if term > before.term() => {
-            let text = format!("{id} sees term {term} and steps down");
-            // In a new term, only the candidate's log can be the reason.
-            if matches!(step.sent, Some(Message::Vote { granted: false, .. })) {
-                let words = format!("{text}, but refuses to vote: {}’s log is behind", step.from);
-                return Some(Beat::new(text).notable().shown_as(words));
-            }
-            text
-        }
-        (Role::Leader(_), _) if step.is_timeout => format!("{id} hears from no majority, and steps down"),
-        (Role::Leader(_), _) => format!("{id} steps down"),
-
+    match (&before.role, &after.role) {
+        (Role::Leader(_), Role::Leader(_)) => None,
+        (Role::Leader(_), _) => Some(step_down_beat(step, before, after)),
         (Role::Candidate { votes }, Role::Leader(_)) => {
-            // The preceding beat may be the start of a later election.
-            let is_outdated = servers.any(|server| server.term() > term);
-            let which = if is_outdated { format!(" in the earlier term {term}") } else { String::new() };
-            let vote_count = votes.with(step.from).and(electors).count();
-            format!("{id} wins {vote_count} of {} votes{which}", electors.count())
+            Some(victory_beat(world, after, votes.with(step.from)))
         }
+        _ => timeout_beat(world, step, before, after),
+    }
+}
 
-        _ if is_campaign && has_missed_its_removal(world, after) => {
-            return Some(Topic::Cluster.beat(format!("{id}, unaware of its removal, asks for votes")));
-        }
+/// The beat of a leader that steps down.
+fn step_down_beat(step: &Step<'_, Member>, before: &Server, after: &Server) -> Beat {
+    let id = step.id;
+    let is_new_term = after.term() > before.term();
+    let text = if is_new_term {
+        format!("{id} sees term {} and steps down", after.term())
+    } else if step.is_timeout {
+        format!("{id} hears from no majority, and steps down")
+    } else {
+        format!("{id} steps down")
+    };
+
+    // A server hasn't voted in a term that it has just entered, so it refuses a vote only for an outdated log.
+    if is_new_term && matches!(step.sent, Some(Message::Vote { granted: false, .. })) {
+        let words = format!("{text}, but refuses to vote: {}’s log is behind", step.from);
+        return Beat::new(text).notable().shown_as(words);
+    }
+    Beat::new(text).notable()
+}
+
+/// The beat of a candidate that `votes` have just elected.
+fn victory_beat(world: &World<Member>, winner: &Server, votes: Servers) -> Beat {
+    // The preceding beat may be the start of a later election, so an outdated winner's term is named.
+    let term = winner.term();
+    let mut servers = world.nodes().iter().filter_map(|node| node.process.server());
+    let is_outdated = servers.any(|server| server.term() > term);
+    let which = if is_outdated { format!(" in the earlier term {term}") } else { String::new() };
+
+    let electors = winner.configuration.electors();
+    let vote_count = votes.and(electors).count();
+    Beat::new(format!("{} wins {vote_count} of {} votes{which}", winner.id, electors.count())).notable()
+}
+
+/// The beat of a server whose election timer expires: it campaigns, tries again, or waits for a lease to end.
+fn timeout_beat(
+    world: &World<Member>,
+    step: &Step<'_, Member>,
+    before: &Server,
+    after: &Server,
+) -> Option<Beat> {
+    let id = step.id;
+    let is_campaign = step.is_timeout && step.sent.is_some();
+    if is_campaign && has_missed_its_removal(world, after) {
+        return Some(Topic::Cluster.beat(format!("{id}, unaware of its removal, asks for votes")));
+    }
+
+    match (&before.role, &after.role) {
         (Role::Follower { .. }, Role::PreCandidate { .. }) => {
-            format!("{id} times out awaiting a heartbeat and asks for pre-votes")
+            Some(Beat::new(format!("{id} times out awaiting a heartbeat and asks for pre-votes")).notable())
         }
         (Role::Follower { .. }, Role::Candidate { .. }) if is_campaign => {
             let text = format!("{id} times out awaiting a heartbeat and asks for votes");
+            let mut servers = world.nodes().iter().filter_map(|node| node.process.server());
+            let is_later_candidate = servers.any(|server| server.id != id && server.term() == after.term());
+
             // The episode of a request skips a term's later candidates, which leaves room for the winner.
-            if servers.any(|server| server.id != id && server.term() == term) {
-                return Some(Topic::Cluster.beat(text).notable());
-            }
-            text
+            let beat = if is_later_candidate { Topic::Cluster.beat(text) } else { Beat::new(text) };
+            Some(beat.notable())
         }
         (Role::Follower { .. }, Role::Follower { .. }) if defers_to_lease(step, after) => {
-            return Some(Beat::new(format!("{id} times out, but honors the lease")));
+            Some(Beat::new(format!("{id} times out, but honors the lease")))
         }
-        // A server that is cut off does this forever, so it isn't notable.
         _ if is_campaign => {
+            // A partitioned server tries again forever, so the beat isn't notable.
             let beat = Topic::Cluster.beat(format!("{id} has too few votes, and tries again"));
-            if after.is_leader() {
-                return Some(beat.shown_as(format!("{id} times out and elects itself")));
-            }
-            return Some(beat);
+
+            // A cluster's only voter wins at once. Published scripts depend on the original text, so only the words
+            // that readers see are corrected.
+            Some(if after.is_leader() {
+                beat.shown_as(format!("{id} times out and elects itself"))
+            } else {
+                beat
+            })
         }
-        _ => return None,
-    };
-    Some(Beat::new(text).notable())
+        _ => None,
+    }
 }
 
 /// Whether a follower's election timer has fired while the leader's lease may still be valid.

@@ -9,7 +9,8 @@ use crate::raft::scene::members::has_missed_its_removal;
 use demos_engine::prelude::Beat;
 use demos_engine::sim::World;
 
-/// The beat of a request that `voter` denies or ignores. Voters with the same reason share one sentence.
+/// The beat of a request for a vote or a pre-vote that `voter` denies or ignores, such as "S1 is denied a vote by S2:
+/// S1’s log is behind". Voters with the same reason share one sentence. A removed candidate gets no beat.
 pub(super) fn beat(
     world: &World<Member>,
     step: &Step<'_, Member>,
@@ -21,6 +22,7 @@ pub(super) fn beat(
     else {
         return None;
     };
+    // `grants` matches only real votes. A granted pre-vote is handled at the end.
     if step.sent.is_some_and(Message::grants)
         || has_missed_its_removal(world, world.node(step.from).process.server()?)
     {
@@ -42,6 +44,8 @@ pub(super) fn beat(
         && !is_pre_vote
         && step.sent.is_some()
     {
+        // The voter replied, so it didn't ignore the request. Without the one-vote rule, it refuses only if it is a
+        // candidate or a leader itself.
         let spent = format!("it already went to {rival}");
         let shown = if rules.one_vote_per_term { spent.clone() } else { "they are rivals".to_owned() };
         (spent, shown)
@@ -52,10 +56,13 @@ pub(super) fn beat(
     let denial = format!("{candidate} is denied a {}", if is_pre_vote { "pre-vote" } else { "vote" });
     let beat = Topic::Cluster.beat(format!("{denial}: {reason}"));
 
-    // The steps of published scripts count a beat for a granted pre-vote, and none for a leader's refusal.
+    // The steps of published scripts count a beat for a granted pre-vote, so it stays, but is hidden.
     if matches!(step.sent, Some(Message::PreVote { granted: true, .. })) {
         return Some(beat.shown_as(""));
     }
+
+    // The episode replaces `{}` with the voters' names. Published scripts count no beat for a leader's refusal, so that
+    // only adds a name to another voter's beat.
     let beat = beat.shown_as(format!("{denial} by {{}}: {shown_reason}")).naming(voter.id);
     Some(if before.is_leader() { beat.without_place() } else { beat })
 }

@@ -15,6 +15,7 @@ use demos_engine::sim::world::place_of;
 use demos_engine::sim::{Intervention, NodeId};
 
 impl<'a> Cluster<'a> {
+    /// The status of the episode's request or entry, or else that of the whole cluster.
     pub(in crate::raft) fn status(&self) -> Option<Beat> {
         let topic = self.log.episode()?.topic().map_or(Topic::Cluster, Topic::decode);
         let topic_status = match topic {
@@ -25,6 +26,7 @@ impl<'a> Cluster<'a> {
         topic_status.or_else(|| self.cluster_status())
     }
 
+    /// Whether a node is neither crashed nor paused.
     fn is_active(&self, id: NodeId) -> bool {
         self.world.is_up(id) && !self.log.scheduler().is_paused(id)
     }
@@ -42,7 +44,7 @@ impl<'a> Cluster<'a> {
         server.configuration.decides(reach) && !members::has_missed_its_removal(self.world, server)
     }
 
-    /// Counts the voters that store the entry that `server` has at `index`.
+    /// Says how many voters store the entry that `server` has at `index`, such as "Stored on 2 of 5".
     fn copies(&self, server: &Server, index: LogIndex) -> String {
         let electors = server.configuration.electors();
         let is_retry =
@@ -51,6 +53,7 @@ impl<'a> Cluster<'a> {
         format!("{stored} on {} of {}", self.holders(server, index).and(electors).count(), electors.count())
     }
 
+    /// Says what a leader needs to commit the entry at `index`, such as "Stored on 2 of 5; S1 needs a majority".
     fn commit_wait(&self, leader: &Server, index: LogIndex) -> Beat {
         let id = leader.id;
         let copies = self.copies(leader, index);
@@ -58,6 +61,7 @@ impl<'a> Cluster<'a> {
             return Beat::waiting(format!("{copies}, but can’t commit until {id} writes in its own term"));
         }
 
+        // If a quorum already stores the entry, the leader only has to hear of it.
         let need = if leader.configuration.decides(self.holders(leader, index)) {
             "acknowledgments"
         } else if leader.configuration.is_joint() {
@@ -163,6 +167,7 @@ impl<'a> Cluster<'a> {
 
         let server = holder?;
         Some(match entry.payload {
+            // A later configuration, such as the second step of joint consensus, has yet to commit.
             Payload::Configuration(_) if server.configuration_index > server.commit_index => {
                 self.commit_wait(server, server.configuration_index)
             }
@@ -186,6 +191,7 @@ impl<'a> Cluster<'a> {
 
         let has_later_term_committed =
             self.ghost.committed().last().is_some_and(|commit| commit.entry.term > term);
+        // Terms never decrease along a log, so this entry can't be committed after one from a later term.
         if has_later_term_committed {
             let previous = holder.log().get(index.previous());
             if previous.is_some_and(|entry| entry.term == term && !self.is_committed(index.previous(), entry))
@@ -213,7 +219,8 @@ impl<'a> Cluster<'a> {
     fn cluster_status(&self) -> Option<Beat> {
         let leader = self.leader().filter(|leader| self.is_healthy_leader(leader));
         if let Some(wait) = self.vote_wait() {
-            // The steps of published scripts wait even for a candidate whom the voters ignore.
+            // A candidate that the voters ignore is no threat, so show the leader's status. It is provisional, which
+            // keeps the episode open, because the steps of published scripts wait even for such a candidate.
             if let Some(leader) = leader
                 && self.is_protected(leader)
                 && let Some(status) = self.leader_status(leader)
@@ -273,14 +280,14 @@ impl<'a> Cluster<'a> {
             return Some(Beat::waiting("Waiting for votes"));
         }
 
-        // Only an election in this episode is its outcome.
-        let is_election = matches!(self.log.episode()?.action(), Some(Intervention::Hurry(..)));
+        // Report a failed election only if this episode began with a forced timeout.
+        let is_forced_timeout = matches!(self.log.episode()?.action(), Some(Intervention::Hurry(..)));
         let campaigns = self.active().filter_map(|server| match server.role {
             Role::Candidate { votes } => Some((server, votes, "votes")),
             Role::PreCandidate { votes } => Some((server, votes, "pre-votes")),
             _ => None,
         });
-        if is_election
+        if is_forced_timeout
             && let Some((best, votes, unit)) =
                 campaigns.max_by_key(|(server, votes, _)| (server.term(), votes.count()))
         {
@@ -297,7 +304,8 @@ impl<'a> Cluster<'a> {
         Some(Beat::outcome(state).with_advice("; an election needs Force timeout"))
     }
 
-    /// The votes of the leading candidate among the servers that reach a majority.
+    /// The votes of the leading candidate among the servers that reach a majority, or the next timeout if that
+    /// candidate has no messages in flight. `None` if their latest term has a leader or no candidate.
     fn vote_wait(&self) -> Option<Beat> {
         let contenders = self.active().filter(|server| self.reaches_majority(server));
         let votes = |server: &Server| match server.role {
@@ -306,8 +314,9 @@ impl<'a> Cluster<'a> {
         };
         let best = contenders.max_by_key(|server| (server.term(), server.is_leader(), votes(server)))?;
 
+        let vote_count = votes(best)?;
         let count =
-            format!("{} has {} of {} votes", best.id, votes(best)?, best.configuration.electors().count());
+            format!("{} has {vote_count} of {} votes", best.id, best.configuration.electors().count());
         if self.world.flights().iter().any(|flight| flight.from == best.id || flight.to == best.id) {
             return Some(Beat::waiting(count));
         }
@@ -359,6 +368,7 @@ impl<'a> Cluster<'a> {
     fn leader_wait(&self, leader: &Server) -> Option<Beat> {
         let id = leader.id;
         let last = leader.log().last_index();
+        // For a leader, `known_leader` is the target of a leadership transfer.
         if let Some(successor) = leader.known_leader() {
             return Some(Beat::waiting(format!("Waiting for {successor} to take over")));
         }
@@ -382,7 +392,8 @@ impl<'a> Cluster<'a> {
         None
     }
 
-    /// Names the leader, unless the same one still leads and a follower is about to challenge it.
+    /// The outcome that names the leader, such as "S1 still leads and can reach 4 of 5 servers". If the episode has
+    /// elected no leader and a voting follower gets no heartbeats, waits for its timeout instead.
     fn leadership(&self, leader: &Server) -> Option<Beat> {
         let start = self.log.episode()?.start();
         let is_new = self

@@ -270,7 +270,7 @@ impl GhostState {
         }
     }
 
-    /// Records a new leader. Returns whether the server became the leader in this step.
+    /// Records a new leader, and checks Election Safety. Returns whether the server became the leader in this step.
     fn record_leader(&mut self, before: &Server, after: &Server) -> bool {
         let id = after.id;
         let term = after.term();
@@ -287,7 +287,8 @@ impl GhostState {
         true
     }
 
-    /// Records committed entries. Returns whether any entry was committed for the first time.
+    /// Records committed entries, and checks State Machine Safety. Returns whether any entry was committed for the
+    /// first time.
     fn record_committed(&mut self, before: &Server, after: &Server) -> bool {
         let known = self.committed.len();
 
@@ -312,6 +313,7 @@ impl GhostState {
             }
         }
 
+        // The server's state must equal that of the reference store at the same index.
         if before.commit_index != after.commit_index
             && let Some(last) = after.commit_index.0.checked_sub(1)
             && let Some(committed) = self.committed.get(last as usize)
@@ -329,6 +331,7 @@ impl GhostState {
             let mut index = LogIndex(0);
             for committed in self.committed.iter() {
                 index = index.next();
+                // Entries before the end of the leader's snapshot have no term left to compare.
                 let is_required = committed.term < leader.term && index >= leader.log.base_index();
                 if is_required && leader.log.term_at(index) != Some(committed.entry.term) {
                     return Some(Breach::Incomplete { leader: leader.id, index });
@@ -416,6 +419,7 @@ impl GhostState {
             return;
         }
 
+        // The reply will identify the operation by a client's serial number, or by the index of a leader's new entry.
         let ticket = match (process, &change.before) {
             (Member::Client(client), _) => client.requests.serial(),
             (Member::Server(_), Some(Member::Server(before))) => before.log().last_index().next().0,

@@ -160,6 +160,7 @@ impl Server {
             self.begin_round(out);
             self.advance_commit_index(out);
         }
+        // Continue any membership change that the previous leader left unfinished.
         self.finish_change(out);
     }
 
@@ -340,6 +341,7 @@ impl Server {
         if !self.configuration.electors().without(self.id).has(target) {
             return refuse(Refusal::NoSuchChange, out);
         }
+        // For a leader, `known_leader` is the target of a transfer that is already in progress.
         if self.known_leader().is_some() {
             return refuse(Refusal::HandingOver, out);
         }

@@ -232,8 +232,8 @@ impl Log {
         None
     }
 
-    /// Returns the latest configuration at or before `end`, with its index, or `None` if the log has no such
-    /// configuration.
+    /// Returns the latest configuration entry at or before `end`, with its index. Falls back to the snapshot's
+    /// configuration, even if that is after `end`, and returns `None` if there is neither.
     pub fn configuration_up_to(&self, end: LogIndex) -> Option<(LogIndex, Configuration)> {
         let base = self.base_index();
         let known = self.entries.len().min(end.since(base));

@@ -35,6 +35,7 @@ impl Server {
             return Err(Refusal::NoSuchChange);
         }
 
+        // For a leader, `known_leader` is the target of a leadership transfer.
         if self.known_leader().is_some() {
             return Err(Refusal::HandingOver);
         }

@@ -56,6 +56,7 @@ pub struct PendingRead {
 pub struct Leases(pub [Option<Round>; 2]);
 
 impl Server {
+    /// Handles a client's request. A server redirects it if it isn't the leader, or is transferring its leadership.
     pub(super) fn receive_request(
         &mut self,
         client: NodeId,
@@ -74,11 +75,13 @@ impl Server {
         }
     }
 
+    /// Queues a read, starts a heartbeat round if it needs confirmation, and serves the reads that are ready.
     fn enqueue_read(&mut self, client: NodeId, serial: u32, key: Key, out: &mut Out) {
         let commit_index = self.commit_index;
         let needs_round = self.config.rules.read_confirmation && !self.holds_lease();
         let Some(leader) = self.leader_mut() else { return };
 
+        // A new leader knows what is committed only once the first entry of its term is.
         let index = commit_index.max(leader.first_index);
         leader.reads.push(PendingRead { client, serial, key, index, round: leader.round.next() });
 

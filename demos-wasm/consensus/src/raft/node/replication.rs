@@ -37,6 +37,7 @@ impl Server {
         }
     }
 
+    /// Sends `peer` the entries from its next index on, or the snapshot if the first of them has been compacted.
     pub(super) fn replicate_to(&self, peer: NodeId, out: &mut Out) {
         let Some(leader) = self.leader() else { return };
         let term = self.term();
@@ -130,6 +131,8 @@ impl Server {
         }
 
         let last_index = self.log().last_index();
+        // With the consistency check off, the preceding entry may be missing. The entries then go at the end of the
+        // log.
         let prev_log_index = prev_log_index.min(last_index);
         let last_new = prev_log_index.plus(entries.len());
         if let Some(first) = self.log().first_change(prev_log_index, entries) {
@@ -199,6 +202,8 @@ impl Server {
         Some(Agreement::Conflicts { term: found, first_index })
     }
 
+    /// Handles a follower's response: records its progress or backs up after a conflict, and then commits entries and
+    /// serves reads if it can.
     pub(super) fn receive_appended(
         &mut self,
         from: NodeId,
@@ -302,6 +307,7 @@ impl Server {
         }
     }
 
+    /// Applies the entry at the commit index. A leader also reports the result to the requester.
     fn apply(&mut self, entry: Entry, out: &mut Out) {
         match entry.payload {
             Payload::NoOp => {}

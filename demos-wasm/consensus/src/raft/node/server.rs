@@ -225,6 +225,7 @@ impl Server {
             explain!(routine, out, "does not yet know which entries{since} are committed");
         }
 
+        // `recover` has assumed recent contact with a leader. Start the timer that ends that assumption.
         if self.leader_is_fresh {
             self.record_leader_contact(out);
         }
@@ -279,6 +280,7 @@ impl Server {
         match command {
             _ if !self.is_leader() => self.redirect_to_leader(out),
             Command::Operate(_) if is_transferring => self.redirect_to_leader(out),
+            // Serial number 0 marks a request outside any session.
             Command::Operate(operation) => self.append_request(self.id, 0, operation, out),
             Command::Transfer(target) => self.transfer(target, out),
             Command::Reconfigure(change) => self.reconfigure(change, out),

@@ -69,6 +69,7 @@ pub(super) fn retried_write(now: &NowOf<'_, Raft>, links: &Links) -> String {
 pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
     let Some(&old) = leading(now).first() else { return "There is no leader at the moment.".to_owned() };
     let has_lease_reads = server(now, old).config.reads == Reads::Lease;
+    // Waiting could run past the end of the old leader's lease.
     let advance = if has_lease_reads { "Select Step" } else { "Wait" };
 
     // A read can be stale only after another leader has been elected.
@@ -110,6 +111,7 @@ pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
     }
 }
 
+/// Returns a hint for getting a write to the successor of the deposed leader `old`.
 fn write_to_new_leader(now: &NowOf<'_, Raft>, links: &Links, old: NodeId) -> String {
     let Some(new) = leader(now).filter(|&new| new != old) else {
         return format!(
@@ -134,6 +136,7 @@ fn read_from(now: &NowOf<'_, Raft>, links: &Links, old: NodeId) -> String {
     let has_no_choice = |id: NodeId| others.iter().all(|&other| !are_connected(links, id, other));
 
     let readers = clients(now).into_iter().filter(|&id| are_connected(links, id, old));
+    // `false` sorts first, so this prefers a client that contacts the old leader right away.
     let reader = readers.filter(|&id| asks_first(id) || has_no_choice(id)).min_by_key(|&id| !asks_first(id));
 
     match reader {

@@ -1,4 +1,4 @@
-//! The guided runs of the Raft demos. A run only disconnects links, crashes servers and sends requests, as a reader
+//! The guided runs of the Raft demos. A run only injects faults, forces timeouts and sends requests, as a reader
 //! could, so the protocol alone determines the outcome.
 
 mod elections;

@@ -47,12 +47,14 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
         Some(id) if clients.is_empty() => request_buttons(id),
         Some(id) => Vec::from_iter(named_row(id)),
     };
+
+    // `clients` now holds only those whose buttons have no place yet.
     let shares_top_row = drawing.pick(false, clients.len() == 1);
     if shares_top_row && let Some(row) = clients.pop().and_then(named_row) {
         corner.push(row.align(Align::End, Align::Center).grow(1));
     }
 
-    // Leave room beside the ring for the buttons of `draw_changes`.
+    // Leave room beside the ring for the buttons of `draw_changes`. The corner is empty if the reader has no buttons.
     let side_margin = if cluster.focus == Focus::Membership && !corner.is_empty() {
         CHANGE_SIZE - drawing.pick(6, 18)
     } else {
@@ -72,6 +74,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
     );
     drawing.arrange_in(Rect::new(area.x, area.bottom() - below_height - 2, area.width, below_height), below);
 
+    // A crowded ring has no free corner, so it starts below the buttons.
     let top_margin = if is_crowded { corner_height } else { 0 };
     let ring_width = area.width - 2 * side_margin;
     let ring_height = area.height - top_margin - below_height;

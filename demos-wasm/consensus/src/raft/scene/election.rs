@@ -36,6 +36,8 @@ pub(super) struct Election<'a> {
     is_explained: bool,
 }
 
+/// The panel of a guided run: the bands above the headline. A narrow drawing has a row of server names instead of the
+/// band of heartbeats.
 pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>) -> Part {
     let election = Election::new(drawing, cluster);
     let names = election.labeled("", election.slots(|server| name(cluster, server).into()));
@@ -55,7 +57,8 @@ fn name(cluster: &Cluster<'_>, server: &Server) -> Token {
     Token::text(server.id.to_string()).bold().faded(!cluster.world.is_up(server.id))
 }
 
-/// The time since which a leader's heartbeats have reached no server, and what happens to them.
+/// The time since which a leader's heartbeats have reached no server, and the end of the phrase "S1’s heartbeats …".
+/// For an isolated leader, the time is that of the latest partition or cut link.
 fn silence(cluster: &Cluster<'_>, leader: &Server) -> Option<(u64, &'static str)> {
     if let Some(since) = cluster.silent_since(leader.id) {
         return Some((since, "stop"));
@@ -91,8 +94,11 @@ fn timed_out_first(cluster: &Cluster<'_>, candidate: &Server) -> Option<u64> {
 }
 
 impl<'a> Election<'a> {
+    /// Chooses the election and the leader that the bands show.
     pub(super) fn new(drawing: &'a Drawing, cluster: &'a Cluster<'a>) -> Self {
         let tally = Tally::focal(cluster).filter(Tally::is_election);
+
+        // A timeout is highlighted only while its election is open or has just been won.
         let candidate = tally
             .filter(|tally| tally.kind == Kind::Votes && (tally.is_fresh || !tally.has_succeeded))
             .map(|tally| tally.server);
@@ -106,13 +112,14 @@ impl<'a> Election<'a> {
             elections.iter().rfind(|elected| winner.is_none_or(|winner| elected.term < winner.term()));
         let leader = shown.and_then(|elected| cluster.server(elected.id)).filter(|server| server.is_leader());
 
+        // Missing heartbeats explain the timeout if there is no leader, or if it fell silent before the timeout.
         let is_explained = timeout.is_some_and(|timeout| {
             leader.is_none_or(|leader| silence(cluster, leader).is_some_and(|(since, _)| since <= timeout))
         });
         Self { drawing, cluster, tally, first_to_time_out, leader, is_explained }
     }
 
-    /// Numbers a band's title while the bands explain an election.
+    /// Numbers a band's title while the bands of a guided run explain an election.
     fn step(&self, number: u8, title: impl Into<String>) -> String {
         if self.is_explained && !self.cluster.is_free {
             format!("{number}. {}", title.into())
@@ -185,6 +192,7 @@ impl<'a> Election<'a> {
 
         let silent_time = self.cluster.log.now().saturating_sub(since);
         let intervals = silent_time / leader.config.heartbeat_interval.max(1);
+        // The interval in progress counts too, so a missed heartbeat appears as soon as the silence begins.
         let missed = (intervals + 1).min(MISSED_BEATS_MAX);
         (format!("{}’s heartbeats {fate}", leader.id), rounds.min(BEATS - missed), missed)
     }
@@ -203,7 +211,8 @@ impl<'a> Election<'a> {
         self.band(title, "timers", (color, Style::Soft), slots)
     }
 
-    /// A server's election timer as on the ring, or else the reason why it isn't running.
+    /// A server's slot among the timers: a clock if it timed out first, a gauge while its timer runs, a crown for a
+    /// leader, and otherwise a dash. A guided run labels a deposed leader in words.
     pub(super) fn timer(&self, server: &Server, scale: i64) -> Part {
         let cluster = self.cluster;
         let color = ring::color(cluster, server);
@@ -267,7 +276,8 @@ impl<'a> Election<'a> {
         Part::from(ballot.faded(self.is_past())).held_by(tally.server.id)
     }
 
-    /// The vote that the candidate has received from a server, the rival that got it, or the server's refusal.
+    /// The token for how `server` voted: a ballot if the candidate has counted it, the name of a rival that got the
+    /// vote, or "no" for a denial. In a split vote, every slot names the server's choice. `None` leaves the slot blank.
     fn ballot(&self, tally: &Tally<'_>, server: &Server, scale: i64) -> Option<Token> {
         let cluster = self.cluster;
         let candidate = tally.server;
@@ -295,6 +305,7 @@ impl<'a> Election<'a> {
             return Some(Token::text(text).bold().color(color).key(format!("choice {}", server.id)));
         }
 
+        // Look for a denial since the candidate last sent its requests. The events are listed latest first.
         let candidate_events = cluster.events().filter(|logged| logged.node == candidate.id);
         let mut latest_campaign = candidate_events.take_while(|logged| *logged.event != Event::Campaign);
         if !latest_campaign.any(|logged| *logged.event == Event::Denied(server.id)) {

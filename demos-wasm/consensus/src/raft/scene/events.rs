@@ -75,6 +75,7 @@ fn fact(id: NodeId, event: Event) -> Fact {
     if is_stage { Fact::event(id, event).narrated() } else { Fact::event(id, event) }
 }
 
+/// Records a server's campaign, timeout, denied request, victory, or loss of leadership in one step.
 fn record_election(before: &Server, after: &Server, change: &Change<Member>, record: &mut dyn FnMut(Event)) {
     let is_request =
         |message: &Message| matches!(message, Message::RequestVote { .. } | Message::RequestPreVote { .. });
@@ -96,6 +97,7 @@ fn record_election(before: &Server, after: &Server, change: &Change<Member>, rec
     }
 
     if after.is_leader() && !before.is_leader() {
+        // The deciding vote is the message of this step. Without one, the server has elected itself.
         let voters = match (&before.role, &change.envelope) {
             (Role::Candidate { votes }, Some(received)) => votes.with(received.from),
             _ => Servers::only(after.id),
@@ -118,6 +120,7 @@ fn is_denial(message: &Message, receiver: &Server) -> bool {
     }
 }
 
+/// Records a server's append, commit, switch of configuration, or installed snapshot in one step.
 fn record_replication(
     before: &Server,
     after: &Server,

@@ -11,8 +11,10 @@ use demos_engine::order::in_order;
 use demos_engine::scene::drawing::Fate;
 use demos_engine::sim::{MessageId, NodeId};
 
-/// Selects the delayed and duplicated messages in flight, at most one other for each direction of a link, and at most one
-/// that has ended for each remaining link.
+/// Selects the messages that a guided run draws: the delayed and duplicated ones in flight, at most one other for each
+/// direction of a link, and at most one that has ended for each remaining link.
+///
+/// `messages` lists those in flight first, and then those that have ended, latest first.
 pub(super) fn focus(cluster: &Cluster<'_>, messages: &[Sent<'_>]) -> Vec<MessageId> {
     let tally = Tally::focal(cluster);
     let (in_flight, ended) =
@@ -20,17 +22,19 @@ pub(super) fn focus(cluster: &Cluster<'_>, messages: &[Sent<'_>]) -> Vec<Message
     let mut chosen: Vec<&Sent<'_>> =
         in_flight.iter().filter(|transit| transit.is_delayed || transit.is_duplicate).collect();
 
-    let can_arrive = |transit: &&Sent<'_>| cluster.world.is_up(transit.to) || transit.from.is_client();
-    let is_busy = tally.is_some_and(|tally| tally.is_fresh)
-        || in_flight.iter().filter(can_arrive).any(|transit| is_news(cluster, tally, transit));
+    // Of the messages to a crashed node, only a client's request is shown.
+    let is_eligible = |transit: &&Sent<'_>| cluster.world.is_up(transit.to) || transit.from.is_client();
+    // Ordinary heartbeats are shown only while nothing else happens.
+    let has_news = tally.is_some_and(|tally| tally.is_fresh)
+        || in_flight.iter().filter(is_eligible).any(|transit| is_news(cluster, tally, transit));
 
     // Of a burst, the request with the most entries comes first.
     let entry_count = |transit: &&Sent<'_>| match transit.message {
         Message::AppendEntries(sent) => sent.entries.len(),
         _ => 0,
     };
-    for transit in in_order(in_flight.iter().filter(can_arrive), |transit| Reverse(entry_count(transit))) {
-        let is_wanted = is_news(cluster, tally, transit) || (!is_busy && transit.message.is_heartbeat());
+    for transit in in_order(in_flight.iter().filter(is_eligible), |transit| Reverse(entry_count(transit))) {
+        let is_wanted = is_news(cluster, tally, transit) || (!has_news && transit.message.is_heartbeat());
         let direction = (transit.from, transit.to);
         if is_wanted && chosen.iter().all(|other| other.is_delayed || (other.from, other.to) != direction) {
             chosen.push(transit);
@@ -72,7 +76,8 @@ pub(super) fn is_confirming(cluster: &Cluster<'_>, id: NodeId) -> bool {
     tally.is_some_and(|tally| tally.kind == Kind::Confirmations)
 }
 
-/// Whether a message would change its receiver. Retransmissions, late replies, and a rival's requests wouldn't.
+/// Whether a message advances what the scene shows. Ordinary heartbeats, entries that the receiver has, late replies,
+/// and a trailing rival's requests don't. Messages to and from clients always do.
 fn is_news(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) -> bool {
     let (Some(sender), Some(receiver)) = (cluster.server(transit.from), cluster.server(transit.to)) else {
         return true;
@@ -83,17 +88,21 @@ fn is_news(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) 
     match transit.message {
         Message::AppendEntries(sent) if sent.entries.is_empty() => is_confirming(cluster, sender.id),
         Message::AppendEntries(sent) => {
+            // The entries are news if the last one is in neither the receiver's snapshot nor its log.
             let index = sent.prev_log_index.plus(sent.entries.len());
             index > log.base_index() && log.get(index) != sent.entries.last()
         }
         Message::Appended { .. } if !receiver.is_leader() => false,
+        // This reply will depose the leader.
         Message::Appended { .. } if term > receiver.term() => true,
         Message::Appended { agreement: Agreement::Matches(index), .. } => {
             let Some(entry) = log.get(*index) else { return false };
             let match_index = receiver.leader().map(|leader| leader.progress[sender.id.index()].match_index);
-            match_index < Some(*index) && !cluster.is_committed(*index, entry) && cluster.view != View::Votes
+            let is_first_acknowledgment = match_index < Some(*index);
+            is_first_acknowledgment && !cluster.is_committed(*index, entry) && cluster.view != View::Votes
         }
         Message::Appended { agreement: Agreement::Conflicts { .. }, .. } => {
+            // A rejection is obsolete once the follower has the leader's last entry.
             !cluster.holders(receiver, log.last_index()).has(sender.id)
         }
         Message::RequestVote { .. } | Message::RequestPreVote { .. } => {
@@ -118,10 +127,14 @@ fn affects_election(
     if members::is_contest(cluster) {
         return is_current && members::can_vote(voter, candidate);
     }
-    if candidate.is_leader() || (cluster.is_split() && cluster.running().count() > 3) {
+
+    // In a split vote, every server asks every other, so the messages are shown only for three servers.
+    let is_crowded_split = cluster.is_split() && cluster.running().count() > 3;
+    if candidate.is_leader() || is_crowded_split {
         return false;
     }
 
+    // If the scene follows another candidate, only the votes that this one gets are shown.
     let trails_rival = focal.is_some_and(|focal| {
         focal.server.id != candidate.id && focal.is_election() && focal.server.term() >= candidate.term()
     });
@@ -129,10 +142,12 @@ fn affects_election(
         return message.grants() && is_current;
     }
 
+    // A voter may deny a pre-vote without adopting the candidate's term, so the terms needn't match.
     Tally::of(cluster, candidate).is_some_and(|tally| tally.kind == Kind::PreVotes || is_current)
 }
 
-/// Whether a delivered reply counts in an open election, or has just decided an election or a commit.
+/// Whether a delivered reply stays visible because it explains a count: a vote in an open, just won, or disputed
+/// election, a denial by the deciding voter, or an acknowledgment behind a fresh commit.
 fn is_counted(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) -> bool {
     let Some(receiver) = cluster.running().find(|server| server.id == transit.to) else { return false };
     if transit.fate != Fate::Delivered || transit.message.term() != receiver.term() {
@@ -151,13 +166,15 @@ fn is_counted(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_
             cluster.server(transit.from).is_some_and(|voter| members::is_deciding(cluster, voter))
         }
         Message::Vote { .. } => {
-            tally.is_some_and(|tally| tally.kind == Kind::Votes && (tally.is_fresh || !tally.has_succeeded))
-                || members::is_contest(cluster)
-                || ring::has_rival(cluster, receiver)
+            let is_open_or_just_won = tally
+                .is_some_and(|tally| tally.kind == Kind::Votes && (tally.is_fresh || !tally.has_succeeded));
+            is_open_or_just_won || members::is_contest(cluster) || ring::has_rival(cluster, receiver)
         }
         Message::Appended { agreement, .. } => {
-            tally.is_some_and(|tally| tally.is_fresh && !tally.is_election())
-                && agreement == Agreement::Matches(receiver.commit_index)
+            let has_just_committed = tally.is_some_and(|tally| tally.is_fresh && !tally.is_election());
+            let is_for_committed_entry = agreement == Agreement::Matches(receiver.commit_index);
+            has_just_committed
+                && is_for_committed_entry
                 && cluster.focus != Focus::Terms
                 && cluster.ghost.breaches().is_empty()
                 && !cluster.is_heartbeat_reply(transit)
@@ -166,7 +183,7 @@ fn is_counted(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_
     }
 }
 
-/// Whether a delivery or a loss explains the current state. A message to a crashed server needs no mark.
+/// Whether a delivery or a loss explains the current state. A message to or from a crashed node needs no mark.
 fn explains_state(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) -> bool {
     let world = cluster.world;
     if !world.is_up(transit.from) || !world.is_up(transit.to) {
@@ -177,6 +194,7 @@ fn explains_state(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sen
     let client = [transit.from, transit.to].into_iter().find_map(|id| world.node(id).process.client());
 
     match (transit.message, client) {
+        // A client waits because a message was lost, or because the leader has yet to respond to its request.
         (_, Some(client)) if is_lost => client.requests.pending().is_some(),
         (&Message::Request { serial, .. }, Some(client)) => {
             client.requests.waits_for(serial)
@@ -185,6 +203,7 @@ fn explains_state(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sen
                     .recent()
                     .any(|logged| logged.node == client.id && *logged.event == Event::Answered(serial))
         }
+        // The response to the latest request explains the client's result.
         (&Message::Response { serial, .. }, Some(client)) => client.requests.serial() == serial,
         (Message::InstallSnapshot { .. }, _) => true,
         // Servers retry for as long as a link is cut, and its wall already explains most of those losses.

@@ -56,7 +56,8 @@ impl Headline {
         Some(Self::new("split vote", format!("in term {term}"), Color::Ink))
     }
 
-    /// Describes the leader's latest membership change until a write follows it, and then its latest write.
+    /// In a membership scene, describes a change that was just rejected or jointly committed, or else the leader's last
+    /// entry other than a no-op, such as `add S4` and `not committed`.
     fn membership_change(cluster: &Cluster<'_>) -> Option<Self> {
         if cluster.focus != Focus::Membership {
             return None;
@@ -106,7 +107,7 @@ impl Headline {
         }
     }
 
-    /// Describes an election that was won recently.
+    /// Describes an election that was won recently. If the winner can't commit, it does so only just after the win.
     fn victory(cluster: &Cluster<'_>, tally: &Tally<'_>) -> Option<Self> {
         let is_relevant =
             tally.is_recent(cluster) && (cluster.is_healthy_leader(tally.server) || tally.is_fresh);
@@ -152,6 +153,7 @@ impl Headline {
         let (detail, color) = if tally.has_succeeded {
             (format!("{entry}committed"), Color::Green)
         } else if tally.server.configuration.decides(tally.members) {
+            // A quorum has acknowledged the entry, so only the commit rule (§5.4.2) holds it back.
             ("not committed: old term".to_owned(), Color::Ink)
         } else {
             (format!("{entry}not committed"), Color::Ink)
@@ -204,6 +206,7 @@ impl Headline {
             if cluster.focus == Focus::Terms && !is_manual {
                 return None;
             }
+            // The advice is for a reader who is in control, not for one who watches an author's example.
             let detail = if is_manual && !cluster.log.shows_example() { "use Force timeout" } else { "" };
             return Some(Self::new("no leader", detail, Color::Ink));
         };

@@ -74,6 +74,7 @@ pub(super) struct Heights {
     pub(super) headline: i64,
 }
 
+/// The heights for a wide or a narrow drawing. Most layouts divide a fixed height among the rows, within limits.
 pub(super) fn heights(drawing: &Drawing, cluster: &Cluster<'_>) -> Heights {
     let rows = cluster.size();
     if cluster.focus == Focus::Membership {
@@ -110,7 +111,8 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, panel: Rect) {
     outline(drawing, cluster, &names);
 }
 
-/// Outlines the copies that the headline counts, and the entries that violate an invariant.
+/// Outlines the entries that violate an invariant. Without any violation, outlines the copies that the headline counts,
+/// except in a membership scene, whose bands count them. `columns` names the logs' columns, from left to right.
 pub(super) fn outline(drawing: &mut Drawing, cluster: &Cluster<'_>, columns: &[String]) {
     if let Some(tally) = Tally::headline(cluster)
         && cluster.focus != Focus::Membership
@@ -126,8 +128,8 @@ pub(super) fn outline(drawing: &mut Drawing, cluster: &Cluster<'_>, columns: &[S
     }
 }
 
-/// Outlines the copies of the last entry that the headline counts. Without clients, the outline of a committed entry
-/// includes the entries before it, which it commits too.
+/// Outlines the copies of the last entry that the headline counts. Unless the scene is about clients, the outline of a
+/// committed entry extends to the first of `columns`, if any, because it commits the earlier entries too.
 fn outline_copies(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: &Tally<'_>, columns: &[String]) {
     if !matches!(tally.kind, TallyKind::Acknowledgments | TallyKind::Copies) {
         return;
@@ -138,9 +140,10 @@ fn outline_copies(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: &Tally<'_
     let first = if includes_earlier { columns.first().unwrap_or(&last) } else { &last };
 
     let members: Vec<NodeId> = tally.members.iter().collect();
-    // Outlines around runs of neighbors would look like separate groups, so scattered copies get one each.
-    let is_one_run = members.windows(2).all(|pair| pair[0].0 + 1 == pair[1].0);
-    for run in members.chunk_by(|_, _| is_one_run) {
+    // The copies share one outline if all their rows are adjacent. Otherwise each gets its own, because outlines around
+    // some neighbors would look like separate groups.
+    let are_adjacent = members.windows(2).all(|pair| pair[0].0 + 1 == pair[1].0);
+    for run in members.chunk_by(|_, _| are_adjacent) {
         if let Some(from) = drawing.area(cell(run[0], first))
             && let Some(to) = drawing.area(cell(run[run.len() - 1], &last))
         {
@@ -160,7 +163,8 @@ pub(super) fn is_unaware(cluster: &Cluster<'_>, server: &Server, index: LogIndex
         && server.log().get(index).is_some_and(|entry| cluster.is_committed(index, entry))
 }
 
-/// Whether an entry repeats a client's request that is earlier in the same log.
+/// Whether an entry repeats a client's request that is earlier in the same log. Always false unless the focus is on
+/// clients.
 pub(in crate::raft) fn is_retry(
     cluster: &Cluster<'_>,
     server: &Server,
@@ -201,6 +205,7 @@ fn narrated_index(cluster: &Cluster<'_>) -> Option<LogIndex> {
 
 /// The latest few terms of the entries in the logs, if their colors need a legend.
 fn labeled_terms(cluster: &Cluster<'_>) -> Vec<Term> {
+    // No legend is needed if every entry shows its term, or if there has been only one term.
     if cluster.log.shows_manual_elections() || cluster.servers().all(|server| server.term().0 <= 1) {
         return Vec::new();
     }
@@ -229,6 +234,8 @@ impl Table<'_> {
         let room = panel_width - names.width - width(&asides);
         let mut logs = self.logs(room);
 
+        // Lay out a short log again with larger entries if there is room. The estimate uses a little more than
+        // `ENLARGED_SCALE`.
         let has_tall_rows = heights.row >= drawing.pick(48, 32);
         let enlarged_width_estimate = width(&logs) * 125 / NORMAL_SCALE;
         if has_tall_rows && cluster.last_index().0 <= ENLARGED_ENTRIES_MAX && enlarged_width_estimate <= room
@@ -322,6 +329,7 @@ impl Table<'_> {
             .max()
             .unwrap_or(0);
 
+        // `folded` names its columns like `3…`.
         let is_folded = name.ends_with('…');
         let margin = if self.cluster.focus == Focus::Terms || name == TERMS {
             self.drawing.pick(2, 1)
@@ -348,6 +356,8 @@ impl Table<'_> {
         let cluster = self.cluster;
         let violations = || cluster.violations().map(|(_, index)| index.0);
         let last = violations().fold(cluster.last_index().0.max(1), u32::max);
+        // The headline counts the copies of the entry at `counted`. Indexes up to `compacted` are in some server's
+        // snapshot, so they are always folded.
         let counted = self.tally.map_or(last, |tally| tally.server.log().last_index().0);
         let compacted = cluster.servers().map(|server| server.log().base_index().0).max().unwrap_or(0);
         let narrated = narrated_index(cluster).map_or(counted, |index| index.0.min(last));
@@ -409,7 +419,9 @@ impl Table<'_> {
         columns
     }
 
-    /// Folds a range of indexes. It is always split where a log's committed entries end.
+    /// The columns for the indexes `first..=last`, which weren't chosen for columns of their own. The range is split
+    /// where a log's committed entries end, so that a chip has one style. `folding` may add splits, and unfold single
+    /// indexes.
     fn gap(&self, first: u32, last: u32, folding: Folding) -> Vec<Column> {
         let cluster = self.cluster;
         let is_uncommitted = |server: &Server, index| {
@@ -480,12 +492,19 @@ impl Table<'_> {
             let is_hollow = is_unaware(cluster, server, end);
             let commit_index = server.commit_index.0;
 
-            let text = match end.0 {
-                0 if first == 1 => return Some(Token::note("empty")),
-                end if end < first => return None,
-                end if is_hollow && commit_index >= first => range(commit_index + 1, end),
-                end if end < last => range(first, end),
-                _ => "…".to_owned(),
+            // The log ends before this column.
+            if end.0 < first {
+                return if first == 1 { Some(Token::note("empty")) } else { None };
+            }
+
+            // A chip names its indexes if it stands for only part of the column: the commits that the server is unaware
+            // of, or the entries of a shorter log.
+            let text = if is_hollow && commit_index >= first {
+                range(commit_index + 1, end.0)
+            } else if end.0 < last {
+                range(first, end.0)
+            } else {
+                "…".to_owned()
             };
 
             let chip = Token::chip(text).color(Color::Gray).durable().key(format!("from {first}"));
@@ -547,7 +566,8 @@ impl Table<'_> {
     }
 }
 
-/// Explains the marks that the headline of `tally` doesn't.
+/// The legend's samples: the colors of recent terms, and the styles of uncommitted and hollow entries if a log has any.
+/// Omits "not committed" if the headline of `tally` already says it.
 pub(super) fn legend_items(drawing: &Drawing, cluster: &Cluster<'_>, tally: Option<Tally<'_>>) -> Vec<Token> {
     let sample = |color, style, words| {
         let block = Token::block(drawing.pick(24, 16), drawing.pick(18, 12));
@@ -589,7 +609,7 @@ fn legend_gap(drawing: &Drawing) -> i64 {
     drawing.pick(16, 12)
 }
 
-/// Removes and returns the items of a legend that don't fit in `width`.
+/// Removes and returns the trailing items of a legend that don't fit in `width`. The first item always stays.
 pub(super) fn take_overflow(drawing: &Drawing, items: &mut Vec<Token>, width: i64) -> Vec<Token> {
     let line_width = |items: &[Token]| {
         let row = Token::row(items.to_vec()).gap(legend_gap(drawing));

@@ -30,6 +30,7 @@ fn bands<'a>(cluster: &'a Cluster<'a>) -> Vec<Band<'a>> {
     tallies.extend(focal);
 
     let band = |group: &'a Group| {
+        // After a violation of quorum overlap, a band shows its disjoint quorum instead of a count in progress.
         if group.disjoint.is_some() {
             return Band { cluster, group, tally: None };
         }
@@ -68,6 +69,7 @@ pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>, width: i64) -> Part
         let skipped_slots = order.iter().take_while(|id| !band.group.voters.has(**id)).count();
         let indent = slot_width * super::units(skipped_slots);
 
+        // The scale is in percent, and shrinks with the slots.
         let scale = drawing.pick(140, 100).min(slot_width * 7 / 2);
         let slots = order.iter().filter_map(|id| band.slot(*id, scale));
         let slots = slots.map(|token| Part::from(token).min_size((slot_width, slot_height)));
@@ -91,6 +93,7 @@ fn voters_in_band_order(cluster: &Cluster<'_>) -> Vec<NodeId> {
     let groups = &cluster.groups;
     let voters = cluster.world.servers().filter(|id| groups.iter().any(|group| group.voters.has(*id)));
     let has = |group: Option<&Group>, id| group.is_some_and(|group| group.voters.has(id));
+    // `false` sorts first, so the order is: only in the first group, in both, only in the last.
     in_order(voters, |id| (!has(groups.first(), *id), has(groups.last(), *id)))
 }
 
@@ -100,7 +103,8 @@ impl Band<'_> {
         self.group.disjoint.or(self.tally.map(|tally| tally.members.and(self.group.voters)))
     }
 
-    /// A voter's slot, which is a plain dot if nothing is being counted.
+    /// A voter's slot: a ballot or a check mark once it is counted, and a dashed placeholder until then. It is a plain
+    /// dot if nothing is being counted, or in a disjoint quorum. `None` if `id` isn't a voter of this band.
     fn slot(&self, id: NodeId, scale: i64) -> Option<Token> {
         if !self.group.voters.has(id) {
             return None;
@@ -127,16 +131,19 @@ impl Band<'_> {
                 && voter.persistent.voted_for == Some(tally.server.id)
         });
 
+        // Say why a vote is missing: the deciding voter chose the rival, or the vote was cast but not counted.
+        if !counted.has(id) && has_refused {
+            return Some(Token::badge(Icon::CROSS).color(Color::Ink).scaled(scale * 4 / 5));
+        }
+        if !counted.has(id) && has_voted && cluster.is_free {
+            // A larger cluster has narrower slots.
+            return Some(Token::note(if cluster.size() <= 5 { "voted" } else { "yes" }));
+        }
+
         let token = match (counted.has(id), candidate) {
             (true, Some(candidate)) => tokens::vote(id, candidate.term()),
             (true, None) if self.group.disjoint.is_some() => Token::icon(Icon::DOT),
             (true, None) => Token::badge(Icon::CHECK),
-            (false, Some(_)) if has_refused => {
-                return Some(Token::badge(Icon::CROSS).color(Color::Ink).scaled(scale * 4 / 5));
-            }
-            (false, Some(_)) if has_voted && cluster.is_free => {
-                return Some(Token::note(if cluster.size() <= 5 { "voted" } else { "yes" }));
-            }
             (false, Some(_)) => Token::icon(tokens::BLANK_BALLOT).style(Style::Dashed),
             (false, None) => Token::icon(Icon::DOT).style(Style::Dashed),
         };
@@ -148,7 +155,8 @@ impl Band<'_> {
         self.counted().map(|counted| format!("{} of {}", counted.count(), self.group.voters.count()))
     }
 
-    /// What the count means for the decision.
+    /// What the count means for the decision, such as `needs 3`. Without a count, gives the size of a majority, or says
+    /// that the configuration was replaced.
     fn outcome(&self) -> (String, Color) {
         let group = self.group;
         let needed = group.majority();
@@ -157,19 +165,27 @@ impl Band<'_> {
             || !self.cluster.running().any(|server| group.voters.has(server.id) && group.is_used_by(server));
         let is_replaced = leader.map_or_else(is_unused, |leader| !group.is_used_by(leader));
 
-        let election = self.tally.filter(|tally| tally.kind == Kind::Votes);
-        let words = match (self.counted(), election) {
-            (None, _) if is_replaced => "replaced".to_owned(),
-            (None, _) => format!("majority: {needed}"),
-            (_, Some(tally)) if tally.has_succeeded => {
-                return (format!("{} elected", tally.server.id), Color::Green);
+        let Some(counted) = self.counted() else {
+            let words = if is_replaced { "replaced".to_owned() } else { format!("majority: {needed}") };
+            return (words, group.color);
+        };
+
+        if let Some(election) = self.tally.filter(|tally| tally.kind == Kind::Votes) {
+            if election.has_succeeded {
+                return (format!("{} elected", election.server.id), Color::Green);
             }
-            (_, Some(tally)) if leader.is_some_and(|leader| leader.term() == tally.server.term()) => {
-                "no majority".to_owned()
+            let has_rival_won = leader.is_some_and(|leader| leader.term() == election.server.term());
+            if has_rival_won {
+                return ("no majority".to_owned(), group.color);
             }
-            _ if group.disjoint.is_some() => "could decide".to_owned(),
-            (Some(counted), _) if counted.count() < needed => format!("needs {needed}"),
-            _ => "a majority".to_owned(),
+        }
+
+        let words = if group.disjoint.is_some() {
+            "could decide".to_owned()
+        } else if counted.count() < needed {
+            format!("needs {needed}")
+        } else {
+            "a majority".to_owned()
         };
         (words, group.color)
     }

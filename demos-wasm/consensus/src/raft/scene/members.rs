@@ -31,8 +31,10 @@ impl Group {
     }
 }
 
-/// The configurations before and after the latest change that the leader or a candidate knows of, or else the two
-/// configurations whose majorities don't overlap. The old one is omitted once the change is complete and no longer recent.
+/// The configurations before and after the latest change that the leader or a candidate knows of. Without a leader, the
+/// most up-to-date server stands in for it. The old one is omitted once the change is complete and no longer recent.
+///
+/// After a violation of quorum overlap, returns the two configurations with disjoint majorities instead.
 pub(super) fn groups(cluster: &Cluster<'_>) -> Vec<Group> {
     if let Some(groups) = disjoint_quorums(cluster) {
         return groups.into();
@@ -79,6 +81,7 @@ pub(super) fn color(cluster: &Cluster<'_>, configuration: Configuration) -> Opti
 
 /// The previous set of voters, if the change that replaced it is still in the server's log.
 fn previous_voters(server: &Server) -> Option<Servers> {
+    // Walk back past the changes that affected only learners.
     let mut index = server.configuration_index;
     while index > server.log().base_index() {
         let (earlier, configuration) = server.configuration_up_to(index.previous());
@@ -162,6 +165,8 @@ pub(super) fn rejected_change(cluster: &Cluster<'_>) -> Option<String> {
     let Intervention::Request(id, request) = action.what else { return None };
     let Command::Reconfigure(change) = requests::command(request, 0)? else { return None };
 
+    // An accepted change is appended, so a request with no append after it was rejected. An election timeout makes the
+    // rejection obsolete.
     let mut since = cluster.events().take_while(|logged| logged.step >= action.step);
     let has_moved_on = since.any(|logged| matches!(logged.event, Event::Appended | Event::TimedOut(_)));
     if cluster.leader()?.id != id || !cluster.is_recent(action.at) || has_moved_on {
@@ -184,7 +189,8 @@ pub(super) fn candidates<'a>(cluster: &Cluster<'a>) -> Vec<Tally<'a>> {
     latest.filter_map(|server| Tally::of(cluster, server)).filter(|tally| tally.kind == Kind::Votes).collect()
 }
 
-/// Whether candidates with different configurations compete. One that started after the other had won doesn't.
+/// Whether a membership scene without violations shows candidates with different configurations competing in one term.
+/// A candidate that started after the other had won doesn't count.
 pub(super) fn is_contest(cluster: &Cluster<'_>) -> bool {
     if cluster.focus != Focus::Membership || !cluster.ghost.breaches().is_empty() {
         return false;

@@ -115,6 +115,7 @@ impl<'a> Cluster<'a> {
         origin: &'a dyn Fn(MessageId) -> Option<Origin>,
         focus: Focus,
     ) -> Self {
+        // `quiet` returns `None` only in a guided run.
         let is_free = drawing.quiet(()).is_some();
         let term_colors = tokens::term_colors(self.world, self.log, focus);
         let mut cluster = Self { origin, focus, is_free, term_colors, ..self };
@@ -234,7 +235,8 @@ impl<'a> Cluster<'a> {
             .filter(|entry| entry.payload != Payload::NoOp)
     }
 
-    /// Whether the logs agree, and contain at most one write, which is short enough for a slot below a server's vote.
+    /// Whether the logs agree, and contain at most one write, which is short enough for a slot below a server's vote,
+    /// such as `x=1`. A recently deleted write, or any violation other than two leaders, also needs the full logs.
     fn has_trivial_logs(&self) -> bool {
         let is_write = |entry: &&Entry| entry.payload != Payload::NoOp;
         self.writes().nth(1).is_none()
@@ -287,6 +289,8 @@ impl<'a> Cluster<'a> {
     }
 }
 
+/// Draws the ring with its buttons and messages, and a panel beside or below it. The panel has the table of slots in
+/// free play, and the stages of an election or the labeled logs in a guided run.
 pub(super) fn draw<'a>(
     drawing: Drawing,
     cluster: &Cluster<'_>,

@@ -95,11 +95,13 @@ fn is_waiting(cluster: &Cluster<'_>) -> bool {
     cluster.running().all(|server| matches!(server.role, Role::Follower { .. }))
 }
 
-/// The color of a server and its timer. A follower has the color of its configuration in a membership scene, and otherwise
-/// that of its term. Beside the votes, the follower that will time out first has the color of the next term.
+/// The color of a server and its timer. Leaders, candidates, crashed servers, and a contest's deciding voter have the
+/// color of their role. Any other server has that of its configuration in a membership scene, and otherwise that of its
+/// term. Beside the votes, while all are followers, the one that will time out first has the color of the next term.
 pub(super) fn color(cluster: &Cluster<'_>, server: &Server) -> Color {
     let color = role_color(cluster, server);
-    if color != Color::Ink || members::is_deciding(cluster, server) {
+    let has_distinct_role = color != Color::Ink;
+    if has_distinct_role || members::is_deciding(cluster, server) {
         return color;
     }
 
@@ -122,9 +124,11 @@ fn is_outsider(cluster: &Cluster<'_>, server: &Server) -> bool {
     matches!(role_name(cluster, server), "removed" | "joining" | "standby" | "learner")
 }
 
+/// A server as a disc, with its election timer as an arc and its caption.
 fn server_actor(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, diameter: i64) -> Actor {
     let timers_matter = cluster.focus == Focus::Elections
         || cluster.leader().is_none_or(|leader| !cluster.is_healthy_leader(leader));
+    // Free play always shows the timer. In a guided run, `quiet` hides it unless it matters.
     let timer = timer(cluster, server)
         .and_then(|timer| if timers_matter { Some(timer) } else { drawing.quiet(timer) });
 
@@ -151,7 +155,8 @@ fn server_actor(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, diame
 fn caption(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, shows_timer: bool) -> Vec<Token> {
     let mut lines = Vec::from_iter(status(drawing, cluster, server));
 
-    // A guided run names a term only where it is news.
+    // A guided run names a term only where it is news. Free play, in which `quiet` keeps the label, also names any
+    // other term after 0.
     let term = server.term();
     let term_label = Token::text(format!("term {term}")).color(tokens::term_color(cluster, term));
     let is_follower = matches!(server.role, Role::Follower { .. });
@@ -166,6 +171,7 @@ fn caption(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, shows_time
         lines.push(label);
     }
 
+    // The top server's caption explains the arcs, if it has nothing else to say.
     let is_wide = drawing.pick(true, false);
     let is_at_top = server.id.0 == 0;
     if lines.is_empty() && shows_timer && is_at_top && is_wide && cluster.view == View::Votes {
@@ -174,6 +180,7 @@ fn caption(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, shows_time
 
     // One line fits above or below the ring. A taller caption would lie beside the server, on its links.
     let node_count = cluster.world.nodes().len();
+    // The bottom is halfway around the ring. In a wide drawing, both nodes next to that point count if none is on it.
     let is_at_bottom = (2 * server.id.index()).abs_diff(node_count) <= drawing.pick(1, 0);
     if lines.len() > 1 && (is_at_top || is_at_bottom) {
         lines = vec![Token::row(lines).gap(6)];
@@ -198,6 +205,7 @@ fn status(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server) -> Option<T
         "follower" if cluster.focus == Focus::Membership => configuration(cluster, server).map(word),
         "follower" if honors_lease(cluster, server) => Some(Token::note("won’t vote yet")),
         "follower" => None,
+        // Every running server is a candidate, so the role would distinguish none of them.
         _ if cluster.is_split() => None,
         _ if server.holds_lease() => Some(lease(cluster, server)),
         "pre-candidate" => Some(word(drawing.pick("pre-candidate", "pre-vote"))),
@@ -215,7 +223,8 @@ fn honors_lease(cluster: &Cluster<'_>, server: &Server) -> bool {
     server.config.reads == Reads::Lease && server.leader_is_fresh && cluster.running().any(is_ignored)
 }
 
-/// Names the configuration that a follower uses, while the voters disagree about it.
+/// A follower's caption in a membership scene: `uses both` in a joint configuration, `added` for a new voter, or the
+/// configuration that it uses while the voters disagree. `other config` is one that has no band.
 fn configuration(cluster: &Cluster<'_>, server: &Server) -> Option<&'static str> {
     let [old, new] = &cluster.groups[..] else {
         let is_shown = cluster.groups.iter().any(|group| group.is_used_by(server));
@@ -238,12 +247,14 @@ fn configuration(cluster: &Cluster<'_>, server: &Server) -> Option<&'static str>
     }
 }
 
-/// Adds the network links, and marks a crashed leader until its successor is established. A link is quiet unless a
-/// waiting client, a leader, or the leading candidate uses it. In a small cluster of followers, none is quiet.
+/// Adds the network links, and marks a crashed leader until its successor is established.
+///
+/// A guided run hides quiet links. A link is quiet unless a waiting client, a leader, or the leading candidate uses it.
+/// In a small election scene with only followers or a split vote, all links between running servers are shown.
 pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
     let world = cluster.world;
     let tally = Tally::focal(cluster);
-    let is_idle = cluster.size() <= 5
+    let shows_all_links = cluster.size() <= 5
         && cluster.focus == Focus::Elections
         && (is_waiting(cluster) || cluster.is_split());
     // The votes that have just won an election stand out more without the other links.
@@ -257,7 +268,7 @@ pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
             let is_sending = server.is_leader()
                 || (!cluster.is_split() && tally.is_some_and(|tally| tally.server.id == from));
             let is_delivering = is_sending && cluster.log.is_connected(from, to);
-            (is_idle || is_latest_leader || is_delivering) && server.configuration.members().has(to)
+            (shows_all_links || is_latest_leader || is_delivering) && server.configuration.members().has(to)
         }
     };
 
@@ -270,7 +281,8 @@ pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
     label_crashed_leader(drawing, cluster, tally);
 }
 
-/// Marks the previous leader if it has crashed, until its successor is established.
+/// Labels the previous leader "was leader" if it crashed while leading, until just after its successor's election.
+/// Membership scenes and crowded rings omit the label.
 fn label_crashed_leader(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: Option<Tally<'_>>) {
     let world = cluster.world;
     let is_vacant =
@@ -305,6 +317,8 @@ fn lease(cluster: &Cluster<'_>, server: &Server) -> Token {
     Token::row([Token::gauge(left, total, "").scaled(85), Token::text("lease").bold()])
 }
 
+/// A client as a person, with the status of its latest request. Free play adds a gauge of the time until it times out,
+/// which replaces the status in a narrow drawing. The request itself is shown only in a ring of up to five nodes.
 fn client_actor(drawing: &Drawing, cluster: &Cluster<'_>, id: NodeId, size: i64) -> Actor {
     let actor = Actor::of(id, Silhouette::Person).size((size, size));
     let Some((request, status, color)) = latest_request(cluster, id) else { return actor };
@@ -330,6 +344,7 @@ pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<(Strin
     let mut operations = cluster.ghost.operations().operations().iter().enumerate();
     let (number, latest) = operations.rfind(|(_, operation)| operation.process == u32::from(id.0))?;
 
+    // The response is lost if a server has sent it, but none is in flight while the client still waits.
     let response = cluster.events().find(|logged| logged.node == id);
     let mut in_flight = cluster.world.flights().iter().filter(|flight| flight.to == id);
     let is_lost = response.is_some_and(|logged| *logged.event == Event::Answered(client.requests.serial()))
@@ -337,7 +352,8 @@ pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<(Strin
     let is_stale = latest.kind == Kind::Read
         && cluster.ghost.breach(Property::Linearizability) == Some(Breach::Unexplained { operation: number });
 
-    // Beside a newer value, the result of a read would look stale.
+    // Beside a newer value, the result of a read would look stale, so it is put in the past tense. Only a leader that
+    // has applied every committed entry is sure to have the newest value.
     let is_overwritten = |value| {
         cluster.leader().is_some_and(|leader| {
             leader.commit_index.0 as usize == cluster.ghost.committed().len()

@@ -16,6 +16,7 @@ struct Cluster<'a> {
     crashed: Vec<&'a Server>,
 }
 
+/// The ring with its sentence and one button, which crashes the leader or, without a majority, restarts the servers.
 pub(in crate::raft) fn showcase<'a>(
     drawing: Drawing,
     world: &'a World<Member>,
@@ -110,6 +111,7 @@ impl Cluster<'_> {
 
     /// Says what the reader did last, and what has come of it.
     fn text(&self) -> String {
+        // The reader's actions are the interventions after the takeover, and are visited latest first.
         let interventions = self.log.interventions();
         let is_after_takeover = |step: usize| {
             interventions.iter().any(|action| action.what == Intervention::TakeOver && action.step < step)
@@ -126,6 +128,7 @@ impl Cluster<'_> {
             return format!("These {} servers keep copies of the same data. {state}", self.size());
         };
 
+        // The button restarts several servers at the same instant, which counts as one action.
         let is_restart = |what| matches!(what, Intervention::Restart(_));
         let is_single_restart =
             actions.next().is_none_or(|previous| previous.at < last.at || !is_restart(previous.what));
@@ -174,7 +177,8 @@ impl Cluster<'_> {
             format!("The cluster carries on, with {leader} as its leader.")
         };
 
-        let next = match running - majority {
+        let spare_servers = running - majority;
+        let next = match spare_servers {
             0 if running < size => " Can it survive one more crash?",
             _ if is_new => " The vote was automatic.",
             _ => "",

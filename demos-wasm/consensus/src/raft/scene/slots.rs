@@ -65,12 +65,13 @@ struct Table<'a> {
 /// The heights of a row and of the legend or the bands below the table.
 fn heights(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
     let logs::Heights { row, legend, .. } = logs::heights(drawing, cluster);
+    if cluster.focus == Focus::Membership {
+        return (drawing.pick(row, ROW_HEIGHT_MIN), legend);
+    }
+
+    // The rows share a fixed height. A wide scene about elections leaves room for the band of heartbeats.
     let narrow_row = (105 / cluster.size()).clamp(ROW_HEIGHT_MIN, 26);
-    let wide_row = match cluster.focus {
-        Focus::Membership => return (drawing.pick(row, ROW_HEIGHT_MIN), legend),
-        Focus::Elections => 230 / cluster.size(),
-        Focus::Clients | Focus::Terms => row,
-    };
+    let wide_row = if cluster.focus == Focus::Elections { 230 / cluster.size() } else { row };
 
     let row_height = drawing.pick(wide_row.min(ROW_HEIGHT_MAX), narrow_row);
     let legend_height = drawing.pick(48, 34);
@@ -95,6 +96,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, panel: Rect) {
     terms::draw_dividers(drawing, cluster);
     logs::outline(drawing, cluster, &[]);
 
+    // The picture would mislead if the first conflict were folded, so the conformance suite checks for its column.
     if let Some(index) = (1..=cluster.last_index().0).find(|index| is_conflict(cluster, *index)) {
         drawing.require(format!("index {index}"));
     }
@@ -128,6 +130,7 @@ fn forks(cluster: &Cluster<'_>) -> Vec<u32> {
 }
 
 /// Divides the indexes up to `last` into at most `limit` columns. Each of `wanted` gets its own, in order, if it fits.
+/// For example, `spans(9, &[9, 4], 4)` is `[1..=3, 4..=4, 5..=8, 9..=9]`.
 fn spans(last: u32, wanted: &[u32], limit: usize) -> Vec<Span> {
     let mut spans = vec![1..=last];
     for &index in wanted {
@@ -151,6 +154,8 @@ fn columns(cluster: &Cluster<'_>, limit: usize) -> Vec<Span> {
     let last = cluster.last_index().0.max(last_violation).max(1);
     let forks = forks(cluster);
 
+    // After the violations, in order of priority: the counted entry, the start of each conflict, the last entry, the
+    // first entry that a shorter log lacks, and the first few conflicting entries.
     wanted.extend(super::tally::Tally::focal(cluster).map(|tally| tally.server.log().last_index().0));
     wanted.extend(forks.iter().filter(|index| is_conflict(cluster, **index)));
     wanted.push(last);
@@ -166,35 +171,39 @@ fn columns(cluster: &Cluster<'_>, limit: usize) -> Vec<Span> {
     spans(last, &wanted, limit - usize::from(terms::are_marked(cluster)))
 }
 
-/// The one or two characters that stand for an entry, and their explanation in the legend.
+/// The short text that stands for an entry, such as `3` for x=3 or `+4` for adding S4, and its explanation in the
+/// legend, which is empty if it has none.
 fn symbol(cluster: &Cluster<'_>, server: &Server, index: LogIndex, entry: &Entry) -> (String, &'static str) {
     if cluster.focus == Focus::Terms {
         return (entry.term.to_string(), "");
     }
 
-    let (text, meaning) = match entry.payload {
-        Payload::NoOp => ("·", "· no-op"),
-        Payload::Configuration(new) if new.is_joint() => ("±", ""),
+    match entry.payload {
+        Payload::NoOp => ("·".to_owned(), "· no-op"),
+        Payload::Configuration(new) if new.is_joint() => ("±".to_owned(), ""),
         Payload::Configuration(new) => {
+            // After a joint configuration, compare with the voters from before the whole change.
             let (_, old) = server.configuration_up_to(index.previous());
-            let voters = if old.is_joint() { old.outgoing } else { old.voters };
-            let added = new.voters.except(voters).or(new.learners.except(old.learners));
+            let old_voters = if old.is_joint() { old.outgoing } else { old.voters };
+            let added = new.voters.except(old_voters).or(new.learners.except(old.learners));
             let removed = old.members().except(new.members());
+
             let (sign, changed) = if added.count() > 0 { ('+', added) } else { ('−', removed) };
             let text = changed.iter().next().map(|id| format!("{sign}{}", id.number()));
-            return (text.unwrap_or_default(), "");
+            (text.unwrap_or_default(), "")
         }
+        Payload::Request(_) if logs::is_retry(cluster, server, index, entry) => ("=".to_owned(), "=: retry"),
         Payload::Request(request) => match request.operation.kind {
-            _ if logs::is_retry(cluster, server, index, entry) => ("=", "=: retry"),
-            Kind::Read => ("r", "r: read"),
-            _ if request.operation.key != X => ("y", "y: write to y"),
+            Kind::Read => ("r".to_owned(), "r: read"),
+            _ if request.operation.key != X => ("y".to_owned(), "y: write to y"),
             // A server learns the outcome only by applying the entry.
-            Kind::CompareAndSwap { .. } if server.commit_index < index => ("?", "?: swap"),
-            Kind::CompareAndSwap { .. } if logs::is_failed_swap(cluster, index) => ("×", "×: failed swap"),
-            Kind::Write(value) | Kind::CompareAndSwap { to: value, .. } => return (value.0.to_string(), ""),
+            Kind::CompareAndSwap { .. } if server.commit_index < index => ("?".to_owned(), "?: swap"),
+            Kind::CompareAndSwap { .. } if logs::is_failed_swap(cluster, index) => {
+                ("×".to_owned(), "×: failed swap")
+            }
+            Kind::Write(value) | Kind::CompareAndSwap { to: value, .. } => (value.0.to_string(), ""),
         },
-    };
-    (text.to_owned(), meaning)
+    }
 }
 
 /// Expands the symbol of a write, such as `3`, to `x=3`.
@@ -205,12 +214,14 @@ fn command(symbol: String) -> String {
 /// Chooses what the entries show, and the number of slots in a log.
 fn layout(cluster: &Cluster<'_>) -> (Content, i64) {
     let greatest = greatest_number(cluster);
+    // A slot has room for at least two digits. Longer numbers get proportionally fewer slots.
     let digits = i64::from(greatest.max(10).ilog10() + 1);
     let slots_max = SLOTS * 2 / digits;
 
     if cluster.focus == Focus::Terms {
         (Content::Symbol, slots_max)
     } else if terms::are_in_cells(cluster) {
+        // One slot for each entry, and one for the labels of the terms if they are shown.
         let needed = i64::from(cluster.last_index().0) + i64::from(terms::are_marked(cluster));
         (Content::Term, needed.max(TERM_SLOTS_MIN).min(slots_max))
     } else if i64::from(greatest) < WIDE_SLOTS {
@@ -434,6 +445,7 @@ impl<'a> Table<'a> {
         }
 
         let Some(entry) = log.get(index) else {
+            // The entry has been compacted into a snapshot.
             return Some(Token::chip("s").color(Color::Gray).key(format!("snapshot {first}")));
         };
 

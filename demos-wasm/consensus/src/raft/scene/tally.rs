@@ -63,6 +63,7 @@ impl<'a> Tally<'a> {
             Role::Leader(leader) => leader,
         };
 
+        // A leader keeps a read queued after its client has given up, so check that some client still waits for one.
         let mut requests =
             cluster.world.nodes().iter().filter_map(|node| node.process.client()?.requests.pending());
         let is_awaited = requests.any(|operation| operation.kind == linearizability::Kind::Read);
@@ -101,7 +102,9 @@ impl<'a> Tally<'a> {
         })
     }
 
-    /// The progress of the leader's last entry. An entry from an earlier term is counted only until just after its commit.
+    /// The progress of the leader's last entry: its acknowledgments until it commits, and then its copies. An entry
+    /// from an earlier term is counted only from the second acknowledgment, including the leader's, until just after
+    /// its commit.
     fn replication(cluster: &Cluster<'_>, server: &'a Server, is_from_own_term: bool) -> Option<Self> {
         let last = server.log().last_index();
         let acknowledged = Self::open(
@@ -129,6 +132,7 @@ impl<'a> Tally<'a> {
             return None;
         }
 
+        // Just after a commit, a scene about clients still counts the acknowledgments that caused it.
         let tally = match holders_at_commit {
             Some(holders) if cluster.focus == Focus::Clients => {
                 Self::open(server, Kind::Acknowledgments, holders)
@@ -159,8 +163,9 @@ impl<'a> Tally<'a> {
         }
     }
 
-    /// The tally that the scene emphasizes: that of a pending read, or else the leading tally of the
-    /// latest term. Beside the logs, a leader that can commit outranks a candidate that can't reach its followers.
+    /// The tally that the scene emphasizes: that of a pending read, or else the leading tally of the latest term.
+    /// Beside the logs, a leader that can commit outranks every candidate. `None` if the chosen server has nothing to
+    /// show.
     pub(super) fn focal(cluster: &Cluster<'a>) -> Option<Self> {
         let active = cluster.running().filter(|server| !matches!(server.role, Role::Follower { .. }));
         let ranked = active.filter_map(|server| {
@@ -172,6 +177,7 @@ impl<'a> Tally<'a> {
 
             let is_pre_candidate = matches!(server.role, Role::PreCandidate { .. });
             let is_serving = cluster.view != View::Votes && cluster.is_healthy_leader(server);
+            // A pre-candidate competes for the next term.
             let term = server.term().0 + u32::from(is_pre_candidate);
             let count = tally.map(|tally| tally.members.count());
 

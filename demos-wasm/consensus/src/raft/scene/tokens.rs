@@ -52,7 +52,7 @@ pub(super) fn term_colors(world: &World<Member>, log: EventLog<'_>, focus: Focus
 
     // The colors of the last two terms that added entries, oldest first.
     let mut taken = [Color::Gray; 2];
-    // The color of each server's latest campaign.
+    // The color of each server's latest campaign, which is that of the entries that it appends as the leader.
     let mut campaign_colors = vec![Color::Gray; world.nodes().len()];
     for logged in log.events::<Event>() {
         match *logged.event {
@@ -66,6 +66,7 @@ pub(super) fn term_colors(world: &World<Member>, log: EventLog<'_>, focus: Focus
         }
     }
 
+    // The follower that will time out first already has the color of its next term.
     for server in world.nodes().iter().filter_map(|node| node.process.server()) {
         assign(server.term().next(), taken);
     }

@@ -27,6 +27,8 @@ pub(super) fn draw<'a>(
     });
 }
 
+/// How a message is drawn. Heartbeats, most retransmissions, and their acknowledgments are routine dots. Other messages
+/// carry a token, such as an entry, a ballot, or a badge.
 fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageStyle {
     let term = transit.message.term();
     let scale = if is_narrow { 105 } else { 120 };
@@ -99,6 +101,7 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
             MessageStyle::payload(chip(operation_label(operation), Color::Ink).style(Style::Outline))
         }
         Message::Response { outcome, .. } => {
+            // A delivered response is red if the client's status is, as after a stale read.
             let color = match ring::latest_request(cluster, transit.to) {
                 Some((.., Color::Red)) if transit.fate == Fate::Delivered => Color::Red,
                 _ if matches!(outcome, Outcome::Mismatch | Outcome::Failed) => Color::Ink,
@@ -117,6 +120,7 @@ fn is_futile(cluster: &Cluster<'_>, transit: &Sent<'_>) -> bool {
         && transit.ended_step == Some(transit.sent_step)
 }
 
+/// Whether a timer caused this step, rather than a request or a reply.
 fn is_periodic(cluster: &Cluster<'_>, step: usize) -> bool {
     cluster.log.records().get(step).is_some_and(|record| record.happening == EventKind::Timeout)
 }
@@ -126,11 +130,12 @@ fn is_resent(cluster: &Cluster<'_>, step: usize) -> bool {
     cluster.is_free && is_periodic(cluster, step)
 }
 
-/// A retransmission has no value on it, unlike a new write. It is only a dot unless it lets its receiver catch up.
+/// The style of a retransmission: an empty box if its running receiver lacks the last entry and no earlier message in
+/// flight carries it, and otherwise a dot. Unlike a new write, it shows no value.
 fn resent(cluster: &Cluster<'_>, transit: &Sent<'_>, sent: &Entries) -> MessageStyle {
     let index = sent.prev_log_index.plus(sent.entries.len());
     let last = sent.entries.last();
-    let is_underway = cluster.world.flights().iter().any(|flight| {
+    let is_already_in_flight = cluster.world.flights().iter().any(|flight| {
         flight.to == transit.to
             && flight.id < transit.id
             && matches!(&flight.message, Message::AppendEntries(earlier) if earlier.entries.last() == last)
@@ -139,7 +144,7 @@ fn resent(cluster: &Cluster<'_>, transit: &Sent<'_>, sent: &Entries) -> MessageS
         cluster.running().any(|server| server.id == transit.to && server.log().get(index) != last);
 
     let token = match last {
-        Some(entry) if is_missing && !is_underway => {
+        Some(entry) if is_missing && !is_already_in_flight => {
             let color = tokens::entry_color(cluster, entry);
             Some(Token::block(14, 18).color(color).style(Style::Outline).message_label("resent"))
         }
@@ -156,6 +161,7 @@ fn entries(cluster: &Cluster<'_>, from: NodeId, sent: &Entries, is_narrow: bool)
     let index = sent.prev_log_index.plus(length);
     let label = tokens::entry_label(sender, index, last);
 
+    // In a crowded ring, or with a long label, the entry travels as a small block instead of a chip.
     let is_crowded = cluster.world.nodes().len() > if is_narrow { 6 } else { 8 };
     let token = if cluster.focus != Focus::Terms && (is_crowded || label.len() > CHIP_LABEL_MAX) {
         tokens::styled(cluster, Token::block(17, 20), index, last).message_label(label)

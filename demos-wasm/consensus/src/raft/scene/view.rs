@@ -35,6 +35,7 @@ fn client_view(client: &Client, is_up: bool) -> NodeView {
     }
 }
 
+/// The display data for a server. The term, vote, and log come from its disk, so they remain after a crash.
 fn server_view(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
     let (style, name) = role(server);
     let voters = server.configuration.electors().count();
@@ -101,6 +102,7 @@ pub(in crate::raft) fn lane(node: &Node<Member>) -> Lane {
     Lane { class: style.class(), label }
 }
 
+/// One block for the snapshot, if any, and one for each entry. Blocks are grouped by term, with term 1 as group 0.
 fn log(disk: &Persistent, commit_index: LogIndex) -> Vec<Block> {
     let mut index = disk.log.base_index();
     let snapshot = disk.log.snapshot().map(|snapshot| Block {
@@ -234,6 +236,7 @@ pub(in crate::raft) fn message(message: &Message) -> MessageView {
     view.with_description(words)
 }
 
+/// The view and the description of an `AppendEntries` request.
 fn entries(sent: &Entries) -> (MessageView, String) {
     let Entries { term, prev_log_index, prev_log_term, entries, leader_commit, .. } = sent;
     let view = match &**entries {
