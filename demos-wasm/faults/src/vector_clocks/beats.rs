@@ -14,6 +14,8 @@ use demos_engine::sim::{Change, Intervention, NodeId, World};
 /// The topic of a comparison's beats.
 const COMPARISON_TOPIC: u64 = u64::MAX;
 
+/// The beats of a comparison, an ignored duplicate, or an event. An event usually has two: what happened, and the
+/// resulting vector.
 pub(super) fn beats(world: &World<Node>, ghost: &GhostState, change: &Change<Node>) -> Vec<Beat> {
     let (Some(id), Some(node)) = (change.node, &change.before) else { return Vec::new() };
 
@@ -55,7 +57,7 @@ pub(super) fn beats(world: &World<Node>, ghost: &GhostState, change: &Change<Nod
     }
 }
 
-/// Whether another receipt may precede or follow the latest one in its episode, which leaves one place for each.
+/// Whether another receipt may precede or follow the latest one in its episode. Each then has room for only one beat.
 fn shares_episode(world: &World<Node>, ghost: &GhostState) -> bool {
     let previous = ghost.events.iter().nth_back(1);
     previous.is_some_and(|event| matches!(event.kind, Kind::Receive(_))) || has_data_in_flight(world)
@@ -69,6 +71,7 @@ fn has_data_in_flight(world: &World<Node>) -> bool {
 fn latest_event(world: &World<Node>, ghost: &GhostState) -> String {
     let index = ghost.events.len() - 1;
     let event = ghost.events[index];
+    // Only a receipt with a correct vector describes the merge.
     let (Kind::Receive(send), None) = (event.kind, ghost.corrections()[index]) else {
         return tick(ghost, index);
     };
@@ -82,7 +85,7 @@ fn latest_event(world: &World<Node>, ghost: &GhostState) -> String {
     format!("{} {merge} and adds 1: {} is {}", event.process, name(index), event.timestamp)
 }
 
-/// Says which vector an event got.
+/// Says which vector an event got, and which it should have got if the vectors have contradicted causality.
 fn tick(ghost: &GhostState, index: usize) -> String {
     let event = ghost.events[index];
     let vector = event.timestamp;
@@ -104,13 +107,15 @@ fn duplicate(id: NodeId, ghost: &GhostState, change: &Change<Node>) -> Option<Be
     Some(Beat::new(format!("{id} ignores a second copy of {}’s message", name(send))))
 }
 
+/// The message that the episode is waiting for, or else its outcome: the latest event, or the effect of a fault.
 pub(super) fn status(moment: &Moment<'_, VectorClocks>) -> Option<Beat> {
     let episode = moment.log.episode()?;
-    let first_event = moment.log.events::<Ticked>().position(|event| event.step == episode.start());
+    // The event that began the episode, if one did. Each event logs one `Ticked`, so the position is the event's index.
+    let opening_event = moment.log.events::<Ticked>().position(|event| event.step == episode.start());
     let mut waits = (0..moment.ghost.events.len()).rev().filter_map(|send| Some((send, wait(moment, send)?)));
 
     // The episode of an event doesn't wait for another event's message that is stuck.
-    if let Some(event) = first_event {
+    if let Some(event) = opening_event {
         return Some(match waits.find(|(send, wait)| *send == event || wait.is_on_its_way) {
             Some((_, wait)) => Beat::waiting(wait.text),
             None => Beat::outcome(latest_event(moment.world, moment.ghost)),
@@ -155,7 +160,9 @@ fn wait(moment: &Moment<'_, VectorClocks>, send: usize) -> Option<Wait> {
         moment.world.flights().iter().rfind(|flight| flight.message == Message::Data(number, vector));
     let obstacle = match flight {
         Some(flight) if moment.log.scheduler().is_held(flight.id) => Some("it is delayed".to_owned()),
+        // On a working link, only the receiver can hold up the message.
         Some(_) if moment.log.scheduler().links().get(from, to).up => stopped(moment, to),
+        // No copy can arrive, but the sender still has the message and will resend it.
         _ if moment.world.node(from).disk.outbox.contains_key(&number) => blocked(moment, from, to),
         _ => return None,
     };

@@ -63,17 +63,23 @@ pub(super) fn name(event: usize) -> String {
 }
 
 impl GhostState {
+    /// Records a step's comparison or event, if any, and checks a new event's vector against the earlier ones.
     pub(super) fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(process), Some(before)) = (change.node, &change.before) else { return };
 
+        if let Some(Command::Compare(other, entries)) = change.command {
+            let events = self.latest(process).zip(self.latest(other));
+            self.comparison = events.map(|events| Comparison { events: events.into(), entries });
+            return;
+        }
+
+        // Only a step that produces a reply is an event.
+        if change.replies.is_empty() {
+            return;
+        }
+
         let message = change.envelope.as_ref().map(|envelope| envelope.message);
         let kind = match (change.command, message) {
-            (Some(Command::Compare(other, entries)), _) => {
-                let events = self.latest(process).zip(self.latest(other));
-                self.comparison = events.map(|events| Comparison { events: events.into(), entries });
-                return;
-            }
-            _ if change.replies.is_empty() => return,
             (Some(Command::Send(to, number)), _) => Kind::Send(to, number),
             (_, Some(Message::Data(number, _))) => self.send_of(number).map_or(Kind::Local, Kind::Receive),
             _ => Kind::Local,
@@ -125,7 +131,8 @@ impl GhostState {
         past
     }
 
-    /// For each event, the timestamp that it should have, if it has another and the vectors have contradicted causality.
+    /// For each event, the correct timestamp if its own is wrong. All are `None` until the vectors contradict
+    /// causality.
     pub(super) fn corrections(&self) -> Vec<Option<Vector>> {
         let mut corrections = vec![None; self.events.len()];
         if self.misordered.is_none() {
