@@ -153,8 +153,8 @@ fn entry(now: &Now<'_>, entry: usize) -> String {
     }
 }
 
-/// Returns the index of the answer that correctly states the causal order of the two compared events, with an
-/// explanation.
+/// Returns the order of the two compared vectors as the index of an answer (0 for before, 1 for after, 2 for
+/// concurrent), with an explanation.
 fn relation(now: &Now<'_>) -> Option<(usize, String)> {
     let [(a, first), (b, second)] = compared(now)?;
     let ordered = |earlier, later| {
@@ -252,6 +252,8 @@ pub(super) const MISSIONS: &[MissionOf<VectorClocks>] = &[
 
 /// Checks whether Cara's clock is `[2,3,1]`, and otherwise chooses a hint from the clocks of Ann, Ben, and Cara.
 fn exact_vector(now: &Now<'_>) -> MissionStatus {
+    // The arms go backward through the solution: Ann's second event is a message to Ben, and Ben's third is a
+    // message to Cara.
     let hint = match EVERYONE.map(|id| clock(now, id).0) {
         [_, _, [2, 3, 1]] => {
             let because = "One message told S3 about two of S1’s events and three of S2’s, and receiving it was her only event.";
@@ -280,6 +282,7 @@ fn exact_vector(now: &Now<'_>) -> MissionStatus {
     MissionStatus::Open(hint.to_owned())
 }
 
+/// Checks whether any event has decreased an entry of its clock, and otherwise gives a hint.
 fn forgotten_entry(now: &Now<'_>) -> MissionStatus {
     let has_decreased = |event: &&Event| event.before.maximum(event.timestamp) != event.timestamp;
     if let Some(event) = now.ghost.events.iter().find(has_decreased) {

@@ -64,6 +64,7 @@ impl Node {
         self.disk.clock
     }
 
+    /// Merges a message's timestamp and ticks, unless the message is a duplicate. Acknowledges it in either case.
     fn receive(&mut self, from: NodeId, number: u32, timestamp: Vector, out: &mut Effects<Self>) {
         if self.disk.received.insert(number) {
             let own = self.disk.clock;
@@ -92,6 +93,7 @@ impl Node {
         out.send(from, Message::Ack(number));
     }
 
+    /// Resends the messages that have been unacknowledged for a whole retry interval, and restarts the timer.
     fn retransmit(&mut self, out: &mut Effects<Self>) {
         let overdue = self.disk.outbox.iter().filter(|(number, _)| self.overdue.contains(number));
         let mut count = 0;

@@ -120,11 +120,13 @@ impl Axis {
         Slot { center: slot.center.max(gap + slot.half_length), detour: Some(gap), ..slot }
     }
 
-    /// The distance from a lane at which an arrow from `send` to `slot` is clear of the cards that it passes.
+    /// The distance from a lane at which an arrow from `send` to `slot` is clear of the thickest nearby card. It is
+    /// capped at just under half the distance between lanes, so that the arrow's two ends can't meet.
     fn clearance(&self, send: usize, slot: &Slot) -> i64 {
-        let passed = self.slots[send.saturating_sub(2)..].iter().take_while(|card| card.center < slot.center);
+        // The nearby cards are those from two events before the send event up to the receive event.
+        let nearby = self.slots[send.saturating_sub(2)..].iter().take_while(|card| card.center < slot.center);
         let mut half_thickness = slot.half_thickness;
-        for card in passed {
+        for card in nearby {
             half_thickness = half_thickness.max(card.half_thickness);
         }
 
@@ -145,12 +147,15 @@ impl Axis {
                 let half_length = (to_x - from_x) * self.clearance(send, slot) / (to_y - from_y).abs();
                 ((from_x + to_x) / 2, half_length)
             }
+            // A detour crosses at a right angle.
             _ => (slot.detour?, CLEARANCE),
         };
         Some((middle - half_length - CLEARANCE, middle + half_length + CLEARANCE))
     }
 
     /// The points of the arrow to a receive event, along and across the axis. None is earlier than the one before it.
+    ///
+    /// A straight arrow has two points, and a detour has four. Any other kind of event has none.
     pub(crate) fn arrow(&self, slot: &Slot) -> Vec<(i64, i64)> {
         let Some(send) = slot.send else { return Vec::new() };
         let source = &self.slots[send];

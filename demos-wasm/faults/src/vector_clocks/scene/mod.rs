@@ -50,6 +50,7 @@ struct Diagram<'a> {
     comparison: Option<Comparison>,
 }
 
+/// Draws the lanes, the visible events with their arrows, the messages, and the worksheet.
 pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
     let ghost = moment.ghost;
     let selection = Selection::read(moment.selected(), ghost.events.len());
@@ -68,7 +69,7 @@ pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
     };
 
     diagram.layout();
-    diagram.scroll();
+    diagram.place_and_scroll();
 
     let shown: Vec<usize> = (0..ghost.events.len()).filter(|event| diagram.is_shown(*event)).collect();
     diagram.notes(&shown);
@@ -110,6 +111,8 @@ fn rect_between(top_left: Point, bottom_right: Point) -> Rect {
 
 impl Diagram<'_> {
     /// Arranges the actors, their buttons, and the worksheet, and reserves the areas named `lanes` and `notes`.
+    ///
+    /// Also annotates the worksheet unless an event is selected, and adds the wires between the actors.
     fn layout(&mut self) {
         let drawing = &self.drawing;
         let moment = self.moment;
@@ -173,7 +176,7 @@ impl Diagram<'_> {
             Spacing { margin: 30, step: 72, flight: 96, has_gaps: false },
             Spacing { margin: 8, step: 30, flight: 52, has_gaps: false },
         );
-        if spread.length() <= self.span() {
+        if spread.length() <= self.visible_length() {
             return spread;
         }
 
@@ -184,14 +187,14 @@ impl Diagram<'_> {
     }
 
     /// Places the events, and scrolls to the latest ones or to the reader's page. A page is half of the visible length.
-    fn scroll(&mut self) {
+    fn place_and_scroll(&mut self) {
         self.axis = self.fit_axis();
 
         // A long backlog of messages must not push the events out of view.
         let latest_event_end = self.axis.slots[..self.ghost.events.len()].last().map_or(0, Slot::end);
-        let end = self.axis.length().min(latest_event_end + self.span() / 2);
-        let scrolled_back = i64::try_from(self.selection.page).unwrap_or(0) * self.span() / 2;
-        self.offset = (end - self.span() - scrolled_back).max(0);
+        let end = self.axis.length().min(latest_event_end + self.visible_length() / 2);
+        let scrolled_back = i64::try_from(self.selection.page).unwrap_or(0) * self.visible_length() / 2;
+        self.offset = (end - self.visible_length() - scrolled_back).max(0);
 
         // The area leaves out the ends of the lanes, which stay in place.
         let lanes = self.lanes();
@@ -222,7 +225,8 @@ impl Diagram<'_> {
         axis
     }
 
-    /// The time at which the message of a send event will be received, if that is known.
+    /// The time at which the first copy of a send event's message arrives. Returns `None` if no copy is moving, or
+    /// if the receiver is down or paused.
     fn arrival(&self, send: usize) -> Option<u64> {
         let world = self.moment.world;
         let scheduler = self.moment.log.scheduler();
@@ -239,7 +243,7 @@ impl Diagram<'_> {
     }
 
     /// The visible length of the axis.
-    fn span(&self) -> i64 {
+    fn visible_length(&self) -> i64 {
         let end_margin = self.drawing.pick(20, 14);
         self.lanes().width - end_margin - self.start()
     }
@@ -250,7 +254,7 @@ impl Diagram<'_> {
 
     fn is_shown(&self, slot: usize) -> bool {
         let slot = &self.axis.slots[slot];
-        slot.start() >= self.offset && slot.end() <= self.offset + self.span()
+        slot.start() >= self.offset && slot.end() <= self.offset + self.visible_length()
     }
 
     /// Counts the events before and after those that are shown, and adds a hint. Selecting a count scrolls toward them.
@@ -329,7 +333,8 @@ impl Diagram<'_> {
         self.drawing.arrange_in(area, Part::from(token).held_by(process).named(name));
     }
 
-    /// The position, token, and name of each card in a lane. A lane without events shows its clock, if there is room.
+    /// The position, token, and name of each visible card in a lane, including placeholders for awaited messages.
+    /// On the latest page, a lane without visible events starts with its clock, unless that place is occupied.
     fn cards(&self, process: NodeId) -> Vec<(i64, Token, String)> {
         let clock = self.vector(self.moment.world.node(process).disk.clock);
         let clock = self.frame(clock).color(Color::Gray).key("clock");
@@ -395,7 +400,7 @@ impl Diagram<'_> {
             // Faulty clocks can order a lane's events wrongly, so only its outer runs extend to its ends.
             match relation {
                 Relation::Past if index == 0 => start = self.offset,
-                Relation::Future if index + 1 == runs.len() => end = self.offset + self.span(),
+                Relation::Future if index + 1 == runs.len() => end = self.offset + self.visible_length(),
                 _ => {}
             }
 
@@ -486,7 +491,8 @@ impl Diagram<'_> {
         selecting(self.selection.with(event), card, label)
     }
 
-    /// Labels an event with its relation to the selected one, or else with the other end of a message that has no arrow.
+    /// Labels an event with its relation to the selected one, in the wide arrangement only. Without a relation, a
+    /// receive event names its send event if that is out of view, as in “from Ann’s b”.
     fn label(&mut self, event: usize) {
         let relation = self.selected.and_then(|selected| Relation::of(self.ghost, event, selected));
         let text = match (relation, self.ghost.events[event].kind) {
@@ -508,7 +514,8 @@ impl Diagram<'_> {
         self.drawing.put(Token::note(text), (card.center().x, card.bottom() + 11));
     }
 
-    /// Joins a receive event to its send event. In a guided run, the latest arrow also shows its vector.
+    /// Joins a receive event to its send event, if that is in view. With large cards in the wide arrangement, the
+    /// current event's arrow also shows its vector, except during a comparison.
     fn arrow(&mut self, receive: usize) {
         let ghost = self.ghost;
         let Kind::Receive(send) = ghost.events[receive].kind else { return };
@@ -558,7 +565,8 @@ impl Diagram<'_> {
             let token = token.message_label(if is_resent { "resent" } else { "" });
             let [from, to] = self.endpoints(send, &transit);
 
-            // A loss stays until the message is sent again.
+            // A loss stays marked until the message is sent again. Messages in flight come first, and then the
+            // others from the latest to the oldest, so a newer copy is already in `drawn_sends`.
             let is_missing = self.ghost.awaited_by(send).is_some() && !drawn_sends.contains(&send);
             if transit.fate == Fate::Lost && is_missing && self.is_shown(send) && losses < LOSSES_MAX {
                 losses += 1;
@@ -572,8 +580,8 @@ impl Diagram<'_> {
         }
     }
 
-    /// The ends of a message: its send event and the slot of its receive event, or the nearest visible places. A copy
-    /// of a message that was already received causes no event, and ends after the last one.
+    /// The ends of a message: its send event and the slot of its receive event, or the nearest visible places.
+    /// Without such a slot, the message runs between the starts of the two lanes.
     fn endpoints(&self, send: usize, transit: &Transit<'_, Message>) -> [Point; 2] {
         let Some(slot) = self.axis.slots[send..].iter().find(|slot| slot.send == Some(send)) else {
             return [self.point(0, self.across(transit.from)), self.point(0, self.across(transit.to))];
@@ -582,6 +590,7 @@ impl Diagram<'_> {
         let arrow = self.axis.arrow(slot);
         let lane = self.across(transit.to);
         let end = match transit.fate {
+            // A copy of a message that was already received causes no event, so it heads past the last card.
             Fate::InFlight(_) if self.ghost.is_received(send) => (self.axis.length() + 10, lane),
             Fate::InFlight(_) | Fate::Delivered if self.is_compact => (slot.center, lane),
             _ => arrow[arrow.len() - 1],
@@ -593,7 +602,7 @@ impl Diagram<'_> {
 
         let overhang = 8;
         let x_min = self.offset - overhang;
-        let x_max = self.offset + self.span() + overhang;
+        let x_max = self.offset + self.visible_length() + overhang;
         [start, end].map(|(x, y)| self.at((x.clamp(x_min, x_max), y)))
     }
 }

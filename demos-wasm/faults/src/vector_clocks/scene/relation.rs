@@ -91,7 +91,8 @@ pub(super) fn sentence(ghost: &GhostState, selected: usize) -> String {
     )
 }
 
-/// States the true order of two events, and whether it follows from their vectors.
+/// States the true order of two events: “So a happened before b” if their vectors agree with it, and “Yet …” if
+/// they contradict it.
 fn verdict(ghost: &GhostState, [first, second]: [usize; 2]) -> String {
     let a = name(first);
     let b = name(second);
@@ -101,7 +102,7 @@ fn verdict(ghost: &GhostState, [first, second]: [usize; 2]) -> String {
     let later = first.max(second);
     let is_causally_ordered = ghost.past(later)[earlier];
 
-    // “Yet” means that the vectors contradict the true order.
+    // Events are numbered as they occur, so the vectors of causally ordered events must compare like their indexes.
     match vector_order {
         _ if is_causally_ordered && vector_order != Some(first.cmp(&second)) => {
             format!("Yet {} happened before {}", name(earlier), name(later))

@@ -25,6 +25,9 @@ impl Selection {
     }
 
     /// Encodes the view as a number with three digits. Returns `None` if a digit is out of range.
+    ///
+    /// From the highest, the digits are the page, the second event plus 1 (or 0), and the first event (or
+    /// `NO_EVENT`).
     pub(super) fn key(self) -> Option<u32> {
         let digits = [self.page, self.second.map_or(0, |event| event + 1), self.first.unwrap_or(NO_EVENT)];
 

@@ -45,7 +45,8 @@ pub(super) fn panel(
     contents.min_size(size).padding(8, sheet.pick(18, 6)).framed(color, Style::Soft)
 }
 
-/// Whether a fault or a repair has followed the latest event, which then no longer describes the present.
+/// Whether a fault, a repair, or a retransmission has followed the latest event, which then no longer describes the
+/// present.
 pub(super) fn is_past(moment: &Moment<'_, VectorClocks>) -> bool {
     let latest = moment.log.events::<Ticked>().next_back().map_or(0, |event| event.step);
     let mut later_actions = moment.log.interventions().iter().rev().take_while(|action| action.step > latest);
@@ -61,7 +62,8 @@ pub(super) fn is_past(moment: &Moment<'_, VectorClocks>) -> bool {
     moment.messages().any(is_resend)
 }
 
-/// Adds the arrow from the incremented entry to its result, and describes the panel.
+/// Describes a comparison or a merge for screen readers. For the latest event, also draws the arrow from the
+/// incremented entry to its result, if the panel has room. [`Sheet::row`] names the cells that it joins.
 pub(super) fn annotate(drawing: &mut Drawing, sheet: Sheet, moment: &Moment<'_, VectorClocks>) {
     let ghost = moment.ghost;
     if let Some(comparison) = ghost.comparison {
@@ -77,9 +79,12 @@ pub(super) fn annotate(drawing: &mut Drawing, sheet: Sheet, moment: &Moment<'_, 
         let received = ghost.events[send].timestamp;
         let before = event.before;
         drawing.describe(format!("{id} merged {received} into {before}, which gave {}", event.timestamp));
-        let rule = if moment.world.node(id).process.takes_maximum { "max" } else { "copy" };
+
         // A flat panel has no room for the arrow, and names the last row “+1” instead.
-        source_row = sheet.pick(rule, "");
+        if sheet != Sheet::Upright {
+            return;
+        }
+        source_row = if moment.world.node(id).process.takes_maximum { "max" } else { "copy" };
     }
 
     if sheet == Sheet::Strip {
@@ -168,6 +173,7 @@ impl Sheet {
         let own = event.before;
         let Kind::Receive(send) = event.kind else {
             let own_row = self.row("had", event.previous, own, |_, cell| cell);
+            // Without a merge, the separator is only a space for the arrow that `annotate` draws.
             let separator = Part::space().min_size((0, self.pick(148, 46)));
             return Calculation { inputs: vec![own_row], separator, results: Vec::new() };
         };
