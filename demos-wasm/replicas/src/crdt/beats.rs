@@ -44,6 +44,7 @@ fn effect(id: NodeId, update: Update, before: &Replica, after: &Replica) -> Opti
         }
         (Kind::LwwRegister, _) if is_unchanged => "’s write is lost: its timestamp is too low",
         _ if is_unchanged => "’s state doesn’t change",
+        // The remaining texts describe the correct algorithm, so they may be false if a rule is disabled.
         _ if rules != Rules::of(rules.kind) => return None,
         (Kind::GCounter | Kind::PnCounter, _) if replication == Replication::Operation => {
             " sends the operation to the others"
@@ -61,7 +62,8 @@ fn effect(id: NodeId, update: Update, before: &Replica, after: &Replica) -> Opti
     Some(format!("{id}{suffix}"))
 }
 
-/// Describes the merge in this step, if there is one.
+/// The beat for the merge in this step: the conflict that it resolved, or else its source and result. Returns
+/// `None` if there is no merge, or if it is a plain one while a conflict is pending.
 fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -> Option<Beat> {
     let envelope = change.envelope.as_ref()?;
     let merge = ghost.trace.merge.as_ref().filter(|merge| merge.cause == Some(envelope.id))?;
@@ -70,6 +72,7 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
     let Config { rules, replication, .. } = *world.node(id).process.config();
     let kind = rules.kind;
 
+    // The value that every replica should have once it has seen all updates.
     let all = all_updates(ghost);
     let final_value = meaning(kind, records, &all);
     if let Some(conflict) = &merge.conflict {
@@ -80,6 +83,7 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
         });
 
         // Without the rule that settles the conflict, `final_value` doesn't predict what the devices will have.
+        // `shown_as` replaces the words but keeps the beat's place, on which published scripts depend.
         return Some(match conflict.missing_rule(rules, replication) {
             Some(rule) if conflict.is_final(&final_value) => {
                 beat.shown_as(format!("The updates conflict, with no {rule} to decide"))
@@ -126,6 +130,7 @@ fn all_updates(ghost: &GhostState) -> Context {
     all
 }
 
+/// A state's value in the short form for beats, such as “milk, bread”, “Old St”, or “3 likes”.
 fn format_value(kind: Kind, state: &Payload) -> String {
     match state.value(kind) {
         Value::Elements(elements) if !elements.is_empty() => {

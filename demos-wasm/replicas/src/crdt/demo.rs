@@ -311,6 +311,7 @@ impl Demo for Crdt {
         view.with_description(words::message(message))
     }
 
+    /// Shows the replicas' cards, the traffic so far, and the smallest counterexample if a rule is disabled.
     fn panel(&self, frame: &Frame<'_, Self>, html: &mut Html) {
         let Config { rules, replication, .. } = self.config;
         frame.cards(html);
@@ -326,8 +327,8 @@ impl Demo for Crdt {
         }
         put!(html, ".</p>");
 
-        // Don't reveal the counterexample yet if a guided run disables the clock rule and asks the reader to predict
-        // the result.
+        // A guided run disables only the clock rule and asks the reader to predict the result. With those rules,
+        // hide the counterexample while every replica's value is correct.
         let awaits_prediction = rules == Rules::of(rules.kind).without(Breach::ClockAlone)
             && Breach::ClockAlone.concerns(rules.kind, replication)
             && frame.world.ids().all(|id| value_is_meant(frame.world, frame.ghost, Some(id)).is_none());

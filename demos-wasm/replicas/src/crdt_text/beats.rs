@@ -40,6 +40,8 @@ pub(super) fn of(world: &World<Replica>, change: &Change<Replica>) -> Vec<Beat> 
 }
 
 /// Describes an edit together with the keystrokes that precede it in its gesture.
+///
+/// A gesture is a unit of undo, so three keystrokes can read as one edit: types “cat”.
 fn action(operation: &Operation<Edit>, author: &Replica) -> String {
     let document = author.document();
     if matches!(operation.body, Edit::Undo { .. }) {
@@ -75,7 +77,8 @@ fn action(operation: &Operation<Edit>, author: &Replica) -> String {
     }
 }
 
-/// Describes the arrival of an operation, if it decides a tie, must wait, or is its author's latest.
+/// Describes the arrival of an operation if it must wait, decides a tie, or leaves the receiver with everything
+/// that its author has applied. `before` and `after` are the receiver's states.
 fn arrival(before: &Replica, after: &Replica, author: &Replica) -> Option<String> {
     let id = after.id();
     if after.count() == before.count() {

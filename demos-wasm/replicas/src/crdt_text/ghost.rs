@@ -55,6 +55,7 @@ impl GhostState {
         self.heard.resize(world.nodes().len(), Context::default());
 
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
+        // A crash discards the buffered operations, and a wipe also discards the applied ones.
         if !world.node(id).up {
             if action == Action::Wipe(id) {
                 self.reached[id.index()] = Context::default();
@@ -151,6 +152,7 @@ impl GhostState {
     /// Whether two concurrent edits both contribute to a replica's text, as deletions or as visible insertions.
     pub(super) fn combines_concurrent_edits(&self, replica: &Replica) -> bool {
         let contributes = |operation: &&Announced| {
+            // A deletion contributes if its character is still hidden, and an insertion if it is still visible.
             let character = replica.document().character(operation.dot);
             character
                 .is_some_and(|character| character.is_deleted == matches!(operation.edit, Edit::Delete(_)))
@@ -281,6 +283,8 @@ fn converges(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> 
     Some(format!("{} and {other} have received the same operations but have different documents", at?))
 }
 
+/// Checks that a replica has exactly the characters whose insertions have reached it, and that each is a tombstone
+/// if and only if its insertion is undone or a deletion of it is in effect.
 fn nothing_lost(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
     let replica = changed(world, ghost, at)?;
     let reached = &ghost.reached[at?.index()];
@@ -329,6 +333,8 @@ fn backwards(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> 
 
 /// Finds two characters that were typed next to each other but are now separated by a character whose author had seen
 /// neither, and describes the interleaving.
+///
+/// Each character is paired with its left origin, or with its right origin if `is_backwards` is set.
 fn find_interleaving(elements: &[Element], ghost: &GhostState, is_backwards: bool) -> Option<String> {
     for (index, element) in elements.iter().enumerate() {
         let typed = ghost.of(element.id)?;
@@ -348,6 +354,7 @@ fn find_interleaving(elements: &[Element], ghost: &GhostState, is_backwards: boo
         if let Some(separator) = between.iter().find(is_concurrent) {
             let [separator, first, last] =
                 [separator, first, last].map(|character| name(&character.inserted.letter.to_string(), 1));
+            // The sentence has its own article, so “a space” becomes “space”.
             let separator = separator.trim_start_matches("a ");
             return Some(format!("the concurrently typed {separator} appears between {first} and {last}"));
         }

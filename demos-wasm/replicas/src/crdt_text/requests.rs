@@ -52,6 +52,7 @@ pub fn stroke(request: CommandId, number: u32) -> Option<Stroke> {
 ///
 /// A paste, or an edit with `is_new` set, starts a new gesture (a unit of undo), so its first keystroke has a position
 /// even if the caret is already there. Text that is pasted in place of deleted text continues the deletion's gesture.
+/// In an empty text, the first keystroke never has a position.
 pub fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) -> (Vec<CommandId>, bool) {
     let old: Vec<char> = replica.text().chars().collect();
     let new: Vec<char> = value.chars().collect();

@@ -34,6 +34,8 @@ fn has_won(record: &Record, value: &Value) -> bool {
 
 impl Conflict {
     /// The latest conflict between an update that a replica had seen `before` a merge and one that it saw only `after`.
+    ///
+    /// The winner is the update that the `merged` value reflects. Its rival comes from the other side of the merge.
     pub(crate) fn find(records: &[Record], [before, after]: [&Context; 2], merged: &Value) -> Option<Self> {
         let seen = || records.iter().rev().filter(|record| after.contains(record.dot));
         // An update is current until another update of the same item or register has observed it.

@@ -91,6 +91,8 @@ struct SearchState {
 }
 
 /// Searches all histories of at most `moves` steps for the shortest one that violates a law.
+///
+/// The search is breadth-first. It prefers a violation that a client can observe to a shorter one that it can't.
 pub fn smallest(rules: Rules, replication: Replication, moves: usize) -> Found {
     let replicas = usize::from(REPLICAS);
     let start = SearchState {
@@ -143,7 +145,9 @@ impl SearchState {
         Fingerprint::of(&(&self.payloads, &self.seen, &self.records))
     }
 
+    /// The possible next steps: each update at each replica, and each allowed delivery or merge.
     fn moves(&self, rules: Rules, replication: Replication) -> Vec<Move> {
+        // A conflict needs two values in a register, but only one element, added and removed, in a set.
         let elements = match rules.kind {
             Kind::LwwRegister | Kind::MvRegister => &[Element(1), Element(2)][..],
             _ => &[Element(1)],
@@ -196,7 +200,8 @@ impl SearchState {
         (after, violation)
     }
 
-    /// Applies an update at a replica. Returns a counterexample if the update isn't inflationary.
+    /// Applies and records an update at a replica, unless the replica rejects it. Returns a counterexample if the
+    /// update isn't inflationary, a law that doesn't apply to operation-based replication.
     fn update(
         &mut self,
         id: NodeId,

@@ -89,6 +89,7 @@ impl GhostState {
     pub fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
         self.seen.resize(world.nodes().len(), Context::default());
         let seen_before = change.node.map(|id| self.seen[id.index()].clone()).unwrap_or_default();
+        // A message that has left the network is no longer tracked. `arrived` is what its sender had seen.
         let arrived = change.envelope.as_ref().and_then(|envelope| {
             let index = self.carried.iter().position(|(id, _)| *id == envelope.id)?;
             Some(self.carried.remove(index).1)
@@ -141,6 +142,7 @@ impl GhostState {
 
     /// Counts the messages that a step sent, and records which updates each one carries.
     fn note_traffic(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
+        // The only timer starts a gossip round. Count what it would cost to send the whole state to every peer.
         if let Action::Fire(id, _) = action {
             let round_bytes = (world.nodes().len() - 1) * Message::State(payload(world, id).clone()).bytes();
             self.traffic.bytes_as_states += u64::try_from(round_bytes).unwrap_or(u64::MAX);
@@ -304,7 +306,7 @@ pub fn merge_commutes(world: &World<Replica>, _: &GhostState, at: Option<NodeId>
     None
 }
 
-/// Checks that merging is associative.
+/// Checks that merging is associative for replica `at` and each two consecutive running peers.
 pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
     let rules = merging(world)?;
     let others = pairs(world, at);
@@ -392,7 +394,7 @@ pub fn value_is_meant(world: &World<Replica>, ghost: &GhostState, at: Option<Nod
         .then(|| format!("{at} reads {} but should read {}", replica.reads(), words::value(kind, &expected)))
 }
 
-/// The progress that the protocol must make once faults stop.
+/// The progress that the protocol must make once faults stop, or `None` if a rule that it needs is disabled.
 pub(super) fn liveness(config: &Config) -> Option<Liveness<Replica, GhostState>> {
     let Config { rules, replication, .. } = *config;
     let is_unsound = |&rule: &Breach| rules.lacks(rule) && rule.concerns(rules.kind, replication);

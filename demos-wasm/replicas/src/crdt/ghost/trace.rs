@@ -66,6 +66,7 @@ pub(crate) struct Merge {
 }
 
 impl Merge {
+    /// Creates a merge and rates its significance. For a message, the caller sets `cause` and `is_duplicate`.
     fn new(replica: NodeId, [before, after]: [&Replica; 2], input: Input, updates: &Updates<'_>) -> Self {
         let kind = after.config().rules.kind;
         let &Updates { records, before: known, after: seen } = updates;
@@ -115,7 +116,7 @@ impl Hash for Trace {
 }
 
 impl Trace {
-    /// Updates the latest merge and the list of duplicates after a step. `world` is the state after that step.
+    /// Updates the merges, the duplicates, and the messages with news. `world` is the state after the step.
     pub(super) fn observe(
         &mut self,
         world: &World<Replica>,
@@ -178,6 +179,8 @@ impl Trace {
         delivered.is_redundant
     }
 
+    /// Records a delivery as a merge if it changed the state, was a duplicate, or applied an operation. An
+    /// operation can be applied without changing the state, as when a write loses.
     fn note_delivery(
         &mut self,
         world: &World<Replica>,

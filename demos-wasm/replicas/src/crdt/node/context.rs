@@ -115,7 +115,8 @@ impl Context {
         self.compact(last.replica);
     }
 
-    /// Moves a replica's dots from the cloud to the vector while they extend its prefix.
+    /// Moves a replica's dots from the cloud to the vector while they extend its prefix, and drops those that the
+    /// prefix already covers.
     fn compact(&mut self, replica: NodeId) {
         let mut last = self.prefix(replica);
         let before = last;
@@ -125,7 +126,8 @@ impl Context {
             if is_next {
                 last += 1;
             }
-            !is_next && (dot.replica != replica || dot.number > last)
+            let is_in_prefix = dot.replica == replica && dot.number <= last;
+            !is_in_prefix
         });
 
         if last > before {

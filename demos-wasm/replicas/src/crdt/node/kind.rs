@@ -240,6 +240,7 @@ impl Rules {
             (Kind::GSet | Kind::TwoPhaseSet, Update::Add(element)) => {
                 Some(Effect::Raise(slot(Half::Added, element), Weight::Present))
             }
+            // In an LWW set, the slot names the element, so the timestamp's value is the placeholder 0.
             (Kind::LwwSet, Update::Add(element)) => {
                 Some(Effect::Raise(slot(Half::Added, element), stamped(Element(0))))
             }

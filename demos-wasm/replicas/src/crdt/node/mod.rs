@@ -144,6 +144,8 @@ impl Replica {
         NodeId::all(self.config.replicas).filter(move |id| *id != me)
     }
 
+    /// Applies a client's update, persists it, and replies. An operation is sent at once, whereas a state or a
+    /// delta waits for the next gossip round.
     fn command(&mut self, update: Update, effects: &mut Effects<Self>) {
         let request = Request { update, clock: effects.clock() };
         let dot = Dot { replica: self.id, number: self.updates + 1 };
@@ -188,6 +190,8 @@ impl Replica {
         }
     }
 
+    /// Sends each peer the whole state, or the deltas or operations that it hasn't acknowledged, and restarts the
+    /// timer.
     fn gossip(&self, effects: &mut Effects<Self>) {
         for other in self.others() {
             match self.config.replication {
@@ -260,7 +264,7 @@ impl Replica {
                 explain!(routine, effects, "learns that {from} has all deltas before number {end}");
                 self.acknowledge(from, end);
             }
-            Message::Operation(operation) => self.operation(from, operation, effects),
+            Message::Operation(operation) => self.receive_operation(from, operation, effects),
             Message::Applied(applied) => {
                 explain!(routine, effects, "learns that {from} has applied {}", words::context(&applied));
                 if self.broadcast.acknowledge(self.id, from, &applied) {
@@ -270,6 +274,7 @@ impl Replica {
         }
     }
 
+    /// Merges a peer's state or delta, and persists the result if it has changed.
     fn merge(&mut self, from: NodeId, other: &Payload, effects: &mut Effects<Self>) {
         let merged = self.payload.joined(other, self.config.rules);
         if merged == self.payload {
@@ -308,7 +313,8 @@ impl Replica {
         self.deltas.retain(|(number, ..)| *number >= first_needed);
     }
 
-    fn operation(&mut self, from: NodeId, operation: Operation<Effect>, effects: &mut Effects<Self>) {
+    /// Applies the operations that this arrival makes ready, if any, and acknowledges everything applied so far.
+    fn receive_operation(&mut self, from: NodeId, operation: Operation<Effect>, effects: &mut Effects<Self>) {
         let dot = operation.dot;
         let buffered_before = self.broadcast.early.len();
         let ready = self.broadcast.receive(operation);

@@ -179,7 +179,7 @@ impl Payload {
             }
             Kind::GSet | Kind::TwoPhaseSet | Kind::LwwSet => {
                 let added = self.slots.iter().filter(|(slot, _)| slot.half == Half::Added);
-                let alive = added.filter_map(|(slot, weight)| self.outlives(*slot, *weight, kind));
+                let alive = added.filter_map(|(slot, weight)| self.surviving_element(*slot, *weight, kind));
                 Value::Elements(alive.collect())
             }
             Kind::OrSet | Kind::MvRegister => {
@@ -198,7 +198,7 @@ impl Payload {
     }
 
     /// The element that an addition's slot refers to, or `None` if a removal of that element wins.
-    fn outlives(&self, slot: Slot, added: Weight, kind: Kind) -> Option<Element> {
+    fn surviving_element(&self, slot: Slot, added: Weight, kind: Kind) -> Option<Element> {
         let Of::Element(element) = slot.of else { return None };
         let removed = self.slot(Slot { half: Half::Removed, ..slot });
         // A removal always wins in a two-phase set (§3.3.2). In an LWW set, it wins only if it is later (§3.3.3).

@@ -118,6 +118,7 @@ pub fn context(context: &Context) -> String {
     braces(covered.chain(context.cloud().iter().map(|&tag| format!("({})", dot(tag)))))
 }
 
+/// Formats one entry of a state, such as `S1: −2`, `removed milk`, or `milk at 10:00:02.060`.
 fn slot(slot: Slot, weight: Weight) -> String {
     let (sign, removed) = if slot.half == Half::Removed { ("−", "removed ") } else { ("", "") };
     match (slot.of, weight) {
@@ -250,6 +251,7 @@ pub(crate) fn summary(payload: &Payload) -> String {
         ([], []) => "no tags".to_owned(),
         ([], [(tag, _)]) => format!("tag {}", dot(*tag)),
         ([], tags) => format!("{} tags", tags.len()),
+        // The type is unknown here, but a G-Counter reads like a PN-Counter without decrements.
         ([(_, Weight::Count(_)), ..], _) => reading(Kind::PnCounter, payload),
         ([(Slot { of: Of::Element(element), half }, _)], _) => {
             format!("{}{}", if *half == Half::Removed { "−" } else { "" }, item(*element))

@@ -1,6 +1,6 @@
 //! The missions of the `crdt` demo, in which the reader tries to make replicas diverge or lose a write.
 
-use super::{all_agree, all_read, each_reads, knows, reads, started};
+use super::{all_agree, all_read, each_reads, reads, seen_count, started};
 use crate::crdt::demo::Crdt;
 use crate::crdt::ghost::meaning::lost_writes;
 use crate::crdt::ghost::strong_eventual_consistency;
@@ -24,7 +24,7 @@ pub(crate) const ALL: &[MissionOf<Crdt>] = &[
         task: "Tie-breaking is off: if two writes have the same timestamp, the last one to arrive wins. Make two replicas disagree permanently.",
         standing: |now, _, _| {
             let updates = now.ghost.records().len();
-            let has_heard_all = |&id: &NodeId| knows(now, id) == updates;
+            let has_heard_all = |&id: &NodeId| seen_count(now, id) == updates;
             let informed: Vec<NodeId> = now.world.ids().filter(has_heard_all).collect();
 
             let disagree = |&[one, other]: &[NodeId; 2]| reads(now, one) != reads(now, other);

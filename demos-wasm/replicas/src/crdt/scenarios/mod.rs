@@ -42,20 +42,20 @@ fn has_messages_in_flight(now: &NowOf<'_, Crdt>) -> bool {
 }
 
 /// The number of updates that a replica has seen.
-pub(super) fn knows(now: &NowOf<'_, Crdt>, id: NodeId) -> usize {
+pub(super) fn seen_count(now: &NowOf<'_, Crdt>, id: NodeId) -> usize {
     now.ghost.seen(id).map_or(0, |seen| seen.dots().count())
 }
 
 /// Whether every replica has seen at least `updates` updates and no message is in flight.
-fn agreed(now: &NowOf<'_, Crdt>, updates: usize) -> bool {
-    !has_messages_in_flight(now) && now.world.ids().all(|id| knows(now, id) >= updates)
+fn has_synced(now: &NowOf<'_, Crdt>, updates: usize) -> bool {
+    !has_messages_in_flight(now) && now.world.ids().all(|id| seen_count(now, id) >= updates)
 }
 
 /// Whether every replica has seen at least `updates` updates, no message is in flight, and nothing is left to
 /// retransmit.
 fn settled(now: &NowOf<'_, Crdt>, updates: usize) -> bool {
     let unacknowledged = |replica: &Replica| replica.deltas() + replica.broadcast().log.kept.len();
-    agreed(now, updates) && now.world.nodes().iter().all(|node| unacknowledged(&node.process) == 0)
+    has_synced(now, updates) && now.world.nodes().iter().all(|node| unacknowledged(&node.process) == 0)
 }
 
 /// Requests an update at a replica. Falls back to the default request if the CRDT doesn't support that update.
@@ -164,15 +164,17 @@ fn is_counter(now: &NowOf<'_, Crdt>) -> bool {
 /// Requests one update on each replica.
 fn one_update_each(now: &NowOf<'_, Crdt>) -> Vec<Intervention> {
     let updates = kind(now).updates(&ELEMENTS);
+    // Every replica increments a counter. For a set or a register, the replicas take the elements in turn.
     let choices = if updates.len() < ELEMENTS.len() { 1 } else { ELEMENTS.len() };
     now.world.ids().map(|id| request(now, id, updates[id.index() % choices])).collect()
 }
 
 fn has_spread(now: &NowOf<'_, Crdt>) -> bool {
-    now.world.ids().all(|id| knows(now, id) == now.ghost.records().len())
+    now.world.ids().all(|id| seen_count(now, id) == now.ghost.records().len())
 }
 
-/// Whether the latest merge deserves a pause. A correct counter waits for a merge that brings in more than one like.
+/// Whether the latest merge deserves a pause. A counter that merges by maximum waits for a merge that adds more
+/// than one like, or until every update has spread. Otherwise, any merge does.
 fn has_instructive_merge(now: &NowOf<'_, Crdt>) -> bool {
     let Some(merge) = &now.ghost.trace.merge else { return false };
     let is_sum = now.world.node(S1).process.config().rules.lacks(Breach::SumForMax);
@@ -326,7 +328,7 @@ const DUPLICATES: ScenarioOf<Crdt> = Scenario {
             },
         },
         Cue {
-            when: |now| agreed(now, usize::from(now.world.roster().servers)),
+            when: |now| has_synced(now, usize::from(now.world.roster().servers)),
             act: nothing,
             say: |now| {
                 let traffic = now.ghost.traffic();
@@ -370,11 +372,11 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
     now_try: "Set “Data type” to “2P-Set”, which has no tags. Is milk still in the cart after the devices sync?",
     options: &[Options::kind.named("or-set")],
     requires: &[Options::kind.named("2p-set"), Options::kind.named("lww-set"), Options::kind.named("or-set")],
-    opening: |now| agreed(now, 1),
+    opening: |now| has_synced(now, 1),
     cues: &[
         Cue { when: started, act: |now| vec![request(now, S1, Update::Add(A))], say: |_| String::new() },
         Cue {
-            when: |now| agreed(now, 1),
+            when: |now| has_synced(now, 1),
             act: |now| vec![request(now, S1, Update::Remove(A)), request(now, S2, Update::Add(A))],
             say: |now| {
                 let mut narration =
@@ -407,7 +409,7 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
             },
         },
         Cue {
-            when: |now| agreed(now, 3),
+            when: |now| has_synced(now, 3),
             act: nothing,
             say: |now| format!("{}. Every replica has seen both updates.", all_read(now)),
         },
@@ -458,7 +460,7 @@ const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
             },
         },
         Cue {
-            when: |now| agreed(now, 1),
+            when: |now| has_synced(now, 1),
             act: |now| vec![request(now, S2, Update::Write(B))],
             say: |now| {
                 format!(
@@ -468,7 +470,7 @@ const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
             },
         },
         Cue {
-            when: |now| agreed(now, 2),
+            when: |now| has_synced(now, 2),
             act: nothing,
             say: |now| format!("{} after a full round of syncing.", all_read(now)),
         },

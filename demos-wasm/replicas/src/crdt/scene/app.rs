@@ -118,7 +118,8 @@ fn wires(drawing: &mut Drawing, is_pair: bool) {
     }
 }
 
-/// Places the buttons on a screen, and names the remaining area. Items are removed in the [`cart`].
+/// Places the buttons on a screen, and names the remaining area `screen {id}`. A [`cart`] needs only Add buttons,
+/// because a tap on an item removes it.
 fn screen(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, id: NodeId, area: Rect) {
     let is_counter = matches!(kind, Kind::GCounter | Kind::PnCounter);
     let buttons: Vec<Part> = if cart::can_show(kind, moment) {

@@ -19,6 +19,8 @@ pub(super) fn can_show(kind: Kind, moment: &View<'_>) -> bool {
 }
 
 /// Draws a replica's cart on its screen, and highlights the items that `merge` added.
+///
+/// Each item takes a third of the width, which is also its Remove button unless the set is grow-only.
 pub(super) fn draw(
     drawing: &mut Drawing,
     renderer: Renderer<'_>,

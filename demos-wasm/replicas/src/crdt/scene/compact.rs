@@ -64,6 +64,7 @@ pub(super) fn buttons(moment: &View<'_>, kind: Kind, id: NodeId, width: i64) -> 
         _ => update,
     };
 
+    // A set's additions are listed before its removals, so `take` leaves out the removals.
     kind.updates(&ELEMENTS)
         .into_iter()
         .take(ELEMENTS.len())

@@ -17,8 +17,11 @@ const UPDATE_CARD_WIDTH_MAX: i64 = 160;
 /// The space between the border of a card and its contents.
 const CARD_PADDING: i64 = 5;
 
-/// Draws the merge as three cards, or as pairs of stacks for a grow-only counter on up to three replicas. `seen` is what
-/// its replica has seen. A panel that spans a wide drawing ends with a `headline`.
+/// Draws the merge panel: a title with the rule, and three cards for the old state, the input, and the result. A
+/// grow-only counter that merges by maximum on up to three replicas has a pair of stacks for each entry instead.
+///
+/// `seen` is what the merge's replica has seen, and `is_past` makes the title start with “Earlier”. Only a panel
+/// that spans a wide drawing has a `headline`. It is laid out as one row, with larger cards.
 pub(super) fn draw(
     drawing: &mut Drawing,
     renderer: Renderer<'_>,
@@ -87,9 +90,10 @@ pub(super) fn draw(
     ));
 }
 
-/// Joins the cards of a merge with signs.
+/// Joins the cards of a merge as “had vs input → result”, or with “+” for a sum.
 fn equation([had, input, result]: [Token; 3], is_sum: bool, is_large: bool) -> Part {
     let sign_scale = if is_large { 120 } else { 70 };
+    // The blank line matches the label below each card, which centers the sign on the frames.
     let sign = |token: Token| Token::column([token.scaled(sign_scale), Token::text(" ")]);
 
     let parts = parts![
@@ -160,7 +164,7 @@ fn labeled(
     Token::column([frame.color(color), Token::text(label).bold()]).gap(3)
 }
 
-/// The tags that either side of a merge had, and that its result lacks.
+/// The tags that either side of a merge had, and that its result lacks. Empty if unique tags are disabled.
 fn dropped_tags(config: &Config, merge: &Merge) -> Vec<(Dot, Element)> {
     if config.rules.lacks(Breach::NoTags) {
         return Vec::new();
@@ -175,7 +179,7 @@ fn dropped_tags(config: &Config, merge: &Merge) -> Vec<(Dot, Element)> {
     entries.filter(|entry| !merge.after.dots().contains(entry)).copied().collect()
 }
 
-/// The state before the merge, its input, and its result.
+/// Three labeled cards: the state before the merge, its input, and its result.
 fn cards(
     drawing: &Drawing,
     renderer: Renderer<'_>,
@@ -183,6 +187,7 @@ fn cards(
     merge: &Merge,
     seen: Option<&Context>,
 ) -> [Token; 3] {
+    // All three cards use the dense form if the old state or the result needs it.
     let states = [(&merge.before, None), (&merge.after, seen)]
         .into_iter()
         .map(|(state, seen)| (state, seen, card.grown(-CARD_PADDING)));
@@ -272,7 +277,7 @@ fn is_repeat(config: &Config, merge: &Merge) -> bool {
         if merge.before.has(item, config.rules.kind))
 }
 
-/// Whether a merge compared two different writes that have the same time.
+/// Whether a merge compared two writes of the same item or register that have the same time but different writers.
 fn is_tie(merge: &Merge) -> bool {
     let ties_with = |received: &(Slot, Weight)| {
         let (received_slot, Weight::Written(theirs, _)) = *received else { return false };

@@ -39,6 +39,8 @@ const DEVICES: [Silhouette; 5] =
 
 const DOWN: Icon = Icon::stroked("becomes", "M12 3v17M6 14l6 6 6-6");
 
+/// Draws the scene in one of three layouts: `app` for up to three devices with buttons, `compact` for more, and
+/// [`layout`] without buttons. The panel shows a merge, or else each replica's own updates.
 pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
     let switches = app::switches(moment);
     let has_apps = switches.is_some();
@@ -48,10 +50,10 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
     let renderer = Renderer::new(config, moment.ghost.records()).up_to(tallest_stack(moment));
 
     // Choose the merge that the panel explains.
-    let has_merges = has_buttons || explains_merges(moment);
+    let shows_merges = has_buttons || explains_merges(moment);
     let shown = if has_buttons {
         significant_merge(moment)
-    } else if has_merges {
+    } else if shows_merges {
         latest_merge(moment).map(|merge| (merge, is_past(moment, merge)))
     } else {
         None
@@ -60,7 +62,7 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
 
     // If the devices form one row, the panel places the headline. Otherwise, the layout does.
     let is_row = drawing.pick(config.replicas <= 3, false);
-    let headline = if has_merges { headline(&mut drawing, renderer, moment, merge, is_row) } else { None };
+    let headline = if shows_merges { headline(&mut drawing, renderer, moment, merge, is_row) } else { None };
     let headline = Part::from(headline);
     let (headline, panel_headline) = if is_row { (Part::space(), Some(headline)) } else { (headline, None) };
 
@@ -74,6 +76,7 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
 
     match shown {
         Some((merge, is_past)) => {
+            // A replica can see more updates without changing its state, so prefer what it has seen by now.
             let is_current = merge.after == *stored(moment, merge.replica);
             let seen = if is_current { moment.ghost.seen(merge.replica) } else { Some(&merge.seen) };
             merge::draw(&mut drawing, renderer, merge, seen, is_past, panel_headline);
@@ -115,6 +118,8 @@ fn show_messages(drawing: &mut Drawing, renderer: Renderer<'_>, moment: &View<'_
 }
 
 /// Puts each replica's state on its screen. `shown` is the merge in the panel, and whether it is in the past.
+///
+/// Also describes each state, and adds the wires unless `has_apps` is set, because that layout has its own.
 fn show_screens(
     drawing: &mut Drawing,
     renderer: Renderer<'_>,
@@ -220,7 +225,8 @@ fn buffered(moment: &View<'_>, id: NodeId) -> Option<String> {
     (count > 0).then(|| format!("{count} buffered"))
 }
 
-/// The outcome so far, or else the effect of the latest merge.
+/// The outcome so far, which is also described for screen readers, or else the effect of `merge`. `is_row` is
+/// whether the devices form one row.
 fn headline(
     drawing: &mut Drawing,
     renderer: Renderer<'_>,
@@ -267,8 +273,8 @@ fn change_of_total(renderer: Renderer<'_>, merge: &Merge) -> Option<Part> {
     Some(Token::text(format!("{before} → {after}")).bold().scaled(scale).into())
 }
 
-/// A message that has news for its receiver shows its payload. A guided run shows identical messages as one, and keeps
-/// the cause of the latest merge.
+/// The style of a message. One that had news for its receiver when it was sent shows its payload, an acknowledgment
+/// of deltas shows a check mark, and the rest are routine.
 fn message(
     drawing: &Drawing,
     renderer: Renderer<'_>,
@@ -303,6 +309,8 @@ fn message(
         }
     };
 
+    // A guided run draws only the messages in focus. Of identical messages in flight, that is the oldest, and once
+    // the panel shows a merge, only while it still has news. A delivered message stays if it caused that merge.
     match transit.fate {
         Fate::InFlight(_) => {
             let oldest_copy = copies.min_by_key(|flight| flight.id);
@@ -351,11 +359,14 @@ fn significant_merge<'a>(moment: &View<'a>) -> Option<(&'a Merge, bool)> {
     let action = moment.log.interventions().last()?;
     let precedes_action = |merge: &Merge| match merge.cause {
         Some(cause) => moment.message(cause).and_then(|transit| transit.ended_step) < Some(action.step),
+        // A merge without a message is a local write that lost. It belongs to the last action only if that was a
+        // request and no merge has followed.
         None => !matches!(action.what, Intervention::Request(..)) || trace.merge.as_deref() != Some(merge),
     };
 
-    // The candidates go from newest to oldest, because `max_by_key` returns the last of equal ones.
+    // `trace.merges` omits duplicates that changed nothing, so add the latest if the reader has just made one.
     let duplicate = trace.merge.iter().filter(|merge| merge.is_duplicate && has_duplicated(moment));
+    // The candidates go from newest to oldest, because `max_by_key` returns the last of equal ones.
     let candidates =
         duplicate.chain(trace.merges.iter().rev()).map(|merge| (&**merge, precedes_action(merge)));
 
@@ -389,7 +400,8 @@ fn latest_merge<'a>(moment: &View<'a>) -> Option<&'a Merge> {
     }
 }
 
-/// Whether the step in focus is about something other than this merge.
+/// Whether the step in focus is about something other than this merge. A step with a note counts as being about the
+/// merge, and so does an arrival or a request at its replica.
 fn is_past(moment: &View<'_>, merge: &Merge) -> bool {
     let Some(step) = moment.log.focus() else { return false };
     let focus = &moment.log.records()[step];
@@ -425,6 +437,8 @@ fn show_state(
     let screen = screen(drawing, id);
     let before = merge.map(|merge| &merge.before).filter(|before| *before != state);
 
+    // List the forms from most to least detailed, and draw the first that fits. A counter also shows its total,
+    // after the previous one if that differs and has at most two characters.
     let mut alternatives: Vec<Token> = renderer.states(state, before).collect();
     if matches!(kind, Kind::GCounter | Kind::PnCounter) {
         let total = state::total(kind, state);
@@ -479,6 +493,8 @@ fn with_totals(
 }
 
 /// A small token that shows the state, delta, or operation in a message.
+///
+/// A state that doesn't fit falls back to its value, and then to the word “state”. A delta falls back to “delta”.
 fn payload(drawing: &Drawing, renderer: Renderer<'_>, transit: &Transit<'_, Message>) -> Token {
     let renderer = renderer.small();
     let area = Rect::new(0, 0, drawing.pick(96, 72), drawing.pick(66, 54));

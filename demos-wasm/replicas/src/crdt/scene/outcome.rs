@@ -14,8 +14,8 @@ pub(super) struct Outcome {
     pub(super) sentence: &'static str,
 }
 
-/// Returns the outcome so far. The loss of the latest write is reported immediately; otherwise, the result is `None`
-/// until there are updates and every replica has seen them all.
+/// Returns the outcome so far. If an LWW register's latest write lost to one that it had seen, that is reported
+/// immediately. Otherwise, the result is `None` until there are updates and every replica has seen them all.
 pub(super) fn of(config: &Config, moment: &View<'_>) -> Option<Outcome> {
     let world = moment.world;
     let ghost = moment.ghost;

@@ -110,7 +110,8 @@ impl<'a> Renderer<'a> {
             .map(move |renderer| renderer.state(state, before))
     }
 
-    /// Draws only the value that a state reads as, and then only the number of its elements.
+    /// Fallbacks for a state that doesn't fit: its value without metadata and then, for a set or a register, only
+    /// the number of its elements.
     pub(super) fn values(self, state: &Payload) -> Vec<Token> {
         let kind = self.config.rules.kind;
         let dense = Self { is_dense: true, ..self.without_names() };
@@ -157,6 +158,9 @@ impl<'a> Renderer<'a> {
     }
 
     /// A replica's latest update, with a verb for it and its object in words. Likes are counted together.
+    ///
+    /// For example, the words are “added” and “milk”, or “liked” and “3×”. Returns `None` if the replica has made
+    /// none.
     pub(super) fn own_updates(self, id: NodeId) -> Option<(Token, &'static str, String)> {
         let own =
             self.records.iter().filter(|record| record.dot.replica == id).map(|record| record.request.update);
@@ -202,6 +206,9 @@ impl<'a> Renderer<'a> {
     }
 
     /// Draws one entry of a counter, and highlights the hearts that it has gained since `before`.
+    ///
+    /// From the top, it has the hearts, a base or the replica's initial, and a PN-Counter's decrements. A number
+    /// takes the top level if there are too many hearts.
     pub(super) fn stack(self, state: &Payload, before: &Payload, of: Of) -> Token {
         let hearts_max = if self.is_dense { HEARTS_MAX - 1 } else { HEARTS_MAX };
         let levels = if self.has_numbers {
@@ -291,6 +298,8 @@ impl<'a> Renderer<'a> {
                 }
             }
 
+            // Add at most one row about the element's past: “was L1” for a replaced tag if the merge dropped no
+            // other, or else the dropped tags, or else the latest tag that is gone.
             let struck = |tags: &[Dot]| entry(element, tags, Style::Outline).struck().faded(true);
             match gone {
                 Some(gone) if self.is_replaced(gone, &live) && dropped.iter().all(|tag| *tag == gone.dot) => {
@@ -315,7 +324,8 @@ impl<'a> Renderer<'a> {
         tags
     }
 
-    /// An element's live tags, and the addition of its latest tag that is gone.
+    /// An element's live tags, and the addition of its latest tag that is gone. The addition is `None` if this
+    /// renderer hides the past or unique tags are disabled.
     fn tags_of(self, state: &Payload, element: Element) -> (Vec<Dot>, Option<&'a Record>) {
         let live: Vec<Dot> =
             state.dots().iter().filter(|(_, tagged)| *tagged == element).map(|(tag, _)| *tag).collect();
@@ -338,8 +348,9 @@ impl<'a> Renderer<'a> {
         origin.map_or(Color::Gray, |record| color_of(record.dot))
     }
 
-    /// Draws one item of a set above its tags or latest timestamp, with less and less detail. A removed item is struck
-    /// out. Returns `None` if the state has no trace of the item.
+    /// Five forms of one item of a set, from most to least detailed. The first has its icon above its tags or
+    /// latest timestamp, and the last has only the icon. A removed item is struck out. Returns `None` if the state
+    /// has no trace of the item.
     pub(super) fn item(self, state: &Payload, item: Element) -> Option<[Token; 5]> {
         let (live, gone) = self.tags_of(state, item);
         let gone = gone.filter(|gone| !self.is_replaced(gone, &live)).map(|gone| gone.dot);
@@ -421,6 +432,9 @@ impl<'a> Renderer<'a> {
     }
 
     /// Draws one entry of a two-phase set or of a last-writer-wins type.
+    ///
+    /// A set's entry is a signed item, struck out if it has lost. A register's entry is an address above its
+    /// timestamp.
     fn slot(self, state: &Payload, slot: Slot, weight: Weight) -> Token {
         let stamp = match weight {
             Weight::Written(stamp, _) => Some(stamp),

@@ -227,6 +227,7 @@ impl Replica {
         edit
     }
 
+    /// Handles a keystroke: updates the caret and the undo history, and applies, persists, and broadcasts its edit.
     fn command(&mut self, stroke: Stroke, effects: &mut Effects<Self>) {
         if let Some(at) = stroke.at {
             self.caret = self.visible().take(at).last();
@@ -284,6 +285,7 @@ impl Replica {
         }
     }
 
+    /// Applies the operations that this arrival makes ready, if any, and acknowledges everything applied so far.
     fn receive_operation(&mut self, from: NodeId, operation: Operation<Edit>, effects: &mut Effects<Self>) {
         // An operation is an implicit acknowledgment: its author has applied it and its whole causal past.
         let author = operation.dot.replica;
@@ -310,7 +312,8 @@ impl Replica {
             explain!(routine, effects, "applies an operation ({}) and now {}", describe_edit(), self.shows());
         }
 
-        if self.broadcast.acknowledge(self.id, author, &known) || !ready.is_empty() {
+        let has_trimmed_log = self.broadcast.acknowledge(self.id, author, &known);
+        if has_trimmed_log || !ready.is_empty() {
             effects.persist(self.disk());
         }
         effects.send(from, Message::Applied(self.applied().clone()));

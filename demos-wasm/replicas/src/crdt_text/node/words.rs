@@ -21,6 +21,7 @@ pub(crate) fn glyph(letter: char) -> char {
 pub(crate) fn quote(text: &str, length_max: usize) -> String {
     let mut omitted = text.chars().count().saturating_sub(length_max);
     if omitted > 0 {
+        // Advance to the start of a word. The search begins at the last omitted character, which may be a space.
         omitted += text.trim_end().chars().skip(omitted - 1).position(char::is_whitespace).unwrap_or(0);
     }
 

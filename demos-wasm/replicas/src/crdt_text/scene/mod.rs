@@ -35,14 +35,16 @@ const WORD_MAX: usize = 3;
 /// The maximum number of characters shown of the text that the other algorithm would produce.
 const RIVAL_MAX: usize = 10;
 
+/// Draws the editors, their trees or a fork below them, and a footer that explains the order of the text.
 pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
     let narrow_room = if moment.world.nodes().len() == 2 { 20 } else { 194 };
     let mut drawing = moment.drawing().with_height(WIDE_HEIGHT, 420).with_room_for_buttons(32, narrow_room);
     let palette = Palette::new(initial_length(moment));
     let documents: Vec<_> = moment.world.nodes().iter().map(|node| node.process.document()).collect();
 
+    // The latest tie is shown until an editor that has seen both sides deletes, undoes, or redoes something.
     let tie = Tie::latest(algorithm, &documents).filter(|tie| !moment.ghost.is_revised_after(tie.heads()));
-    let rival = rival(algorithm, moment, palette);
+    let rival = other_algorithms_text(algorithm, moment, palette);
 
     // A guided run draws a simple tie between two editors as one fork, in place of the trees.
     let can_fork = documents.len() == 2 && rival.is_none() && !tree::is_anchored(&drawing);
@@ -113,6 +115,8 @@ fn editor(drawing: &Drawing, moment: &View<'_>, id: NodeId, is_row: bool) -> Par
 
     // The wall around an offline editor passes between its window and its switch.
     let wall_gap = drawing.quiet(6).unwrap_or(0);
+    // Unless they are side by side, two editors are stacked, and three form a triangle with Ben alone at the
+    // bottom.
     let has_own_row = is_pair || id.0 == 1;
     if is_row {
         let side = drawing.pick(Align::Center, if id == ANN { Align::Start } else { Align::End });
@@ -179,6 +183,7 @@ fn trees(drawing: &mut Drawing, area: Rect, moment: &View<'_>, style: TreeStyle)
     let is_anchored = tree::is_anchored(drawing);
     let elements = |id: NodeId| moment.world.node(id).process.document().elements(style.algorithm);
 
+    // Group the editors that have the same tree. Anchored trees, as in free play, are never shared.
     let mut groups: Vec<Vec<NodeId>> = Vec::new();
     for id in moment.world.ids() {
         match groups.iter_mut().find(|group| !is_anchored && elements(group[0]) == elements(id)) {
@@ -360,8 +365,9 @@ fn has_mixed_edits(moment: &View<'_>, transit: &Transit<'_, Message>, own: &Oper
     })
 }
 
-/// Each operation travels as its letter. A note is about all the operations that an editor sends with it, so the last of
-/// those shows the whole word.
+/// The style of a message. An operation normally travels as its own token. If a guided run has a note at the time
+/// of sending, that note is about the whole batch, so the batch's last message shows the word and the others are
+/// hidden.
 fn message(moment: &View<'_>, palette: Palette, transit: &Transit<'_, Message>) -> MessageStyle {
     let Some(own) = operation(transit) else { return MessageStyle::routine_reply().in_focus(false) };
     // The initial text is gray, and is never in focus.
@@ -397,6 +403,8 @@ fn message(moment: &View<'_>, palette: Palette, transit: &Transit<'_, Message>) 
 }
 
 /// Draws the edits that a peer lacks and that are not on their way to it.
+///
+/// Only the author's own edits count. They appear by its window as “3 unsynced”, above the latest of them.
 fn unsent_edits(drawing: &mut Drawing, moment: &View<'_>, palette: Palette, author: NodeId) {
     let is_unsent = |peer: NodeId, edit: &Operation<Edit>| {
         let mut flights = moment.world.flights().iter().filter(|flight| flight.to == peer);
@@ -429,7 +437,11 @@ fn unsent_edits(drawing: &mut Drawing, moment: &View<'_>, palette: Palette, auth
 
 /// Returns a token that shows the text that the other algorithm would produce, and a sentence that describes it.
 /// Returns `None` unless RGA interleaves words and the two algorithms' texts differ.
-fn rival(algorithm: Algorithm, moment: &View<'_>, palette: Palette) -> Option<(Token, String)> {
+fn other_algorithms_text(
+    algorithm: Algorithm,
+    moment: &View<'_>,
+    palette: Palette,
+) -> Option<(Token, String)> {
     let (other, name) = match algorithm {
         Algorithm::Fugue => (Algorithm::Rga, "RGA"),
         Algorithm::Rga => (Algorithm::Fugue, "Fugue"),

@@ -129,6 +129,7 @@ impl SpanTree {
                 last.is_deleted == next.is_deleted && palette.color(last.id) == palette.color(next.id);
             let is_forward =
                 right.parent == Some(index - 1) && !self.has_sibling(index) && !starts.contains(&next.id);
+            // Typing backward makes each character a left child of the one that was typed just before it.
             let is_backward = left.parent == Some(index)
                 && last.id.number == next.id.number + 1
                 && !self.has_sibling(index - 1);
@@ -156,6 +157,8 @@ impl SpanTree {
 
     /// Finds the pair of related neighbors with the lowest priority, and returns that priority and the index of the
     /// second span. Spans are related if they are siblings, or one descends from the other within `generations`.
+    ///
+    /// A pair has the higher priority of its two spans, and `is_eligible` must accept the index of at least one.
     fn least_important_pair(
         &self,
         generations: usize,
@@ -198,6 +201,7 @@ impl SpanTree {
         let left = &mut self.spans[index - 1];
         left.range.end = right.range.end;
         left.priority = left.priority.max(right.priority);
+        // If the removed span was an ancestor of the other, the joined span takes its place in the tree.
         if is_ancestor {
             left.parent = right.parent;
         }

@@ -72,8 +72,9 @@ impl<'a> Branch<'a> {
 }
 
 impl<'a> Tie<'a> {
-    /// Finds the latest tie in the editors' documents: two characters that different editors concurrently inserted at
-    /// the same position. A decided tie is no longer returned once a character is inserted elsewhere.
+    /// Finds the latest tie in the editors' documents: two characters that different editors concurrently inserted
+    /// at the same position. A decided tie is returned only while the character with the latest Lamport time is in
+    /// one of its branches.
     pub(super) fn latest(algorithm: Algorithm, documents: &[&'a Document]) -> Option<Self> {
         let typed_by = |index: usize| {
             documents[index]
@@ -100,7 +101,7 @@ impl<'a> Tie<'a> {
         }
         let mut heads: [&Element; 2] = latest?;
 
-        // A document that has both characters shows which one comes first.
+        // A document that has both characters shows which one comes first. `None` means that the tie is undecided.
         let is_reversed = documents.iter().find_map(|document| {
             let [a, b] = heads.map(|head| find(document.elements(algorithm), head.id));
             Some(a? > b?)
@@ -167,8 +168,9 @@ impl<'a> Tie<'a> {
         self.branches.iter().flat_map(|branch| &branch.characters).any(|character| character.id == element.id)
     }
 
-    /// Whether the only edits are the two tied words, each short and typed from left to right. If so, one drawing of
-    /// the fork can replace the editors' trees.
+    /// Whether the only edits are the two tied words, each short and typed from left to right: nothing is deleted,
+    /// and all other characters belong to the initial text, which is gray. If so, one fork can replace the editors'
+    /// trees.
     pub(super) fn is_only_edit(&self, documents: &[&Document], palette: Palette) -> bool {
         let is_word = |branch: &Branch<'_>| {
             branch.characters.len() <= FORK_MAX

@@ -120,7 +120,8 @@ pub(super) struct TreeStyle {
     pub(super) last_deleted: Option<Dot>,
 }
 
-/// Draws the tree of `editor` in `area`.
+/// Draws the tree of `editor` in `area`. It compresses the tree until it fits, places one tile for each span from
+/// left to right in the span's row, and joins each tile to its parent.
 pub(super) fn draw(
     drawing: &mut Drawing,
     editor: NodeId,
@@ -185,12 +186,15 @@ pub(super) fn draw(
     }
 }
 
-/// Folds a tree until it has no row below `row_max` and its width `fits`. Returns the word length at which it fits.
+/// Folds a tree until its width `fits` and it has no row below `row_max`, or nothing more can be folded. Returns
+/// the longest word length at which it fits, or else the shortest one.
 fn compress(tree: &mut SpanTree, row_max: i64, fits: &dyn Fn(&SpanTree, usize) -> bool) -> usize {
     let [.., shortest] = WORD_LENGTHS;
+    // Fold older spans to keep words legible. Fold the latest ones only if even the shortest words don't fit.
     while !fits(tree, LEGIBLE_LENGTH) && tree.fold_older() {}
     while !fits(tree, shortest) && tree.fold(&|_| true) {}
 
+    // Reduce the depth by folding spans below the first row.
     let mut rows = tree.rows();
     while rows.iter().any(|row| *row > row_max) && tree.fold(&|index| rows[index] > 0) {
         rows = tree.rows();
