@@ -17,6 +17,7 @@ pub(super) fn beat(step: &Step<'_, Node>) -> Option<Beat> {
         _ => return shop(step),
     };
 
+    // A desk's step is a timeout, a command from the reader (nothing received), or the arrival of a reply.
     let beat = match (step.received, step.sent) {
         (_, None) if step.is_timeout && desk.raise != step.after.desk()?.raise => {
             Beat::outcome(format!("{id} gives up, unsure whether it wrote"))
@@ -46,30 +47,34 @@ fn server(step: &Step<'_, Node>, before: &Server, after: &Server) -> Option<Beat
     let revision = after.store.revision();
     let has_changed = revision > before.store.revision();
 
-    let text = match step.received {
+    let client_beat = |text: String| Beat::new(text).topic(from.0.into());
+    match step.received {
         Some(Message::Set(price, _)) if has_changed => {
-            // A later change must replace an outcome that names the earlier price.
-            let text = format!("The price becomes €{price} at revision {revision}");
-            return Some(Beat::new(text).topic(from.0.into()).notable());
+            // It is notable because a later change must replace an outcome that names the earlier price.
+            Some(client_beat(format!("The price becomes €{price} at revision {revision}")).notable())
         }
-        Some(Message::Set(..)) => format!("{from}’s write is rejected: the price has changed"),
-        Some(Message::Open) if has_changed => format!("{from} gets a lease and a key"),
-        Some(_) => return None,
+        Some(Message::Set(..)) => {
+            Some(client_beat(format!("{from}’s write is rejected: the price has changed")))
+        }
+        Some(Message::Open) if has_changed => Some(client_beat(format!("{from} gets a lease and a key"))),
+        Some(_) => None,
         None if step.is_timeout => {
             let id = before.leases.keys().find(|id| !after.leases.contains_key(id))?;
             let key = if has_changed { "which deletes its key" } else { "but its key stays" };
-            return Some(Beat::new(format!("{id}’s lease expires, {key}")).notable());
+            Some(Beat::new(format!("{id}’s lease expires, {key}")).notable())
         }
-        None => return Some(Beat::new(format!("The history before revision {revision} is discarded"))),
-    };
-    Some(Beat::new(text).topic(from.0.into()))
+        // The server's only command is to compact.
+        None => Some(Beat::new(format!("The history before revision {revision} is discarded"))),
+    }
 }
 
-/// The last beat: what a client is waiting for, or else whether the shop has the latest price.
+/// The last beat: what a client is waiting for, that it has registered, or else whether the shop has the latest
+/// price.
 pub(super) fn status(moment: &Moment<'_, Etcd>) -> Option<Beat> {
     let server = moment.world.node(STORE).process.server()?;
     let shop = moment.world.node(SHOP).process.shop()?;
 
+    // If the episode is about one client's request, ignore the other client.
     let mut clients = DESKS.into_iter().filter(|id| requester(moment).is_none_or(|client| client == *id));
     if let Some(wait) = clients.find_map(|id| client_wait(moment, server, id)) {
         return Some(wait);
@@ -92,6 +97,7 @@ pub(super) fn status(moment: &Moment<'_, Etcd>) -> Option<Beat> {
     let (latest, _) = price(server.store.versions())?;
     let shown = price(&shop.heard).map(|(amount, _)| amount);
     let has_caught_up = shop.next > revision;
+    // Revision 0 means none: the watch has no start revision, and the shop isn't listing the keys.
     let watches_from_now = shop.asked.0 == 0 && shop.next.0 > 0;
 
     Some(match obstacle(moment, SHOP, STORE) {

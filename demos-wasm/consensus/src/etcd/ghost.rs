@@ -62,6 +62,7 @@ impl Truth {
             (Node::Server(_, before), Node::Server(_, after)) => {
                 self.observe_store(from, after);
 
+                // Note a client that had a lease and has lost its key, although it is running and registered.
                 let is_open = |id: NodeId| {
                     world.is_up(id) && world.node(id).process.desk().is_some_and(|desk| desk.is_open)
                 };
@@ -98,6 +99,8 @@ impl Truth {
 
     /// Records a compaction error, or the first revision that the shop moved past without receiving it.
     fn observe_shop(&mut self, before: &Shop, after: &Shop) {
+        // `next` is `NONE` while the shop lists all keys, which it does when it starts and after a compaction
+        // error.
         if before.next == Revision::NONE || before.next == after.next {
             return;
         }

@@ -212,6 +212,8 @@ impl Server {
         }
     }
 
+    /// Handles a client's request. A valid keep-alive gets no reply, and a watch waits until it has something to
+    /// report.
     fn respond(&mut self, rules: Rules, from: NodeId, message: Message, out: &mut Effects<Node>) {
         match message {
             Message::Get => {
@@ -265,6 +267,7 @@ impl Server {
             }
             Message::Watch(revision) => {
                 self.watch = Some(revision);
+                // A watch without a start revision reports only future changes.
                 if revision != Revision::NONE {
                     self.notify_watcher(rules, out);
                 }
@@ -278,6 +281,7 @@ impl Server {
     fn notify_watcher(&mut self, rules: Rules, out: &mut Effects<Node>) {
         let Some(asked) = self.watch else { return };
         let now = self.store.revision();
+        // For a watch without a start revision, this runs only after a change, which has revision `now`.
         let from = if asked == Revision::NONE { now } else { asked };
 
         let changes = match self.store.since("", from) {

@@ -13,21 +13,35 @@ const TIMER: TimerId = TimerId(0);
 /// The beat of a step in which the lease changed hands, the reader made a request, or a server changed its role.
 pub(super) fn beat(step: &Step<'_, Node>) -> Option<Beat> {
     let Step { id, before, after, .. } = *step;
-    let is_request = step.received.is_none() && !step.is_timeout;
 
-    let text = match (before.role, after.role) {
-        (Role::Stores, _) => match (holder(&before.store), holder(&after.store)) {
+    if before.role == Role::Stores {
+        let text = match (holder(&before.store), holder(&after.store)) {
             (Some((old, _)), None) => format!("{old}’s lease expires in the store"),
             (None, Some((new, _))) => format!("The store grants {new} the lease"),
             _ => return None,
-        },
+        };
+        return Some(Beat::new(text).notable());
+    }
 
-        _ if is_request && after.algorithm == Algorithm::Lease => {
-            format!("{id} asks the store for the lease")
-        }
-        (_, Role::Leads) if is_request => format!("{id} already leads, and announces it"),
-        _ if is_request => format!("{id} starts an election"),
+    let is_request = step.received.is_none() && !step.is_timeout;
+    if is_request {
+        let text = match (after.algorithm, after.role) {
+            (Algorithm::Lease, _) => format!("{id} asks the store for the lease"),
+            (_, Role::Leads) => format!("{id} already leads, and announces it"),
+            _ => format!("{id} starts an election"),
+        };
+        return Some(Beat::new(text).notable());
+    }
 
+    role_change(step)
+}
+
+/// The beat of a server that steps down, starts an election, wins it, or withdraws. All but a withdrawal are notable,
+/// which lets them open an episode.
+fn role_change(step: &Step<'_, Node>) -> Option<Beat> {
+    let Step { id, before, after, .. } = *step;
+
+    let text = match (before.role, after.role) {
         (old, new) if old == new => return None,
         (Role::Leads, _) if step.is_timeout => format!("{id} sees its lease run out, and steps down"),
         (Role::Leads, _) => format!("{id} hears from {}, and steps down", step.from),
@@ -100,6 +114,7 @@ fn bully(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)]) -> Opt
         }
     }
 
+    // Of the followers that have no leader, or not the highest reachable one, name the first to time out.
     let leaderless = active.iter().filter(|(id, node)| {
         node.role == Role::Follows && (node.leader.is_none() || reachable_leader(*id) != node.leader)
     });
@@ -126,7 +141,8 @@ fn ring(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)]) -> Opti
     Some(Beat::waiting(format!("{id} will send its number")).with_timer(id, TIMER))
 }
 
-/// What a lease-based election is waiting for: the end of a lease, or a reply from the store.
+/// What a lease-based election is waiting for: the end of a lease, or a reply from the store. If the reader's
+/// request can't reach the store, the beat is an outcome instead. Returns `None` if nothing is pending.
 fn lease(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)], store: NodeId) -> Option<Beat> {
     let owner = holder(&moment.world.node(store).process.store).map(|(id, _)| id);
     let is_connected = |id| obstacle(moment, id, store).is_none();
@@ -155,6 +171,7 @@ fn lease(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)], store:
     let is_asking = |id| {
         Some(id) == target && moment.world.flights().iter().any(|flight| flight.from == id || flight.to == id)
     };
+    // A connected server waits while the lease is free, or until it knows the holder.
     let is_any_waiting = active
         .iter()
         .any(|(id, node)| is_connected(*id) && (owner.is_none() || node.leader != owner || is_asking(*id)));

@@ -113,6 +113,8 @@ impl Node {
         out.set_timer((), ELECTION_TIMEOUT);
     }
 
+    /// Handles an event in the bully algorithm. A candidate asks the higher servers (`Asks`), halts the lower ones
+    /// if none replies (`Halts`), and then leads. Each phase ends with a timeout.
     fn bully(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
         let id = out.id();
         match event {
@@ -147,6 +149,7 @@ impl Node {
             Event::Receive { from, message: Message::AreYouUp } => {
                 out.send(from, Message::Up);
                 if self.role == Role::Follows {
+                    // The follower starts an election of its own.
                     self.bully(Event::Command(()), out);
                 }
             }
@@ -155,6 +158,7 @@ impl Node {
                 self.follow(None, out);
             }
             Event::Receive { message: Message::Halt, .. } => self.follow(None, out),
+            // Follow a higher server, unless the known leader is higher still. `None` is less than any `Some`.
             Event::Receive { from, message: Message::Leads } if from > id && Some(from) >= self.leader => {
                 self.follow(Some(from), out);
             }
@@ -169,6 +173,8 @@ impl Node {
         out.set_timer((), HEARTBEAT_INTERVAL);
     }
 
+    /// Handles an event in the ring algorithm. Each server forwards only candidates above itself, so only the
+    /// highest number returns to its sender.
     fn ring(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
         let id = out.id();
         let next = out.peers().find(|&peer| peer > id).unwrap_or(NodeId(0));
@@ -184,6 +190,7 @@ impl Node {
                     "receives its own number back, which proves that the number is the highest, and becomes leader"
                 );
                 self.lead(out);
+                // Announce the result at once, as a leader does on each timeout.
                 self.ring(Event::Timeout(()), out);
             }
             // Drop the lower candidate, because this server has already sent its own, higher number.
@@ -195,6 +202,7 @@ impl Node {
                 }
             }
 
+            // The remaining events are a start, a request, a timeout, and the arrival of a lower candidate.
             _ if self.role == Role::Leads => {
                 out.send(next, Message::Elected(id));
                 out.set_timer((), HEARTBEAT_INTERVAL);
@@ -237,6 +245,7 @@ impl Node {
                     self.leader = None;
                 }
 
+                // The store is the last node.
                 let store = out.peers().last().unwrap_or(out.id());
                 out.send(store, Message::Acquire(clock));
                 self.schedule_request(out);

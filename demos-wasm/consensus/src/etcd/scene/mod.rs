@@ -99,7 +99,8 @@ impl<'a> Picture<'a> {
         Some(Conflict { price: write.event.price, is_retried: later_writes > 0 })
     }
 
-    /// The shop's recent responses, latest first, while it is up to date.
+    /// Up to two responses that the shop received recently, latest first. Empty unless it is up to date and
+    /// connected.
     fn responses(&self) -> Vec<&'a Response> {
         let is_current = self.cursor() > self.server.store.revision() && self.is_watching();
         if !is_current {
@@ -110,6 +111,8 @@ impl<'a> Picture<'a> {
         latest.take_while(|response| self.is_recent(response.at)).map(|response| response.event).collect()
     }
 
+    /// Whether the shop has received a change. Listing the keys replaces `heard`, so the logged responses count
+    /// too.
     fn has_received(&self, change: &Version) -> bool {
         let includes = |response: Logged<'_, Response>| match *response.event {
             Response::Events(first, last) => (first..=last).contains(&change.revision),
@@ -166,7 +169,7 @@ impl<'a> Picture<'a> {
     }
 
     /// The first revision of a recent replay that followed a partition.
-    fn recovery(&self) -> Option<Revision> {
+    fn replay_start(&self) -> Option<Revision> {
         match self.responses().first()? {
             Response::Events(first, last) if first < last && self.has_healed() => Some(*first),
             _ => None,
@@ -240,8 +243,11 @@ impl<'a> Picture<'a> {
     }
 
     /// Connects the clients and the shop to the store.
+    ///
+    /// In the wide arrangement, a recent replay also gives each idle client that has written an arrow labeled
+    /// “wrote”.
     fn wires(&mut self) {
-        let shows_recovery = self.is_wide() && self.recovery().is_some();
+        let shows_recovery = self.is_wide() && self.replay_start().is_some();
 
         for id in DESKS {
             // After a recovery, the writes explain why the shop had fallen behind.
@@ -270,13 +276,14 @@ impl<'a> Picture<'a> {
         Part::row([Part::from(state).grow(5)].into_iter().chain(columns)).gap(0)
     }
 
-    /// The token for a revision, in the color of the client that caused the change. After a recovery, the colors
-    /// separate the replayed prices from the earlier ones instead.
+    /// The token for a revision: a price, or a key that is struck out if it was deleted. It has its client's color,
+    /// or red for a lost update. After a replay, the replayed prices have the shop's color and the earlier ones are
+    /// gray.
     fn cell(&self, change: &Version) -> Token {
         let drawing = &self.drawing;
         let write = self.writes().find(|write| write.event.revision == Some(change.revision));
         let chip = Token::chip(euros(std::slice::from_ref(change))).scaled(drawing.pick(125, 105));
-        let replay_start = self.recovery();
+        let replay_start = self.replay_start();
         let is_replayed = replay_start.is_some_and(|first| change.revision >= first);
         let key_owner = DESKS.into_iter().find(|id| key_of(*id) == change.key);
 
@@ -389,7 +396,7 @@ impl<'a> Picture<'a> {
         }
 
         if self.is_wide()
-            && let Some(first) = self.recovery()
+            && let Some(first) = self.replay_start()
         {
             let gap = Rect::new(shop.x, store.bottom(), shop.width, shop.y - store.bottom());
             self.recovery_steps(first, gap);
@@ -438,6 +445,7 @@ impl<'a> Picture<'a> {
 
         // A wall around etcd needs the space right below it.
         let below = store.bottom() + if self.moment.log.is_connected(SHOP, STORE) { 0 } else { 16 };
+        // Labels in the same or adjacent columns go at different heights.
         let is_crowded = compacted.zip(deleted).is_some_and(|(a, b)| a.revision.0.abs_diff(b.revision.0) < 2);
         let stagger = if is_crowded { 18 } else { 0 };
 
@@ -475,8 +483,10 @@ impl<'a> Picture<'a> {
         drawing.label(step(&format!("3. replay\nfrom rev {first}")).color(color), gap, Side::Right);
     }
 
+    /// Draws the messages. Keep-alives and watches with a start revision have tokens only in a guided run.
     fn messages(&mut self) {
-        // The shop repeats its watch request, which matters only if it asks for something that exists.
+        // The shop repeats its watch request, so a guided run omits one that is lost or has no token, which means
+        // that it asks for a future revision.
         let is_distraction = |transit: &Transit<'_, Message>| {
             matches!(transit.message, Message::Watch(_))
                 && (transit.fate == Fate::Lost || self.token(transit).is_none())
@@ -549,6 +559,7 @@ impl<'a> Picture<'a> {
 
         let (words, color) = match self.responses()[..] {
             _ if self.moment.ghost.missed.is_some() => ("Silent gap", Color::Red),
+            // The latest response is first, so this is the list that followed a compaction error.
             [_, Response::Compacted] => ("Listed again", Color::Ink),
             [Response::Events(first, last), ..] if first < last => ("Caught up", Color::Green),
             _ => return None,

@@ -40,6 +40,7 @@ struct Picture<'a> {
     write: Option<Write>,
 }
 
+/// Draws the services and the clients, the outcome of a recent write, the history, and the messages.
 pub(super) fn draw(rules: Rules, moment: &Moment<'_, Lock>) -> Scene {
     let holder = match &moment.world.node(LOCK).process {
         Node::Lock(_, store) => {
@@ -48,6 +49,7 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Lock>) -> Scene {
         Node::File(..) | Node::Till(..) => None,
     };
 
+    // Find the latest write, looking back no further than `OUTCOME_TIME` or the lock's last change of hands.
     let mut recent = moment.log.events::<ClientEvent>().rev().take_while(|entry| {
         !matches!(entry.event, ClientEvent::Granted(_) | ClientEvent::Freed { .. })
             && entry.at.0 + OUTCOME_TIME > moment.log.now()
@@ -144,6 +146,7 @@ impl Picture<'_> {
             (Message::Read(token) | Message::Contents(token, _), Fate::InFlight(_)) => {
                 !self.is_using(client, *token)
             }
+            // A refusal is out of date once the lock is free, or its receiver has become the holder.
             (Message::Taken, _) => self.holder.is_none_or(|(_, token)| self.is_using(client, token)),
             // A loss no longer matters once its client has moved on.
             (_, Fate::Lost) => {
@@ -153,6 +156,8 @@ impl Picture<'_> {
         }
     }
 
+    /// The token for a message. A grant is marked “expired” if its lease has ended, and a write is marked “old” if
+    /// its sender no longer uses that lease.
     fn style(&self, transit: &Transit<'_, Message>) -> MessageStyle {
         let drawing = &self.drawing;
         let fencing = self.rules.fencing;
@@ -255,7 +260,8 @@ impl Picture<'_> {
         };
 
         drawing.describe(format!("{client} holds the lock"));
-        let (left, total) = self.moment.log.countdown(LOCK, TimerId(1)).unwrap_or((0, LEASE));
+        let lease_timer = TimerId(1);
+        let (left, total) = self.moment.log.countdown(LOCK, lease_timer).unwrap_or((0, LEASE));
         let lease = Token::row([Token::gauge(left, total, ""), Token::text(client.to_string()).bold()]);
         actor.holding(lease.gap(drawing.pick(10, 3)).color(drawing.color_of(client)).key("lease"))
     }
@@ -321,7 +327,8 @@ impl Picture<'_> {
         Vec::from(parts![order.scaled(scale).key("lost order"), arrow])
     }
 
-    /// A client, with its copy of the file from the time that it reads the file until its write has finished.
+    /// A client and its status. It shows its copy of the file while it believes that it holds the lock, or while
+    /// the write on display is its own or has erased its order.
     fn client(&self, id: NodeId) -> Part {
         let Node::Till(_, client) = &self.moment.world.node(id).process else { return Part::space() };
         let Node::File(_, file) = &self.moment.world.node(FILE).process else { return Part::space() };
@@ -374,7 +381,9 @@ impl Picture<'_> {
         !(is_in_flight || self.is_using(id, token))
     }
 
-    /// A client's padlock. The client keeps it until its release reaches the lock service.
+    /// A client's padlock, which compares its belief with the lock service's state. It is solid for a valid lease
+    /// (until the release arrives), dashed for an expired lease that the client still uses, and gray for a lease
+    /// that the client has abandoned. Otherwise, the part is empty.
     fn padlock(&mut self, id: NodeId) -> Part {
         let Node::Till(_, client) = &self.moment.world.node(id).process else { return Part::space() };
         let is_valid = self.holder == Some((id, client.token));
@@ -395,6 +404,8 @@ impl Picture<'_> {
             parts.push(Token::text(name).bold());
         }
         if !is_valid {
+            // The service may already hold a newer lease for this client. Without tokens, only words distinguish
+            // the two.
             let has_newer = self.has_unused_lease(id) && !self.rules.fencing;
             let text = if has_newer { "old lease\nexpired" } else { "expired" };
             parts.push(Token::text(text).bold().color(Color::Red));
@@ -403,7 +414,7 @@ impl Picture<'_> {
         Part::from(Token::column(parts).gap(0).key("lock")).held_by(id)
     }
 
-    /// Draws the outcome of the latest write on the link that it took.
+    /// Draws the outcome of the latest write on the link that it took, if that link and both of its ends are up.
     fn latest_write(&mut self) {
         let Some(Write { client, token, outcome }) = self.write else { return };
 
