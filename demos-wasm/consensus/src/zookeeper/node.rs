@@ -167,12 +167,14 @@ impl Server {
             Event::Receive { from, message } => self.handle_request(rules, from, message, out),
         }
 
+        // Notify the clients that watch anything that this step changed.
         let notifications = self.watches.fire(&self.tree.events_after(before));
         for client in notifications.iter().filter_map(|(session, ..)| self.clients.get(session)) {
             out.send(client.id, Message::Event);
         }
         self.tree.discard_history();
 
+        // One timer serves all sessions, so set it for the earliest deadline.
         if let Some(until) = self.clients.values().map(|client| client.until).min() {
             let remaining = until.saturating_sub(out.clock());
             out.set_timer(Timer::Session, remaining..=remaining);
@@ -219,6 +221,7 @@ impl Server {
 
         match message {
             Message::Create(_, request) => {
+                // With the `once` rule, a retried request creates nothing, and gets the latest znode's path again.
                 let (last_request, _) = client.created;
                 if request > last_request || !rules.once {
                     let owner = if rules.ephemeral { Some(session) } else { None };
@@ -321,7 +324,8 @@ impl Till {
         }
     }
 
-    /// Marks the client as connected and restarts its connection timeout. Called for every message from the server.
+    /// Marks the client as connected and restarts its connection timeout, or cancels the timeout if the client has no
+    /// session. Called for every message from the server.
     fn refresh_connection(&mut self, out: &mut Effects<Node>) {
         if self.session.is_none() {
             return out.cancel_timer(Timer::Connection);
@@ -370,6 +374,7 @@ impl Till {
                 out.set_timer(Timer::Beat, HEARTBEAT_INTERVAL);
             }
             Event::Timeout(Timer::Connection) => self.disconnect(out),
+            // The remaining timeouts are those of `Timer::Work`, whose meaning depends on the phase.
             Event::Command(()) | Event::Timeout(_) if self.phase == Phase::Holds => {
                 explain!(out, "releases the lock");
                 self.enter_phase(Phase::Leaves, out);
@@ -392,6 +397,7 @@ impl Till {
 
     fn handle_message(&mut self, rules: Rules, message: Message, out: &mut Effects<Node>) {
         match message {
+            // A session that isn't newer than `latest` comes from a delayed or duplicated response.
             Message::Connected(session) if self.session.is_none() && Some(session) > self.latest => {
                 self.session = Some(session);
                 self.latest = Some(session);

@@ -25,6 +25,31 @@ const NARROW_LINK_LENGTH: i64 = 44;
 /// The height of the arc of a watch that passes over other columns.
 const LONG_ARC_RISE: i64 = 46;
 
+/// The width that a column must exceed for a watch to have a label.
+const LABEL_WIDTH: i64 = 60;
+
+/// The shape of a watch's arrow.
+#[derive(Clone, Copy)]
+enum WatchShape {
+    /// A vertical line to the bar that represents the whole queue.
+    Straight,
+    /// An arc to a znode that is at most one column away.
+    ShortArc,
+    /// A higher arc, which passes over other columns.
+    LongArc,
+}
+
+impl WatchShape {
+    /// The height of the arrow's curve.
+    fn rise(self, drawing: &Drawing) -> i64 {
+        match self {
+            Self::Straight => 0,
+            Self::ShortArc => drawing.pick(32, 22),
+            Self::LongArc => LONG_ARC_RISE,
+        }
+    }
+}
+
 pub(super) fn facts(change: &Change<Node>) -> Vec<Fact> {
     let created = change.sent.iter().filter(|sent| matches!(sent.message, Message::Created(..)));
     created.map(|sent| Fact::event(sent.to, Created)).collect()
@@ -81,6 +106,7 @@ impl View<'_, '_> {
         let queue = self.queue_part(drawing, rules, &owners);
         let server = Actor::of(SERVER, Silhouette::Server).without_caption().holding(queue);
 
+        // On a phone, many clients alternate between two heights, so that their names fit.
         let is_staggered = drawing.pick(false, self.clients.len() > ROOMY);
         let mut clients = Vec::new();
         for (index, &id) in self.clients.iter().enumerate() {
@@ -130,8 +156,9 @@ impl View<'_, '_> {
             Some(Part::from(bar).named("queue"))
         };
 
-        let names_owners = owners != self.clients.as_slice();
-        let znodes: Vec<Part> = owners.iter().map(|id| self.znode(drawing, *id, names_owners)).collect();
+        // Znodes need their owners' names once they are no longer above their owners.
+        let shows_owners = owners != self.clients.as_slice();
+        let znodes: Vec<Part> = owners.iter().map(|id| self.znode(drawing, *id, shows_owners)).collect();
 
         let rows = parts![
             Part::from(parent).align(Align::Center, Align::Start).grow(1),
@@ -191,7 +218,7 @@ impl View<'_, '_> {
 
     /// A client's first znode in the queue, above a note. If the client has none but owned the most recently deleted
     /// znode, that znode is crossed out.
-    fn znode(&self, drawing: &mut Drawing, id: NodeId, names_owner: bool) -> Part {
+    fn znode(&self, drawing: &mut Drawing, id: NodeId, shows_owner: bool) -> Part {
         let is_roomy = self.clients.len() <= ROOMY;
         let width = if is_roomy { drawing.pick(100, 48) } else { drawing.pick(84, 32) };
         let height = drawing.pick(72, 50);
@@ -210,7 +237,7 @@ impl View<'_, '_> {
                 let is_first = index == 0;
                 let icon = Token::icon(if is_first { Icon::LOCK } else { Icon::DOCUMENT });
                 let token = card(drawing, path, icon).highlighted(is_first);
-                (Some(token), self.znode_note(drawing, id, is_first, names_owner))
+                (Some(token), self.znode_note(drawing, id, is_first, shows_owner))
             }
             (None, Some(deletion)) if deletion.owner == Some(id) => {
                 let cause = if deletion.is_expired { "expired" } else { "deleted" };
@@ -228,7 +255,7 @@ impl View<'_, '_> {
     }
 
     /// The note below a client's znode: the number of its znodes, its session's countdown, its name, or “first”.
-    fn znode_note(&self, drawing: &Drawing, id: NodeId, is_first: bool, names_owner: bool) -> Token {
+    fn znode_note(&self, drawing: &Drawing, id: NodeId, is_first: bool, shows_owner: bool) -> Token {
         let owned = self.queue.iter().filter(|(_, owner)| *owner == Some(id)).count();
         if owned > 1 {
             Token::text(format!("1 of {owned}")).bold().color(Color::Red)
@@ -237,7 +264,7 @@ impl View<'_, '_> {
                 Token::gauge(remaining, TIMEOUT, "").scaled(80),
                 Token::note(drawing.pick("session", "")),
             ])
-        } else if names_owner {
+        } else if shows_owner {
             let full_name_fits = drawing.pick(true, self.clients.len() <= ROOMY);
             let name = if full_name_fits { id.to_string() } else { format!("c{}", id.0) };
             Token::note(name).bold().color(drawing.color_of(id))
@@ -254,6 +281,7 @@ impl View<'_, '_> {
 
         for &(path, owner) in &self.queue {
             let Some(id) = owner else { continue };
+            // First, the watch that the latest deletion fired.
             let fired = self.deletion.filter(|deletion| deletion.woken.iter().any(|woken| woken == path));
             if let Some(deletion) = fired {
                 // Once the owner of the deleted znode has a new one, the arrow would start at the wrong znode.
@@ -265,6 +293,7 @@ impl View<'_, '_> {
                 }
             }
 
+            // Then the watch that is set now. On the whole queue, it would coincide with the fired one.
             match self.server.watched_by(path) {
                 Some(QUEUE) if fired.is_none() => self.watch(drawing, id, None, false),
                 Some(QUEUE) | None => {}
@@ -276,7 +305,8 @@ impl View<'_, '_> {
         }
     }
 
-    /// Draws a client's watch on the znode of `target`, or on the whole queue if `target` is `None`.
+    /// Draws a client's watch as an arrow from its znode to the znode of `target`, or to the whole queue if `target` is
+    /// `None`. A fired watch is thick and points back. Every arrow but a long arc gets a badge.
     fn watch(&self, drawing: &mut Drawing, id: NodeId, target: Option<NodeId>, has_fired: bool) {
         let top = |id| drawing.area(slot(id)).map(|area| Point { y: area.y - 6, ..area.center() });
         let Some(own) = top(id) else { return };
@@ -284,46 +314,48 @@ impl View<'_, '_> {
         let Some(second) = drawing.area(self.clients[1]) else { return };
         let column_width = second.x - first.x;
 
-        // A watch on a znode is an arc of height `rise`. A watch on the queue is a straight, vertical line.
-        let (from, to, rise) = match (target.and_then(top), drawing.area("queue")) {
+        let (from, to, shape) = match (target.and_then(top), drawing.area("queue")) {
             (Some(target), _) => {
+                // Move the ends toward each other, so that the arcs to and from one znode don't meet.
                 let inset = (target.x - own.x).signum() * column_width / 7;
                 let skips_column = (target.x - own.x).abs() > column_width * 3 / 2;
-                let rise = if skips_column { LONG_ARC_RISE } else { drawing.pick(32, 22) };
-                (own.offset(inset, 0), target.offset(-inset, 0), rise)
+                let shape = if skips_column { WatchShape::LongArc } else { WatchShape::ShortArc };
+                (own.offset(inset, 0), target.offset(-inset, 0), shape)
             }
-            (None, Some(queue)) => (own, Point { y: queue.bottom() + 3, ..own }, 0),
+            (None, Some(queue)) => (own, Point { y: queue.bottom() + 3, ..own }, WatchShape::Straight),
             (None, None) => return,
         };
 
         let (tail, head) = if has_fired { (to, from) } else { (from, to) };
         let color = drawing.color_of(id);
-        let line = Line::new(tail, head)
-            .bend(if tail.x > head.x { rise } else { -rise })
-            .color(color)
-            .arrow()
-            .above_actors();
+        let rise = shape.rise(drawing);
+        let upward_bend = if tail.x > head.x { rise } else { -rise };
+        let line = Line::new(tail, head).bend(upward_bend).color(color).arrow().above_actors();
         drawing.line(if has_fired { line.thick() } else { line });
 
-        if rise < LONG_ARC_RISE {
+        let has_label = match shape {
+            // The badge would be above the columns that the arc skips, which belong to other clients.
+            WatchShape::LongArc => return,
+            WatchShape::Straight => false,
             // A client that watches its own orphaned znode has no arc with room for a label.
-            let has_label = rise > 0 && column_width > 60 && target != Some(id);
-            let midpoint = from.towards(to, 500);
-            Self::mark_watch(drawing, id, midpoint, rise, has_fired, has_label);
-        }
+            WatchShape::ShortArc => column_width > LABEL_WIDTH && target != Some(id),
+        };
+        let midpoint = from.towards(to, 500);
+        Self::mark_watch(drawing, id, midpoint, shape, has_fired, has_label);
     }
 
-    /// Puts a bell or an eye at the top of a watch's arc, or beside its line if `rise` is 0. `midpoint` is halfway
-    /// between the ends of the arrow.
+    /// Puts an eye, or a bell if the watch has fired, at the top of a watch's arc or beside its straight line.
+    /// `midpoint` is halfway between the ends of the arrow.
     fn mark_watch(
         drawing: &mut Drawing,
         id: NodeId,
         midpoint: Point,
-        rise: i64,
+        shape: WatchShape,
         has_fired: bool,
         has_label: bool,
     ) {
-        let is_arc = rise > 0;
+        let is_arc = !matches!(shape, WatchShape::Straight);
+        let rise = shape.rise(drawing);
         let color = drawing.color_of(id);
         let badge = Token::badge(if has_fired { BELL } else { Icon::EYE }).color(color);
         let badge = badge.scaled(if has_fired && is_arc { 125 } else { 95 });
@@ -341,6 +373,8 @@ impl View<'_, '_> {
         drawing.hold(SERVER, mark.color(color).key(format!("watch {id} {has_fired}")), center);
     }
 
+    /// A client's actor, with its status. A holder is stale if the server has already deleted its znode. Holders are
+    /// also added to the text description.
     fn client(&self, drawing: &mut Drawing, id: NodeId, is_small: bool) -> Actor {
         let actor = Actor::of(id, Silhouette::Person);
         let actor = if is_small { actor.size((30, 32)) } else { actor };
@@ -417,11 +451,14 @@ impl View<'_, '_> {
             return false;
         }
 
+        // Delivered messages are listed latest first, after those in flight, so this rejects earlier notifications.
         let notification =
             self.moment.messages().find(|other| other.to == client && *other.message == Message::Event);
         notification.is_some_and(|notification| notification.id == transit.id)
     }
 
+    /// Chooses a message's token, and whether it is in focus. The notification that woke a client stays in focus after
+    /// its delivery, labeled “woken”.
     fn style(&self, transit: &Transit<'_, Message>, is_wide: bool) -> MessageStyle {
         let token = self.token(transit);
         let is_heartbeat =
@@ -444,7 +481,9 @@ impl View<'_, '_> {
         }
 
         let is_distraction = match (transit.message, transit.fate) {
+            // Among lost messages, only a notification can be in focus.
             (message, Fate::Lost) => *message != Message::Event,
+            // The acknowledgment of a deletion, before it has left the server.
             (Message::Deleted(_), Fate::InFlight(0)) => true,
             // During a deletion, heartbeats would make the clients that weren't woken look busy.
             _ => is_heartbeat && self.deletion.is_some(),
@@ -452,6 +491,7 @@ impl View<'_, '_> {
         if is_distraction { style.in_focus(false) } else { style }
     }
 
+    /// The labeled icon for a message, or `None` if the message has none of its own.
     fn token(&self, transit: &Transit<'_, Message>) -> Option<Token> {
         let receiver_color = ZooKeeper::COLORS
             .iter()

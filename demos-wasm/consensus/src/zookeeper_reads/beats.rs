@@ -60,21 +60,22 @@ pub(super) fn status(moment: &Moment<'_, ZooKeeperReads>) -> Option<Beat> {
     let leader = node(LEADER).server()?;
     let follower = node(FOLLOWER).server()?;
     let shop = node(SHOP).shop()?;
-    let is_read = requester(moment) == Some(SHOP);
+    let is_read_episode = requester(moment) == Some(SHOP);
 
     // A pending write.
     let is_writing =
         is_active(moment, OFFICE) && matches!(node(OFFICE), Node::Office(raises, done) if done < raises);
-    if !is_read && is_writing {
+    if !is_read_episode && is_writing {
         return Some(wait(moment, "The write", OFFICE, LEADER));
     }
-    if !is_read && follower.zxid() < leader.zxid() {
+    if !is_read_episode && follower.zxid() < leader.zxid() {
         return Some(wait(moment, "Replication", FOLLOWER, LEADER));
     }
 
     // A pending read.
     let replication_obstacle = obstacle(moment, LEADER, FOLLOWER);
     let read_obstacle = obstacle(moment, SHOP, FOLLOWER);
+    // A sync needs both links. Report the leader's only if the shop's own link works.
     if matches!(shop.phase(), Phase::Syncs) && read_obstacle.is_none() && replication_obstacle.is_some() {
         return Some(wait(moment, "The sync", FOLLOWER, LEADER));
     }
@@ -85,7 +86,7 @@ pub(super) fn status(moment: &Moment<'_, ZooKeeperReads>) -> Option<Beat> {
     // A price that differs from a server's.
     let latest = leader.price();
     let shown = shop.seen.last().map(|&(_, price)| price);
-    if is_read && shown != Some(latest) {
+    if is_read_episode && shown != Some(latest) {
         return Some(Beat::outcome(format!("The shop reads €{}, but the leader has €{latest}", shown?)));
     }
     if shown != Some(follower.price()) {
@@ -93,7 +94,7 @@ pub(super) fn status(moment: &Moment<'_, ZooKeeperReads>) -> Option<Beat> {
     }
 
     Some(Beat::outcome(match replication_obstacle.or(read_obstacle) {
-        Some(reason) if !is_read => format!("Updates stop: {reason}"),
+        Some(reason) if !is_read_episode => format!("Updates stop: {reason}"),
         _ if shown == Some(latest) => format!("The shop shows the latest price, €{latest}"),
         _ => format!("The shop shows €{}, but the leader has €{latest}", shown?),
     }))
@@ -112,6 +113,7 @@ fn wait(moment: &Moment<'_, ZooKeeperReads>, exchange: &str, from: NodeId, to: N
 
 /// Says why two nodes can't exchange messages. Their names are common nouns, which need articles.
 fn obstacle(moment: &Moment<'_, ZooKeeperReads>, from: NodeId, to: NodeId) -> Option<String> {
+    // Between a node and itself, the only obstacle is that the node is down or paused.
     let outage = [to, from].into_iter().find_map(|id| crate::beats::obstacle(moment, id, id));
     match outage {
         Some(reason) => Some(format!("the {reason}")),

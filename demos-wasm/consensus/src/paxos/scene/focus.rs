@@ -18,7 +18,8 @@ struct Topic {
     cited: Option<Ballot>,
 }
 
-/// Returns the fact that records a step's topic, if the step concerns a ballot.
+/// Returns the fact that records a step's topic, if the step concerns a ballot. The topic comes from the first message
+/// that the step sent if that has a ballot, and otherwise from the message that it received.
 pub(crate) fn topic(world: &World<Node>, votes: &Votes, change: &Change<Node>) -> Option<Fact> {
     let id = change.node?;
     let node = &world.node(id).process;
@@ -38,8 +39,10 @@ pub(crate) fn topic(world: &World<Node>, votes: &Votes, change: &Change<Node>) -
 
     let cited = match message {
         Message::Refused { promised, .. } => Some(promised),
+        // The acceptor has voted in spite of a higher promise.
         Message::Accepted(_) if sent.is_some() && node.disk.promised > ballot => Some(node.disk.promised),
-        // If the proposer also rejects its own request, the rejection's label names the third ballot.
+        // A promise has completed phase 1, so cite the highest ballot that any promise reported. If the proposer also
+        // rejects its own request, the rejection's label names the third ballot.
         Message::Accept(..) => {
             let Message::Promise(_, reported) = received?.message else { return None };
             let attempt = change.before.as_ref()?.attempt.as_ref()?;
@@ -60,8 +63,8 @@ pub(super) struct Focus {
 }
 
 impl Focus {
-    /// Selects the narrated ballot, and the one that explains it. The highest ballot is added, because it could seem to
-    /// be missing.
+    /// Selects the narrated ballot, and the one that explains it. If there is room, the highest ballot is added,
+    /// because it could seem to be missing.
     pub(super) fn of(moment: &Moment<'_, Paxos>) -> Self {
         let log = &moment.log;
         let latest =
@@ -78,7 +81,8 @@ impl Focus {
         }
 
         let highest = latest_first(log).max().filter(|ballot| *ballot > subject && Some(*ballot) > other);
-        // A ballot that caused a rejection needs its promises as well as its votes.
+        // A third ballot reduces `other` to its latest phase. If `other` caused a rejection, its promises must stay
+        // visible, so there is room only until it reaches phase 2.
         let cites_higher_ballot = cited >= Some(subject);
         let has_room =
             !cites_higher_ballot || ballots[1..].iter().all(|history| history.proposed().is_none());

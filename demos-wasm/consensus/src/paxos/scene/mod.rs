@@ -34,6 +34,7 @@ struct Picture<'a> {
     is_dense: bool,
 }
 
+/// Lays out the grid for the ballots in focus, and adds the arrows, outlines, messages and text description.
 pub(super) fn draw(rules: Rules, moment: &Moment<'_, Paxos>) -> Scene {
     let servers: Vec<NodeId> = moment.world.servers().collect();
     // A phone's window has room for five lanes above the buttons.
@@ -103,7 +104,7 @@ fn proposal(ballot: &History) -> String {
 }
 
 impl<'a> Picture<'a> {
-    /// The later of the two ballots that the story is about.
+    /// The second ballot from the left, or the only one. A third ballot doesn't count.
     fn latest(&self) -> Option<&'a History> {
         self.ballots.iter().take(2).next_back()
     }
@@ -127,7 +128,7 @@ impl<'a> Picture<'a> {
     }
 
     /// The acceptors whose promises are outlined as a majority. A ballot has them until the story moves on to the next.
-    fn promised(&self, history: &History) -> Vec<NodeId> {
+    fn outlined_promisers(&self, history: &History) -> Vec<NodeId> {
         let is_narrated = history.ballot == self.focus.subject;
         let is_current = self.is_latest(history) || is_narrated && self.decision(history).is_none();
         self.majority(|id| is_current && self.has_column(history, Phase::Promise) && history.is_counted(id))
@@ -244,7 +245,8 @@ impl<'a> Picture<'a> {
         Some(Token::row(notes).gap(8))
     }
 
-    /// The member of a majority below whose response a label fits inside the outline.
+    /// The first member of a majority whose next lane also belongs to a member, so that a label between their responses
+    /// lies inside the outline. `None` in a dense drawing.
     fn labeled_member(&self, members: &[NodeId]) -> Option<NodeId> {
         if self.is_dense {
             return None;
@@ -255,15 +257,18 @@ impl<'a> Picture<'a> {
 
     /// Arranges a grid of a header, one lane per acceptor and a footer, with notes and buttons below it.
     fn layout(&mut self) {
-        // The outcome goes in the header's corner in a wide drawing, and below the grid in a narrow one.
         let omitted = self.omitted();
+        // The list of chosen values is needed only if some ballot has no column to show its result.
         let outcome = if omitted.is_some() { Some(self.outcome()) } else { None };
+
+        // It goes in the header's corner in a wide drawing, and below the grid in a narrow one.
         let is_wide = self.drawing.pick(true, false);
         let (corner, outcome_below) =
             if is_wide { (outcome, None) } else { (Some(Token::note("server")), outcome) };
 
         let header = if self.ballots.is_empty() { self.customers() } else { self.header(corner) };
-        let header_height = self.drawing.pick(112, self.drawing.quiet(86).unwrap_or(106));
+        let narrow_height_in_free_play = self.drawing.quiet(86);
+        let header_height = self.drawing.pick(112, narrow_height_in_free_play.unwrap_or(106));
         let lanes = self.servers.iter().map(|&id| self.lane(id));
         let footer = self.reserved(self.footer(), 20, 32);
         let rows = [header.min_size((0, header_height))].into_iter().chain(lanes).chain([footer]);
@@ -345,7 +350,7 @@ impl<'a> Picture<'a> {
             _ => Token::note("accept"),
         };
 
-        let promised = self.promised(history);
+        let promised = self.outlined_promisers(history);
         let promise = if promised.is_empty() || self.labeled_member(&promised).is_some() {
             Token::note("promise")
         } else {
@@ -405,7 +410,9 @@ impl<'a> Picture<'a> {
         part.min_size((0, self.drawing.quiet(self.drawing.pick(wide, narrow)).unwrap_or(0)))
     }
 
-    /// A ballot's number and proposer, and its value.
+    /// The header of a ballot, in two parts: its number and proposer, and its value below a note such as “wants”. If
+    /// the proposer has adopted another value, its own is struck out in place of the note. A compact ballot has one
+    /// part.
     fn proposer(&self, history: &History) -> Vec<Part> {
         let wanted = history.wanted;
         let proposer = history.ballot.proposer;
@@ -505,11 +512,18 @@ impl<'a> Picture<'a> {
     }
 
     /// Outlines the majority that promised a ballot, and the majority that accepted it.
+    ///
+    /// The promises are labeled “majority”, or “in both” with the name of an acceptor that also belongs to the majority
+    /// that chose the *earlier* ballot's value.
     fn outline_majorities(&mut self, history: &History) {
-        let members = self.promised(history);
+        let members = self.outlined_promisers(history);
         let tone = color(history.wanted);
-        let names_overlap = self.is_latest(history) && self.drawing.pick(self.ballots.len() > 2, true);
-        let shared = if names_overlap { members.iter().find(|id| self.is_in_both(**id)) } else { None };
+
+        // Only two ballots in a wide drawing leave room for the “in both” label of `connect_vote_to_promise`.
+        let lacks_room_between_ballots = self.drawing.pick(self.ballots.len() > 2, true);
+        let labels_shared_acceptor = self.is_latest(history) && lacks_room_between_ballots;
+        let shared =
+            if labels_shared_acceptor { members.iter().find(|id| self.is_in_both(**id)) } else { None };
         let label = shared.map_or("majority".to_owned(), |id| format!("{id}\nin both"));
         self.outline(history, Phase::Promise, &members, Token::text(label).bold().color(tone), tone);
 
@@ -531,7 +545,8 @@ impl<'a> Picture<'a> {
         self.drawing.line(line.color(color(value)).thick().arrow());
     }
 
-    /// Labels each rejection of a ballot with the comparison that caused it, such as `1 < 2`.
+    /// Labels each rejection of a ballot with the comparison that caused it, such as `1 < 2`, unless the drawing is
+    /// dense.
     fn label_rejections(&mut self, history: &History) {
         if self.is_dense {
             return;
@@ -610,7 +625,9 @@ impl<'a> Picture<'a> {
         if ballot == leftmost || value != history.wanted { Some((id, value)) } else { None }
     }
 
-    /// Joins a vote in the earlier ballot to the promise that reports it. A promise that was just made comes first.
+    /// Draws an arrow from one acceptor's vote in the earlier ballot to its promise in the later one, if the promise
+    /// reports that vote. The acceptor is the one that sent a report in the narrated step, or else that of the best
+    /// report.
     fn connect_vote_to_promise(&mut self) {
         let [earlier, later, ..] = self.ballots else { return };
         let narrated = self.moment.messages().find(|transit| {
@@ -628,7 +645,8 @@ impl<'a> Picture<'a> {
         self.drawing.connect(from, to, Line::connector().color(color(value)).thick().arrow());
 
         // A phone or a third ballot leaves no room between the columns, so the label of the later majority says this instead.
-        if self.is_in_both(id) && !self.is_dense && self.drawing.pick(self.ballots.len() == 2, false) {
+        let has_room_between_ballots = self.drawing.pick(self.ballots.len() == 2, false);
+        if self.is_in_both(id) && !self.is_dense && has_room_between_ballots {
             let between = self.area(earlier, Phase::Accept, id).union(self.area(later, Phase::Promise, id));
             self.drawing.label(
                 Token::note("in both\nmajorities").color(Color::Ink),
@@ -638,8 +656,9 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// Draws the path of a reported value from a promise up to the proposer that has used that promise.
-    /// The path is dashed if another value was proposed. `adopts` is whether proposers must adopt reported values.
+    /// Draws the path of a reported value from a promise up to the proposer that has used that promise. If another
+    /// value was proposed, the path is dashed, and a narrow drawing omits it. `adopts` is whether proposers must adopt
+    /// reported values.
     fn draw_report(&mut self, adopts: bool) {
         let Some(history) = self.latest().filter(|history| !self.is_compact(history)) else { return };
         let Some((id, value)) = self.best_report(history) else { return };
@@ -668,6 +687,7 @@ impl<'a> Picture<'a> {
         }
     }
 
+    /// Describes each ballot's progress, an acceptor in both majorities, and the outcome, for screen readers.
     fn describe(&mut self, recent: &[History]) {
         for history in in_order(recent, |history| history.ballot) {
             let ballot = history.ballot;

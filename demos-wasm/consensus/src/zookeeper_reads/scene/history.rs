@@ -77,7 +77,8 @@ pub(super) fn latest_read(log: &EventLog<'_>) -> Option<(u32, bool)> {
     })
 }
 
-/// Returns the latest events in order, including the prices that the shop skipped.
+/// Returns the last [`HISTORY`] entries, oldest first. Where the shop's reads skip prices, the first skipped price gets
+/// an entry, and is added to the drawing's text description.
 fn entries(drawing: &mut Drawing, log: &EventLog<'_>) -> Vec<Entry> {
     // A read belongs before the follower's next write, even if the response reached the shop after that write.
     let position_of_read = |entries: &[Entry], zxid: u32| {
@@ -158,6 +159,7 @@ pub(super) fn draw(drawing: &mut Drawing, log: &EventLog<'_>, mut zxids: [u32; 2
         let row = if server == FOLLOWER { FOLLOWER_ROW } else { LEADER_ROW };
         bars.push(Bar { row, zxid: to, start: x, end: bar_ends[row] });
         bar_ends[row] = x - bar_gap;
+        // Undo the write, so that `zxids` holds the state to the left of `x`.
         zxids[row] = from;
 
         if is_lagging(zxids) {
