@@ -95,6 +95,7 @@ pub fn edit(diagram: &Diagram, edit: Edit, deleted_messages: usize) -> String {
             format!("Added event {newest} to {} at {at} ms.", diagram.name(process))
         }
         Edit::Draw(from, to) => {
+            // New events have the highest IDs. If both ends are new, the send was created first.
             let receive = if let End::Event(event) = to { event } else { newest };
             let send = match from {
                 End::Event(event) => event,
@@ -324,6 +325,7 @@ pub fn verdict(diagram: &Diagram, stamps: &Stamps, question: &Question, given: A
             }
         }
         Question::Concurrent(event, choices) => {
+            // Explain the event that the reader chose, or the correct one if the answer isn't among the choices.
             let shown = match (given, correct) {
                 (Answer::Event(chosen), Answer::Event(_)) if choices.contains(&chosen) => chosen,
                 (_, Answer::Event(wanted)) => wanted,
@@ -336,7 +338,7 @@ pub fn verdict(diagram: &Diagram, stamps: &Stamps, question: &Question, given: A
     text
 }
 
-/// The maximum number of ranges of skipped log lines to list. The rest are only counted.
+/// The maximum number of ranges of skipped log lines to list. The rest become “and more”.
 const RANGES_MAX: usize = 10;
 
 /// Describes the lines of a log that the expression doesn't match. Empty if there are none.

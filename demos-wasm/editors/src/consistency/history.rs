@@ -114,7 +114,8 @@ impl History {
         }
     }
 
-    /// Describes the first violation of the rules in the [module documentation](self), if there is one.
+    /// Describes the first problem, if there is one: an exceeded size limit, an invalid client, key or time, or a
+    /// violation of the rules in the [module documentation](self).
     pub fn flaw(&self) -> Option<String> {
         if self.clients.len() > CLIENTS_MAX
             || self.items.len() > ITEMS_MAX
@@ -228,6 +229,7 @@ pub(super) fn encode_names(names: &[String]) -> String {
 /// Decodes a list of names produced by [`encode_names`]. Returns `None` if the text is malformed.
 pub(super) fn decode_names(text: &str) -> Option<Vec<String>> {
     let decode = |name: &str| {
+        // Every piece but the first starts with an escaped byte: `a.20b` is `a`, a space and `b`.
         let mut pieces = name.split('.');
         let mut bytes = pieces.next()?.as_bytes().to_vec();
         for piece in pieces {

@@ -44,7 +44,8 @@ impl Scale {
     pub(super) fn of(history: &History) -> Self {
         let end = history.operations.iter().map(|operation| i64::from(operation.to)).fold(0, i64::max);
 
-        // Steps and the available width are in tenths of a unit.
+        // Find the narrowest time step at which every bar holds its label. Steps and the available width are in tenths
+        // of a unit.
         let label_padding = 4;
         let mut min_step: i64 = 0;
         for operation in &history.operations {
@@ -97,8 +98,8 @@ fn verb(operation: &Operation) -> &'static str {
     if operation.is_write { "write" } else { "read" }
 }
 
-/// The label for a verdict, such as “Linearizable” or “Not linearizable”. Models whose names aren't adjectives get a
-/// check mark or a cross, without “Not”.
+/// The label for a verdict, such as “✓ Linearizable” or “✗ Not linearizable”. “Not” is omitted for models whose names
+/// aren't adjectives.
 fn verdict(model: Model, holds: bool) -> String {
     match model {
         _ if holds => format!("✓ {}", name(model)),
@@ -232,6 +233,8 @@ impl HistoryDocument {
                 y,
                 right
             );
+
+            // Selecting this band adds an operation to the lane.
             if live {
                 put!(
                     html,
@@ -284,6 +287,7 @@ impl HistoryDocument {
     fn edge(&self, html: &mut Html, scale: &Scale, first: &Operation, second: &Operation) {
         let from_y = self.client_y(first.client);
         let to_y = self.client_y(second.client);
+        // The offset from a lane's line to the edge of its bar that faces the other lane. Zero within one lane.
         let bar_edge = (to_y - from_y).signum() * (BAR / 2 + 1);
 
         let tip_inset = 8;
@@ -354,6 +358,7 @@ impl HistoryDocument {
         let value = format!("= {}", value_text(operation.value));
         let whole = format!("{key} {value}");
         let x = length / 2;
+        // Each line is a y coordinate, relative to the middle of the bar, and a text.
         let lines =
             if width(&whole) - 3 <= length { vec![(11, &whole)] } else { vec![(4, key), (16, &value)] };
 
@@ -403,6 +408,7 @@ impl HistoryDocument {
                 );
             }
 
+            // Number the operation below the instant at which it takes effect, or else below its middle.
             if let Some(position) = witness.order.iter().position(|other| *other == index)
                 && witness.order.len() > 1
             {

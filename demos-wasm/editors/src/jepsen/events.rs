@@ -35,6 +35,7 @@ impl<'a> Events<'a> {
         let mut scanner = Scanner { input, offset: start, is_json: false };
         let mut events = Self::default();
 
+        // Look past an opening bracket. A map, a `#` tag or an empty history means EDN or JSON.
         if matches!(scanner.peek(), Some(b'[' | b'(')) {
             scanner.offset += 1;
         }
@@ -71,6 +72,7 @@ impl<'a> Events<'a> {
         Ok(())
     }
 
+    /// Adds the event that one map describes, or only counts it if it comes from the nemesis.
     fn add_map(&mut self, form: Form<'a>) -> Result<(), Problem> {
         let text = form.text;
         let offset = form.offset;
@@ -81,6 +83,7 @@ impl<'a> Events<'a> {
             )
         })?;
 
+        let [_, _, _, key_and_value @ ..] = &FIELDS;
         let mut entries = entries.into_iter();
         let mut fields = [const { None }; FIELDS.len()];
         while let (Some(name), Some(value)) = (entries.next(), entries.next()) {
@@ -88,7 +91,7 @@ impl<'a> Events<'a> {
                 if fields[index].replace(value).is_some() {
                     return Err(name.problem(format!("duplicate field `{}`", name.name())));
                 }
-            } else if let Some(field) = FIELDS[3..].iter().find(|field| is_misspelled(name.name(), field)) {
+            } else if let Some(field) = key_and_value.iter().find(|field| is_misspelled(name.name(), field)) {
                 // Jepsen tests may add custom fields, but ignoring a misspelled `key` or `value` would produce a wrong
                 // verdict.
                 return Err(name.problem(format!("unknown field `{}`; did you mean `{field}`?", name.name())));
@@ -107,7 +110,9 @@ impl<'a> Events<'a> {
         Ok(())
     }
 
-    /// Reads events in the line-based format of Jepsen's `history.txt` and log files.
+    /// Reads events in the line-based format of Jepsen's `history.txt` and log files. If any event has a log prefix,
+    /// all must have one. Other text is allowed only in a log, in a `;` comment, or as the continuation of an error
+    /// message.
     fn read_lines(&mut self, input: &'a str, start: usize) -> Result<(), Problem> {
         let lines = || input[start..].split(['\n', '\r']);
         let is_log = lines().any(|line| process_column(line).is_some_and(|at| has_prefix(line, at)));
@@ -166,6 +171,7 @@ impl<'a> Events<'a> {
             }
         }
 
+        // A completion may end in free text, unless that text contains another event. An invocation may not.
         let has_rest = scanner.peek().is_some_and(|byte| byte != b']');
         let rest = &scanner.input[scanner.offset..];
         if has_rest && (stage.name() == "invoke" || process_column(rest).is_some()) {
@@ -189,7 +195,7 @@ fn process_column(line: &str) -> Option<usize> {
         if let Some((at, process)) = previous
             && matches!(word, ":invoke" | ":ok" | ":fail" | ":info" | ":mismatch")
         {
-            // Without a log prefix, a process can have any name.
+            // Without a log prefix, a process can have any name. But `:type :ok` is part of a map.
             let is_name = at == 0 && process != ":type" && !line.starts_with('{');
             if is_name || is_integer(process) || process == ":nemesis" {
                 return Some(at);

@@ -190,6 +190,8 @@ impl LatencyDocument {
         usize::try_from(fallen).map_or(total, |fallen| fallen.clamp(1, total))
     }
 
+    /// Simulates the page loads for the current seed and options, recomputes the comparisons and the sample, and stops
+    /// the animation.
     fn update_derived_state(&mut self) {
         let page = self.page();
         self.pages = page.load(self.now.seed, PAGES);
@@ -216,6 +218,7 @@ impl LatencyDocument {
         self.fall = None;
     }
 
+    /// Switches to another state as one undo step, and returns the result to announce.
     fn change(&mut self, next: State) -> Reply {
         if next != self.now {
             self.past.push(std::mem::replace(&mut self.now, next));
@@ -253,6 +256,7 @@ impl LatencyDocument {
         }
         let edits = self.past.len();
         let reply = self.change(State { values, ..self.now.clone() });
+        // If the value is unchanged, there is no undo step for the next move to merge with.
         self.moved = if self.past.len() > edits { Some(spec.name) } else { None };
         reply
     }
@@ -443,6 +447,8 @@ impl editor::Document for LatencyDocument {
         Some(text)
     }
 
+    /// Reads a link's fields: `d` is the seed and the option values, separated by dots, and `o` is present if a random
+    /// page has replaced the example's. Returns `false` if `d` is invalid.
     fn restore(&mut self, field: &dyn Fn(&str) -> Option<String>) -> bool {
         let written = field("d").unwrap_or_default();
         let (seed, numbers) = written.split_once('.').unwrap_or_default();
