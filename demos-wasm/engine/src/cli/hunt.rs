@@ -59,9 +59,9 @@ pub fn hunt(
     Ok(Answer { text: safety + &liveness.text, remark: note, ..liveness })
 }
 
-/// Tries `schedules` schedules for each demo. Cycles through the demo's guided runs and randomizes the options each
-/// time, except the options that the invariants require. Outputs one line per demo, and the demo's first violation, if
-/// any.
+/// Tries `schedules` schedules for each demo, in batches. Each batch uses the demo's next guided run, with random
+/// choices and flags, except those that the invariants require. Outputs one line per demo, and the demo's first
+/// violation, if any.
 ///
 /// # Errors
 /// If a demo rejects the settings.

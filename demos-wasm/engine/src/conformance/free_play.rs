@@ -67,6 +67,7 @@ impl Trial {
         let player = &mut self.player;
         match action.split_once(':') {
             Some(("play", time)) if time.parse::<u32>().is_ok() => {
+                // Deselecting may resume playback, and `play` is a toggle, so check again in between.
                 if !player.is_playing() && player.run().next_at().is_some() {
                     player.handle("deselect", "");
                 }
@@ -131,6 +132,8 @@ impl Trial {
     }
 }
 
+/// Draws settings in the form of a link, such as `scenario=pause;nodes=5`, which the demo may reject. The main option
+/// is set twice as often as the others, and integers favor their limits.
 fn random_settings(figure: &dyn Figure, random: &mut Rng) -> String {
     let mut scenarios = figure.scenarios();
     scenarios.retain(|scenario| !figure.superseded_runs().contains(&scenario.id));
@@ -207,6 +210,7 @@ pub fn survey(figure: &'static dyn Figure, seeds: Range<u64>) -> Result<Vec<Find
             let is_same = |known: &&mut Finding| {
                 known.problem.resembles(&finding.problem) && known.is_arranged == finding.is_arranged
             };
+            // Among similar problems, keep the one with the shortest instructions to reproduce it.
             match findings.iter_mut().find(is_same) {
                 Some(known) if known.place.len() > place.len() => *known = finding,
                 Some(_) => {}

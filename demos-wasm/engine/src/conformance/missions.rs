@@ -131,7 +131,8 @@ pub fn mission_solutions_need_no_lab(demos: &[DemoEntry]) -> Outcome {
     })
 }
 
-/// Parses the client requests in a link, each as a step, a node, and a command.
+/// Parses the client requests in a link, each as a step, a node, and a command. An action in the `do` field has the
+/// form `STEP.TIME.INTERVENTION` or `INTERVENTION`, and a request is the intervention `wNODE` or `wNODE-COMMAND`.
 fn requests(link: &str) -> Result<Vec<(usize, &str, &str)>, String> {
     let actions = link.split(';').find_map(|field| field.strip_prefix("do=")).unwrap_or_default();
     let mut requests = Vec::new();

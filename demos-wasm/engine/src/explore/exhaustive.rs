@@ -61,6 +61,7 @@ impl Exhaustive {
         let roster = run.roster();
         run.seek(0);
 
+        // Start the nodes in a copy of the cluster. A `next_seed` means that a start has another possible outcome.
         let mut probe = run.cluster().box_clone();
         let mut start = |node| probe.apply(Action::Start(node), seeded(0)).map(|_| probe.last_inputs());
         let inputs: Vec<StepInputs> = roster.ids().filter_map(&mut start).collect();
@@ -74,6 +75,7 @@ impl Exhaustive {
             search.add_limitation(Limitation::RandomNumbers);
         }
 
+        // If the run did anything but start its nodes, or has lost a message already, the root omits some runs.
         let has_started =
             run.records().iter().take(roster.len()).all(|record| record.happening == EventKind::Start);
         if !has_started || run.cluster().flights().len() != probe.flights().len() {
@@ -120,6 +122,7 @@ impl Exhaustive {
     /// Tries every outcome of every action that is possible in the next state, and returns the number of outcomes.
     fn expand_next(&mut self) -> usize {
         self.rebuild(self.next);
+        // Take the state out of `path` while `visit` borrows `self`.
         let Some(parent) = self.path.pop() else { return 0 };
         let actions = match parent.cluster.roster().ids().nth(self.depth) {
             Some(node) if self.depth < self.starts => vec![Action::Start(node)],
@@ -146,7 +149,8 @@ impl Exhaustive {
         tried
     }
 
-    /// Records the state that one outcome of an action leads to, and returns the seed of the action's next outcome.
+    /// Records the state that one outcome of an action leads to, unless it is known or out of bounds. Returns the seed
+    /// of the action's next outcome, or `None` if there is none or the action isn't possible.
     fn visit(&mut self, parent: &RebuiltState, action: Action, seed: u64) -> Option<u64> {
         let (cluster, spent) = act(&self.bounds, parent, action, seed)?;
         let StepInputs { next_seed, used_random, read_clock, .. } = cluster.last_inputs();

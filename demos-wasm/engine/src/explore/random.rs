@@ -196,23 +196,24 @@ impl RandomSchedule {
         schedule
     }
 
-    /// Plays one event. Returns false at the end of the schedule.
+    /// Plays the first of these that is due and possible: holding or releasing a message, an intervention for a stale
+    /// copy, a fault, or the run's own next event. Returns false at the end of the schedule.
     pub(super) fn step(&mut self, run: &mut DemoRun) -> bool {
         if run.position() >= self.end {
             return false;
         }
 
-        let is_quiet = self.injector.is_quiet(run);
+        let awaits_timer = self.injector.poll_awaited_timer(run);
         // Never intervene between simultaneous events, so that the time alone identifies an intervention's position.
-        let is_between = run.next_at() != Some(run.now());
-        while is_between && let Some((at, intervention)) = self.delays.next(run) {
+        let is_between_instants = run.next_at() != Some(run.now());
+        while is_between_instants && let Some((at, intervention)) = self.delays.next(run) {
             if run.intervene(at, intervention) {
                 return true;
             }
         }
 
         while HAS_STALE_COPIES
-            && is_between
+            && is_between_instants
             && let Some(intervention) =
                 self.stale_copies.as_mut().and_then(|stale_copies| stale_copies.next(run))
         {
@@ -221,8 +222,8 @@ impl RandomSchedule {
             }
         }
 
-        let awaits_last_fault = is_quiet && self.since_fault < QUIET_MAX;
-        if is_between && self.since_fault >= self.interval && !awaits_last_fault {
+        let awaits_last_fault = awaits_timer && self.since_fault < QUIET_MAX;
+        if is_between_instants && self.since_fault >= self.interval && !awaits_last_fault {
             let intervention = self.injector.next(run);
             self.interval = self.injector.next_interval();
             if run.intervene(run.now(), intervention) {
@@ -234,17 +235,18 @@ impl RandomSchedule {
                 }
                 return true;
             }
+            // The run refused the fault. Let at least one event pass before the next attempt.
             self.interval = self.interval.max(self.since_fault + 1);
         }
 
         self.since_fault += 1;
-        run.forward() || self.continues_when_idle()
+        run.forward() || self.skip_idle_step()
     }
 
-    /// Whether the schedule continues when the cluster is idle. A search that targets no particular rule injects the
-    /// next fault immediately, because a demo that only responds to requests would otherwise finish after a dozen
-    /// events.
-    fn continues_when_idle(&mut self) -> bool {
+    /// Makes the next fault due at once, and counts the idle step toward the schedule's length. Returns whether the
+    /// schedule continues. Only a search that targets no particular rule does, because a demo that only responds to
+    /// requests would otherwise finish after a dozen events.
+    fn skip_idle_step(&mut self) -> bool {
         self.interval = 0;
         self.end -= 1;
         self.injector.hint.rule.is_empty()
@@ -396,6 +398,7 @@ impl Delays {
         let last = (timers.len() as u64).saturating_sub(1);
         let timer = timers.get(usize::try_from(self.generator.within(&(0..=last))).unwrap_or(0)).copied();
 
+        // Choose evenly among the timer's expiry, the next arrival, and a delay in proportion to the timer's duration.
         match (self.generator.within(&(0..=2)), timer) {
             (0, Some(timer)) => Until::Timeout(owner, timer),
             (1, _) => Until::Arrival(receiver),
@@ -430,6 +433,8 @@ impl StaleCopies {
         }
     }
 
+    /// Returns the next intervention, if any. At random, each new message triggers the delivery of the copies that are
+    /// held for its sender, is copied itself, or is left alone.
     fn next(&mut self, run: &DemoRun) -> Option<Intervention> {
         while self.pending.is_empty() && self.seen < run.cluster().messages_sent() {
             let message = MessageId(self.seen);
@@ -447,6 +452,7 @@ impl StaleCopies {
                     self.pending.push(Intervention::Drop(message));
                 }
             } else if self.generator.chance(60) {
+                // The duplicate will get the next message ID. `pending` is a stack, so `Duplicate` comes first.
                 let copy = MessageId(run.cluster().messages_sent());
                 self.held.push((to, copy));
                 self.pending = vec![Intervention::Hold(Some(copy)), Intervention::Duplicate(message)];
@@ -486,8 +492,9 @@ impl FaultInjector {
         Self { generator, hint, stretch_max, weights, pending: Vec::new(), awaited: None }
     }
 
-    /// Whether the schedule is still waiting for the last fault to take effect.
-    fn is_quiet(&mut self, run: &DemoRun) -> bool {
+    /// Clears `awaited` if the last step fired that timer, and returns whether the schedule is still waiting for it.
+    /// The wait begins only after all pending interventions have been applied.
+    fn poll_awaited_timer(&mut self, run: &DemoRun) -> bool {
         let last = run.position().checked_sub(1).and_then(|last| run.records().get(last)?.action);
         if self.pending.is_empty()
             && matches!(last, Some(Action::Fire(_, timer)) if Some(timer) == self.awaited)
@@ -582,7 +589,8 @@ impl FaultInjector {
         self.pending.extend(partition.interventions(run.roster()).into_iter().rev());
     }
 
-    /// Chooses a fault with a probability proportional to its weight, and returns its first intervention.
+    /// Chooses a fault with a probability proportional to its weight, and returns its first intervention. Heals the
+    /// network if all weights are 0.
     fn draw(&mut self, run: &DemoRun) -> Intervention {
         let total: u64 = self.weights.iter().sum();
         let mut ticket = self.below(total) as u64;

@@ -190,6 +190,8 @@ fn write_option(writer: &mut Writer, option: &OptionManifest) {
     }
 }
 
+/// Decodes one field into `demo`. A name such as `option` starts a new item, and a dotted name such as `option.unit`
+/// describes the latest such item.
 fn read_manifest_field(demo: &mut Manifest, name: &str, value: &str) -> Result<(), String> {
     let text = value.to_owned();
     match name {

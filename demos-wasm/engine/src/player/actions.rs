@@ -26,7 +26,8 @@ pub(super) const PRESETS: [Preset; 4] = [
 ];
 
 impl Player {
-    /// Applies one of the reader's actions. Returns `None` if the value is invalid.
+    /// Applies one of the reader's actions. Returns `None` if `value` is invalid, `IsolateWith` names an unknown node,
+    /// or `Suggested` has no action to apply.
     pub(super) fn act(&mut self, action: Action, value: &str) -> Option<()> {
         match action {
             Action::CrashOrRestart(id) if id.index() < self.run.nodes() => {
@@ -60,6 +61,7 @@ impl Player {
             Action::PickFault(fault) => self.pick_tool(Tool::Fault(fault)),
             Action::PickNode(id) => self.pick_node(id),
             Action::PickMessage(id) if value.is_empty() => self.pick_message(id),
+            // The message was dragged onto another message, whose ID is the value, or onto a verb such as `drop`.
             Action::PickMessage(id) => self.intervene(match value.parse() {
                 Ok(other) => Intervention::Swap(id, MessageId(other)),
                 Err(_) => parse_intervention(&format!("{value}:{}", id.0))?,
@@ -119,7 +121,8 @@ impl Player {
         }
     }
 
-    /// The nodes that a partition into exactly two groups separates from this one. Empty without such a partition.
+    /// The nodes that a partition into exactly two groups separates from this one. Empty without such a partition,
+    /// or while any node's state is hidden.
     pub(super) fn other_side(&self, id: NodeId) -> Vec<NodeId> {
         if !self.run.roster().has(id) {
             return Vec::new();
@@ -137,13 +140,14 @@ impl Player {
         self.nodes().filter(|other| !reaches(id, *other)).collect()
     }
 
+    /// Moves a node to the other group of a partition into two groups.
     fn switch_sides(&mut self, id: NodeId) {
         let others = self.other_side(id);
         if others.is_empty() {
             return self.explain_refusal("The network isn’t split in two. Isolate a node first.");
         }
 
-        // A partition only cuts links.
+        // A partition only cuts links, so first restore those to the node's new group.
         for other in &others {
             self.both_ways(Intervention::Mend, id, *other);
         }
@@ -167,8 +171,9 @@ impl Player {
         self.intervene(change(b, a));
     }
 
-    /// Applies a line that the reader drew across the picture. If the line divides the cluster in two, the cluster is
-    /// partitioned; otherwise, only the links that it crosses are cut.
+    /// Applies a line that the reader drew across the picture. With no tool selected, a line between two nodes' drag
+    /// areas sends a request. Any other line partitions the cluster if it divides it in two, or else cuts the links
+    /// that it crosses.
     fn slash(&mut self, ends: [Point; 2]) {
         self.input.has_dragged = true;
         let arrangement = self.page.arrangement.unwrap_or(Arrangement::Wide);
@@ -231,11 +236,14 @@ impl Player {
         if !self.is_at_bookmark() {
             self.undo_action();
         }
+        // Undoing the action may have led back to the point at which the reader left an example.
         if self.is_at_bookmark() {
             self.return_to_bookmark();
         }
     }
 
+    /// Removes the interventions of the reader's last action, and pauses at its time. One action can make several
+    /// interventions, so `undo_points` holds the index of the first. Without such a point, one intervention is removed.
     fn undo_action(&mut self) {
         let count = self.run.interventions().len();
         self.input.undo_points.retain(|point| *point < count);
@@ -270,7 +278,9 @@ impl Player {
                 // A change of several characters, such as a paste, is undone separately from earlier typing.
                 let typing = |is_new| Typing::Value { value, caret, is_new };
                 let is_bulk = self.run.on_text_input(id, typing(false)).0.len() > 1;
-                self.send_typing(id, typing(start.is_none() && (is_bulk || typist != Some(id))));
+                // If a selection was deleted, that has already started the undo step.
+                let starts_undo_step = start.is_none() && (is_bulk || typist != Some(id));
+                self.send_typing(id, typing(starts_undo_step));
                 self.input.typist = Some(id);
                 // A composition has ended, even if it changed nothing.
                 self.playback.is_playing |= std::mem::take(&mut self.playback.is_suspended);

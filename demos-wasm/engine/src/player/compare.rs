@@ -97,19 +97,21 @@ impl Follower {
     /// Seeks this run to `time`, in microseconds. While the two runs are identical, events at exactly that time are
     /// played only up to `position`, so that both runs show the same step.
     fn seek_in_step(&mut self, first: &DemoRun, position: usize, time: u64) {
-        if self.count_same(first) == self.run.records().len() {
+        if self.extend_common_prefix(first) == self.run.records().len() {
             // Play further to find out whether the runs stay identical.
             self.run.seek(position);
         }
 
-        let is_same = self.count_same(first) >= position;
+        let is_same = self.extend_common_prefix(first) >= position;
         let has_happened = |at: Tick| at.0 * 1_000 < time || !is_same && at.0 * 1_000 == time;
+        // Jump as far as the recorded events reach, and then play the rest.
         let known = self.run.records().partition_point(|record| has_happened(record.at));
         self.run.seek(if is_same { known.max(position) } else { known });
         while self.run.next_at().is_some_and(has_happened) && self.run.forward() {}
     }
 
-    fn count_same(&mut self, first: &DemoRun) -> usize {
+    /// Advances `same` past the recorded events that match in both runs, and returns it.
+    fn extend_common_prefix(&mut self, first: &DemoRun) -> usize {
         let ours = self.run.records();
         let theirs = first.records();
         while let (Some(our), Some(their)) = (ours.get(self.same), theirs.get(self.same))
@@ -345,8 +347,11 @@ pub(super) fn split_comparison(mut settings: Settings) -> (Settings, Option<Stri
 }
 
 impl Player {
+    /// Opens a comparison, closes it, or switches the run that is shown. If the command gives no value for the second
+    /// run, the first alternative that the demo accepts is used.
     pub(super) fn compare(&mut self, compare: Compare<'_>, value: &str) -> PageRequest {
         let (name, value) = match compare {
+            // For `Chosen`, the value is the name of the option to compare, or empty for none.
             Compare::Chosen if value.is_empty() => {
                 self.comparison = None;
                 return PageRequest::None;
@@ -384,12 +389,12 @@ impl Player {
         if value.is_none() && !is_flag { PageRequest::None } else { PageRequest::Look }
     }
 
-    /// Opens a second run in which an option has another value. Except in free play, both runs move to the point where
-    /// they diverge.
+    /// Opens a second run in which an option has another value. Both runs move to the point where they diverge, except
+    /// in free play with the Lab closed.
     fn open_comparison(&mut self, option: &'static OptionSpec, value: Value) -> Result<(), SettingsError> {
         let mut next = Comparison::open(self.figure, &self.settings, option, value)?;
         next.look_ahead(&self.run);
-        let is_free = self.is_free() && !self.panels.lab;
+        let keeps_position = self.is_free() && !self.panels.lab;
 
         // If the reader tries several values, Undo returns to the position before the first comparison.
         let previous = if self.can_undo_comparison() { self.comparison.take() } else { None };
@@ -398,7 +403,7 @@ impl Player {
             Some(Place { interventions, position: self.run.position(), cursor: self.playback.cursor })
         });
 
-        if !is_free && let Some(found) = &next.difference {
+        if !keeps_position && let Some(found) = &next.difference {
             self.seek(found.position);
         }
         self.comparison = Some(next);

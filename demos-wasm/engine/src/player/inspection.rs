@@ -8,7 +8,7 @@ use crate::scene::Arrangement;
 use crate::sim::{TimedIntervention, Weight};
 use crate::view::Html;
 
-/// The minimum number of steps to play after the opening of a run without cues.
+/// The minimum number of steps to play after a run's opening and after its last action.
 const STEPS_MIN: usize = 100;
 /// The number of important steps whose layout is checked, in addition to the opening, the pauses and the end.
 const SAMPLES: usize = 6;
@@ -52,6 +52,7 @@ pub(crate) fn inspect(
     Ok(Inspection { nondeterminism: nondeterminism.map(in_context), layout: layout.map(in_context) })
 }
 
+/// Plays a run twice with these actions. Reports a difference between the two, or else the first layout problem.
 fn inspect_run(
     figure: &dyn Figure,
     settings: &Settings,
@@ -114,6 +115,8 @@ fn difference(one: &DemoRun, other: &DemoRun) -> Option<String> {
     None
 }
 
+/// Seeks to the opening, the pauses, a sample of the important steps and the current position, in order of time, and
+/// describes the first layout problem.
 fn layout_problem(run: &mut DemoRun) -> Option<String> {
     let records = run.records().iter().enumerate().skip(run.opening());
     let important: Vec<usize> =

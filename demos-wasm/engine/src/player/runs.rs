@@ -30,6 +30,7 @@ pub(super) fn has_actions(run: &DemoRun) -> bool {
 }
 
 impl Player {
+    /// Executes a command that restarts the run or opens another. `value` is the text of the command's form field.
     pub(super) fn open(&mut self, open: Open<'_>, value: &str) -> PageRequest {
         if matches!(open, Open::Scenario | Open::GuidedRun | Open::FreePlay | Open::Mission(_)) {
             self.leave_suggestion();
@@ -116,12 +117,17 @@ impl Player {
     }
 
     /// Starts free play in the demo's scenario for it, or else at the opening of the current scenario. The options that
-    /// the page or the reader chose carry over, and so does the main option. Those of a mission don't.
+    /// the page or the reader chose carry over, and so does the main option unless it is a rule. Those of a mission
+    /// don't.
     pub(super) fn enter_free_play(&mut self) {
         self.enter_free_play_with(&[]);
     }
 
-    /// Also carries over the `kept` options. Links and scripts keep none, because that would change published runs.
+    /// Starts free play with the current settings, or with the defaults after a mission. The scenario is the demo's one
+    /// for free play or manual elections, if it accepts those settings.
+    ///
+    /// The main option and the `kept` options keep their values in that scenario, unless they are rules or come from a
+    /// mission. Links and scripts pass no `kept` options, because that would change published runs.
     fn enter_free_play_with(&mut self, kept: &[&str]) {
         let is_mission = self.run.mission().is_some();
         let guided = if is_mission { Settings::default() } else { self.settings.clone() };
@@ -185,7 +191,8 @@ impl Player {
         self.take_over(Box::new(Showcase), false);
     }
 
-    /// The settings of the guided run that the reader came from. A link to free play names none, so the figure's apply.
+    /// The settings of the guided run that the reader came from. A link to free play names none, so the page's settings
+    /// apply, or the defaults if the page itself shows a mission or free play.
     fn guided_settings(&self) -> Settings {
         let is_free_play = |settings: &Settings| {
             settings.scenario.is_some()
@@ -195,7 +202,8 @@ impl Player {
 
         let page_settings = &self.page.settings;
         let latest = self.mode.guided_settings().unwrap_or(&self.settings);
-        if !is_free_play(latest) && (latest.scenario.is_some() || page_settings.scenario.is_none()) {
+        let only_page_has_scenario = latest.scenario.is_none() && page_settings.scenario.is_some();
+        if !is_free_play(latest) && !only_page_has_scenario {
             return latest.clone();
         }
 
@@ -310,7 +318,8 @@ impl Player {
         }
     }
 
-    /// Adds a replaced run to the list of earlier runs if it has branches, or actions that the current run lacks.
+    /// Adds a replaced run to the list of earlier runs if it has branches, or actions that the current run doesn't
+    /// continue. Showcases and examples are never stored. A full list drops its oldest run.
     fn store(&mut self, previous: StoredRun) {
         if previous.run.is_showcase || previous.mode.example().is_some() {
             return;
@@ -343,6 +352,7 @@ impl Player {
         let title =
             scenario.or_else(|| Some(self.figure.missions().iter().find(|run| run.id == id)?.title))?;
 
+        // Keep the text after “can't”, and replace the option's values and then its name with their labels.
         let key = &problem.key;
         let mut rest = problem.notice().split_once(" can't")?.1.to_owned();
         match self.figure.options().iter().find(|spec| spec.name == key)?.kind {

@@ -75,8 +75,8 @@ pub(super) struct Tempo {
     /// The step that wrote the episode's waiting line, and the real time for which it has been shown.
     waiting_line: Option<usize>,
     waited: u64,
-    /// The result of [`Tempo::depth_in`] for the current wait. Zero at the constant speed.
-    depth: u64,
+    /// The speed that is added to the constant speed, in simulated microseconds per [`RAMP`] of real time.
+    boost: u64,
     /// The real time that has passed since the last still frame.
     unplayed: u64,
     /// The slices that were played in the last [`FLIGHT_MIN`] of real time, oldest first.
@@ -116,7 +116,7 @@ impl Tempo {
 
     /// The simulated time that passes in this much real time at the current speed.
     fn simulated(&self, real: u64) -> u64 {
-        self.steady(real) + real.saturating_mul(self.depth) / RAMP
+        self.steady(real) + real.saturating_mul(self.boost) / RAMP
     }
 
     /// Whether a wait would take over `limit` real microseconds at the constant speed.
@@ -124,8 +124,9 @@ impl Tempo {
         end.saturating_sub(start) > self.steady(limit)
     }
 
-    /// The distance to the nearer end of a wait, in simulated microseconds, multiplied by the steepness of its ramp.
-    fn depth_in(&self, (start, end): (u64, u64), cursor: u64) -> u64 {
+    /// The boost at `cursor` in a wait. It is the distance to the wait's nearer end, so the speed rises until the
+    /// middle and then falls. It is scaled up if the speed has to double more than [`DOUBLINGS_MAX`] times.
+    fn boost_at(&self, (start, end): (u64, u64), cursor: u64) -> u64 {
         let peak_speed = end.saturating_sub(start) / self.steady(2 * RAMP).max(1) + 1;
         let doublings = u64::from(peak_speed.ilog2()).max(DOUBLINGS_MAX);
         cursor.saturating_sub(start).min(end.saturating_sub(cursor)) * doublings / DOUBLINGS_MAX
@@ -176,6 +177,8 @@ fn is_change(run: &DemoRun, step: usize) -> bool {
     is_notable_with(run, step, |message| !message.mark.is_routine() && !message.lost)
 }
 
+/// Whether a step is important, solves a mission, has a beat, or sends, delivers or loses a message that `is_payload`
+/// accepts.
 fn is_notable_with(run: &DemoRun, step: usize, is_payload: fn(&MessageRecord) -> bool) -> bool {
     let record = &run.records()[step];
     let flights = run.flights();
@@ -225,8 +228,10 @@ impl Player {
         self.playback.is_playing = was_playing;
     }
 
-    /// Advances the clock by this much real time at 1×, in microseconds.
+    /// Advances the clock by this much real time at 1×, in microseconds. With `is_discrete`, for reduced motion, time
+    /// accumulates until the next frame is due.
     pub(super) fn play_steadily(&mut self, elapsed: u64, is_discrete: bool) {
+        // Clear the reason for a refusal if it expires in this interval. Zero means that there is none.
         if (1..=elapsed).contains(&self.input.refusal_left) {
             self.page.notice.clear();
         }
@@ -242,14 +247,19 @@ impl Player {
         while remaining > 0 && self.playback.is_playing {
             let slice = remaining.min(SLICE);
             remaining -= slice;
-            self.playback.tempo.depth = self.depth_of_wait().max(self.depth_of_stall(slice));
+
+            let wait_boost = self.track_wait();
+            let stall_boost = self.track_stall(slice);
+            self.playback.tempo.boost = wait_boost.max(stall_boost);
+
             let from = self.playback.cursor;
             self.play_until(from + self.playback.tempo.simulated(slice).max(1));
             self.playback.tempo.record(Slice { from, to: self.playback.cursor, real: slice });
         }
     }
 
-    /// Takes the steps up to a time, in simulated microseconds, unless one of them stops playback.
+    /// Takes the steps up to a time, in simulated microseconds, unless one of them stops playback. Playback also stops
+    /// at its destination or, if it has none, when nothing moves anymore.
     fn play_until(&mut self, end: u64) {
         let destination = self.playback.destination;
         let end = destination.map_or(end, |point| end.min(point.cursor));
@@ -300,8 +310,10 @@ impl Player {
                 && self.playback.cursor < settled.max(self.run.latest_episode_shown_from())
     }
 
-    /// The depth in the wait for the next notable step, or zero if that wait is short.
-    fn depth_of_wait(&mut self) -> u64 {
+    /// Continues the cached search for the next notable step, and returns the boost (the extra speed) for the wait
+    /// until that step. The boost is zero in a short wait, and peaks in the middle of a long one.
+    fn track_wait(&mut self) -> u64 {
+        // An example's reader needs no time to act, so shorter waits speed up too, and lost messages don't end them.
         let is_example = self.mode.example().is_some();
         let is_end = if is_example { is_change } else { is_notable };
         self.playback.tempo.quiet = self.search_wait(self.playback.tempo.quiet, is_end);
@@ -313,16 +325,18 @@ impl Player {
         let span = tempo.quiet.span.or_else(gap).filter(|span| tempo.exceeds(*span, wait_max));
         let Some((start, end)) = span else { return 0 };
 
-        // The clock doesn't speed up while the reader is given time for an outcome.
+        // Except in a showcase, the speedup starts only after the reader has had time to read the episode's outcome.
         let start = match self.episode() {
             Some(episode) if !self.run.is_showcase => episode.read_by.max(start),
             _ => start,
         };
-        tempo.depth_in((start, end), *cursor)
+        tempo.boost_at((start, end), *cursor)
     }
 
-    /// The depth in a stall after `elapsed` more real microseconds, or zero if it ends soon enough or never.
-    fn depth_of_stall(&mut self, elapsed: u64) -> u64 {
+    /// Adds `elapsed` real microseconds to the age of the episode's waiting line. Once that is a stall, continues the
+    /// cached search for its end, and returns the boost (the extra speed). Returns zero before that, or if the end is
+    /// near enough or hasn't been found.
+    fn track_stall(&mut self, elapsed: u64) -> u64 {
         let line = self.episode().filter(|episode| episode.is_open()).map(|episode| episode.latest_status);
         let tempo = &mut self.playback.tempo;
         tempo.waited = if line.is_some() && line == tempo.waiting_line { tempo.waited + elapsed } else { 0 };
@@ -336,7 +350,7 @@ impl Player {
         });
         let Playback { tempo, cursor, .. } = &self.playback;
         let span = tempo.stall.span.filter(|span| tempo.exceeds(*span, STALL_MAX - STALL_AFTER));
-        span.map_or(0, |span| tempo.depth_in(span, *cursor))
+        span.map_or(0, |span| tempo.boost_at(span, *cursor))
     }
 
     /// Continues the search for the step that ends a wait. Starts over if the run has left that wait.
@@ -362,6 +376,7 @@ impl Player {
             return wait;
         }
 
+        // Otherwise, play ahead in the scout, a copy of the run, by a limited number of steps per call.
         let Some(scout) = self.playback.scout.follow(self.figure, &self.settings, &self.run) else {
             return wait;
         };

@@ -117,9 +117,13 @@ impl Tool {
 }
 
 impl Player {
-    /// Applies a tool to the selection, or makes the tool wait for a target. Picking the current tool again deselects
-    /// it.
+    /// Applies a tool to the selection if that is a suitable target. Failing that, a request that only one node accepts
+    /// goes to that node.
+    ///
+    /// Otherwise, the tool waits for a target, or is deselected if it was waiting already. Playback then pauses, except
+    /// in free play with the Lab closed, where it resumes.
     pub(super) fn pick_tool(&mut self, tool: Tool) {
+        // Empty for a fault, and for a request that no node accepts, whose refusal `apply_to_node` explains.
         let accepting =
             if let Tool::Request(request) = tool { nodes_accepting(&self.run, request) } else { Vec::new() };
 
@@ -203,6 +207,8 @@ impl Player {
         self.input.tool = None;
     }
 
+    /// Injects a fault into a node or sends it a request, or explains why that is refused. On a node that is already
+    /// isolated, the Partition tool heals the whole network.
     pub(super) fn apply_to_node(&mut self, tool: Tool, id: NodeId) {
         match tool {
             Tool::Fault(FaultTool::Partition) if self.run.links().is_isolated(id) => {

@@ -23,6 +23,7 @@ impl Search {
         for (position, &(update, index)) in updates.iter().enumerate().rev() {
             // Among open operations with the same effect, try only the one that returns first (observation 3).
             let is_first = updates[..position].iter().all(|(other, _)| *other != update);
+            // A write is placed only at its own return, or if an open operation needs its value (observation 2).
             let is_useful = index == due || !update.is_write() || wanted.has(update.to);
             if is_first && is_useful && update.is_possible_at(held) {
                 moves.push(Placement::Definite(index));
@@ -30,7 +31,8 @@ impl Search {
         }
         sort_by_key(&mut moves, |placement| self.is_direct(*placement, due, at));
 
-        // The operation that is due comes first in `updates`, so its placement comes last in `moves`.
+        // If `due` is a write that the last placed write could have overwritten, it can also go before that one
+        // (observation 2). It returns first, so it comes first in `updates`, and its placement comes last in `moves`.
         if let Some(&(update, index)) = updates.first()
             && index == due
             && update.is_write()
@@ -41,6 +43,7 @@ impl Search {
                 other.is_write() && !self.is_covered(index, configuration)
             };
             let can_matter = update.to == held || self.can_matter(update.to, held, at);
+            // Placing it now is pointless unless its value can be observed, or it would overwrite another open write.
             if !(wanted.has(update.to) || can_matter || later.iter().any(is_uncovered_write)) {
                 moves.pop();
             }
@@ -109,6 +112,7 @@ impl Search {
         if wanted.any {
             for (update, invocations) in &self.effects {
                 let count = invocations.partition_point(|invoked| *invoked < at);
+                // Values that no later operation tests for all become `None`, so their counts merge (observation 4).
                 let update = self.seen_from(*update, at);
                 match offers.iter_mut().find(|(known, _)| update.to.is_none() && *known == update) {
                     Some((_, known)) => *known += count,
@@ -144,7 +148,8 @@ impl Search {
 
         let mut moves = Vec::new();
         for (update, count) in self.offers(wanted, at) {
-            if (update.to != configuration.held || update.is_write() && can_cover)
+            let has_effect = update.to != configuration.held || update.is_write() && can_cover;
+            if has_effect
                 && update.is_possible_at(configuration.held)
                 && count > count_used(update)
                 // An operation with an unknown outcome never returns, so a completed operation with the same effect

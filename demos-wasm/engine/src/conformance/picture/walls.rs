@@ -10,7 +10,9 @@ const HELP: &str = "leave more space around the actors and their captions, and r
     `Wire::ends`, so that the engine can place the wall and the wires.";
 
 impl Frame<'_> {
+    /// Reports walls that are needless, mostly missing or misplaced, or that cover a fixed element.
     pub(super) fn check_walls(&mut self) {
+        // A boundary is a wall's whole course, including its gaps. `walls` are the stretches that are painted.
         let walls = self.segments(StrokeKind::Wall);
         let boundaries = self.segments(StrokeKind::Boundary);
         let cells = self.segments(StrokeKind::CellWall);
@@ -55,12 +57,15 @@ impl Frame<'_> {
         ids().any(|from| ids().any(|to| !self.is_up(from, to)))
     }
 
+    /// Reports wires whose look or course contradicts the state of their link, and message trails and arrows between
+    /// actors that cross a wall.
     fn check_crossings(&mut self, walls: &[Segment], boundaries: &[Segment]) {
         let hidden = self.run.cluster().hidden();
         for stroke in self.strokes {
             let crosses = || shapes::cross(&stroke.segments, walls);
             let fault = match stroke.kind {
                 StrokeKind::Wire { a, b, looks_cut } => {
+                    // A hidden node's wires must look intact, or they would reveal its state.
                     let works =
                         (self.is_up(a, b) && self.is_up(b, a)) || hidden == Some(a) || hidden == Some(b);
                     match (works, looks_cut) {
@@ -104,7 +109,8 @@ impl Frame<'_> {
             && own.all(|flight| ends.contains(&flight.from) && ends.contains(&flight.to))
     }
 
-    /// A wall must stand between any two actors that can't reach each other, even through other actors.
+    /// Checks that a wall stands between any two actors that can't reach each other, even through other actors. The
+    /// wall must cross the straight line between them, or the only wire that one of them uses.
     fn check_separation(&mut self, boundaries: &[Segment]) {
         if !self.has_cut() {
             return;

@@ -166,6 +166,8 @@ impl EditorPlayer {
         true
     }
 
+    /// Executes one of the player's own commands. Any other is passed to the document, as its first three
+    /// colon-separated words.
     fn execute(&mut self, text: &str, value: &str) -> PageRequest {
         let example = |id: &str| Settings::default().with_scenario(id);
         match Command::parse(text) {
@@ -177,6 +179,7 @@ impl EditorPlayer {
             }
             Some(Command::General(General::Share)) => return self.page.share(self.paper.text().is_some()),
             Some(Command::General(General::Download)) => return PageRequest::Download,
+            // In the list of examples, the author's drawing has the empty ID.
             Some(Command::Open(Open::Scenario)) if value.is_empty() => self.reopen_authored(),
             Some(Command::Open(Open::Reset)) if self.is_authored => self.reopen_authored(),
             Some(Command::Open(Open::Scenario)) => _ = self.reopen(example(value), None),
@@ -195,6 +198,7 @@ impl EditorPlayer {
                 self.page.report_import(is_loaded);
             }
             Some(Command::Select(Select::Answer(answer))) => self.choose(answer),
+            // Playing skips the question.
             Some(Command::Transport(Transport::PlayOrPause)) if self.choices().is_some() => {
                 self.choice = None;
                 self.is_skipped = true;
@@ -249,6 +253,7 @@ impl EditorPlayer {
             return;
         }
 
+        // `judge` needs an answer even if the reader gave none. In that case, `is_right` is `None`.
         let chosen = self.choice.unwrap_or(0);
         let right = self.paper.judge(chosen).right;
         let answer = if let Some(Choice::Answer(answer)) = right { answer } else { chosen };
@@ -320,7 +325,7 @@ impl EditorPlayer {
         self.reopen(settings, if has_drawing { Some(state) } else { None })
     }
 
-    /// Renders the question or the mission's goal.
+    /// Renders the question or the mission's goal, or a description of a drawing that has neither.
     fn ask(&self, html: &mut Html) {
         if self.is_authored {
             return match self.author_question() {
@@ -353,7 +358,8 @@ impl EditorPlayer {
         );
     }
 
-    /// Renders the answer buttons and the verdict, or the status of the mission.
+    /// Renders the answer buttons and the verdict, or the status of the mission, and lists the missions once nothing is
+    /// left to judge. Renders nothing if the author's or the reader's own drawing has replaced the example.
     fn story(&self, html: &mut Html) {
         if !self.paper.is_opening() || self.is_authored {
             return;
@@ -369,20 +375,20 @@ impl EditorPlayer {
             _ => {}
         }
 
-        let mut is_over = self.author_question().is_some();
+        let mut offers_missions = self.author_question().is_some();
         put!(html, "<div class=\"told\" aria-live=\"polite\">");
         match self.standing() {
             Some(MissionStatus::Open(message)) => put!(html, "<p class=\"note\">{}</p>", message),
             Some(MissionStatus::Done { because, .. }) => {
-                is_over = true;
+                offers_missions = true;
                 lesson::verdict(true, "Mission complete.", &because, html);
             }
-            None => is_over |= self.verdict(html),
+            None => offers_missions |= self.verdict(html),
         }
         put!(html, "</div>");
 
         let missions = DemoEntry::Editor(self.sheet).missions();
-        if is_over && !missions.is_empty() {
+        if offers_missions && !missions.is_empty() {
             lesson::missions(missions, &self.page.solved, html);
         }
     }
@@ -439,6 +445,7 @@ impl EditorPlayer {
         Button { class: "last", ..Button::new(Toggle::Lab, "Lab") }.expanded(self.panels.lab).write(html);
     }
 
+    /// Renders the top of the Lab: the title, the list of examples, and the Redo, Reset and Share buttons.
     fn head(&self, html: &mut Html) {
         put!(
             html,

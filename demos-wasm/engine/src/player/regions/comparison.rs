@@ -21,6 +21,8 @@ pub(super) fn caption(player: &Player, option: &OptionSpec, run: &DemoRun, html:
     );
 }
 
+/// Writes the second run's picture, followed by its violations, its difference from the first run, and its latest
+/// event.
 pub(super) fn second_run(player: &Player, html: &mut Html) {
     let Some(comparison) = &player.comparison else { return };
     let option = comparison.option;
@@ -54,6 +56,7 @@ pub(super) fn second_run(player: &Player, html: &mut Html) {
     put!(html, "</div>");
 }
 
+/// Writes when the runs diverge and, once playback has reached that time, how. A button leads there from other steps.
 fn difference(player: &Player, comparison: &Comparison, html: &mut Html) {
     put!(html, "<p class=\"differs\" role=\"status\">");
     let value = |run| value_label(player, comparison.option, run);

@@ -15,6 +15,7 @@ use crate::view::{Flag, Html};
 /// The maximum number of recent events listed in the event log.
 const EVENTS_SHOWN: usize = 60;
 
+/// Writes the timeline, the checkbox for routine events, and buttons that lead to the events beyond its ends.
 pub(super) fn timeline(player: &Player, html: &mut Html) {
     let run = &player.run;
     let is_live = player.page.is_live;
@@ -35,6 +36,7 @@ pub(super) fn timeline(player: &Player, html: &mut Html) {
         Command::from(Toggle::Routine),
         Flag("checked", player.timeline.shows_routine),
     );
+    // The count could reveal whether a hidden node is still active.
     if !player.timeline.shows_routine && hidden.is_none() {
         put!(html, " <small>({} folded)</small>", omitted.folded);
     }
@@ -154,6 +156,7 @@ pub(super) fn scenario(player: &Player, html: &mut Html) {
     for scenario in player.figure.scenarios().into_iter().filter(|scenario| is_listed(scenario.id)) {
         choice(html, &scenario.id, scenario.id == player.run.scenario(), scenario.title);
     }
+    // These two scenarios aren't in the list, so they get an entry only while they are open.
     if player.figure.free_play() == Some(player.run.scenario()) {
         choice(html, &player.run.scenario(), true, "Free play");
     } else if player.run.has_manual_elections() {
@@ -245,6 +248,8 @@ fn liveness(player: &Player, html: &mut Html) {
     put!(html, "</ul></details>");
 }
 
+/// Writes a checkbox and a comparison button for each flag. A flag that is on by default also gets a button that
+/// searches for a violation with the flag off.
 fn rule_switches(player: &Player, html: &mut Html) {
     if !player.figure.options().iter().any(|spec| matches!(spec.kind, OptionKind::Flag { .. })) {
         return;

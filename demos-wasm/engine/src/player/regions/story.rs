@@ -15,6 +15,7 @@ use crate::sim::history::{Past, Violation};
 use crate::sim::{Episode, Record};
 use crate::view::Html;
 
+/// Writes the narration, then a notice or the reason why a request is blocked, and then the mode's follow-up.
 pub(super) fn story(player: &Player, html: &mut Html) {
     // This is no live region, because `page/src/speech.js` announces its paragraphs.
     put!(html, "<div class=\"told\"");
@@ -26,6 +27,7 @@ pub(super) fn story(player: &Player, html: &mut Html) {
     }
     put!(html, ">");
 
+    // Omit the report once the search is over and its counterexample for a rule is the current run.
     if player.is_searching() || player.disabled_rule().is_none() {
         search_report(player, html);
     }
@@ -99,8 +101,8 @@ fn narrated_step(player: &Player) -> Option<&Record> {
     if has_stepped { player.last_record() } else { latest_event(&player.run) }
 }
 
-/// Writes the latest event, or its note if it has one and `has_notes` is true. This keeps the text consistent with the
-/// current picture.
+/// Writes the narrated step's sentence, or its note if it has one and `has_notes` is true. A prompt replaces it while a
+/// message tool has paused at a later step. If no step is narrated yet, free play shows the demo's summary.
 pub(in crate::player) fn narration(player: &Player, has_notes: bool, html: &mut Html) {
     let record = narrated_step(player);
     // A message tool also stops playback at routine steps, which have no narration.
@@ -162,7 +164,7 @@ pub(in crate::player) fn violations(run: &DemoRun, with_evidence: bool, html: &m
 
     put!(html, "<p class=\"violation\" role=\"alert\">");
     if let [only] = violations {
-        let is_stall = only.invariant == run.cluster().text().invariants.len();
+        let is_stall = violates_liveness(run, only);
         put!(html, "{}", run.describe_violation(only, with_evidence || is_stall));
     } else {
         put!(html, "The invariants {} are violated.", violated_names(run));
@@ -175,10 +177,10 @@ pub(in crate::player) fn violations(run: &DemoRun, with_evidence: bool, html: &m
 }
 
 /// Writes the violations in free play. Their evidence describes the state at the time, so it appears only until the
-/// next episode. After that, one line mentions them.
+/// next episode or action. After that, one line mentions them, unless the latest one is a stall.
 pub(in crate::player) fn violations_so_far(player: &Player, html: &mut Html) {
     let [.., latest] = player.run.cluster().violations() else { return };
-    let is_stall = latest.invariant == player.run.cluster().text().invariants.len();
+    let is_stall = violates_liveness(&player.run, latest);
 
     // An episode that has resumed started before the latest action.
     let (_, interventions) = player.run.logged();
@@ -190,6 +192,11 @@ pub(in crate::player) fn violations_so_far(player: &Player, html: &mut Html) {
         return violations(&player.run, true, html);
     }
     put!(html, "<p class=\"violation\">Violated earlier: {}</p>", violated_names(&player.run));
+}
+
+/// Whether a violation is of the liveness property, whose index follows those of the invariants.
+fn violates_liveness(run: &DemoRun, violation: &Violation) -> bool {
+    violation.invariant == run.cluster().text().invariants.len()
 }
 
 /// Lists the quoted names of the violated invariants.

@@ -16,6 +16,8 @@ use crate::view::{Flag, Html};
 /// The maximum number of nodes that a hint names if all of them accept a request.
 const NAMED_MAX: usize = 3;
 
+/// Writes the options, the hint, a suggested experiment, a row of buttons, and the open menu. A static preview has only
+/// the options.
 pub(in crate::player) fn tools(player: &Player, html: &mut Html) {
     options(player, html);
     if !player.page.is_live {
@@ -45,6 +47,8 @@ pub(in crate::player) fn tools(player: &Player, html: &mut Html) {
         experiment::recap(suggestion, html);
     }
 
+    // The buttons belong to the tool that is waiting for a target. Otherwise, they send requests, unless the scene has
+    // buttons of its own.
     if let Some(tool) = player.input.tool {
         put!(html, "<div class=\"targets\" role=\"group\" aria-label=\"Targets\">");
         button(html, Select::Nothing, "Cancel");
@@ -88,7 +92,8 @@ fn is_paused(player: &Player) -> bool {
     }
 }
 
-/// A hint about what the reader can do next.
+/// A hint about what the reader can do next: give the current tool a target, resume playback, or try a new gesture.
+/// Empty if there is nothing to suggest.
 fn hint(player: &Player) -> String {
     let is_playing = player.playback.is_playing;
     match player.input.tool {

@@ -195,7 +195,8 @@ impl Actor {
         self.body().grown(if can_have_timer { TIMER_MARGIN } else { 0 })
     }
 
-    /// The area that the caption can take, whether it shows the status or a fault. `None` if the engine places the caption.
+    /// The area that the caption can take, whether it shows the status or a fault. `None` if there is no caption, or if
+    /// the engine places it.
     pub(crate) fn caption_area(&self, metrics: Metrics) -> Option<Rect> {
         let side = self.side?;
         if self.placement != Placement::Manual {
@@ -262,6 +263,8 @@ impl Actor {
 }
 
 impl Painter<'_> {
+    /// Paints an actor as one selectable group, and marks its body as occupied. A crashed or hidden actor shows no
+    /// timer or icon. The caption is included only with manual placement.
     pub(crate) fn actor(&mut self, actor: &Actor) {
         let stage = self.stage;
         let outage = stage.outage(actor.node);
@@ -304,7 +307,8 @@ impl Painter<'_> {
         put!(self.html, "</g>");
     }
 
-    /// Paints the icon, and the name if it is inside the silhouette.
+    /// Paints the icon, and the name if it is inside the silhouette. A large disc has the icon above the name, and
+    /// other actors have it as a badge on the top left corner.
     fn markings(&mut self, actor: &Actor, name: &str, paint: Paint, icon: Option<Icon>) {
         let body = actor.body();
         let mut at = actor.silhouette.name_position(body, self.metrics);
@@ -342,10 +346,12 @@ impl Painter<'_> {
         }
     }
 
-    /// Marks an actor as crashed, paused, or hidden.
+    /// Marks an actor as crashed, paused, or hidden, with a badge that is normally on its top right corner. A hidden
+    /// actor that isn't round is hatched instead, with the badge in its center.
     fn fault(&mut self, actor: &Actor, outage: &str, is_hidden: bool) {
         let body = actor.body();
         let is_small = actor.placement == Placement::Grid;
+        // A round silhouette doesn't reach the corner of `body`, so the badge moves further in as the body grows.
         let inset = if actor.silhouette.is_round() && !is_small {
             (body.width - 36).clamp(0, body.width / 2) / 4
         } else {
@@ -385,6 +391,8 @@ impl Painter<'_> {
         }
     }
 
+    /// The lines of a caption: the name unless it is inside the silhouette, and the status or fault unless the actor is
+    /// hidden.
     pub(crate) fn caption_lines(&self, actor: &Actor) -> Vec<Token> {
         let stage = self.stage;
         let mut lines = Vec::new();

@@ -93,6 +93,7 @@ impl Drawing {
 
     /// Places a part's backdrop and contents in `cell`, and records its area if it has a name.
     fn part(&mut self, part: &Part, cell: Rect, context: Context<'_>) {
+        // A backdrop shrinks to its contents, unless the part fills its cell or must line up with a grid's columns.
         let mut outer = cell;
         if part.backdrop.is_some() && !part.fills_cell && context.columns.is_none() {
             let width = part.preferred.0.min(cell.width).max(part.smallest.0);
@@ -160,6 +161,7 @@ impl Drawing {
         body
     }
 
+    /// Divides `area` among a container's children, and places them. They inherit only the role from `outer`.
     fn children(&mut self, part: &Part, area: Rect, outer: Context<'_>) {
         let metrics = self.metrics;
         let context = Context { role: outer.role, ..Context::default() };
@@ -167,6 +169,7 @@ impl Drawing {
         match part.kind {
             Kind::Sequence(Direction::Down) | Kind::Grid => self.rows_of(part, area, context),
             Kind::Sequence(_) => {
+                // A row of a grid uses the grid's column widths instead of its own.
                 let own_widths = divide(area.width, part.gap, &part.width_demands());
                 let (widths, gap) = outer.columns.unwrap_or((&own_widths, part.gap));
                 let cells = cells(area, Direction::Across, widths, gap, part.align);
@@ -253,7 +256,8 @@ impl Drawing {
         }
     }
 
-    /// Places the parts of `ring` on the largest ellipse that keeps them inside `area`.
+    /// Places the parts of `ring` on the largest ellipse that keeps them inside `area`. The first part is `degrees`
+    /// clockwise from the top.
     fn ring_of(&mut self, ring: &Part, area: Rect, degrees: i64, context: Context<'_>) {
         let parts = &ring.children;
         let (cell_width, cell_height) = ring_cell_size(parts);
@@ -273,8 +277,9 @@ impl Drawing {
         let on_ellipse = |x: i64, y: i64| Point { x: stretch_x(x), y: stretch_y(y) };
 
         let margin = ring.padding.0 + self.pick(12, 7);
-        let span = if ring.fills_cell { Some((area.x - margin, area.right() + margin)) } else { None };
-        let context = Context { ring: Some(Placement::Ring(on_ellipse(0, 0), span)), ..context };
+        let caption_x_range =
+            if ring.fills_cell { Some((area.x - margin, area.right() + margin)) } else { None };
+        let context = Context { ring: Some(Placement::Ring(on_ellipse(0, 0), caption_x_range)), ..context };
         for (part, &(x, y)) in parts.iter().zip(&points) {
             self.part(part, Rect::around(on_ellipse(x, y), cell_width, cell_height), context);
         }
@@ -315,6 +320,7 @@ fn ring_points(count: i64, degrees: i64, shape: Size) -> Vec<Size> {
         arc_lengths.push(perimeter);
     }
 
+    // Each part goes at the first whole degree at which the arc covers `index / count` of the perimeter.
     let angle =
         |index: i64| DEGREE * units(arc_lengths.partition_point(|length| length * count < index * perimeter));
     (0..count).map(|index| point(angle(index))).collect()
