@@ -249,6 +249,7 @@ impl Scheduler {
         Some(Step { by: Some(what), ..step })
     }
 
+    /// Like [`Self::intervene`], for any input, including the seeds and liveness checks that a search adds.
     pub(super) fn apply(
         &mut self,
         cluster: &mut (impl Cluster + ?Sized),
@@ -256,6 +257,7 @@ impl Scheduler {
         input: Input,
         narrate: bool,
     ) -> Option<Step> {
+        // Time may advance to the next event, or by `HELD_MAX` if that is later.
         let latest = self.next_at().unwrap_or(at).max(Tick(self.now.0 + HELD_MAX));
         self.now = at.clamp(self.now, latest);
 
@@ -264,6 +266,7 @@ impl Scheduler {
             Input::Intervene(what) => return self.apply_intervention(cluster, what, narrate),
             Input::Seed(node, _) if !self.roster.has(node) => return None,
             Input::Seed(node, seed) => {
+                // Discard the node's earlier seed, if any.
                 self.take_fixed_seed(node);
                 self.fixed_seeds.push((node, seed));
                 cluster.in_words(format!(
@@ -284,6 +287,7 @@ impl Scheduler {
     /// Whether the intervention would make a node take a step before it handles an overdue deadline.
     fn overtakes_a_deadline(&self, cluster: &(impl Cluster + ?Sized), what: Intervention) -> bool {
         let node = match what {
+            // Firing a deadline never counts as overtaking one.
             Intervention::Hurry(_, Some(timer)) if cluster.is_deadline(timer) => None,
             Intervention::Request(id, _) | Intervention::Hurry(id, _) => Some(id),
             Intervention::Deliver(message) => cluster.flight(message).map(|(_, to)| to),
@@ -297,6 +301,8 @@ impl Scheduler {
         })
     }
 
+    /// Applies an intervention at the current time, or returns `None` if it isn't possible. One that changes only the
+    /// scheduler, such as a pause, yields a step without an action.
     fn apply_intervention(
         &mut self,
         cluster: &mut (impl Cluster + ?Sized),
@@ -320,7 +326,7 @@ impl Scheduler {
             Intervention::PowerFailure(id) => {
                 let step = self.perform(cluster, Action::PowerFailure(id), narrate)?;
                 self.set_paused(id, false);
-                self.forget(ScheduledEvent::Flush(id));
+                self.unschedule(ScheduledEvent::Flush(id));
                 Some(step)
             }
             Intervention::Restart(id) => self.perform(cluster, Action::Restart(id), narrate),
@@ -336,7 +342,7 @@ impl Scheduler {
                 self.perform(cluster, Action::Fire(id, timer), narrate)
             }
             Intervention::Drop(message) => {
-                self.forget_arrival(message);
+                self.unschedule_arrival(message);
                 self.perform(cluster, Action::Lose(message), narrate)
             }
             Intervention::Deliver(message) => {
@@ -344,7 +350,7 @@ impl Scheduler {
                 if !cluster.is_up(to) || self.is_paused(to) {
                     return None;
                 }
-                self.forget_arrival(message);
+                self.unschedule_arrival(message);
                 self.perform(cluster, Action::Deliver(message), narrate)
             }
             Intervention::Duplicate(message) => self.duplicate(cluster, message, narrate),
@@ -388,7 +394,7 @@ impl Scheduler {
         narrate: bool,
     ) -> Option<Step> {
         let (from, to) = cluster.flight(message)?;
-        let mut step = self.act(cluster, Action::Duplicate(message), narrate)?;
+        let mut step = self.perform_without_dispatch(cluster, Action::Duplicate(message), narrate)?;
         let copy = step.report.sent.first()?.id;
 
         let at = self.links.get_mut(from, to).arrival(self.now, &mut self.generator);
@@ -405,7 +411,8 @@ impl Scheduler {
         }
     }
 
-    /// Holds or releases a message. `None` applies to all current and future messages.
+    /// Holds or releases a message, or all current and future messages if `message` is `None`. Returns `None` if
+    /// nothing changes.
     fn hold(&mut self, message: Option<MessageId>, is_held: bool) -> Option<Step> {
         let mut changed = false;
         for due in &mut self.due {
@@ -470,6 +477,7 @@ impl Scheduler {
     fn set_paused(&mut self, id: NodeId, paused: bool) {
         self.paused[self.roster.position(id)] = paused;
         if !paused {
+            // The backlog may contain this node's messages, which must no longer be skipped.
             self.backlog = 0;
         }
     }
@@ -485,6 +493,7 @@ impl Scheduler {
         }
     }
 
+    /// Cuts every link for which `affected(from, to)` holds, and loses the messages in flight on it.
     fn cut(
         &mut self,
         cluster: &mut (impl Cluster + ?Sized),
@@ -515,7 +524,7 @@ impl Scheduler {
     }
 
     fn lose(&mut self, cluster: &mut (impl Cluster + ?Sized), message: MessageId, lost: &mut Vec<MessageId>) {
-        self.forget_arrival(message);
+        self.unschedule_arrival(message);
         if cluster.apply(Action::Lose(message), StepContext::default()).is_some() {
             lost.push(message);
         }
@@ -528,7 +537,7 @@ impl Scheduler {
         action: Action,
         narrate: bool,
     ) -> Option<Step> {
-        let mut step = self.act(cluster, action, narrate)?;
+        let mut step = self.perform_without_dispatch(cluster, action, narrate)?;
         for index in 0..step.report.sent.len() {
             let sent = step.report.sent[index].clone();
             self.dispatch(cluster, sent.id, (sent.from, sent.to), narrate, &mut step);
@@ -537,7 +546,13 @@ impl Scheduler {
     }
 
     /// Applies an action and updates timers and flushes, but doesn't schedule the messages that it sends.
-    fn act(&mut self, cluster: &mut (impl Cluster + ?Sized), action: Action, narrate: bool) -> Option<Step> {
+    fn perform_without_dispatch(
+        &mut self,
+        cluster: &mut (impl Cluster + ?Sized),
+        action: Action,
+        narrate: bool,
+    ) -> Option<Step> {
+        // The node whose handler will run, and so needs its clock and its seed.
         let node = match action {
             Action::Start(id) | Action::Fire(id, _) | Action::Restart(id) | Action::Request(id, _) => {
                 Some(id)
@@ -557,13 +572,14 @@ impl Scheduler {
         self.last_seed = cluster.last_inputs().seed.unwrap_or(0);
 
         if let Action::Fire(node, timer) = action {
-            self.forget(ScheduledEvent::Ring(node, timer));
+            self.unschedule(ScheduledEvent::Ring(node, timer));
         }
         for &(node, timer) in &report.cancelled {
-            self.forget(ScheduledEvent::Ring(node, timer));
+            self.unschedule(ScheduledEvent::Ring(node, timer));
         }
         for (node, timer, range) in &report.armed {
-            self.forget(ScheduledEvent::Ring(*node, *timer));
+            self.unschedule(ScheduledEvent::Ring(*node, *timer));
+            // With manual elections, the election timer fires only through an intervention.
             let is_manual = cluster.manual_elections().is_some_and(|manual| manual.timer == *timer);
             // A later `CancelTimer` in the same step overrides an earlier `SetTimer`.
             if !is_manual && cluster.timers(*node).contains(timer) {
@@ -572,8 +588,9 @@ impl Scheduler {
             }
         }
 
+        // A write postpones the automatic flush, and a sync makes it unnecessary.
         if let (Some(node), Disk::Written | Disk::Synced) = (report.node, report.disk) {
-            self.forget(ScheduledEvent::Flush(node));
+            self.unschedule(ScheduledEvent::Flush(node));
             if report.disk == Disk::Written {
                 self.plan(Tick(self.now.0 + FLUSH_AFTER), ScheduledEvent::Flush(node));
             }
@@ -609,6 +626,7 @@ impl Scheduler {
         step.report.sent.extend(copy);
     }
 
+    /// Schedules an event. A message is held if delivery is manual, and joins the backlog if its receiver is paused.
     fn plan(&mut self, at: Tick, event: ScheduledEvent) {
         let is_held = self.is_manual && matches!(event, ScheduledEvent::Arrival(..));
         let due = Due { at, since: self.now, order: self.next_order, event, is_held };
@@ -622,13 +640,13 @@ impl Scheduler {
         }
     }
 
-    fn forget(&mut self, event: ScheduledEvent) {
+    fn unschedule(&mut self, event: ScheduledEvent) {
         if let Some(index) = self.index_of(event) {
             self.due.remove(index);
         }
     }
 
-    fn forget_arrival(&mut self, message: MessageId) {
+    fn unschedule_arrival(&mut self, message: MessageId) {
         let Some(index) = self.arrival_of(message) else { return };
         self.due.remove(index);
         if index < self.backlog {

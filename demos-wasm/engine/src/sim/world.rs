@@ -455,6 +455,7 @@ impl<P: Process> World<P> {
         envelope
     }
 
+    /// Runs a node's handler for an event, applies its effects, and records in `tracked` which inputs it read.
     fn step(&mut self, tracked: &mut TrackedContext, id: NodeId, event: Event<P>) -> Change<P> {
         let context = tracked.context;
         let mut change = Change { node: Some(id), clock: context.clock, ..Change::default() };
@@ -514,6 +515,7 @@ impl<P: Process> World<P> {
                 }
                 Effect::Write(disk) => {
                     let node = self.node_mut(id);
+                    // A power failure restores the contents from before the first unsynced write.
                     let durable = std::mem::replace(&mut node.disk, disk);
                     node.durable.get_or_insert(durable);
                     change.disk = Disk::Written;

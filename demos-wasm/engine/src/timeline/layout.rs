@@ -44,6 +44,7 @@ pub(super) struct Layout {
 }
 
 impl Layout {
+    /// Repeats the layout, widening the crowded gaps each time, until the required labels fit or the rounds run out.
     pub(super) fn new(plan: &Plan) -> Self {
         let mut layout = Self::with_lanes(plan);
         let mut gaps = initial_gaps(plan);
@@ -65,6 +66,7 @@ impl Layout {
         layout
     }
 
+    /// A layout with only the lanes and their names. It has no columns, wires or labels yet.
     fn with_lanes(plan: &Plan) -> Self {
         let lanes = &plan.timeline.lanes;
         let count = signed(lanes.len()).max(1);
@@ -128,12 +130,15 @@ impl Layout {
         [start, Point { time: period.end.map_or(self.size.time, |column| self.times[column]), ..start }]
     }
 
+    /// The path of a wire: a stub if the message isn't delivered, an arc if it returns to its own lane, and otherwise
+    /// an arrow that bends if an event is in its way.
     fn route(&self, plan: &Plan, Wire { message, rank, siblings, .. }: &Wire) -> Curve {
         let from = self.point(plan.columns[message.sent], message.from);
         let Fate::Delivered(ended) = message.fate else {
             // A message that isn't delivered is a stub that points toward its receiver.
             let side = if message.to > message.from { 1 } else { -1 };
             let reach = (self.lane_gap / 2).min(32);
+            // The stubs on this side of the event fan out over the room before the next column.
             let room = self.times.get(plan.columns[message.sent] + 1).unwrap_or(&self.size.time) - from.time;
             let spacing = (room * 2 / (2 * siblings + 1)).max(STUB_SPACING);
             return Curve::bent(from, from.offset(spacing * (rank + 1), side * reach), 0);
@@ -160,6 +165,7 @@ impl Layout {
         detours.into_iter().min_by_key(touched).unwrap_or(straight)
     }
 
+    /// The events and the wires' tips, which labels must not cover, and the wires, which they avoid if they can.
     fn obstacles(&self, plan: &Plan) -> Obstacles {
         let mut obstacles = Obstacles::new(self.size.time);
         for event in (0..plan.columns.len()).filter_map(|step| self.event(plan, step)) {
@@ -177,7 +183,8 @@ impl Layout {
         obstacles
     }
 
-    /// Places every label that fits, and returns whether each gap should grow.
+    /// Places the labels, and returns whether each gap should grow. A required label asks for room if it has no place
+    /// or, with `is_strict`, if it covers another wire. An optional label is omitted unless it has a clear place.
     fn place_labels(&mut self, plan: &Plan, is_strict: bool) -> Vec<bool> {
         let mut obstacles = self.obstacles(plan);
         let mut crowded = vec![false; self.times.len() + 1];
@@ -201,7 +208,8 @@ impl Layout {
         crowded
     }
 
-    /// The free place that hides the least, and the number of wires that it covers.
+    /// The cheapest free place for a label, and the number of other wires that it covers. A place costs its rank
+    /// among the candidates, plus a penalty for each wire that it covers and each lane that it touches.
     fn best_place(&self, plan: &Plan, label: &Label, obstacles: &Obstacles) -> Option<(Rect, usize)> {
         let half_width = label.block.width / 2 + 3;
         let half_height = signed(label.block.lines.len()) * LINE_HEIGHT / 2 + 1;
@@ -273,6 +281,7 @@ impl Layout {
 
     fn wire_candidates(&self, plan: &Plan, index: usize, half: Point) -> Vec<Point> {
         let curve = self.curves[index];
+        // A stub's label goes after its tip, or else around the tip, or else on the stub.
         if !matches!(plan.wires[index].message.fate, Fate::Delivered(_)) {
             let after = curve.to.offset(half.time + 6, 0);
             let on_wire = [65, 50, 35].map(|percent| curve.at(percent));
@@ -287,7 +296,8 @@ impl Layout {
     }
 }
 
-/// The centers at which a label is `distance` away from a point.
+/// The centers at which a label that extends `half` from its center is at least `distance` away from a point: on both
+/// sides of the point, then before and after it, and then farther along the time axis.
 fn beside(point: Point, half: Point, distance: i64) -> Vec<Point> {
     // The shifts along the time axis at which the label still spans the point, and at which it clears the point.
     let inside = half.time - 6;
@@ -313,6 +323,7 @@ fn initial_gaps(plan: &Plan) -> Vec<i64> {
     let mut gaps = vec![gap; count + 1];
     gaps[0] = 24;
     if plan.is_compact {
+        // The last gap pads a short run to about the full width.
         gaps[count] = gap.max(WIDE_WIDTH - gap * signed(count));
     }
 

@@ -103,6 +103,7 @@ impl<'a> Plan<'a> {
         self.columns.last().map_or(0, |last| last + 1)
     }
 
+    /// Creates a label whose text is wrapped to the width and the number of lines that its style allows.
     fn label(&self, text: &str, style: Style, anchor: Anchor) -> Label {
         let (width, lines) = match (self.arrangement, style) {
             (Arrangement::Narrow, Style::Network) => (280, 2),
@@ -120,6 +121,7 @@ impl<'a> Plan<'a> {
         Label { block, style, color: None, anchor, is_optional: false }
     }
 
+    /// Adds each step's note and label. A start gets no label, and neither does a delivery, whose arrow has one.
     fn label_steps(&mut self) {
         let mut has_arrow = vec![false; self.columns.len()];
         for message in &self.timeline.messages {
@@ -148,7 +150,10 @@ impl<'a> Plan<'a> {
         }
     }
 
+    /// Labels each wire with its message. A stub doesn't reach its recipients, so it names them: “vote to S2, S3”.
+    /// The label of a short arrow is optional if it repeats one from the same step.
     fn label_wires(&mut self) {
+        // For each step, the labels that its arrows already have.
         let mut labeled = vec![Vec::new(); self.columns.len()];
         for (index, Wire { message, recipients, .. }) in self.wires.iter().enumerate() {
             let mut text = clean(&message.label);
@@ -186,6 +191,7 @@ fn columns(steps: &[Step]) -> Vec<usize> {
     (0..steps.len()).map(|index| index.saturating_sub(shared)).collect()
 }
 
+/// The periods in which each node is crashed, is paused, or has a role, in the order in which they start.
 fn periods<'a>(timeline: &'a Timeline, columns: &[usize]) -> Vec<Period<'a>> {
     let mut periods: Vec<Period> = Vec::new();
     // A paused node keeps its role, so each lane has up to two open periods.

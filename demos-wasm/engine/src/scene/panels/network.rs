@@ -130,6 +130,7 @@ impl Network {
         let is_cut =
             |&(a, b): &(NodeId, NodeId)| a != b && !stage.hides(a, b) && !stage.log.is_connected(a, b);
 
+        // Collect the declared, recently used and cut links whose nodes both have a card.
         let mut pairs = Vec::new();
         for (a, b) in self.links.iter().copied().chain(recent).chain(in_flight).chain(all.filter(is_cut)) {
             let pair = (a.min(b), a.max(b));
@@ -201,6 +202,7 @@ impl Network {
         });
     }
 
+    /// Describes the cards, the broken links, the latest recent loss, and the brackets for screen readers.
     pub(super) fn describe(&self, stage: &Stage<'_>, sentences: &mut Vec<String>) {
         sentences.extend(self.tiers.iter().flatten().map(|card| card.spoken(stage)));
 
@@ -249,7 +251,7 @@ fn draw_wires(sheet: &mut Sheet<'_>, pairs: &[(NodeId, NodeId)], arcs: &[TierArc
     }
 }
 
-/// Draws cards side by side, with equal heights.
+/// Draws cards side by side, with equal heights, and returns their bottom edge.
 fn draw_tier(cards: &[Card], sheet: &mut Sheet<'_>, top: i64) -> i64 {
     // Two cards leave room for a wall between them.
     let gap = if cards.len() == 2 { 26 } else { 8 };
@@ -286,7 +288,8 @@ fn arc(wire: Wire, (a, b): (Rect, Rect), depth: i64) -> Wire {
     wire.ends(end(a, direction), end(b, -direction)).bend(depth * direction)
 }
 
-/// Draws a line below each member of a group, a dashed line that joins them, and the group's label.
+/// Draws a line below each member of a group, a dashed line that joins them, and the group's label. Returns the
+/// bottom of the row, which is reserved even if the group is empty.
 fn draw_bracket(nodes: &[NodeId], label: &Text, sheet: &mut Sheet<'_>, top: i64) -> i64 {
     let members: Vec<Rect> = nodes.iter().filter_map(|node| sheet.drawing.area(*node)).collect();
     let line_y = top + 6;

@@ -83,6 +83,7 @@ impl Sequence {
         let is_shown = |flight: &MessageRecord, fate: Fate| {
             let is_between =
                 flight.from != flight.to && self.x(flight.from).is_some() && self.x(flight.to).is_some();
+            // A loss would reveal the state of a hidden node.
             let is_secret = fate == Fate::Lost && stage.hides(flight.from, flight.to);
             is_between && !is_secret && !flight.mark.label.is_empty() && (self.filter)(&flight.mark)
         };
@@ -92,6 +93,7 @@ impl Sequence {
             .take(self.rows)
             .map(|(id, flight, fate)| ((flight.sent_by, id.0 + 1), Row::Message(id, flight, fate)));
 
+        // Each source supplies at most a full chart of its latest rows. They are merged by their `SortKey`.
         let notes = self.notes.iter().rev().take(self.rows).rev();
         let notes = notes.map(|(step, node, text)| ((*step, 0), Row::Note(Some(*node), text.clone())));
 
@@ -159,6 +161,7 @@ impl Sequence {
                     Rect::new(x - width / 2, top + 2, width, HEADER_HEIGHT - 4),
                 );
             }
+            // Without a header, the lifeline reaches up to the cards of the previous panel.
             let from = if self.has_header { start } else { top - PANEL_GAP };
             sheet.drawing.line(Line::new((x, from), (x, bottom)).faint());
         }
@@ -185,6 +188,7 @@ impl Sequence {
         sheet.centered(text.style(Token::chip(&text.words)).style(Style::Outline), (x, y));
     }
 
+    /// Draws a labeled message between two lifelines at height `y`. A lost one stops short of its receiver.
     fn draw_message(
         &self,
         sheet: &mut Sheet<'_>,
@@ -220,7 +224,8 @@ fn label(flight: &MessageRecord, fate: Fate) -> String {
     format!("{prefix}{}", flight.mark.label)
 }
 
-/// Draws a message between two points, and returns its color.
+/// Draws a message between two points, and returns its color. A delivered message is an arrow, or a faint line if it
+/// has no label. Any other is a dashed line, with a cross if it was lost, or a dot while it is in flight.
 pub(super) fn draw_arrow(
     sheet: &mut Sheet<'_>,
     (id, flight, fate): (MessageId, &MessageRecord, Fate),

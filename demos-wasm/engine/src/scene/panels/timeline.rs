@@ -208,6 +208,7 @@ impl Timeline {
         bottom + LINE + 4
     }
 
+    /// Draws each visible span as a shaded, labeled region with dashed edges.
     fn draw_spans(&self, sheet: &mut Sheet<'_>, axis: Axis, (top, bottom): (i64, i64)) {
         for (from, to, label) in self.spans.iter().rev().filter(|(from, to, _)| axis.shows(*from, *to)) {
             let left = axis.x(*from);
@@ -222,6 +223,8 @@ impl Timeline {
         }
     }
 
+    /// Draws a track's line at height `y`, with its marks, bars, plot and outages. Items are drawn in reverse order,
+    /// so that the latest labels get room first.
     fn draw_track(&self, sheet: &mut Sheet<'_>, axis: Axis, track: &Track, y: i64) {
         let now = sheet.stage.log.now();
         sheet.drawing.line(Line::new((axis.left, y), (MARGIN + INNER, y)).faint());
@@ -239,6 +242,7 @@ impl Timeline {
         for (from, to, label) in track.bars.iter().rev().filter(|(from, to, _)| axis.shows(*from, *to)) {
             let whole =
                 Rect::new(axis.x(*from), y - BAR_HEIGHT - BAR_GAP, axis.x(*to) - axis.x(*from), BAR_HEIGHT);
+            // The whole bar is dashed, and a solid outline covers the part that has elapsed.
             let past = Rect { width: axis.x(now.clamp(*from, *to.max(from))) - whole.x, ..whole };
             sheet.drawing.region(whole, label.tone.color(), Style::Dashed);
             sheet.drawing.region(past, label.tone.color(), Style::Outline);
@@ -278,6 +282,8 @@ impl Timeline {
         }
     }
 
+    /// Draws the recent messages that were sent in the visible interval, each from its sender's track to its
+    /// receiver's. `baselines` has the height of each track's line.
     fn draw_messages(&self, sheet: &mut Sheet<'_>, axis: Axis, baselines: &[i64]) {
         let stage = sheet.stage;
         let baseline_of = |node| {

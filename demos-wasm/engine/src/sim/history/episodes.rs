@@ -79,10 +79,12 @@ where
             None => latest.cloned().unwrap_or_else(|| Episode::new(step, None, now)),
         };
 
+        // A beat continues the open episode. A notable beat starts a new one if none is open, or if the open one is a
+        // resumed episode on another topic. Other beats are dropped.
         for beat in beats {
             let ends_interrupted = episode.end_interrupted(&beat, step);
-            let is_news = beat.is_notable && episode.is_resumed() && beat.topic != episode.topic();
-            if episode.is_open() && !is_news {
+            let displaces_resumed = beat.is_notable && episode.is_resumed() && beat.topic != episode.topic();
+            if episode.is_open() && !displaces_resumed {
                 self.continue_episode(&mut episode, beat, ends_interrupted);
             } else if beat.is_notable {
                 self.save_episode(&mut episode);
@@ -182,7 +184,8 @@ where
         Past { records, flights, facts, interventions: all_interventions }
     }
 
-    /// The demo's beats for the latest step. If the demo supplies none, the sentence of a step that matters is one.
+    /// The demo's beats for the latest step, or none if only the network changed. In a demo without beats, the
+    /// sentence of a step that matters is one, unless the step is an action or is unrelated to the open request.
     fn beats_of_step(&self, is_action: bool) -> Vec<Beat> {
         let step = self.position;
         let record = &self.records[step];
@@ -227,10 +230,12 @@ where
         let mut episode = Episode::new(step, Some(action), now);
         match (reconnection, action) {
             (Some(earlier), _) => {
+                // Reopen the episode of the repair.
                 episode = earlier.clone();
                 episode.beats.pop_if(|last| last.kind == BeatKind::Outcome);
                 episode.read_by = 0;
             }
+            // An episode without beats isn't shown, so this clears the narration.
             (_, TakeOver) => return episode,
             (_, Request(..) | Hurry(..) | Deliver(_)) if !beats.is_empty() => {
                 episode.add(beats.remove(0), step)
@@ -250,12 +255,14 @@ where
         episode
     }
 
-    /// Adds a beat to an open episode, by the rules of [`Beat::topic`].
+    /// Adds a beat to an open episode, by the rules of [`Beat::topic`]. A beat on another topic is dropped, unless it
+    /// ends the interrupted episode. An outcome that doesn't end this episode is added as progress.
     fn continue_episode(&self, episode: &mut Episode, mut beat: Beat, ends_interrupted: bool) {
         let is_outcome = beat.kind == BeatKind::Outcome;
         let ends_episode = match (episode.topic(), beat.topic) {
             (Some(ours), Some(theirs)) if ours != theirs && !ends_interrupted => return,
             (Some(ours), theirs) => is_outcome && theirs == Some(ours),
+            // Without a topic, any outcome ends the episode, unless the demo's status says that it goes on.
             (None, _) => {
                 is_outcome && self.status(episode).is_none_or(|status| status.kind == BeatKind::Outcome)
             }
@@ -276,8 +283,9 @@ where
         Some(status)
     }
 
-    /// The status of an episode for which the demo has none. The latest beat is the outcome once the network is quiet,
-    /// or once the episode has been full for a while. A quiet network doesn't end the wait for a reply.
+    /// The status of an episode for which the demo has none. The latest beat is the outcome once the client has its
+    /// reply, the network is quiet, or the episode has been full for a while. A quiet network doesn't end the wait
+    /// for a reply.
     fn generic_status(&self, episode: &Episode) -> Beat {
         let flights =
             self.scheduler().unordered_journeys().filter_map(|(id, _)| self.flights.get(id.index()));
@@ -294,7 +302,10 @@ where
         }
 
         // The first beat of an action's episode is the action itself.
-        let consequence = episode.beats[usize::from(episode.action().is_some())..].last();
+        let first_consequence = usize::from(episode.action().is_some());
+        let consequence = episode.beats[first_consequence..].last();
+
+        // `overflow` is the latest beat for which a full episode had no room.
         let outcome = match &episode.overflow {
             Some(latest) if in_flight == 0 || !self.is_fresh(episode) => Some(latest),
             _ if in_flight == 0 => consequence,
@@ -310,7 +321,8 @@ where
         }
     }
 
-    /// Whether the client of the episode's request has just described a reply and canceled its timeout.
+    /// In a demo without beats, whether the client of the episode's request has just described a reply, canceled its
+    /// timeout, and sent nothing further.
     fn is_answered(&self, episode: &Episode) -> bool {
         let Some(Intervention::Request(client, _)) = episode.action() else { return false };
         let latest = &self.records[self.position];
@@ -319,18 +331,21 @@ where
             && latest.node == Some(client)
             && matches!(latest.happening, EventKind::Arrival(_))
             && latest.weight == Weight::Important
+            // The client has no timer now, but had one after its previous step.
             && latest.due.is_none()
             && latest.previous.is_some_and(|step| self.records[step].due.is_some())
             && self.flights.last().is_none_or(|flight| flight.sent_by < self.position)
     }
 
-    /// The wait of a client that sent the episode's request with a timeout, and has taken no step since.
+    /// In a demo without beats, the wait of a client that sent the episode's request with a timeout, and has taken no
+    /// step since.
     fn wait_for_reply(&self, episode: &Episode) -> Option<Beat> {
         let Intervention::Request(client, _) = episode.action()? else { return None };
         let (request, later) = self.records[episode.start()..].split_first()?;
 
         let is_waiting = self.uses_sentences()
             && client.is_client()
+            // The request changed when the client's next timer fires, so that timer is taken to be its timeout.
             && request.due != request.previous.and_then(|step| self.records[step].due)
             && later.iter().all(|record| record.node != Some(client))
             && self.flights.iter().rev().any(|flight| flight.sent_by == episode.start());
@@ -343,7 +358,8 @@ where
     }
 }
 
-/// Puts “the” before each of the [`ROLES`] in a phrase that ends with a list of names.
+/// Puts “the” before each of the [`ROLES`] in a phrase that ends with a list of names: “cuts off leader and Ann”
+/// becomes “cuts off the leader and Ann”.
 fn with_articles(phrase: &str) -> String {
     let mut result = String::new();
     let mut rest = phrase;
@@ -378,6 +394,7 @@ fn action_text(action: Intervention, sentence: &str) -> String {
             return sentence[..end.unwrap_or(sentence.len())].to_owned();
         }
         Intervention::Partition(_) => {
+            // “A network partition separates S1 from S2” becomes “A partition cuts off S1”.
             let first_side = clause.split(" from ").next().unwrap_or_default();
             return first_side.replace("network partition", "partition").replace(" separates ", " cuts off ");
         }

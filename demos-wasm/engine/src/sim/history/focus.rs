@@ -12,9 +12,9 @@ pub(crate) struct Past<'a> {
 }
 
 impl Past<'_> {
-    /// The index of the record in focus: the latest that has a note, is important or, outside a guided run, is a client's request or
-    /// has a [narrated](Fact::narrated) fact. While the reader is reading about their latest action, only the steps
-    /// that follow from it count.
+    /// The index of the record in focus: the latest that has a note, is important or, outside a guided run, is a
+    /// client's request or has a [narrated](Fact::narrated) fact. While the reader is reading about their latest
+    /// action, the [unrelated steps](Self::unrelated_steps) count only if they have a note.
     pub(crate) fn focus(&self, is_guided: bool, view: &ViewState) -> Option<usize> {
         // A recorded run has no notes that would explain its requests.
         let is_guided = is_guided && !view.is_recorded;
@@ -41,7 +41,8 @@ impl Past<'_> {
                 || facts.any(|fact| fact.is_narrated))
     }
 
-    /// Whether the latest step belongs to a chain of messages that another client began, and doesn't concern `node`.
+    /// Whether the latest step belongs to a chain of messages that a client other than `node` began, and neither runs
+    /// on `node`, sends to it, nor violates an invariant.
     pub(super) fn serves_other_client(&self, node: NodeId) -> bool {
         let Some((latest, earlier)) = self.records.split_last() else { return false };
         let cause = |record: &&Record| {
@@ -72,6 +73,8 @@ impl Past<'_> {
     /// messages. Violations and completed goals never count as unrelated.
     pub(super) fn unrelated_steps(&self) -> Vec<usize> {
         let Some(last) = self.interventions.last() else { return Vec::new() };
+        // Simultaneous interventions count as one action. Only those on a single node are traced, so after a change
+        // to the network alone, no step is unrelated.
         let actions = self.interventions.iter().rev().take_while(|action| action.at == last.at);
 
         // Each node that the action has reached, with the step at which it did.

@@ -232,8 +232,10 @@ where
             return false;
         };
 
+        // Episodes begin after the step that reaches the scenario's opening, or once the reader takes over.
         let has_episodes = (self.opened_at.is_some() || self.is_own()) && !self.is_narration_disabled;
         self.update_opened_at();
+        // Trigger the next cue if it is due. If it has no interventions, its note belongs to this step.
         if self.give_cue() && note.is_none() {
             note = Some(self.moment.cues_given - 1);
         }
@@ -257,6 +259,8 @@ where
         true
     }
 
+    /// Saves the current state. If there are then too many checkpoints, keeps every second one and doubles the
+    /// interval.
     fn save_checkpoint(&mut self) {
         self.checkpoints.push(self.moment.clone());
 
@@ -301,6 +305,7 @@ where
 
         self.flights.truncate(self.moment.cluster.messages_sent() as usize);
         self.contents.truncate(self.flights.len());
+        // A message that ended in a discarded step is in flight again.
         for flight in &mut self.flights {
             if flight.ended_by.is_some_and(|step| step >= position) {
                 flight.ended_by = None;
@@ -374,7 +379,7 @@ where
         }
 
         for event in interventions.into_iter().skip(common) {
-            // Stop at an intervention that is out of order, which can happen because links are untrusted input.
+            // Stop at an intervention that is out of order, which can happen because a run's URL is untrusted input.
             if self.interventions.last().is_some_and(|last| last.step >= event.step) {
                 break;
             }

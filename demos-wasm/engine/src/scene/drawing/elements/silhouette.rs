@@ -145,6 +145,7 @@ impl Painter<'_> {
         }
     }
 
+    /// Paints a cylinder: first its sides and rounded bottom, and then its lid as a full ellipse.
     fn store(&mut self, body: Rect, paint: Paint, class: &str) {
         let rx = body.width / 2;
         let ry = lid(paint.has_name, self.metrics);

@@ -70,6 +70,7 @@ impl Drawing {
         self.label_area(label.into(), self.area(anchor)?, side)
     }
 
+    /// Adds a label beside `area`. It tries every side close to the area, starting with `side`, and then farther out.
     fn label_area(&mut self, label: Token, area: Rect, side: Side) -> Option<Rect> {
         let (width, height) = self.size_of(&label);
         let mut centers = Vec::new();
@@ -77,6 +78,7 @@ impl Drawing {
             let dx = (area.width + width) / 2 + distance + 3;
             let dy = (area.height + height) / 2 + distance;
             for side in [side, side.opposite(), Side::Above, Side::Right, Side::Below, Side::Left] {
+                // Centered on this side, and then shifted along it in both directions.
                 let offsets = [0, 1, -1].map(|shift| match side {
                     Side::Above => (shift * width / 3, -dy),
                     Side::Below => (shift * width / 3, dy),
@@ -120,6 +122,7 @@ impl Drawing {
         true
     }
 
+    /// Routes `line` from one area to the other, and adds it with the token at its tip, if it has one.
     fn connect_areas(&mut self, from: Rect, to: Rect, mut line: Line) {
         let obstacles = self.obstacles_between([from, to]);
         let mut path = path_between([End::Area(from), End::Area(to)], 0, &obstacles, self.bounds());
@@ -136,6 +139,7 @@ impl Drawing {
             path = path.until((length - covered_length).max(0) * 1_000 / length);
         }
 
+        // An actor's silhouette would hide a line that ends inside it.
         let contains_an_end =
             |actor: &Actor| [from, to].iter().any(|end| actor.body().grown(-1).encloses(*end));
         line.is_above_actors |= self.actors.iter().any(contains_an_end);

@@ -51,7 +51,8 @@ struct Cell {
 }
 
 impl Drawing {
-    /// Draws rows of nodes, and sets the drawing's height.
+    /// Draws rows of nodes, and sets the drawing's height. A wide drawing turns up to [`COLUMNS_MAX`] rows into
+    /// columns if each has one node, or if the rows are too tall and columns are lower.
     pub(crate) fn cards(&mut self, rows: &[Vec<NodeCard>]) {
         let (mut height, mut cells) = self.in_rows(rows);
         let is_wide = self.pick(true, false);
@@ -74,11 +75,15 @@ impl Drawing {
             if has_buttons_above {
                 area.y += buttons_height;
             }
-            if card.id.is_client() { self.client(card, area, side) } else { self.server(card, area, side) }
+            if card.id.is_client() {
+                self.draw_client_card(card, area, side);
+            } else {
+                self.draw_server_card(card, area, side);
+            }
         }
     }
 
-    /// Returns the drawing's height and the nodes' cells.
+    /// Lays out the rows from top to bottom, each centered. Returns the drawing's height and a cell for each node.
     fn in_rows(&self, rows: &[Vec<NodeCard>]) -> (i64, Vec<Cell>) {
         let tallest = |row: &Vec<NodeCard>| {
             row.iter().map(|card| self.card_height(card, Side::Left, self.spacing(row).0)).max()
@@ -95,6 +100,7 @@ impl Drawing {
             let is_top = row_index == 0 && rows.len() > 1;
             let starts = spread(self.width - 2 * margin, &vec![width; row.len()], gap_max);
             for (index, (card, x)) in row.iter().zip(starts).enumerate() {
+                // Captions face outward, away from the wires.
                 let side = if card.id.is_client() {
                     let is_in_left_half = 2 * index + 1 < row.len();
                     if is_in_left_half { Side::Left } else { Side::Right }
@@ -122,7 +128,8 @@ impl Drawing {
         }
     }
 
-    /// Like [`Drawing::in_rows`], with each row as a column, and the clients on the left.
+    /// Like [`Drawing::in_rows`], with each row as a column. If the last node is a client, the columns are reversed,
+    /// so that the clients are on the left.
     fn in_columns(&self, rows: &[Vec<NodeCard>]) -> (i64, Vec<Cell>) {
         let width = if rows.len() < COLUMNS_MAX { 230 } else { 184 };
         let heights = |row: &[NodeCard]| {
@@ -152,7 +159,8 @@ impl Drawing {
                 } else {
                     heights[0] - button_room(card) - self.text_height() - 2
                 };
-                tops[0] = (height / 2 - 24 - body_height / 2).min(inner_height - heights[0]).max(0);
+                let wire_y = height / 2 - 24;
+                tops[0] = (wire_y - body_height / 2).min(inner_height - heights[0]).max(0);
             }
 
             for (index, (card, y)) in row.iter().zip(tops).enumerate() {
@@ -187,6 +195,7 @@ impl Drawing {
         if card.has_long_names && width < SLIM_WIDTH && !card.id.is_client() { 15 } else { 0 }
     }
 
+    /// The height of a node's cell, including its buttons. For a client, `side` is where its text goes.
     fn card_height(&self, card: &NodeCard, side: Side, width: i64) -> i64 {
         // Besides its caption, a client has a line for its name, and a server has one for a fault.
         let text_height = 2 * self.text_height() + units(card.lines) * self.field_height();
@@ -200,7 +209,8 @@ impl Drawing {
         button_room(card) + node_height
     }
 
-    fn server(&mut self, card: &NodeCard, area: Rect, side: Side) {
+    /// Draws a server as a box that holds its caption, timer and fields. A line on `side` stays free for a fault.
+    fn draw_server_card(&mut self, card: &NodeCard, area: Rect, side: Side) {
         let fault_height = self.text_height() + 2;
         let top = area.y + if side == Side::Above { fault_height } else { 0 };
         let body = Rect::new(area.x, top, area.width, area.height - fault_height);
@@ -230,7 +240,8 @@ impl Drawing {
         }
     }
 
-    fn client(&mut self, card: &NodeCard, area: Rect, side: Side) {
+    /// Draws a client as a person, with its caption and the fields that fit on `side`.
+    fn draw_client_card(&mut self, card: &NodeCard, area: Rect, side: Side) {
         let (width, height) = Silhouette::Person.default_size(self.metrics);
 
         // The person is as near to the middle as its caption allows.
@@ -319,6 +330,7 @@ impl Drawing {
 
     /// Divides `area` equally among as many buttons as fit, and breaks each label into at most two lines.
     fn card_buttons(&mut self, card: &NodeCard, area: Rect) {
+        // The row may extend 4 units beyond each side of the area.
         let total_width = area.width + 8;
         let count = units(card.buttons.len()).min(total_width / TARGET_SIZE).max(1);
         let width_max = if count == 1 { 140 } else { self.pick(108, 76) };
@@ -329,6 +341,7 @@ impl Drawing {
             let Kind::Token(mut button) = button.kind.clone() else { continue };
             let Shape::Button(label) = &mut button.shape else { continue };
 
+            // Everything after the first line break becomes the second line, shortened if necessary.
             let styled = |text: &str| Token::text(text).bold().scaled(90);
             if let Shape::Text(lines) = &wrapped(&styled(label), label_width, self.metrics).shape {
                 let shorten =
@@ -341,7 +354,8 @@ impl Drawing {
         }
     }
 
-    /// Shortens a chip with a comma-separated list to its last items or, if none fits, to their number.
+    /// Shortens a chip with a list, such as “a, b, c”, to the last items that fit (“… b, c”), or else to “3 items”.
+    /// Returns `None` if the token is no such chip, or if neither form fits.
     fn shortened_list(&self, token: &Token, width: i64) -> Option<Token> {
         let Shape::Chip(text) = &token.shape else { return None };
         let fitting = |text: String| {

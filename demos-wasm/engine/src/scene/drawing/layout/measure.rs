@@ -130,6 +130,7 @@ impl Part {
             }
             Kind::Ring(_) => {
                 let (width, height) = largest(sizes);
+                // The children's total length is the circumference, so a third of it is about the diameter.
                 let count = units(self.children.len());
                 (width + width * count / 3, height + height * count / 3)
             }
@@ -137,6 +138,8 @@ impl Part {
         }
     }
 
+    /// The size to which the contents can shrink by wrapping or omitting parts. The height excludes the lines that
+    /// wrapping adds; see [`Self::height_at`].
     fn smallest_contents_size(&self, metrics: Metrics) -> Size {
         let size = self.contents_size(metrics, |part| part.smallest);
         match &self.kind {
@@ -161,6 +164,7 @@ impl Part {
 
     /// The part's height when it is `width` wide, which is more than its preferred height if its contents wrap.
     pub(super) fn height_at(&self, width: i64, metrics: Metrics) -> i64 {
+        // A child that grows gets a share of the width, which may be less than it prefers, so it may still wrap.
         if width >= self.preferred.0 && self.children.iter().all(|child| child.grow == 0) {
             return self.preferred.1;
         }
@@ -224,7 +228,7 @@ impl Part {
         columns
     }
 
-    /// Breaks the children into lines that are at most `width` wide.
+    /// Breaks the children into lines that are at most `width` wide. A wider child gets a line of its own.
     pub(crate) fn lines(&self, width: i64) -> Vec<&[Self]> {
         let mut lines = Vec::new();
         let mut rest = &self.children[..];
@@ -291,7 +295,7 @@ pub(crate) fn wrapped(token: &Token, width: i64, metrics: Metrics) -> Token {
 }
 
 impl Actor {
-    /// Sets the actor's size to the default, or to what `contents` need if that is more.
+    /// Enlarges the actor from its own or its default size, until the smallest form of `contents` fits inside.
     fn enlarge(&mut self, contents: Option<&Part>, metrics: Metrics) {
         let (mut width, mut height) = self.size.unwrap_or(self.silhouette.default_size(metrics));
         if let Some(contents) = contents {

@@ -27,7 +27,8 @@ pub(crate) struct Journey {
     pub(crate) wall_at: Option<i64>,
 }
 
-/// The offset at which the payloads in both directions of a link pass each other, if there is room for such lanes.
+/// The sideways offset at which the payloads in both directions of a link pass each other. Returns `None` unless both
+/// directions have a payload and there is room for such lanes.
 fn wide_lanes(drawing: &Drawing, painter: &Painter<'_>, link: &Link, messages: &[Message]) -> Option<i64> {
     let [start, end] = link.path.ends();
     let dx = (end.x - start.x).abs();
@@ -43,6 +44,8 @@ fn wide_lanes(drawing: &Drawing, painter: &Painter<'_>, link: &Link, messages: &
         tokens.map(|token| across(drawing.size_of(token))).max()
     };
     let wire = &link.wire;
+    // Two payloads touch when their centers are half their total width apart. Each lane moves by half of that
+    // distance, plus a margin.
     let offset = (widest_payload(wire.a, wire.b)? + widest_payload(wire.b, wire.a)?) / 4 + 8;
 
     let bodies = [drawing.find(wire.a)?.body(), drawing.find(wire.b)?.body()];
@@ -53,11 +56,13 @@ fn wide_lanes(drawing: &Drawing, painter: &Painter<'_>, link: &Link, messages: &
             .filter(|obstacle| !bodies.iter().any(|body| body.overlaps(obstacle.area)));
         !others.any(|obstacle| path.segments().any(|segment| obstacle.is_near(segment, 2)))
     };
+    // Both lanes must end within the actors' bodies, follow a path of one piece, and touch no other obstacle.
     let fits = bodies.iter().all(|body| 2 * offset + 12 <= across((body.width, body.height)))
         && link.path.parts().count() == 1
         && [link.path.clone(), link.path.reversed()].into_iter().all(|path| is_clear(path.lane(offset)));
 
-    // On the left, a message from left to right is on top, so that the lanes are in reading order.
+    // A negative offset is to the left of the direction of travel. A message from left to right is then on top, so
+    // that the lanes are in reading order.
     if fits { Some(-offset) } else { None }
 }
 
@@ -128,7 +133,8 @@ impl Planner<'_, '_> {
         }
     }
 
-    /// Returns the offset of each link's wide lanes, if it has any.
+    /// Returns the offset of each link's wide lanes, if it has any. Also marks those links as divided, which hides
+    /// their line, unless that line shows a fault.
     fn divide_links_into_lanes(&mut self) -> Vec<Option<i64>> {
         let has_lanes = self.has_lanes();
         let mut offsets = Vec::new();
@@ -180,7 +186,7 @@ impl Planner<'_, '_> {
         Some(if is_reversed { path.reversed() } else { path })
     }
 
-    /// Moves a payload's path aside if another payload travels in the opposite direction.
+    /// Moves a payload's path aside if the drawing has lanes and another payload travels in the opposite direction.
     fn move_into_lane(&self, message: &Message, path: Path, lane_offsets: &[Option<i64>]) -> Path {
         let is_opposite = |other: &Message| {
             (other.from, other.to) == (message.to, message.from) && other.style.token.is_some()
@@ -195,6 +201,8 @@ impl Planner<'_, '_> {
         path.lane(link.and_then(|index| lane_offsets[index]).unwrap_or(LANE_OFFSET))
     }
 
+    /// Whether a message that is drawn at rest was lost on a blocked link since the step `last_cut`, and no wall
+    /// crosses its path to show why.
     fn needs_own_wall(&self, message: &Message, path: &Path, last_cut: Option<usize>) -> bool {
         let log = &self.painter.stage.log;
         let is_recent = log.message(message.id).is_some_and(|(record, _)| record.ended_by >= last_cut);

@@ -59,11 +59,13 @@ pub(crate) fn walls(drawing: &Drawing, painter: &Painter<'_>, links: &mut Vec<Li
 /// Adds a short wall across each cut link that the walls between the groups don't account for, and shows that link.
 fn add_link_walls(painter: &Painter<'_>, groups: &[Group<'_>], links: &mut [Link], walls: &mut Vec<Wall>) {
     let stage = painter.stage;
-    let boundaries = walls.len();
+    let boundary_count = walls.len();
     for index in 0..links.len() {
         let link = &links[index];
-        let looks_open = link.is_visible && !walls[..boundaries].iter().any(|wall| wall.crosses(&link.path));
-        let needs_wall = link.is_cut && (looks_open || !are_apart(groups, link));
+        // A visible wire that crosses none of the walls between the groups would look open.
+        let misses_boundaries =
+            link.is_visible && !walls[..boundary_count].iter().any(|wall| wall.crosses(&link.path));
+        let needs_wall = link.is_cut && (misses_boundaries || !are_apart(groups, link));
         if !needs_wall {
             continue;
         }
@@ -103,6 +105,7 @@ fn merge_one_way_labels(walls: &mut [Wall]) {
 /// A short wall across one path, where it touches the least. For a one-way cut, it stands on the path's right side, so
 /// that messages in the other direction can pass it.
 pub(crate) fn short(painter: &Painter<'_>, path: &Path, is_one_way: bool, others: &[&Path]) -> Wall {
+    // `reach` is how far the wall extends sideways from the path, and `progress` is where it crosses.
     let candidate = |(reach, progress): (i64, i64)| {
         let offsets = if is_one_way { [reach + 8, -3] } else { [reach, -reach] };
         Wall::new(offsets.map(|offset| path.beside(progress, offset)).to_vec(), painter.metrics.pick(5, 4))
@@ -113,6 +116,8 @@ pub(crate) fn short(painter: &Painter<'_>, path: &Path, is_one_way: bool, others
             others.iter().filter(|other| other.segments().any(|segment| wall.is_near(segment))).count();
         let collisions = wall.collisions(painter);
         let is_clipped = !painter.bounds.encloses(wall.bounds);
+        // Touching an obstacle or the edge is worse than touching another path. A wall that would be mostly gaps is
+        // the last resort.
         let cost = 3 * (collisions + usize::from(is_clipped)) + crossed;
         if cost > 0 && wall.is_obscured(painter, others) { cost + 100 } else { cost }
     };
@@ -147,11 +152,13 @@ impl Stage<'_> {
     }
 }
 
-/// The groups of actors between which no message can travel, largest first. If clients connect groups of servers that
-/// are otherwise apart, those clients belong to no group.
+/// The groups of actors between which no message can travel, largest first, without the hidden node. If only clients
+/// hold a cluster of servers together, the servers are grouped by their own links, and the clients that reach several
+/// groups belong to none.
 fn groups<'a>(drawing: &'a Drawing, stage: &Stage<'_>) -> Vec<Group<'a>> {
     let reaches =
         |a: &Actor, b: &Actor| !stage.is_blocked(a.node, b.node) || !stage.is_blocked(b.node, a.node);
+    // Finds the connected components: each actor merges all the groups that it reaches.
     let components = |actors: &[&'a Actor]| {
         let mut groups: Vec<Group<'a>> = Vec::new();
         for &actor in actors {
@@ -238,7 +245,8 @@ impl Plan<'_> {
             && matches!(group, [device] if log.view.is_offline(log.scheduler.links(), device.node))
     }
 
-    /// The walls that separate `groups`, of which the first is the largest.
+    /// The walls that separate `groups`, of which the first is the largest. In order of preference, these are the
+    /// demo's own walls, a single wall for two groups, or enclosures around every group but the largest.
     fn boundaries(&self, groups: &[Group<'_>]) -> Vec<Wall> {
         let [largest, others @ ..] = groups else { return Vec::new() };
         let cut: Vec<&Link> = self.links.iter().filter(|link| are_apart(groups, link)).collect();
@@ -268,7 +276,8 @@ impl Plan<'_> {
         working.filter(|link| wall.crowds(&link.path, margin)).count()
     }
 
-    /// The demo's own walls, if they cross all the cut links and no others.
+    /// Those of the demo's own walls that cross a link in `cut` and no visible working link. Returns `None` if there
+    /// are none, or if they miss a link in `cut`.
     fn suggested(&self, cut: &[&Link]) -> Option<Vec<Wall>> {
         let walls =
             self.drawing.walls.iter().map(|ends| Wall::new(ends.to_vec(), self.painter.metrics.pick(6, 5)));
@@ -281,7 +290,8 @@ impl Plan<'_> {
         if is_complete && !walls.is_empty() { Some(walls) } else { None }
     }
 
-    /// The best straight wall between two groups that touches nothing.
+    /// The best straight wall between two groups that touches nothing. It tries a direction every 15 degrees, and for
+    /// each, five positions in the gap between the groups and three lengths.
     fn straight(&self, near: &[&Actor], far: &[&Actor], cut: &[&Link]) -> Option<Wall> {
         let metrics = self.painter.metrics;
         let half_thickness = metrics.pick(6, 5);
@@ -312,6 +322,7 @@ impl Plan<'_> {
                 continue;
             }
 
+            // `share` is the position in the gap, in thousandths. `overhang` extends the wall beyond `lines`.
             for share in [500, 300, 700, 100, 900] {
                 for overhang in metrics.pick([long_overhang, 48, 20], [long_overhang, 34, 14]) {
                     // Prefer a long horizontal or vertical wall in the middle of a wide gap.
@@ -377,7 +388,8 @@ impl Plan<'_> {
             .all(|actor| actor.center.distance(a.center).max(actor.center.distance(b.center)) >= distance)
     }
 
-    /// A straight wall across the only link that a single actor has or has used, if there is room for it.
+    /// A straight wall across the only link that a single actor has or has used, if that link is visible and there is
+    /// room. A disc or a switched-off device gets none, and is enclosed instead.
     fn barrier(&self, members: &[&Actor]) -> Option<Wall> {
         let painter = self.painter;
         let [actor] = members else { return None };
@@ -414,8 +426,9 @@ impl Plan<'_> {
         reaches.into_iter().map(across).find(is_clear)
     }
 
-    /// A [barrier](Self::barrier), or else one closed wall around `members`, and around their captions if there is room.
-    /// Returns `None` if it would also enclose another actor, or separate other actors that are wired together.
+    /// A [barrier](Self::barrier), or else one closed wall around `members`, and around their captions if there is
+    /// room. Returns `None` if it would also enclose another actor, or if the members are spread out and the wall
+    /// would touch an obstacle or cross a working link.
     fn enclosure(&self, members: &[&Actor]) -> Option<Wall> {
         if let Some(wall) = self.barrier(members) {
             return Some(wall);
@@ -427,6 +440,7 @@ impl Plan<'_> {
         let cost = |wall: &Wall| {
             let leaving = self.links.iter().filter(is_crossing);
             let missed = leaving.filter(|link| link.is_visible && !wall.crosses(&link.path));
+            // A working link within 4 units counts twice. Touching an obstacle or missing a cut link is far worse.
             let crowded = self.crowded_links(wall, members, 4) + self.crowded_links(wall, members, 14);
             8 * (wall.collisions(painter) + missed.count()) + crowded
         };

@@ -104,7 +104,8 @@ impl Drawing {
         self.wires.iter().copied().chain(added).filter(|wire| self.ends_of(wire).is_some()).collect()
     }
 
-    /// A wire for each link without one that a script or the reader has cut, unless a partition's wall shows the cut.
+    /// In free play, a wire for each link without one that a script or the reader has cut, if its nodes are still
+    /// connected in one direction or through one other actor. This leaves out the cuts that a partition's wall shows.
     fn wires_for_cuts(&self, stage: &Stage<'_>) -> Vec<Wire> {
         if stage.log.is_guided {
             return Vec::new();
@@ -132,6 +133,7 @@ impl Drawing {
         let on_wires = || messages.iter().filter(|message| message.ends.is_none());
 
         let mut wires = self.all_wires(stage);
+        // Free play shows even the quiet wires, unless there are too many or the scene consists of panels.
         if !stage.log.is_guided && !self.is_stacked && wires.len() <= PERMANENT_WIRES_MAX {
             for wire in &mut wires {
                 wire.is_quiet = false;
@@ -147,6 +149,7 @@ impl Drawing {
             let cuts = [stage.is_blocked(wire.a, wire.b), stage.is_blocked(wire.b, wire.a)];
             let is_cut = cuts.contains(&true);
             let faults = faults(stage, &wire);
+            // A fault reveals a quiet wire. A cut reveals it only later, if it gets a wall of its own.
             let is_visible = !wire.is_quiet || !is_cut && !faults.is_empty();
             let is_used =
                 is_visible || is_cut || on_wires().any(|message| wire.joins(message.from, message.to));
@@ -180,6 +183,7 @@ fn faults(stage: &Stage<'_>, wire: &Wire) -> String {
 }
 
 impl Painter<'_> {
+    /// Paints a link's line, unless lanes replace it. A live drawing also gets a target for selecting the link.
     pub(crate) fn wire(&mut self, link: &Link) {
         let a = link.wire.a.min(link.wire.b);
         let b = link.wire.a.max(link.wire.b);

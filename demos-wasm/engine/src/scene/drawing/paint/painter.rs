@@ -55,7 +55,7 @@ impl Painter<'_> {
         std::mem::replace(&mut self.html, outer)
     }
 
-    /// Whether an area is inside the drawing and overlaps no obstacle.
+    /// Whether an area is inside the drawing and overlaps no occupied area or badge.
     pub(crate) fn is_free(&self, rect: Rect) -> bool {
         self.bounds.encloses(rect)
             && !self.occupied.iter().chain(&self.badges).any(|obstacle| obstacle.overlaps(rect))
@@ -164,6 +164,7 @@ impl Painter<'_> {
             // Compensate for the icon's scale, so that its border is about 2 units wide unless the icon is very small.
             (false, class) => (class, (480 / size).min(20)),
         };
+        // An icon's path is 24 units square. The transform scales it, and moves its top left corner into place.
         let scale_percent = size * 100 / 24;
 
         put!(

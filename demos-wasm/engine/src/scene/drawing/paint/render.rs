@@ -52,7 +52,9 @@ impl Drawing {
                 self.paint_token(painter, placed);
             }
             for actor in &self.actors {
-                note_caption(painter, actor, &|painter| painter.ring_caption(actor, &self.actors));
+                paint_and_record_caption(painter, actor, &|painter| {
+                    painter.ring_caption(actor, &self.actors);
+                });
             }
         });
         let backdrops = painter.layer(|painter| self.paint_backdrops(painter, false));
@@ -79,6 +81,7 @@ impl Drawing {
 
         // Paint the front layer: predictions, the other messages, and floating labels.
         self.paint_predictions(&mut painter);
+        // Messages move only in free play, and even there, those that have ended in a diagram stay at rest.
         let (moving, at_rest): (Vec<_>, Vec<_>) =
             network.journeys.iter().partition(|Journey { message, .. }| {
                 !stage.log.is_guided && (message.is_in_flight() || !message.is_permanent(&stage.log))
@@ -178,12 +181,15 @@ impl Drawing {
         }
     }
 
+    /// Paints a token and its control, and records its area for later elements to avoid. The tokens of a hidden node
+    /// are skipped, and those of a crashed node are gray.
     fn paint_token(&self, painter: &mut Painter<'_>, Placed { token, at, role }: &Placed) {
         let stage = painter.stage;
         let (width, height) = self.size_of(token);
         let plain = Inherited::new(Color::Ink).with_halo();
 
         match *role {
+            // A static drawing omits the labels of controls, but still reserves their area.
             _ if !stage.view.live && matches!(token.control, Some(Control::Label)) => {}
             Role::Held(node) if stage.hidden == Some(node) => return,
             Role::Held(node) => {
@@ -293,6 +299,7 @@ impl Drawing {
             sentences.push(grid.summary(self, stage));
         }
         for actor in &self.actors {
+            // The demo's own sentences, or a grid's summary, replace an actor's description, except for its status.
             if self.sentences.is_empty() && actor.placement != Placement::Grid {
                 let held = if stage.hidden == Some(actor.node) {
                     String::new()
@@ -323,11 +330,11 @@ fn paint_actor(painter: &mut Painter<'_>, actor: &Actor) {
     let kind = AreaKind::Actor { node: actor.node, is_round };
     painter.geometry.area(kind, area, || painter.stage.title(actor.node));
     painter.obstacles.push(Obstacle { area, is_round, is_solid: true });
-    note_caption(painter, actor, &|painter| painter.actor(actor));
+    paint_and_record_caption(painter, actor, &|painter| painter.actor(actor));
 }
 
 /// Runs `paint`, and records what it adds beside the actor as the actor's caption.
-fn note_caption(painter: &mut Painter<'_>, actor: &Actor, paint: &dyn Fn(&mut Painter<'_>)) {
+fn paint_and_record_caption(painter: &mut Painter<'_>, actor: &Actor, paint: &dyn Fn(&mut Painter<'_>)) {
     let count = painter.occupied.len();
     paint(painter);
     for &area in painter.occupied[count..].iter().filter(|area| !area.contains(actor.center)) {
@@ -337,6 +344,7 @@ fn note_caption(painter: &mut Painter<'_>, actor: &Actor, paint: &dyn Fn(&mut Pa
     }
 }
 
+/// While playback skips ahead, writes “fast-forwarding” and the duration at the bottom or top edge, if there is room.
 fn label_skipped_time(painter: &mut Painter<'_>) {
     let Some(passing) = painter.stage.view.overlay.passing else { return };
 

@@ -97,15 +97,16 @@ impl<'a> Traffic<'a> {
         let is_narrow = drawing.pick(false, true);
         for journey in journeys {
             let is_dot = is_narrow && is_extra_copy(journey, journeys);
-            traffic.message(painter, journey, is_dot);
+            traffic.paint_message(painter, journey, is_dot);
         }
 
         traffic.paint_labels(painter);
         traffic
     }
 
-    /// Labels the payloads. The copies of a broadcast share one label, beside whichever has the most room.
+    /// Labels the payloads. Each text is written at most once, so the copies of a broadcast share one label.
     fn paint_labels(&self, painter: &mut Painter<'_>) {
+        // The empty text counts as written, which skips the payloads without a label.
         let mut written = vec![""];
         for payload in &self.payloads {
             let (text, color) = label(payload.message, payload.color);
@@ -129,11 +130,14 @@ impl<'a> Traffic<'a> {
             let Some(at) = self.clear_spot(painter, path, progress, 1_000, 6) else { continue };
             let kind = AreaKind::Marker(message.id, Look::InFlight);
             painter.geometry.area(kind, Rect::around(at, DOT_SIZE, DOT_SIZE), String::new);
-            self.group(painter, message, at, None, &|painter| painter.message_dot(message, color, DOT_SIZE));
+            self.paint_group(painter, message, at, None, &|painter| {
+                painter.message_dot(message, color, DOT_SIZE);
+            });
         }
     }
 
-    /// The point nearest to `progress`, and not beyond `end`, at which a mark with this radius covers no text or payload.
+    /// A point on or beside the path at which a mark with this radius covers no text or payload. It is near
+    /// `progress` and not beyond `end`, both in thousandths of the path.
     fn clear_spot(
         &self,
         painter: &Painter<'_>,
@@ -158,14 +162,15 @@ impl<'a> Traffic<'a> {
 
     /// Paints a message's trail, and its payload if there is room. Otherwise, a message in flight is queued as a dot, and
     /// a lost one gets a cross.
-    fn message(&mut self, painter: &mut Painter<'_>, journey: &'a Journey, is_dot: bool) {
+    fn paint_message(&mut self, painter: &mut Painter<'_>, journey: &'a Journey, is_dot: bool) {
         let Journey { message, path, wall_at } = journey;
         let token = message.style.token.as_ref();
         let color = message.color(self.drawing);
         let track =
             Track::new(path, token.map_or((DOT_SIZE, DOT_SIZE), |token| painter.metrics.size(token, 100)));
 
-        // Positions along the path are in thousandths.
+        // The preferred position, in thousandths of the path. A message lost to a crash is shown at its receiver.
+        // Other messages that aren't moving rest in the middle.
         let wanted = match message.fate {
             Fate::InFlight(_) if message.is_delayed => 500,
             Fate::InFlight(progress) => track.first + (track.last - track.first) * progress / 1_000,
@@ -173,6 +178,7 @@ impl<'a> Traffic<'a> {
             Fate::Delivered | Fate::Lost => 500,
         };
 
+        // Find room for the payload: its position along the path, and its area.
         let neighbors = self.payloads.iter().filter(|other| other.message.shares_wire(message)).count();
         let placement = if let Some(token) = token
             && !is_dot
@@ -183,13 +189,15 @@ impl<'a> Traffic<'a> {
                 painter.is_free(rect.grown(1)) && (!has_badge || painter.is_free(badge_area(rect)))
             };
             // Only the first payload on a wire may go beside it, so that payloads don't pile up.
-            let mut sides = [0, 1, -1, 2, -2].into_iter().take(if neighbors == 0 { 5 } else { 1 });
-            let room = sides.find_map(|side| track.find_room(wanted, *wall_at, side * track.aside(), &fits));
+            let sides: &[i64] = if neighbors == 0 { &[0, 1, -1, 2, -2] } else { &[0] };
+            let room =
+                sides.iter().find_map(|&side| track.find_room(wanted, *wall_at, side * track.aside(), &fits));
             room.map(|(progress, rect)| (token, progress, rect))
         } else {
             None
         };
 
+        // Without a payload, the mark goes at the wall that stopped the message, or else at the preferred position.
         let progress = match placement {
             Some((_, progress, _)) => progress,
             None => wall_at.unwrap_or(wanted),
@@ -200,18 +208,19 @@ impl<'a> Traffic<'a> {
         self.trails.add(&trail);
 
         match (placement, message.fate) {
-            (Some((token, _, rect)), _) => self.payload(painter, message, token, color, rect),
+            (Some((token, _, rect)), _) => self.paint_payload(painter, message, token, color, rect),
             (None, Fate::InFlight(actual_progress)) => {
                 self.dots.push((journey, color, if token.is_some() { progress } else { actual_progress }));
             }
-            (None, Fate::Lost) => self.cross(painter, journey, color, progress),
+            (None, Fate::Lost) => self.paint_cross(painter, journey, color, progress),
             (None, Fate::Delivered) => {}
         }
     }
 
     /// Marks a lost message that has no payload, or no room for it.
-    fn cross(&mut self, painter: &mut Painter<'_>, journey: &'a Journey, color: Color, progress: i64) {
+    fn paint_cross(&mut self, painter: &mut Painter<'_>, journey: &'a Journey, color: Color, progress: i64) {
         let Journey { message, path, wall_at, .. } = journey;
+        // Prefer a clear spot before the wall, then one beyond it, and only then cover something.
         let clearance = CROSS_SIZE / 2 + 1;
         let at = self
             .clear_spot(painter, path, progress, wall_at.unwrap_or(1_000), clearance)
@@ -225,7 +234,8 @@ impl<'a> Traffic<'a> {
         self.payloads.push(Shown { message, color, area });
     }
 
-    fn payload(
+    /// Paints a message's token in `rect`, faded and with a cross if it was lost, and reserves that area.
+    fn paint_payload(
         &mut self,
         painter: &mut Painter<'_>,
         message: &'a Message,
@@ -242,7 +252,7 @@ impl<'a> Traffic<'a> {
         let from = if message.is_in_flight() { self.source(message, token) } else { None };
 
         painter.geometry.area(AreaKind::Payload(message.id, message.look()), rect, || token.spoken());
-        self.group(painter, message, rect.center(), from, &|painter| {
+        self.paint_group(painter, message, rect.center(), from, &|painter| {
             painter.message_token(&shown, color);
         });
 
@@ -264,7 +274,7 @@ impl<'a> Traffic<'a> {
     }
 
     /// Paints the SVG group that contains a message. Readers can select the group while the message is in flight.
-    fn group(
+    fn paint_group(
         &self,
         painter: &mut Painter<'_>,
         message: &Message,
@@ -292,7 +302,8 @@ impl<'a> Traffic<'a> {
     }
 }
 
-/// Whether a message is one of many equal ones from its sender or to its receiver, and not the one with the longest path.
+/// Whether a message is one of more than [`COPIES_MAX`] equal payloads in flight from its sender or to its receiver,
+/// and not the one with the longest path. Delayed and duplicated messages don't count.
 fn is_extra_copy(journey: &Journey, all: &[&Journey]) -> bool {
     let key = |Journey { message, .. }: &Journey| {
         let is_plain = message.look() == Look::InFlight && !message.is_delayed && !message.is_duplicate;

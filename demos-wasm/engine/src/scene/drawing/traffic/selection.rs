@@ -13,8 +13,8 @@ const STEPS_MAX: usize = 400;
 /// Selects a guided run's messages from those in flight, followed by the ones that have ended, latest first.
 pub(crate) struct GuidedSelection {
     /// The number of deliveries that can still be shown.
-    traces: usize,
-    losses: usize,
+    deliveries_left: usize,
+    losses_shown: usize,
     /// The step of the latest repair, before which losses no longer matter.
     repaired: Option<usize>,
     /// The links that already show a token.
@@ -25,7 +25,7 @@ pub(crate) struct GuidedSelection {
 
 impl GuidedSelection {
     pub(crate) fn new(traces: usize, repaired: Option<usize>) -> Self {
-        Self { traces, losses: 0, repaired, occupied: Vec::new(), working: Vec::new() }
+        Self { deliveries_left: traces, losses_shown: 0, repaired, occupied: Vec::new(), working: Vec::new() }
     }
 
     /// Decides whether to show `message`, and records its effect on the messages that are considered after it.
@@ -34,10 +34,10 @@ impl GuidedSelection {
         let has_token = message.style.token.is_some();
         let is_wanted = match message.fate {
             Fate::InFlight(_) => true,
-            Fate::Delivered => has_token && self.traces > 0,
+            Fate::Delivered => has_token && self.deliveries_left > 0,
             Fate::Lost => {
                 let is_current = ended_step > self.repaired && !self.working.contains(&link);
-                has_token && is_current && self.losses < LOSSES_MAX
+                has_token && is_current && self.losses_shown < LOSSES_MAX
             }
         };
         if message.fate == Fate::Delivered {
@@ -52,12 +52,14 @@ impl GuidedSelection {
             return is_in_focus;
         }
 
+        // A message that has ended needs a link without a token. A delivery counts toward its limit even if it finds
+        // no room, so no older delivery takes its place.
         let has_room = message.is_in_flight() || !self.occupied.contains(&link);
         if is_wanted && has_token {
             if message.fate == Fate::Delivered {
-                self.traces -= 1;
+                self.deliveries_left -= 1;
             } else if message.fate == Fate::Lost && has_room {
-                self.losses += 1;
+                self.losses_shown += 1;
             }
             self.occupied.push(link);
         }
@@ -84,11 +86,13 @@ impl Drawing {
                 false
             }
             Fate::InFlight(_) => true,
+            // The remaining arms decide how long a message stays after it has ended.
             _ if message.is_permanent(&stage.log) => true,
             _ if stage.log.is_guided => !self.has_expired(stage, message.id),
+            // Only free play gets this far.
             _ if ended_before_pause(stage, message.id) => false,
             // Away from a wire, a token arrives where its effect appears, which it would cover.
-            Fate::Delivered if message.ends.is_some() => is_prolonged(stage, message.id),
+            Fate::Delivered if message.ends.is_some() => is_within_minimum_flight(stage, message.id),
             _ => is_lingering(stage, message.id),
         });
 
@@ -148,6 +152,7 @@ impl Drawing {
 fn is_lingering(stage: &Stage<'_>, id: MessageId) -> bool {
     let log = stage.log;
     let Some((record, fate)) = log.message(id) else { return false };
+    // The step that ended the message, and its time in microseconds, like the cursor.
     let end = record.ended_by.and_then(|step| Some((step, log.records.get(step)?.at.0 * 1_000)));
     let Some((step, ended_at)) = end else { return true };
     let is_latest = step + 1 == log.records.len();
@@ -156,10 +161,10 @@ fn is_lingering(stage: &Stage<'_>, id: MessageId) -> bool {
         let is_recent = log.cursor < ended_at + log.view.loss_lifetime;
         // After a repair, a mark would suggest that the fault remains. Without a clock that runs, only the latest step's
         // losses are marked.
-        return is_recent && log.latest_repair() < Some(step) || is_latest && log.view.loss_lifetime == 0;
+        return (is_recent && log.latest_repair() < Some(step)) || (is_latest && log.view.loss_lifetime == 0);
     }
 
-    is_prolonged(stage, id) || is_latest && log.cursor == ended_at
+    is_within_minimum_flight(stage, id) || is_latest && log.cursor == ended_at
 }
 
 /// Whether a message ended before an example's latest pause, during which its token would cover the result.
@@ -168,6 +173,6 @@ fn ended_before_pause(Stage { log, .. }: &Stage<'_>, id: MessageId) -> bool {
 }
 
 /// Whether a message has been visible for less than the minimum time.
-fn is_prolonged(Stage { log, .. }: &Stage<'_>, id: MessageId) -> bool {
+fn is_within_minimum_flight(Stage { log, .. }: &Stage<'_>, id: MessageId) -> bool {
     log.message(id).is_some_and(|(record, _)| log.cursor < record.sent_at.0 * 1_000 + log.view.flight_min)
 }
