@@ -69,6 +69,7 @@ pub(crate) struct FunctionCall {
 }
 
 impl Call {
+    /// Runs a handler, or returns the cached call with the same arguments.
     pub(crate) fn new(
         node: NodeId,
         handler: &'static str,
@@ -93,8 +94,9 @@ impl Call {
         // Most calls draw no random number, so their result holds for every seed.
         let key = ("step", model().index, node, handler, state, values);
         let call = program::cached(&key, perform);
-        let is_valid = call.seed == seed || call.result.as_ref().is_ok_and(|response| !response.has_drawn);
-        if is_valid { call } else { program::cached(&(key, seed), perform) }
+        let holds_for_seed =
+            call.seed == seed || call.result.as_ref().is_ok_and(|response| !response.has_drawn);
+        if holds_for_seed { call } else { program::cached(&(key, seed), perform) }
     }
 
     fn evaluate(&self, operation: &str) -> Result<String, CodeError> {
@@ -132,6 +134,7 @@ impl Response {
 }
 
 impl Effect {
+    /// Parses an effect of `node`: its kind and its arguments, separated by tabs. Returns `None` if it is invalid.
     fn parse(line: &str, node: NodeId) -> Option<Self> {
         let (kind, rest) = line.split_once('\t')?;
         Some(match kind {

@@ -56,7 +56,8 @@ impl Timed {
         }
     }
 
-    /// Takes one step. Returns false once the schedule is over.
+    /// Applies the next planned intervention or scheduled event, whichever is due first. Returns false once the
+    /// schedule is over: nothing is left before the deadline, or the probe finds that liveness already holds.
     pub(super) fn step(&mut self, run: &mut Simulation) -> bool {
         let next = run.next_at().filter(|at| *at <= model().deadline());
         let due_intervention = self.agenda.pop_front_if(|(at, _)| next.is_none_or(|next| *at <= next));
@@ -79,7 +80,7 @@ impl Timed {
         };
 
         if has_stepped && run.failure().is_none() {
-            self.examine_messages(run);
+            self.schedule_message_faults(run);
             self.inject_targeted_faults(run);
         }
         true
@@ -99,10 +100,11 @@ impl Timed {
     }
 
     /// Schedules the faults of the messages that the last step sent.
-    fn examine_messages(&mut self, run: &Simulation) {
+    fn schedule_message_faults(&mut self, run: &Simulation) {
         let Some(entry) = run.log.last() else { return };
         for id in entry.sent.clone().filter_map(|index| u32::try_from(index).ok()).map(MessageId) {
             let message = &run.messages[id.index()];
+            // A duplicate gets no fault of its own, only the delay that a `LateCopy` of its original asked for.
             if let Some(original) = message.copy_of {
                 if let Some(delay) = self.late_copies.remove(&original) {
                     self.hold(id, run.now(), delay);
@@ -110,11 +112,13 @@ impl Timed {
                 continue;
             }
 
+            // A plan identifies a message by its link and its position among the messages on that link.
             let count = self.sent.entry((message.from, message.to)).or_default();
             let key = MessageKey { from: message.from, to: message.to, index: *count };
             *count += 1;
 
             let at = run.now() + TAMPER_AFTER;
+            // Faults end at `duration`, when the settling period begins.
             if entry.lost.contains(&id) || at >= model().duration {
                 continue;
             }

@@ -21,8 +21,9 @@ struct Swarm {
     request_rate: u64,
     crash_rate: u64,
     partition_rate: u64,
-    /// The percentages of deliveries that take the oldest message, and one of the two newest. The rest take any.
+    /// The percentage of deliveries that take the oldest message.
     oldest: u8,
+    /// The percentage of the other deliveries that take one of the two newest. The rest take any.
     newest: u8,
     /// Whether each type of message has its own rates of loss, duplication and delay.
     is_by_kind: bool,
@@ -43,7 +44,8 @@ pub(super) struct Walk {
 }
 
 impl Walk {
-    /// Prepares about `length` more steps of a run.
+    /// Prepares about `length` more steps of a run. The rates are drawn at random, so each schedule has its own mix
+    /// of requests, faults and delivery orders.
     pub(super) fn new(mut dice: Dice, run: &Simulation, length: u64, sides: Sides) -> Self {
         let model = model();
         let requests_min = model.min_requests.max(run.requests() + 1).min(model.max_requests);
@@ -54,6 +56,7 @@ impl Walk {
         let scale = (length / 300).max(1);
         let (oldest, newest) = dice.one_of(&[(0, 0), (0, 50), (0, 90), (60, 0), (95, 0)]);
         let swarm = Swarm {
+            // This is 1.3, 2 or 5 times the rate that would spread the requests over the whole schedule.
             request_rate: (requests * dice.one_of(&[1_300, 2_000, 5_000]) / length.max(1)).clamp(1, 400),
             crash_rate: dice.one_of(&[0_u64, 0, 10, 40]).div_ceil(scale),
             partition_rate: dice.one_of(&[0_u64, 20, 50]).div_ceil(scale),
@@ -68,6 +71,7 @@ impl Walk {
 
     /// Takes one step. Returns false once the schedule is over.
     pub(super) fn step(&mut self, run: &mut Simulation) -> bool {
+        // A schedule may run longer to reach the test's minimum number of requests.
         let lacks_requests =
             model().script.is_empty() && run.requests() < model().min_requests.min(self.requests_max);
         let steps_max = if lacks_requests { 3 * self.length } else { self.length };
@@ -80,6 +84,8 @@ impl Walk {
             self.repartition();
         }
 
+        // The first action that succeeds is the step. A crash, a restart and a request each get a chance first. If no
+        // message or timer is ready either, a request or a restart keeps the run going.
         let has_stepped = (self.dice.per_mille(self.swarm.crash_rate) && self.crash_any(run))
             || (self.dice.percent(5) && self.restart_any(run))
             || (self.dice.per_mille(self.swarm.request_rate) && self.request(run))
@@ -149,6 +155,8 @@ impl Walk {
         }
     }
 
+    /// Chooses a deliverable message or an armed timer at random, and handles it. Returns false if nothing was
+    /// possible. It first releases the delayed messages that are due, and limits the backlog.
     fn deliver_or_fire(&mut self, run: &mut Simulation) -> bool {
         self.delayed.retain(|_, from| *from > self.taken);
         self.limit_backlog(run);
@@ -165,6 +173,7 @@ impl Walk {
         if deliverable.len() <= BACKLOG_MAX {
             for id in model().ids() {
                 for timer in world.node(id).timers() {
+                    // Timers with the same name have the same weight throughout a schedule.
                     let weight = self.dice.for_key(&run.process(id).timer_name(timer)).one_of(&[5, 15, 50]);
                     timers.push((Intervention::fire_timer(id, Some(timer)), weight));
                 }
@@ -186,7 +195,8 @@ impl Walk {
         self.dice.pick(candidates).is_some_and(|message| self.deliver(run, message))
     }
 
-    /// Keeps the messages that a partition or a crash holds back from counting as a flood.
+    /// Keeps the messages that a partition or a crash holds back from counting as a flood. If there are too many, it
+    /// drops some of the oldest or, if the model allows no loss, heals the partition and restarts a node.
     fn limit_backlog(&mut self, run: &mut Simulation) {
         let flights = run.world().flights();
         if flights.len() <= self.delayed.len() + BACKLOG_MAX {
@@ -214,6 +224,7 @@ impl Walk {
     /// Delivers a message, or loses, duplicates or delays it.
     fn deliver(&mut self, run: &mut Simulation, message: MessageId) -> bool {
         let kind = if self.swarm.is_by_kind { run.messages[message.index()].body.kind() } else { 0 };
+        // These dice repeat their choices for the same key, so the rates are constant throughout a schedule.
         let mut rates = self.dice.for_key(&("message", kind));
         let mut draw_percent = || rates.one_of(&[0, 0, 0, 5, 10, 30]);
         let loss = draw_percent();

@@ -132,7 +132,7 @@ impl Operations {
     }
 }
 
-/// Converts JSON to a number that is equal for equal values. `null` stands for an unset key.
+/// Hashes JSON to a number that is equal for equal values. `null` stands for an unset key.
 fn value(data: &Data) -> Value {
     if data.is_null() {
         return Value::INITIAL;
@@ -140,5 +140,6 @@ fn value(data: &Data) -> Value {
 
     let mut data = data.clone();
     data.sort_all_objects();
+    // Setting the lowest bit keeps the hash distinct from `Value::INITIAL`, which is 0.
     Value(u32::try_from(Fingerprint::of(&data.to_string()) >> 32).unwrap_or(0) | 1)
 }

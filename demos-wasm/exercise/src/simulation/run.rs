@@ -223,7 +223,7 @@ impl Simulation {
         self.failure.is_none() && self.intervene(self.now() + if is_instant { 0 } else { UNTIMED_STEP }, what)
     }
 
-    /// A quick test for the most frequent interventions.
+    /// A quick test for the most frequent interventions, which saves copying the scheduler. False means unknown.
     fn is_surely_possible(&self, what: Intervention) -> bool {
         let world = self.world();
         let runs = |id| world.is_up(id) && !self.scheduler.is_paused(id);
@@ -235,6 +235,8 @@ impl Simulation {
         }
     }
 
+    /// Logs a step and the messages that it sent, and saves the run's first failure. `by` and `timer` are as in
+    /// [`Entry`].
     fn record(&mut self, step: Step, by: Option<(Tick, Intervention)>, timer: Option<Rc<str>>) {
         let sent_by = self.log.len();
         let first_message = self.messages.len();
