@@ -15,8 +15,10 @@ pub(super) fn beat(demo: &Cap, change: &Change<Node>) -> Option<Beat> {
     let majority = format!("{} of {}", demo.servers / 2 + 1, demo.servers);
 
     let (client, text) = match (sent.message, cause) {
+        // A client sends its request.
         (Message::Ask(_, Ask::Price), _) => (id, format!("{id} asks {} for the price", sent.to)),
         (Message::Ask(_, Ask::Set(price)), _) => (id, format!("{id} asks to set the price to €{price}")),
+        // Its server reads from a majority (`Which`), and then writes to one (`Store`).
         (Message::Which((client, _)), Some(Message::Ask(_, Ask::Price))) => {
             (client, format!("{id} asks every server for its copy"))
         }
@@ -31,6 +33,7 @@ pub(super) fn beat(demo: &Cap, change: &Change<Node>) -> Option<Beat> {
         (Message::Store((client, _), version), _) => {
             (client, format!("A majority responds, so {id} replicates €{}", version.price))
         }
+        // The server responds. The cause shows which phase reached a majority, if any did.
         (Message::Answer(_, Answer::Refused), _) => (sent.to, format!("{id} has no majority, so it refuses")),
         (Message::Answer(..), Some(Message::Have(_, version))) => {
             (sent.to, format!("A majority, {majority}, agrees on €{}", version.price))
@@ -74,7 +77,8 @@ pub(super) fn status(demo: &Cap, moment: &Moment<'_, Cap>) -> Option<Beat> {
         return Some(wait);
     }
 
-    // A request without a reply belongs to the episode if one of its messages has ended since then.
+    // A request belongs to the episode if it has ended since the episode began. Without a reply, the end of one of
+    // its client's messages counts instead.
     let is_recent = |request: &&Request| {
         let mut messages = moment
             .messages()
@@ -101,7 +105,7 @@ pub(super) fn status(demo: &Cap, moment: &Moment<'_, Cap>) -> Option<Beat> {
     }))
 }
 
-/// What a request is waiting for, unless it has ended or was lost.
+/// What a request is waiting for, unless it has ended, it was lost, or its client has crashed.
 fn wait(demo: &Cap, moment: &Moment<'_, Cap>, request: &Request) -> Option<Beat> {
     let client = request.client;
     let home = beside(client, demo.servers);

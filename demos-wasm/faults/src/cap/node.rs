@@ -220,10 +220,11 @@ impl Node {
             stored: BTreeSet::new(),
             tries: 0,
         });
-        if self.rules.majority { self.query_peers(out) } else { self.respond_alone(out) }
+        if self.rules.majority { self.broadcast_phase(out) } else { self.respond_alone(out) }
     }
 
-    fn query_peers(&self, out: &mut Effects<Self>) {
+    /// Broadcasts the message of the pending request's phase, `Which` or `Store`, and restarts the timeout.
+    fn broadcast_phase(&self, out: &mut Effects<Self>) {
         let Some(Pending { ticket, version, .. }) = self.pending else { return };
         out.broadcast(&version.map_or(Message::Which(ticket), |version| Message::Store(ticket, version)));
         out.set_timer((), QUORUM_TIMEOUT);
@@ -251,7 +252,7 @@ impl Node {
 
         pending.version = Some(version);
         explain!(out, "now needs a majority again, this time to store €{}", version.price);
-        self.query_peers(out);
+        self.broadcast_phase(out);
     }
 
     fn count_stored(&mut self, from: NodeId, out: &mut Effects<Self>) {
@@ -284,7 +285,7 @@ impl Node {
                 } else {
                     explain!(routine, out, "still can’t reach a majority and retries");
                 }
-                self.query_peers(out);
+                self.broadcast_phase(out);
             }
             Alone::Refuses => self.refuse(out),
             Alone::Answers => {
@@ -299,6 +300,8 @@ impl Node {
         self.respond(Answer::Refused, out);
     }
 
+    /// Responds to the pending request without a majority. A read returns the local copy. A write is stored locally
+    /// and sent to the peers, without waiting for their acknowledgments.
     fn respond_alone(&mut self, out: &mut Effects<Self>) {
         let Some(Pending { ticket, ask, .. }) = self.pending else { return };
         explain!(out, "responds to {} from its local copy", ticket.0);
@@ -306,6 +309,7 @@ impl Node {
             return self.respond(Answer::Price(self.disk.version.price), out);
         };
 
+        // The write is already stored here if the request timed out in its store phase.
         if self.disk.version.by != ticket {
             self.store(Version { round: self.disk.version.round + 1, by: ticket, price }, out);
         }
@@ -377,7 +381,7 @@ impl Process for Node {
                     self.count_found(from, version, out);
                 }
                 Message::Stored(ticket) if Some(ticket) == current => self.count_stored(from, out),
-                // Ignore responses to a completed request.
+                // Ignore responses to a request that is no longer pending.
                 Message::Have(..) | Message::Stored(_) => {}
             },
         }

@@ -173,7 +173,8 @@ impl Node {
         self.wait_for(id, out);
     }
 
-    /// Records that a peer is alive, and restarts its timeout.
+    /// Records that a peer is alive and how long it was silent, and restarts its timeout. With the rule `forgive`, it
+    /// also clears a suspicion.
     fn hear(&mut self, id: NodeId, out: &mut Effects<Self>) {
         let clock = out.clock();
         let timeout = self.timeout_for(id);
@@ -199,6 +200,8 @@ impl Node {
         self.wait_for(id, out);
     }
 
+    /// Suspects a silent peer, unless the timer fired late because this server was paused. With [`Detector::Ask`],
+    /// the first timeout only requests an indirect probe.
     fn handle_timeout(&mut self, id: NodeId, out: &mut Effects<Self>) {
         let clock = out.clock();
         let Some(peer) = self.peers.get_mut(&id) else { return };
@@ -259,6 +262,7 @@ impl Process for Node {
                         self.wait_for(id, out);
                     }
                 }
+                // A random first delay staggers the servers' heartbeats.
                 out.set_timer(Timer::Beat, 1..=BEAT);
             }
             Event::Timeout(Timer::Beat) => {

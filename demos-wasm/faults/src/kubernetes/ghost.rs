@@ -130,6 +130,8 @@ impl Truth {
         }
     }
 
+    /// Records a forced deletion, which always removes the first pod, and forgets those that their machines have
+    /// seen.
     fn observe_force(&mut self, world: &World<Node>, change: &Change<Node>) {
         let revision = |id: NodeId| world.node(id).process.objects.revision;
         if change.command == Some(Command::Force)
@@ -142,6 +144,8 @@ impl Truth {
         self.forced.retain(|(_, machine, since)| revision(*machine) < *since);
     }
 
+    /// Records the loss of a watch event with a desired number of pods that the controller doesn't have. A message
+    /// was lost if no node took the step.
     fn observe_loss(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (None, Some(lost)) = (change.node, &change.envelope) else { return };
         if let (CONTROLLER, Message::News(objects)) = (lost.to, &lost.message) {
@@ -156,6 +160,7 @@ impl Truth {
         let Message::Write { name, read, .. } = envelope.message else { return };
         let before = &before.objects;
         let after = &world.node(API).process.objects;
+        // A rejected write leaves the revision unchanged.
         if before.revision == after.revision {
             return;
         }

@@ -45,9 +45,9 @@ pub(super) fn draw(demo: &Cap, moment: &Moment<'_, Cap>) -> Scene {
     }
 
     for (client, home) in [ANN, BEN].into_iter().zip(homes) {
-        view.quorum(&mut drawing, client, home);
+        view.outline_quorum(&mut drawing, client, home);
     }
-    view.messages(&mut drawing);
+    view.draw_messages(&mut drawing);
     drawing.into()
 }
 
@@ -90,7 +90,7 @@ impl View<'_, '_> {
         let ben_buttons = self.buttons(drawing, BEN);
         let [ann, ben] = [ANN, BEN].map(|id| {
             let actor = Actor::of(id, Silhouette::Person).caption(Side::Above);
-            let card = Part::column(self.request(drawing, id)).gap(4).align(Align::Center, Align::Start);
+            let card = Part::column(self.request_card(drawing, id)).gap(4).align(Align::Center, Align::Start);
             parts![actor, card.grow(1)]
         });
 
@@ -111,6 +111,7 @@ impl View<'_, '_> {
         drawing.arrange(layout);
     }
 
+    /// The servers on a ring, rotated so that Ben's server faces his side.
     fn server_ring(&self, drawing: &Drawing) -> Part {
         // Clockwise from Ben's server, so that each side of the guided runs' partition is together.
         let (order, degrees): (&[u8], _) = match self.servers {
@@ -147,8 +148,9 @@ impl View<'_, '_> {
         Actor::of(id, Silhouette::Store).size(size).holding(self.price(price).scaled(scale))
     }
 
-    /// A client's latest request and its result.
-    fn request(&self, drawing: &mut Drawing, id: NodeId) -> Vec<Part> {
+    /// The parts of a client's card: its latest request with the result, any violation (“stale” or “unavailable”),
+    /// and its previous result. Also describes the request for screen readers.
+    fn request_card(&self, drawing: &mut Drawing, id: NodeId) -> Vec<Part> {
         let Some(request) = self.latest(id).next() else { return Vec::new() };
         let is_stale = request.is_stale(&self.requests);
         let is_lost = is_lost(self.moment.world, id, beside(id, self.servers));
@@ -205,8 +207,8 @@ impl View<'_, '_> {
         parts
     }
 
-    /// Whether a request still explains the picture: the network hasn't changed since it completed, and it is recent
-    /// or the other client is waiting.
+    /// Whether a request still explains the picture: there has been no intervention other than requests since it
+    /// completed, and it is recent or the very next request is still waiting.
     fn is_current(&self, request: &Request) -> bool {
         let log = &self.moment.log;
         let mut later = log.interventions().iter().rev().take_while(|event| event.at.0 > request.end());
@@ -238,9 +240,9 @@ impl View<'_, '_> {
         request.response == Some(Answer::Refused) || request.response.is_none() && is_blocked
     }
 
-    /// Outlines the servers that a client's latest request has reached, and labels the outline with their count and
-    /// whether they form a majority.
-    fn quorum(&self, drawing: &mut Drawing, client: NodeId, home: NodeId) {
+    /// Describes how many servers a client's latest request has reached, as in “2 of 3: majority”. While the request
+    /// is current, it also outlines and labels them. The initial read and a single server get neither.
+    fn outline_quorum(&self, drawing: &mut Drawing, client: NodeId, home: NodeId) {
         let Some(request) = self.latest(client).next() else { return };
         if request.number == 0 || self.servers <= 1 {
             return;
@@ -265,6 +267,7 @@ impl View<'_, '_> {
         let text = format!("{count} of {}: {verdict}", self.servers);
         drawing.describe(format!("{client}’s request reached {text}"));
 
+        // The paddings differ, so that the two clients' outlines don't coincide.
         let padding = if client == ANN { drawing.pick(12, 6) } else { drawing.pick(18, 11) };
         if self.is_current(request)
             && let Some(outline) = drawing.outline(&members, color, padding)
@@ -296,7 +299,7 @@ impl View<'_, '_> {
     }
 
     /// Whether a message that has ended explains the result of a client's latest request.
-    fn explains(&self, transit: &Transit<'_, Message>, client: NodeId) -> bool {
+    fn explains_result(&self, transit: &Transit<'_, Message>, client: NodeId) -> bool {
         let Some(request) = self.latest(client).next() else { return false };
         if transit.sent_step < request.began || self.is_background(request) || !self.is_current(request) {
             return false;
@@ -304,26 +307,32 @@ impl View<'_, '_> {
 
         let is_cut = !self.moment.log.is_connected(transit.from, transit.to);
         match (transit.fate, transit.message) {
+            // Acknowledgments between servers are never in focus.
             (_, Message::Stored(_)) => false,
+            // A loss matters while its link is cut or the client has no response.
             (Fate::Lost, _) => is_cut || request.response.is_none(),
+            // A delivery matters only while its link works. From the read phase, only the returned copies count, and
+            // only for a read other than the initial one.
             (_, Message::Have(..)) => !is_cut && request.number > 0 && request.ask == Ask::Price,
             (_, message) => !is_cut && !matches!(message, Message::Which(_)),
         }
     }
 
-    /// Describes the messages. On each idle link, the past message that explains the current state is in focus.
-    fn messages(&self, drawing: &mut Drawing) {
+    /// Draws the messages. Those in flight are in focus, except `Stored`. One that has ended is in focus if it
+    /// explains a client's result and its link isn't taken.
+    fn draw_messages(&self, drawing: &mut Drawing) {
         let mut focused = Vec::new();
         drawing.messages(self.moment.messages(), 0, |transit| {
             let client = transit.message.client(transit.from, transit.to);
             let link = (transit.from.min(transit.to), transit.from.max(transit.to));
+            // A link is taken by a focused message of the same client or, for a loss, of either client.
             let is_taken = focused.iter().any(|&(other_client, other_link)| {
                 other_link == link && (other_client == client || transit.fate == Fate::Lost)
             });
 
             let is_in_focus = match transit.ended_step {
                 None => !matches!(transit.message, Message::Stored(_)),
-                Some(_) => !is_taken && self.explains(transit, client),
+                Some(_) => !is_taken && self.explains_result(transit, client),
             };
             if is_in_focus {
                 focused.push((client, link));

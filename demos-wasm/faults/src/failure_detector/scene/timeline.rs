@@ -25,13 +25,15 @@ struct Event {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Sent(MessageId),
-    /// The server restarted its timer for the peer, because of this message or because it started.
+    /// The server restarted its timer for the peer, because of this message, or because it started or noticed that it
+    /// had been paused.
     Heard(Option<MessageId>),
     Suspected {
         is_running: bool,
     },
 }
 
+/// The timeline's events for a step: the heartbeats sent, the peers heard from, and the new suspicions.
 pub(crate) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
     let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
     let after = &world.node(id).process;
@@ -83,15 +85,15 @@ pub(crate) fn draw(
         drawing.put(verb, (lane.x - 8, lane.center().y + drawing.pick(19, 16)));
     }
 
-    let suspicion = timeline.suspicions(drawing);
-    timeline.received(drawing);
+    let suspicion = timeline.draw_suspicions(drawing);
+    timeline.draw_received(drawing);
     if is_hidden {
-        timeline.curtain(drawing, area);
+        timeline.draw_curtain(drawing, area);
     } else {
-        timeline.sent(drawing);
+        timeline.draw_sent(drawing);
     }
 
-    let timeout_label = if moment.world.is_up(watcher) { timeline.silence(drawing) } else { None };
+    let timeout_label = if moment.world.is_up(watcher) { timeline.draw_silence(drawing) } else { None };
     if let Some((bar, color)) = suspicion {
         label_suspicion(drawing, bar, color, timeout_label);
     }
@@ -136,15 +138,15 @@ impl<'a> Timeline<'a, '_> {
     }
 
     /// Draws a thin bar on the watcher's lane, and returns the area of its interval, which is twice as high.
-    fn bar(&self, drawing: &mut Drawing, from: u64, to: u64, color: Color) -> Option<Rect> {
+    fn draw_bar(&self, drawing: &mut Drawing, from: u64, to: u64, color: Color) -> Option<Rect> {
         let interval = self.lanes.interval(self.watcher, from, Some(to))?;
         let bar = Rect::around(interval.center(), interval.width, interval.height / 2);
         drawing.region(bar, color, Style::Solid);
         Some(interval)
     }
 
-    /// Hides the peer's lane, and lists the causes that are consistent with the watcher's observations.
-    fn curtain(&self, drawing: &mut Drawing, area: Rect) {
+    /// Covers the peer's lane. While the peer is suspected, the cover lists the possible causes of its silence.
+    fn draw_curtain(&self, drawing: &mut Drawing, area: Rect) {
         let Some(lane) = self.lanes.interval(self.peer, 0, None) else { return };
         let curtain = Rect::new(lane.x, lane.y - 5, area.right() + 2 - lane.x, lane.height + 10);
         drawing.region(curtain, Color::Gray, Style::Hatched);
@@ -156,7 +158,7 @@ impl<'a> Timeline<'a, '_> {
     }
 
     /// Draws the heartbeats that the peer sent, with a dashed line for each that hasn't arrived.
-    fn sent(&self, drawing: &mut Drawing) {
+    fn draw_sent(&self, drawing: &mut Drawing) {
         let Some(present) = self.lanes.point(self.watcher, self.moment.log.now()) else { return };
         for (sent, at) in self.visible(self.peer, self.watcher) {
             let Kind::Sent(id) = sent.event.kind else { continue };
@@ -180,7 +182,7 @@ impl<'a> Timeline<'a, '_> {
     }
 
     /// Draws the messages that the watcher received: the peer's heartbeats, and the replies that another server relayed.
-    fn received(&self, drawing: &mut Drawing) {
+    fn draw_received(&self, drawing: &mut Drawing) {
         let arrivals = self.visible(self.watcher, self.peer).filter(|(event, _)| is_heard(event));
         for (index, (heard, at)) in arrivals.enumerate() {
             let Kind::Heard(Some(id)) = heard.event.kind else { continue };
@@ -190,6 +192,7 @@ impl<'a> Timeline<'a, '_> {
             let is_relayed = transit.from != self.peer;
             if is_relayed {
                 let reply = Token::badge(Icon::CHECK).color(drawing.color_of(transit.from)).scaled(115);
+                // Only the latest arrival names its relay.
                 let label = if index == 0 { format!("via {}", transit.from) } else { String::new() };
                 self.lanes.mark(drawing, place, reply, &label);
                 continue;
@@ -206,10 +209,10 @@ impl<'a> Timeline<'a, '_> {
 
     /// Draws the current silence as a gray bar, and each suspicion as a colored bar until the next message.
     /// Returns the bar and the color of the current suspicion.
-    fn suspicions(&self, drawing: &mut Drawing) -> Option<(Rect, Color)> {
+    fn draw_suspicions(&self, drawing: &mut Drawing) -> Option<(Rect, Color)> {
         let now = self.moment.log.now();
         if self.moment.world.is_up(self.watcher) {
-            self.bar(drawing, self.last_heard(), now, Color::Gray);
+            self.draw_bar(drawing, self.last_heard(), now, Color::Gray);
         }
 
         // The loop goes back in time, so it reaches the message that ended a suspicion before the suspicion itself.
@@ -223,7 +226,7 @@ impl<'a> Timeline<'a, '_> {
                     // Red marks a false suspicion, unless that would reveal the hidden peer's state.
                     let color = if is_running && !self.is_hidden { Color::Red } else { Color::Gold };
                     let end = if is_current { Some(now) } else { next_heard_at };
-                    let bar = end.and_then(|end| self.bar(drawing, event.at.0, end, color));
+                    let bar = end.and_then(|end| self.draw_bar(drawing, event.at.0, end, color));
 
                     if is_current {
                         let badge = Token::badge(Icon::QUESTION).color(color).scaled(125);
@@ -242,9 +245,9 @@ impl<'a> Timeline<'a, '_> {
         self.events(self.watcher, self.peer).find(is_heard).map_or(0, |heard| heard.at.0)
     }
 
-    /// Labels the time since the watcher last heard from the peer, and marks the timeout for comparison. Returns the area of
-    /// the timeout's label.
-    fn silence(&self, drawing: &mut Drawing) -> Option<Rect> {
+    /// Labels the time since the watcher last heard from the peer, once a heartbeat is half an interval late. Also
+    /// describes that time for screen readers and marks the timeout. Returns the area of the timeout's label.
+    fn draw_silence(&self, drawing: &mut Drawing) -> Option<Rect> {
         let Self { moment, watcher, peer, .. } = *self;
         let last_heard = self.last_heard();
         let clock = moment.log.scheduler().clock(watcher);
@@ -262,11 +265,11 @@ impl<'a> Timeline<'a, '_> {
             drawing.label(label, Rect::new(bar.x, bar.y - 3, width, bar.height), Side::Above);
         }
 
-        self.timeout_bracket(drawing, last_heard, timeout)
+        self.draw_timeout_bracket(drawing, last_heard, timeout)
     }
 
     /// Draws a bracket below the watcher's lane that spans the timeout, and returns the area of its label.
-    fn timeout_bracket(&self, drawing: &mut Drawing, last_heard: u64, timeout: u64) -> Option<Rect> {
+    fn draw_timeout_bracket(&self, drawing: &mut Drawing, last_heard: u64, timeout: u64) -> Option<Rect> {
         let span = self.lanes.interval(self.watcher, last_heard, Some(last_heard + timeout))?;
         let top = span.bottom() + 2;
         let bottom = span.bottom() + drawing.pick(10, 6);

@@ -295,7 +295,7 @@ impl Node {
         }
     }
 
-    /// Sends a heartbeat, which also requests any missed changes.
+    /// Sends a heartbeat, which also requests any missed changes, and schedules the next one.
     fn report(&self, out: &mut Effects<Self>) {
         // The explanation also covers a request that was sent earlier in this step.
         let request = out.as_slice().iter().rfind(|effect| matches!(effect, Effect::Send { .. }));
@@ -309,6 +309,7 @@ impl Node {
         };
         explain!(routine, out, "{purpose}");
 
+        // Only the revision survives a restart, so a node with an empty cache reports 0 to get a snapshot.
         let known = if self.has_read { self.objects.revision } else { 0 };
         out.send(API, Message::Alive(known));
         let period = if self.id == CONTROLLER { MONITOR_PERIOD } else { LEASE_RENEWAL };
@@ -327,13 +328,16 @@ impl Node {
         self.has_read = true;
         let before = std::mem::replace(&mut self.objects, objects);
         out.persist(Objects { revision: self.objects.revision, ..Objects::default() });
+        // A write is no longer pending once its pod has a different version.
         self.asked.retain(|name, read| self.objects.version(*name) == *read);
 
         if self.id == CONTROLLER {
             if is_first {
                 self.adopt_taints(out);
             }
-            self.react(!is_first, out);
+            // The first snapshot only fills the cache, and reports no change.
+            let is_event = !is_first;
+            self.react(is_event, out);
         } else {
             self.run_pods(&before, out);
         }
@@ -375,8 +379,8 @@ impl Node {
         }
     }
 
-    /// Starts and stops this machine's pods to match its assignment, and reports any pod status that the API server
-    /// hasn't recorded yet.
+    /// Narrates the pods that have started or stopped on this machine since `before`, and reports any pod status that
+    /// the API server hasn't recorded yet. A machine runs exactly the live pods that its cache assigns to it.
     fn run_pods(&mut self, before: &Objects, out: &mut Effects<Self>) {
         let old = before.on(self.id);
         let new = self.objects.on(self.id);
@@ -454,7 +458,8 @@ impl Node {
         self.machines.values().all(|machine| now.saturating_sub(machine.heard_at) >= LEASE)
     }
 
-    /// Handles the controller's timeout for a silent machine.
+    /// Handles the controller's timeout for a silent machine. The first timeout marks it as unknown, and the second
+    /// evicts its pods. Without a toleration, the first already does. If all leases have expired, nothing is evicted.
     fn handle_timeout(&mut self, id: NodeId, out: &mut Effects<Self>) {
         let now = out.clock();
         if self.all_leases_expired(now) {
@@ -544,6 +549,7 @@ impl Process for Node {
             Event::Command(command) if self.id == API => self.execute_command(command, out),
             Event::Start if self.id != API => {
                 if self.id == CONTROLLER {
+                    // Treat each machine as just heard from, which starts its grace period.
                     for machine in MACHINES {
                         self.handle_heartbeat(machine, out);
                     }

@@ -16,6 +16,8 @@ pub(super) enum Event {
     Listed(String),
 }
 
+/// The events of a step: the watch events that it sent, a heartbeat that reached the controller, and at most one
+/// entry for the list of recent events.
 pub(crate) fn facts(world: &World<Node>, truth: &Truth, action: Action, change: &Change<Node>) -> Vec<Fact> {
     let notifications = change.sent.iter().filter(|sent| matches!(sent.message, Message::News(_)));
     let mut facts: Vec<Fact> =
@@ -26,6 +28,7 @@ pub(crate) fn facts(world: &World<Node>, truth: &Truth, action: Action, change: 
         // A message was delivered if a node took the step, and lost otherwise.
         match (&envelope.message, change.node) {
             (Message::Heard(node), Some(_)) => facts.push(Fact::event(*node, Event::Heartbeat)),
+            // The controller misses a change to the desired number of pods.
             (Message::News(objects), None)
                 if envelope.to == CONTROLLER
                     && objects.wanted != world.node(CONTROLLER).process.objects.wanted =>
@@ -64,6 +67,7 @@ fn label(
             let is_from_controller = change.envelope.as_ref()?.from == CONTROLLER;
             if is_from_controller { controller_update(before, after) } else { None }
         }
+        // Of the other steps, only a message that changes which pods a machine runs is listed.
         _ if id == CONTROLLER || change.envelope.is_none() || before.on(id) == after.on(id) => None,
         _ if after.on(id).len() < before.on(id).len() => Some((id, "pod stops".to_owned())),
         // The start of the first pod gets an empty label, because it happens before the scenario opens.
