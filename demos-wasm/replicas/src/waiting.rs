@@ -68,7 +68,9 @@ impl<'a> Network<'a> {
         self.sync_wait_for(None, has_news)
     }
 
-    /// Like [`Network::sync_wait`], but an `event` replaces the words of every stage, which keeps a short wait readable.
+    /// The wait until no server `has_news` for another: for the next sync, then for its delivery, or for a repair if no
+    /// such pair is connected. An `event` replaces the words of the first two stages, which keeps a short wait
+    /// readable.
     pub(crate) fn sync_wait_for(
         &self,
         event: Option<&str>,
@@ -147,6 +149,8 @@ pub(crate) fn single_attempt<D: Demo>(
     }
 
     for transit in moment.messages().take(RECENT_MAX) {
+        // A request's episode covers the messages sent since it began. A fault can also destroy one that was sent
+        // earlier.
         let is_in_episode =
             if client.is_some() { transit.sent_step >= start } else { transit.ended_step >= Some(start) };
         if transit.fate == Fate::Lost

@@ -27,6 +27,7 @@ fn play(demo: &'static dyn Figure, script: &str) -> String {
     let mut trial = None;
     let mut has_colors = false;
 
+    // Indented lines are the previously recorded output.
     for line in script.lines().filter(|line| !line.starts_with("  ")) {
         writeln!(output, "{line}").unwrap();
         if line.starts_with("free") || line.starts_with("guided") {
@@ -68,6 +69,7 @@ fn colors(player: &Player) -> Vec<String> {
     player.run().static_picture(Arrangement::Wide, player.cursor(), &mut picture);
 
     let mut texts = BTreeMap::<&str, Vec<&str>>::new();
+    // Each element looks like `<text class="c-COLOR …" …>TEXT<`.
     for element in picture.as_str().split("<text class=\"c-").skip(1) {
         let color = element.split([' ', '"']).next().unwrap_or_default();
         texts.entry(color).or_default().extend(element.split(['>', '<']).nth(1));
@@ -82,7 +84,8 @@ fn text(paragraph: &str) -> String {
     if paragraph.contains("is-outcome") { format!("*{text}*") } else { text }
 }
 
-/// The episode, the narration, and the wide picture, followed by the lines that differ in the narrow picture.
+/// The episode, the narration, and the wide picture, followed by the lines that differ in the narrow picture. Panics if
+/// the player rejected a command or the picture has problems.
 fn frame(player: &Player) -> Vec<String> {
     let run = player.run();
     let cursor = player.cursor();
@@ -90,7 +93,7 @@ fn frame(player: &Player) -> Vec<String> {
     assert!(!story.contains("doesn’t understand the command"), "{story}");
     assert_eq!(problems(run, cursor), [], "in {}", player.fragment());
 
-    // The conclusion and the offers follow the notices.
+    // Drop the conclusion and the suggestion of what to try, which come last.
     let story = story.split("<div class=\"conclusion\"").next().unwrap_or_default();
     let story = story.split("<p class=\"try\"").next().unwrap_or_default();
     let (beats, others): (Vec<_>, Vec<_>) =

@@ -167,6 +167,7 @@ impl Shop {
         self.send_charge(Sale { buyer, tries: 0, until: 0 }, out);
     }
 
+    /// Sends the next attempt at a payment, and adds the payment to the pending ones with a new deadline.
     fn send_charge(&mut self, mut sale: Sale, out: &mut Effects<Node>) {
         let timeout = match self.rules.retry {
             Retry::Backoff => {
@@ -274,6 +275,7 @@ impl Payment {
             Event::Receive { message: Message::Charge(request), .. } => {
                 explain!(routine, out, "queues the request to charge {} €{PRICE}", request.buyer);
                 self.queue.push(request);
+                // With a longer queue, the timer is already running for an earlier request.
                 if self.queue.len() == 1 {
                     out.set_timer(Timer::Work, PROCESSING_TIME..=PROCESSING_TIME);
                 }

@@ -64,6 +64,7 @@ const PRICES: Choices = Choices::Answers(&["€30", "€60", "Nothing"]);
 fn how_much(now: &NowOf<'_, UncertainCall>, _: &[Record], _: Choice) -> Judgement {
     match lamps(now, ANN) {
         0 => Judgement::answer(2, "No request to charge Ann reached Payment."),
+        // `known` counts the duplicate requests that the payment service recognized.
         1 if now.ghost.known > 0 => Judgement::answer(
             0,
             format!(

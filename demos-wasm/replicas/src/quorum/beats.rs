@@ -54,9 +54,11 @@ fn client(id: NodeId, before: &Node, change: &Change<Node>) -> Option<String> {
     let is_write = operation.command.change.is_some();
     let envelope = change.envelope.as_ref()?;
     match (&envelope.message, change.sent.first().map(|sent| &sent.message)) {
+        // A write first reads the current version. Only the response that ends this lookup gets a beat.
         (_, Some(Message::Put(_, _, entry, _))) if is_write => {
             Some(format!("{id} looks up the version, and sends {}", entry.label()))
         }
+        // `asked` is the number of the client's current request.
         (Message::Got(number, entry), _) if !is_write && *number == before.disk.asked => {
             Some(format!("{} returns {} to {id}", envelope.from, entry.label()))
         }
@@ -119,6 +121,7 @@ fn result(rules: Rules, moment: &Moment<'_, Quorum>, id: NodeId) -> Option<Beat>
 /// The wait for a handoff or a comparison that can repair a replica.
 fn repair(moment: &Moment<'_, Quorum>, network: &Network<'_>) -> Option<Beat> {
     let disk = |id| &moment.world.node(id).disk;
+    // Each replica compares its data with the next one in a ring.
     let neighbors = [0, 1, 2].map(|index| (OWNERS[index], OWNERS[(index + 1) % OWNERS.len()]));
     let comparisons = neighbors.into_iter().filter(|&(a, b)| disk(a).entries != disk(b).entries);
     let handoffs = disk(HELPER).hints.iter().map(|&(owner, _)| (HELPER, owner));
@@ -135,7 +138,7 @@ fn repair(moment: &Moment<'_, Quorum>, network: &Network<'_>) -> Option<Beat> {
     Some(if is_active(from, to) { wait } else { wait.with_timer(from, TIMER) })
 }
 
-/// What is still possible for the running client that reaches the fewest nodes.
+/// Reports a lost write, or else what is still possible for the running client that reaches the fewest replicas.
 fn availability(rules: Rules, moment: &Moment<'_, Quorum>, network: &Network<'_>) -> String {
     if !moment.ghost.lost(moment.world).is_empty() {
         return "An acknowledged write is on no disk".to_owned();
@@ -157,6 +160,7 @@ fn availability(rules: Rules, moment: &Moment<'_, Quorum>, network: &Network<'_>
         return text.to_owned();
     }
 
+    // A write needs both quorums, because it first reads the version. So does a read with blocking read repair.
     let needed = rules.read.max(rules.write);
     let verdict = if count >= needed {
         "still a quorum"

@@ -215,6 +215,8 @@ impl Node {
 
     // ---------------------------------------------------------------- clients
 
+    /// Starts an operation in place of any unfinished one. Even a write begins by reading, to learn the current
+    /// version.
     fn begin(&mut self, command: Command, out: &mut Effects<Self>) {
         self.disk.asked += 1;
         out.persist(self.disk.clone());
@@ -267,6 +269,7 @@ impl Node {
 
         if is_retry && !self.rules.strict && !has_responded(&HELPER) {
             explain!(out, "times out without a quorum and tries the fallback node");
+            // A write's hint names the last of the replicas that haven't responded.
             out.send(HELPER, message(missing.next_back()));
         } else if is_retry {
             explain!(out, "still has no quorum, and retries the replicas that haven’t responded");
@@ -316,6 +319,7 @@ impl Node {
         };
 
         if stored.insert(from) && stored.len() == self.rules.write {
+            // A read that wrote its result back still reports its read quorum.
             let servers =
                 if command.change.is_some() { stored.clone() } else { found.keys().copied().collect() };
             let entry = *entry;
@@ -325,6 +329,8 @@ impl Node {
         }
     }
 
+    /// Reports the result and its quorum, `servers`. The operation stays in place, since read repair needs its
+    /// responses.
     fn complete_operation(&mut self, entry: Entry, servers: BTreeSet<NodeId>, out: &mut Effects<Self>) {
         let Some(operation) = &mut self.operation else { return };
         operation.is_answered = true;
@@ -483,6 +489,8 @@ impl Process for Node {
                     }
                     out.send(from, Message::Stored(number, order, entry));
                 }
+                // A repair or handoff has arrived. Any hint for it is dropped, unless the local entry has changed
+                // since.
                 Message::Stored(0, order, entry) => {
                     if entry == self.entry(order) && self.disk.hints.remove(&(from, order)) {
                         out.persist(self.disk.clone());

@@ -34,6 +34,7 @@ pub(super) fn of(world: &World<Node>, change: &Change<Node>) -> Option<Beat> {
             (order.number, format!("{id} gets OK with {} of 3 copies stored", holders(world, order).count()))
         }
         (.., Some(Message::Look(number))) => (*number, format!("{id} replies from its own log")),
+        // Only the first replica to store an order gets a beat.
         (.., Some(&Message::Order(order)))
             if before.orders() != after.orders() && holders(world, order).count() == 1 =>
         {
@@ -58,6 +59,7 @@ fn leadership(id: NodeId, before: &Node, after: &Node) -> Option<Beat> {
     let is_leader = after.copies.is_some();
 
     Some(match (was_leader, is_leader) {
+        // A leader that merely starts or restarts in its own epoch has not taken over.
         (false, true) if before.is_candidate() || before.epoch() != after.epoch() => {
             Beat::new(format!("{id} takes over with {}", list(after.orders()))).notable()
         }
@@ -93,6 +95,7 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
     let loss =
         || (!lost.is_empty()).then(|| Beat::outcome(format!("Acknowledged but lost: {}", list(&lost))));
 
+    // Only leaders send their logs. A crashed replica counts too, so the episode can wait for its restart.
     let has_updates = |from, to| {
         let sender = world.node(from);
         let stored = world.node(to).disk.orders();
@@ -105,6 +108,7 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
     };
 
     let leaders = leaders(moment, &network);
+    // Report the first of these that applies.
     let status = failover(rules, moment, &network, &leaders)
         .or_else(loss)
         .or_else(|| [ANN, BEN].into_iter().find_map(|id| pending(moment, &network, id, &is_subject)))
@@ -113,9 +117,9 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
         .or_else(|| read_attempt(moment));
 
     // While a follower hears only from an outdated leader, no takeover is due, but the episode stays open.
-    if failover(rules, moment, &network, leader(moment, &network).as_slice()).is_some()
-        && let [first, second] = leaders[..]
-    {
+    let newest_leader = leader(moment, &network);
+    let newest_leader_lacks_follower = failover(rules, moment, &network, newest_leader.as_slice()).is_some();
+    if newest_leader_lacks_follower && let [first, second] = leaders[..] {
         let split_brain = || Beat::outcome(format!("{first} and {second} both act as leader"));
         return Some(status.unwrap_or_else(split_brain).provisional());
     }
@@ -137,6 +141,7 @@ fn may_have_lost(moment: &View<'_>, order: Order) -> bool {
 
     is_caused_by_action
         || events.any(|logged| match logged.event.kind {
+            // A failover loses an order that is still on some disk, but not on the new leader's.
             Kind::Promoted => is_held,
             Kind::Overwritten => logged.event.orders.contains(&order),
             _ => false,
@@ -200,6 +205,7 @@ fn failover(rules: Rules, moment: &View<'_>, network: &Network<'_>, leaders: &[N
         let is_led = leaders.iter().any(|&leader| {
             network.obstacle(leader, id).is_none() && node(leader).epoch() >= node(id).epoch()
         });
+        // With three replicas, one peer makes a majority. It is needed only to fetch the latest log (`rules.latest`).
         let has_majority =
             world.servers().any(|peer| peer != id && network.obstacle_between(id, peer).is_none());
         network.outage(id).is_none()
@@ -268,6 +274,7 @@ fn availability(way: Way, moment: &View<'_>, network: &Network<'_>) -> String {
         return format!("{running} of 3 replicas can take orders");
     };
 
+    // The count includes the leader itself.
     match (way, reachable_count(id)) {
         (Way::Synchronous, count @ ..3) | (Way::SemiSynchronous, count @ ..2) => {
             format!("{id} reaches {count} of 3, so new orders block")

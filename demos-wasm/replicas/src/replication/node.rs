@@ -207,6 +207,7 @@ impl Node {
             }
         }
 
+        // If the acknowledgment depends on copies, send them now rather than at the next timeout.
         if self.rules.way.copies(out) > 0 {
             self.send_copies(out);
         }
@@ -342,6 +343,7 @@ impl Node {
         }
     }
 
+    /// Handles an event at a replica.
     fn serve(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
         let mode = self.rules.way;
         match event {
@@ -391,6 +393,7 @@ impl Node {
 }
 
 impl Customer {
+    /// Sends an order, counts the attempt, and restarts the retry timer.
     fn send(&mut self, order: Order, mode: Way, out: &mut Effects<Node>) {
         if let Some((_, attempts)) = self.open.get_mut(&order) {
             *attempts = attempts.saturating_add(1);
@@ -399,6 +402,7 @@ impl Customer {
         if mode == Way::Leaderless {
             out.broadcast(&Message::Order(order));
         } else {
+            // With several leaders, index 0 stands for the nearest replica. Each timeout advances the index.
             let is_near = mode == Way::SeveralLeaders && self.server == 0;
             let server = if is_near { near(out.id()) } else { NodeId(self.server) };
             out.send(server, Message::Order(order));
@@ -434,6 +438,7 @@ impl Customer {
                 let Some((stored, _)) = self.open.get_mut(&order) else { return };
                 stored.insert(from);
                 if mode.has_leader() {
+                    // Only a leader acknowledges orders, so send the next one there.
                     self.server = from.0;
                 }
 

@@ -180,6 +180,7 @@ impl Demo for VersionVectors {
         };
 
         let requests = self.commands(node).filter(|(_, server, action)| is_offered(*server, *action));
+        // Blind writes and clearing cookies go last.
         let requests =
             in_order(requests, |(_, _, action)| matches!(action, Deed::AddBlindly(_) | Deed::Forget));
         requests.into_iter().map(|(request, server, action)| (request, button(server, action))).collect()
@@ -230,6 +231,7 @@ impl Demo for VersionVectors {
         scenarios::missions::ALL
     }
 
+    /// The default narration, with a remark if a read's response is already out of date when it arrives.
     fn narrate(&self, world: &World<Node>, action: Action, change: &Change<Node>) -> String {
         let sentence = demos_engine::narration::sentence(action, change, Self::describe_message);
         let is_writing = || {

@@ -77,7 +77,7 @@ fn layout(drawing: &mut Drawing, moment: &View<'_>) {
 
 /// Suggests where to draw a network partition that isolates a worker or the controller.
 fn suggest_walls(drawing: &mut Drawing) {
-    // A wall beside a node leaves room on its wire for a lost message.
+    // A wall beside a node leaves room on its wire for a lost message. On a phone, only the first worker gets one.
     let worker_count = drawing.pick(2, 1);
     for area in MACHINES.map(|id| drawing.area(id)).into_iter().flatten().take(worker_count) {
         let x = area.x - 24;
@@ -113,7 +113,8 @@ fn pod(drawing: &Drawing, name: PodName, node: NodeId, scale: Option<i64>) -> To
     shape(&label, scale).color(drawing.color_of(node)).key(label)
 }
 
-/// A row of hexagons, or a list of chips in at most `rows` rows if they have no scale.
+/// Arranges at most `rows` tokens: hexagons in a row or, without a `scale`, chips in a column. If there are too many, a
+/// note such as “3 more” replaces the first ones.
 fn pod_list(mut pods: Vec<Token>, scale: Option<i64>, rows: usize) -> Part {
     if pods.len() > rows {
         let omitted = pods.drain(..=pods.len() - rows).count();
@@ -123,7 +124,10 @@ fn pod_list(mut pods: Vec<Token>, scale: Option<i64>, rows: usize) -> Part {
     if scale.is_some() { Part::row(pods).gap(10) } else { Part::column(pods).gap(4) }
 }
 
-/// An actor with the largest form of its pods that doesn't enlarge it. `contents` takes the arguments of [`pod_list`].
+/// Fills `actor` with the largest form of its pods that doesn't enlarge it, or with a list of two rows if none fits.
+///
+/// `contents` builds a form from the scale of its hexagons (`None` for a list of chips) and its maximum number of
+/// entries. `scale` and `rows` are the largest values to try.
 fn fitted(
     drawing: &Drawing,
     actor: &Actor,
@@ -147,7 +151,8 @@ fn fitted(
     actor.clone().holding(form.unwrap_or_else(|| contents(None, 2)))
 }
 
-/// Returns the nodes whose heartbeats are overdue, each with the length of its silence in milliseconds.
+/// Returns the workers whose heartbeats are overdue or that the controller no longer considers ready, each with the
+/// length of its silence in milliseconds.
 fn silences(moment: &View<'_>) -> Vec<(NodeId, u64)> {
     let controller = &moment.world.node(CONTROLLER).process;
     let silence = |id: NodeId| {
@@ -156,6 +161,7 @@ fn silences(moment: &View<'_>) -> Vec<(NodeId, u64)> {
             .events::<Event>()
             .rfind(|logged| logged.node == id && *logged.event == Event::Heartbeat);
         let heartbeat_at = heartbeat.map_or(0, |logged| logged.at.0);
+        // This time is from the controller's own clock, so limit it to the present.
         let heard_at = controller.machine(id).heard_at.min(moment.log.now());
         (id, moment.log.now().saturating_sub(heartbeat_at.max(heard_at)))
     };
@@ -173,8 +179,8 @@ fn clock(time: u64) -> String {
     }
 }
 
-/// Draws the controller. If a node's heartbeat is overdue, the controller shows how long the node has been silent.
-/// Otherwise, it shows the observed and desired pod counts.
+/// Draws the controller with the first of these that applies: a note that it has no cache, a note that both workers are
+/// silent, the timer of one silent worker, or the pods in its cache.
 fn controller(drawing: &mut Drawing, moment: &View<'_>) -> Part {
     let node = &moment.world.node(CONTROLLER).process;
     let has_cache = node.has_read && moment.world.is_up(CONTROLLER);
@@ -233,7 +239,8 @@ fn status(moment: &View<'_>, pod: &Pod) -> &'static str {
     }
 }
 
-/// The API server's record of each pod, and a slot for each missing one.
+/// The API server's record of each pod, followed by slots for the missing ones. With a `scale`, each is a hexagon above
+/// its label. Without one, it is a chip beside its label.
 fn records(drawing: &Drawing, moment: &View<'_>, scale: Option<i64>) -> Vec<Token> {
     let objects = stored(moment);
     let missing = objects.wanted.saturating_sub(objects.pods.len());
@@ -304,11 +311,12 @@ fn api_server(drawing: &mut Drawing, moment: &View<'_>) -> Part {
     })
 }
 
-/// A note below the API server's title: why it doesn't act, or else why the pods' numbers have gaps.
+/// A note below the API server's title: which workers are unreachable, or else why the pods' numbers have gaps.
 fn remark(drawing: &Drawing, moment: &View<'_>) -> Option<Token> {
     let objects = stored(moment);
-    let is_named = moment.world.node(API).process.rules.is_named;
-    let is_blocked = is_named
+    let is_stateful_set = moment.world.node(API).process.rules.is_named;
+    // A StatefulSet reuses a pod's name, so it can't replace a pod that is still terminating.
+    let is_blocked = is_stateful_set
         && objects.pods.values().any(|pod| pod.is_ending && objects.unreachable.contains(&pod.machine));
     let has_gap = objects.pods.keys().zip(1..).any(|(name, number)| name.0 != number);
 
@@ -320,7 +328,7 @@ fn remark(drawing: &Drawing, moment: &View<'_>) -> Option<Token> {
         }
         [id] => Some(Token::note(format!("{id} NotReady")).color(drawing.color_of(*id))),
         [_, _] => Some(Token::note("nodes NotReady")),
-        _ if has_gap && !is_named && objects.wanted > 1 => Some(Token::note("numbered by revision")),
+        _ if has_gap && !is_stateful_set && objects.wanted > 1 => Some(Token::note("numbered by revision")),
         _ => None,
     }
 }
@@ -356,7 +364,8 @@ fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Part {
         }
     };
 
-    // A node that is back still counts as silent until its next heartbeat.
+    // A node that is back still counts as silent until its next heartbeat, so count down to that. Heartbeats are 10 s
+    // apart, and the range excludes one that is due now or was sent in the last 100 ms.
     let is_back = moment.log.is_connected(id, API) && moment.world.is_up(API);
     let next_heartbeat = moment.log.countdown(id, TimerId(0)).filter(|(remaining, _)| {
         is_back && (1..9_900).contains(remaining) && silences(moment).iter().any(|(silent, _)| *silent == id)
@@ -377,11 +386,12 @@ fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) -> Part {
     })
 }
 
-/// The appearance of a message. A watch event is labeled with the effect that it has on its receiver.
+/// The appearance of a message. A watch event (`News`) carries a snapshot of all objects, so it is labeled with the
+/// effect that it has on its receiver: “wants 2” for the controller, “stop” or “start” for a worker, or else “update”.
 fn style(moment: &View<'_>, transit: &Transit<'_, Message>, scale: i64) -> MessageStyle {
     let cache = &moment.world.node(transit.to).process.objects;
     let command = |verb: &str| MessageStyle::payload(Token::chip(verb).scaled(scale));
-    let pod = |name: PodName, node, verb| {
+    let pod_command = |name: PodName, node, verb| {
         let color =
             Kubernetes::COLORS.iter().find(|(id, _)| *id == node).map_or(Color::Ink, |(_, color)| *color);
         let token = Token::icon(Icon::HEXAGON).scaled(scale * 155 / 100).color(color);
@@ -396,8 +406,8 @@ fn style(moment: &View<'_>, transit: &Transit<'_, Message>, scale: i64) -> Messa
             MessageStyle::reply(Token::icon(Icon::HEART).scaled(120).message_label("heartbeat"))
         }
         Message::News(update) if transit.to == CONTROLLER => {
-            let is_new = update.wanted != cache.wanted && update.revision > cache.revision.max(1);
-            if is_new {
+            let is_rescaled = update.wanted != cache.wanted && update.revision > cache.revision.max(1);
+            if is_rescaled {
                 command(&format!("wants {}", update.wanted))
             } else {
                 minor(Icon::DOCUMENT, "update")
@@ -412,14 +422,15 @@ fn style(moment: &View<'_>, transit: &Transit<'_, Message>, scale: i64) -> Messa
             }
 
             match pods.find(|(_, pod)| !pod.is_running) {
-                Some((name, _)) => pod(*name, transit.to, "start"),
+                Some((name, _)) => pod_command(*name, transit.to, "start"),
                 None => minor(Icon::DOCUMENT, "update"),
             }
         }
         Message::Write { name, pod: Some(new), .. } if transit.from == CONTROLLER && !new.is_ending => {
-            pod(*name, new.machine, "create")
+            pod_command(*name, new.machine, "create")
         }
         Message::Write { .. } if transit.from == CONTROLLER => command("delete"),
+        // Any other write is a worker's report on its pod.
         Message::Write { pod, .. } => minor(Icon::CHECK, if pod.is_some() { "running" } else { "stopped" }),
         Message::Taint { .. } => {
             MessageStyle::payload(Token::badge(Icon::QUESTION).message_label("NotReady"))
@@ -429,7 +440,9 @@ fn style(moment: &View<'_>, transit: &Transit<'_, Message>, scale: i64) -> Messa
     }
 }
 
-/// Describes the messages. A lost watch event stays in focus for as long as its receiver lacks it.
+/// Describes the messages. If a node's latest watch event was lost, it stays in focus until the node's cache catches
+/// up. A guided run omits the other losses, except those on the way to the API server, and deliveries with a crashed
+/// end.
 fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     let is_lacking = |transit: &Transit<'_, Message>| {
         let cached = moment.world.node(transit.to).process.objects.revision;
@@ -447,7 +460,8 @@ fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     let lacking_ids: Vec<_> = lacking().map(|transit| transit.id).collect();
 
     let scale = drawing.pick(100, 88);
-    drawing.messages(lacking().chain(moment.messages()), 3, |transit| {
+    let traced_deliveries = 3;
+    drawing.messages(lacking().chain(moment.messages()), traced_deliveries, |transit| {
         let style = style(moment, transit, scale);
         let are_up = moment.world.is_up(transit.from) && moment.world.is_up(transit.to);
         match transit.fate {
@@ -459,7 +473,7 @@ fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     });
 }
 
-/// A headline, if the number of running pods is wrong or no pod receives traffic.
+/// A headline, if a pod runs twice, the number of running pods is wrong, or no pod receives traffic.
 fn headline(drawing: &Drawing, moment: &View<'_>) -> Option<Part> {
     let objects = stored(moment);
     let pods = running(moment.world);
@@ -474,6 +488,7 @@ fn headline(drawing: &Drawing, moment: &View<'_>) -> Option<Part> {
             let text = if pods.iter().any(is_reachable) { "no pod is ready" } else { "outage" };
             (text.to_owned(), Color::Red)
         }
+        // Pods that are about to stop are still drawn, so “1 of 2 running” would contradict the drawing.
         None if live < objects.wanted && live < pods.len() => {
             (format!("needs {} more", objects.wanted - live), Color::Ink)
         }

@@ -15,6 +15,7 @@ const COLUMNS: u64 = 18;
 /// The maximum number of requests that fit in a column.
 const STACK_MAX: usize = 11;
 
+/// Draws the customers, the shop, and the payment service above the chart.
 pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>) {
     let customers = Actor::of(BUYER, Silhouette::Person).color(Color::Gray).short_name("Customers");
     let customers = Part::from(customers.caption(drawing.pick(Side::Below, Side::Above)));
@@ -45,8 +46,8 @@ pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>) {
     }
 }
 
-/// Draws the payment service with a dot for each request that it has yet to receive or process. Requests that the shop
-/// has given up on are hollow and red.
+/// Fills the payment service with a dot for each request that it has yet to receive or process, up to a limit, and
+/// their total. Requests that the shop no longer waits for are hollow and red.
 fn backlog(drawing: &mut Drawing, moment: &View<'_>) {
     let Some(inside) = drawing.area("backlog") else { return };
 
@@ -110,6 +111,7 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
     for (index, outage) in outages.iter().rev().enumerate() {
         let from = x(outage.from.0);
         let to = x(outage.to.map_or(now, |to| to.0));
+        // Skip an outage that has scrolled out of the chart or is too short to have a width.
         if to <= from {
             continue;
         }
@@ -122,6 +124,7 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
         }
     }
 
+    // Stack each column's retries on top of its orders.
     for column in first_column..=now / COLUMN {
         let orders = count(moment, Stage::Ordered, column);
         let from = x(column * COLUMN);

@@ -51,7 +51,8 @@ impl Comparisons {
             world.flight(round.message).is_some() && !round.trees.servers.map(Action::Wipe).contains(&action)
         });
 
-        // Ignore a message that no node sent, because it is only a duplicate made by the network.
+        // A message with no hashes compared so far starts a comparison. If no node sent it, it is only a duplicate made
+        // by the network.
         let first = change.sent.iter().find(|sent| matches!(sent.message, Message::Compare(0, _)));
         let Some(first) = first.filter(|_| change.node.is_some()) else { return };
 
@@ -89,10 +90,11 @@ impl Comparisons {
             let level = hashes.iter().map(|&(part, hash)| (part, both_hashes(part, hash))).collect();
             round.trees.levels.push(level);
 
+            // The receiver replies only if a hash differs.
             let roots_differ = round.trees.levels.len() == 1 && !change.sent.is_empty();
             round.is_drawn |= roots_differ && !self.is_drawing();
         } else {
-            // If two comparisons are concurrent, draw the comparison that reaches the leaves.
+            // The message carries entries, so this comparison has reached the leaves. Draw it in place of any other.
             for other in &mut self.rounds {
                 other.is_drawn = false;
             }

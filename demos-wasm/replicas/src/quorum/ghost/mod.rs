@@ -132,6 +132,8 @@ impl Seen {
         *newest = entry.max(*newest);
     }
 
+    /// Checks the history of `order` after client `id` has completed an operation. If a client has already read
+    /// versions out of order, that more specific message describes the violation.
     fn check_linearizability(&mut self, id: NodeId, order: u16) {
         if self.wrong.is_some() {
             return;

@@ -46,6 +46,7 @@ struct Picture<'a> {
 }
 
 pub(super) fn draw(demo: &Quorum, moment: &Moment<'_, Quorum>) -> Scene {
+    // The extra height for the buttons, in the wide and narrow layouts.
     let (wide_room, narrow_room) = match demo.trees {
         TreesShown::Hidden => (20, 0),
         _ if demo.rules.strict => (52, 0),
@@ -91,11 +92,13 @@ fn style(message: &Message, shown: u16) -> MessageStyle {
     match *message {
         Message::Get(..) => MessageStyle::payload(Token::badge(Icon::QUESTION)),
         Message::Got(_, entry) => MessageStyle::payload(value(entry)),
+        // Request number 0 marks a background repair.
         Message::Put(0, order, entry, _) => {
             MessageStyle::payload(carried(order, entry).message_label("repair"))
         }
         Message::Put(_, order, entry, _) => MessageStyle::payload(carried(order, entry)),
         Message::Stored(..) => MessageStyle::reply(Token::badge(Icon::CHECK).color(Color::Green)),
+        // Root hashes are sent periodically. Further hashes follow only if the roots differ.
         Message::Compare(0, _) => MessageStyle::routine(),
         Message::Compare(..) => {
             MessageStyle::payload(Token::chip("#").style(Style::Outline).message_label("hashes"))
@@ -117,6 +120,7 @@ fn between_buttons(
     let flank = |buttons: Part, slot: Part, inward, outward| {
         let mut parts = [buttons.align(inward, Align::Center), slot.align(outward, Align::Center).grow(1)];
         if id == BEN {
+            // Ben is at the bottom, so his slots go above his buttons.
             parts.swap(0, 1);
         }
         Part::column(parts).gap(0).grow(4)
@@ -151,15 +155,19 @@ impl Card<'_> {
 }
 
 impl<'a> Picture<'a> {
-    /// Selects the operations to show. The latest one is current until time passes or something else happens, and a
-    /// current read is shown with the operation before it. Any other result stays until its client acts again, or
-    /// until another operation has completed and a replica has a newer value, unless it is newer than the last action.
+    /// Selects which of the last two completed operations to show, oldest first. An operation is shown if it is
+    /// *current*, which also outlines its quorum, or if it is its client's last result and is still relevant.
     fn cards(&self) -> Vec<Card<'a>> {
         let log = &self.moment.log;
         let latest: Vec<Completed<'a>> =
             Completed::latest_first(log, self.rules, self.order).take(2).collect();
-        let Some(&Completed { end, is_write, is_stale, .. }) = latest.first() else { return Vec::new() };
+        let Some(&Completed { end, is_write: latest_is_write, is_stale: latest_is_stale, .. }) =
+            latest.first()
+        else {
+            return Vec::new();
+        };
 
+        // The latest operation stops being current after a while, or once time has passed since a later action.
         let has_moved_on =
             log.interventions().iter().any(|action| action.step > end.step && action.at.0 < log.now());
         let is_recent = |operation: &Completed<'_>| log.now() < operation.end.at.0 + OUTLINE_LIFETIME;
@@ -172,12 +180,15 @@ impl<'a> Picture<'a> {
 
             // With sloppy quorums, the fallback node takes one of Ann's two slots.
             let has_slot = is_latest || self.rules.strict || client != ANN || end.node != ANN;
-            let is_compared = has_slot && !is_write && (is_stale || is_recent(&operation));
+            // A read is compared with the operation before it, if the read is stale or that operation is recent.
+            let is_compared = has_slot && !latest_is_write && (latest_is_stale || is_recent(&operation));
             let is_current = is_latest_current && (is_latest || is_compared) && self.is_intact(&operation);
 
             let reply = self.moment.world.node(client).process.told.as_ref();
             let is_last_of_client = (is_latest || client != end.node)
                 && reply.is_some_and(|reply| reply.command.order == self.order);
+            // The earlier result is dropped once an action has followed it and a replica has a newer value, unless it
+            // is a stale read.
             let follows_last_action =
                 log.interventions().iter().all(|action| action.step <= operation.end.step);
             let is_relevant =
@@ -211,7 +222,10 @@ impl<'a> Picture<'a> {
         self.drawing.arrange(Part::flow(sides));
     }
 
-    /// A client with its results and buttons. With sloppy quorums, Ann's side also has the fallback node.
+    /// A client with its results and buttons, in three parts: a slot for a result, the client, and another slot.
+    ///
+    /// With sloppy quorums, the fallback node takes Ann's first slot on a phone. In the wide layout, her three parts
+    /// are then a row of her result, the fallback node and herself, followed by her buttons and an empty space.
     fn client_side(&self, id: NodeId, narrow_caption: Side) -> Part {
         // Order the results like the replicas in their quorums.
         let mut cards: Vec<&Card<'_>> = self.cards.iter().filter(|card| card.client() == id).collect();
@@ -233,6 +247,7 @@ impl<'a> Picture<'a> {
             let buttons = self.named_buttons(&BUTTONS);
             self.drawing.pick([top, buttons, Part::space()], parts![fallback, client, card])
         } else {
+            // A single result takes the slot near the first replica only if that replica is in its quorum.
             let uses_first_slot =
                 cards.len() > 1 || cards.iter().any(|card| card.operation.members().contains(&OWNERS[0]));
             let first = if uses_first_slot { slots.next() } else { None };
@@ -286,6 +301,8 @@ impl<'a> Picture<'a> {
 
         let area = self.drawing.area("trees").unwrap_or_default();
         let comparisons = &self.moment.ghost.comparisons;
+        // `Below` keeps the latest comparison that found a difference. Otherwise, it disappears when the next one
+        // begins.
         match comparisons.drawn.as_ref().filter(|_| shown == TreesShown::Below || !comparisons.is_past) {
             Some(compared) => trees::compared(&mut self.drawing, area, compared),
             None => trees::outline(&mut self.drawing, area),
@@ -323,7 +340,7 @@ impl<'a> Picture<'a> {
         actor.dashed(id == HELPER).holding(self.entry(id).map(|entry| value(entry).highlighted(is_repaired)))
     }
 
-    /// The message that repaired a replica in the step in focus.
+    /// The repair message that was delivered in the step in focus, if any.
     fn repair(&self) -> Option<Transit<'a, Message>> {
         let step = self.moment.log.focus()?;
         self.moment.messages().find(|transit| {
@@ -366,7 +383,9 @@ impl<'a> Picture<'a> {
         Some(Token::column(lines).gap(3).color(self.drawing.color_of(id)).key(format!("pending {id}")).into())
     }
 
-    /// An operation's result, between a label and an optional remark.
+    /// An operation's result, between a label and an optional remark. If the client has two results (`is_one_of_two`),
+    /// they are labeled “earlier” and “latest”. A single one is labeled like “Ann’s read” while it is current, tied, or
+    /// in focus, and “earlier” after that.
     fn card(&self, card: &Card<'_>, is_one_of_two: bool) -> Part {
         let operation = &card.operation;
         let color = card.color(&self.drawing);
@@ -394,35 +413,44 @@ impl<'a> Picture<'a> {
         Part::from(Token::column(lines).gap(3).framed().color(color)).named(card.name())
     }
 
-    /// Explains why an operation's result differs from a replica's value, or names a quorum that is outlined in two parts.
+    /// The line below a result. A stale read is marked as such. Otherwise, a current result is compared with the other
+    /// responses in its quorum, and a past result with the newest value on any replica.
     fn remark(&self, card: &Card<'_>) -> Option<Token> {
         let operation = &card.operation;
-        let older =
-            operation.quorum.iter().map(|(_, entry)| *entry).filter(|entry| *entry != operation.result).max();
-        let newest = OWNERS.into_iter().filter_map(|id| self.entry(id)).max().unwrap_or(Entry::FIRST);
-
-        match older.filter(|_| card.is_current) {
-            _ if operation.is_stale => Some(Token::text("stale").bold().scaled(130)),
-            Some(older) if older.version() == operation.result.version() => Some(Token::note("wins the tie")),
-            Some(older) => Some(Token::note(format!("newer than v{}", older.version()))),
-            // This quorum has two outlines, and only one is joined to the result.
-            None if card.is_current => {
-                (operation.members() == [OWNERS[0], OWNERS[2]]).then(|| Token::note("Replicas 1, 3"))
-            }
-            None if newest <= operation.result => None,
-            None if newest.version() == operation.result.version() => {
-                let (_, winner, _) = newest.change;
-                Some(Token::note(if operation.is_write {
-                    format!("OK, but {winner}’s\nwins the tie")
-                } else {
-                    "lost the tie".to_owned()
-                }))
-            }
-            None => Some(Token::note("since replaced")),
+        if operation.is_stale {
+            return Some(Token::text("stale").bold().scaled(130));
         }
+
+        if card.is_current {
+            let responses = operation.quorum.iter().map(|(_, entry)| *entry);
+            return match responses.filter(|entry| *entry != operation.result).max() {
+                Some(older) if older.version() == operation.result.version() => {
+                    Some(Token::note("wins the tie"))
+                }
+                Some(older) => Some(Token::note(format!("newer than v{}", older.version()))),
+                // Name a quorum that skips the middle replica. It has two outlines, and only one is joined to the result.
+                None => (operation.members() == [OWNERS[0], OWNERS[2]]).then(|| Token::note("Replicas 1, 3")),
+            };
+        }
+
+        let newest = OWNERS.into_iter().filter_map(|id| self.entry(id)).max().unwrap_or(Entry::FIRST);
+        if newest <= operation.result {
+            return None;
+        }
+        if newest.version() != operation.result.version() {
+            return Some(Token::note("since replaced"));
+        }
+
+        let (_, winner, _) = newest.change;
+        Some(Token::note(if operation.is_write {
+            format!("OK, but {winner}’s\nwins the tie")
+        } else {
+            "lost the tie".to_owned()
+        }))
     }
 
-    /// Outlines the quorum of a current operation, and joins it to the result.
+    /// Requires card `index` to be drawn. If it is current, also outlines its quorum and joins the nearest replica in
+    /// it to the card, with an arrow for a read.
     fn quorum(&mut self, index: usize) {
         let card = &self.cards[index];
         let members = card.operation.members();
@@ -455,9 +483,10 @@ impl<'a> Picture<'a> {
         }
     }
 
+    /// Declares the links. A guided run hides a quiet wire unless it carries a message or has a fault.
     fn wires(&mut self) {
         let has_trees = self.drawing.area("trees").is_some();
-        // The arrows to two results replace a client's wires.
+        // The arrows to Ben's two results replace his wires.
         let is_compared =
             self.cards.iter().filter(|card| card.is_current && card.client() == BEN).count() > 1;
 
@@ -499,7 +528,9 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// Describes the messages. A guided run is about those that still affect an operation on the order that is shown.
+    /// Describes the messages. A guided run omits those that no longer affect the order that is shown, except for
+    /// delayed writes and acknowledgments, and anti-entropy. Hashes appear only with `shows_hashes` or if they are
+    /// delayed.
     fn messages(&mut self, shows_hashes: bool) {
         let moment = self.moment;
         let order = self.order;
@@ -524,6 +555,7 @@ impl<'a> Picture<'a> {
             Message::Differ(..) => true,
         };
 
+        // A write whose client is still waiting, with no reply from this replica in flight.
         let is_awaited_write = |transit: &Transit<'_, Message>| {
             let is_replying = moment
                 .world
@@ -546,6 +578,7 @@ impl<'a> Picture<'a> {
         });
     }
 
+    /// Describes each client's progress, each replica's value, and the results for screen readers.
     fn describe(&mut self) {
         for id in self.moment.world.ids().filter(|id| *id != HELPER || !self.rules.strict) {
             if let Some((phase, count, needed)) = self.progress(id) {

@@ -106,6 +106,7 @@ impl<'a, 'b> View<'a, 'b> {
         let lost = moment.ghost.lost(world);
         let stored: BTreeSet<Order> =
             world.servers().flat_map(|id| world.node(id).disk.orders()).copied().collect();
+        // The missing orders are the lost ones, or else the unavailable ones, or else those that a new leader lacks.
         let mut missing = if lost.is_empty() { moment.ghost.unavailable(world) } else { lost.clone() };
 
         let leaders = current_leaders(moment);
@@ -210,6 +211,7 @@ impl<'a, 'b> View<'a, 'b> {
         sent.event.orders.iter().copied().find(is_missed)
     }
 
+    /// Whether `id` is the only current leader, and another replica has been leader in this run.
     fn is_new_leader(&self, id: NodeId) -> bool {
         self.way.has_leader()
             && self.leaders == [id]
@@ -232,6 +234,7 @@ impl<'a, 'b> View<'a, 'b> {
                 let has_leader = self.leaders.iter().any(|leader| self.moment.log.is_connected(*leader, id));
                 if has_leader { "timed out" } else { "taking over" }
             }
+            // A former leader is set apart from the followers only while it is down or orders are missing.
             _ if (node.up && self.missing.is_empty()) || self.latest(Kind::Promoted, id).is_none() => {
                 "follower"
             }
@@ -294,14 +297,14 @@ impl<'a, 'b> View<'a, 'b> {
 
             // The last of the steps to a loss goes beside the new leader's empty slot.
             let is_beside = self.explained_loss().is_some() && !self.lost.is_empty();
-            let [above, beside] = if is_beside { [gap(), outcome] } else { [outcome, gap()] };
+            let [central, beside] = if is_beside { [gap(), outcome] } else { [outcome, gap()] };
 
             // The result of a read goes beside the replica that served it.
             let timer = timer.align(Align::Center, Align::End);
             let [above, below] = match source {
-                Some(id) if id == near(BEN) => [above.align(Align::End, Align::Start), timer],
-                Some(_) => [gap(), above.align(Align::End, Align::End)],
-                None => [above, timer],
+                Some(id) if id == near(BEN) => [central.align(Align::End, Align::Start), timer],
+                Some(_) => [gap(), central.align(Align::End, Align::End)],
+                None => [central, timer],
             };
             let middle = Part::column([above.grow(1), first, below.grow(1)]);
 
@@ -315,6 +318,7 @@ impl<'a, 'b> View<'a, 'b> {
             let clients = Part::row(ben.into_iter().chain(buttons).chain(ann.into_iter().rev())).gap(0);
             let followers = Part::row([second, gap(), third]);
 
+            // The outcome replaces the timer. A read's result goes below the replica that served it.
             let below = match source {
                 Some(id) if id == near(BEN) => outcome.align(Align::Start, Align::Center),
                 Some(_) => outcome.align(Align::End, Align::Center),
@@ -345,6 +349,7 @@ impl<'a, 'b> View<'a, 'b> {
         let numbers = || self.slots.iter().map(|order| order.number);
         let Some((first, last)) = numbers().min().zip(numbers().max()) else { return };
 
+        // If some orders have no slot, explain only the gaps between those that have one.
         let start = if self.has_omissions { first } else { 1 };
         let reads =
             (1..=last).zip(requests).filter(|(number, request)| *number >= start && *request == READ_ORDERS);
@@ -366,6 +371,7 @@ impl<'a, 'b> View<'a, 'b> {
         }
     }
 
+    /// Draws a replica with its role and slots. A stale leader keeps its crown, but only a current leader is filled.
     fn replica(&self, drawing: &mut Drawing, id: NodeId) -> Part {
         let is_leader = self.way != Way::Leaderless && self.leaders.contains(&id);
         let top_replica = NodeId(drawing.pick(1, 0));
@@ -409,11 +415,13 @@ impl<'a, 'b> View<'a, 'b> {
         let others = self.has_omissions.then(|| Part::from(omitted.map(|token| token.scaled(scale))));
         let slots: Vec<Part> = others.into_iter().chain(self.slots.iter().map(slot)).collect();
 
-        let gap = if scale > 108 { 12 } else { 5 };
+        // The larger cards of a short row get a larger gap.
+        let gap = if drawing.pick(self.slots.len() < ROW, false) { 12 } else { 5 };
         Part::grid(slots.chunks(ROW).map(|row| Part::row(row.to_vec()).gap(gap))).gap(gap.max(6))
     }
 
-    /// Returns the card for an order at a replica, or an empty slot if the replica lacks the order.
+    /// Returns the card for an order at a replica, struck out if the replica has discarded it. An order that it
+    /// otherwise lacks is an empty slot, or a red “#2?” if the order is missing and the replica is a leader.
     fn slot(&self, drawing: &Drawing, id: NodeId, order: Order, scale: i64) -> Token {
         let card = if self.slots.len() > ROW { chip(order) } else { card(drawing, order) }.scaled(scale);
         if self.log(id).contains(&order) {
@@ -476,7 +484,8 @@ impl<'a, 'b> View<'a, 'b> {
         parts![actor, card_slot(Some(Token::column(lines).key(products::label(order.number))))]
     }
 
-    /// Declares every link. A guided run shows those to the leader.
+    /// Declares every link. A guided run shows each client's link to its usual replica and, unless orders are missing,
+    /// the links between replicas that aren't both followers.
     fn wires(&self, drawing: &mut Drawing) {
         let is_follower = |id| self.way.has_leader() && !self.leaders.contains(&id);
 
@@ -493,8 +502,8 @@ impl<'a, 'b> View<'a, 'b> {
         }
     }
 
-    /// The missing order that the current note explains in steps: its acknowledgment, the copy that never arrived, and the
-    /// overwrite. A note is current until the next action.
+    /// The order whose loss is explained in three numbered steps: “1. OK”, “2. not copied”, and “3. overwrite”. It is
+    /// the first missing order, provided that it has the last slot and that a note has appeared since the last action.
     fn explained_loss(&self) -> Option<Order> {
         let log = self.moment.log;
         let order = self.missing.first().filter(|order| self.slots.last() == Some(order))?;
@@ -507,7 +516,8 @@ impl<'a, 'b> View<'a, 'b> {
         self.events_about(kind, self.explained_loss()?).rev().find_map(|logged| self.cause(logged))
     }
 
-    /// Draws the copies of the explained order that never arrived.
+    /// Draws the second step of a loss, “2. not copied”: a crossed-out line from the replica that acknowledged the
+    /// order to each connected replica that never stored it. Only the first line is labeled.
     fn missing_copies(&self, drawing: &mut Drawing) {
         let Some((order, acknowledgment)) = self.explained_loss().zip(self.step_to_loss(Kind::Acknowledged))
         else {
@@ -519,6 +529,7 @@ impl<'a, 'b> View<'a, 'b> {
             let mut flights = self.moment.world.flights().iter().filter(|flight| flight.to == id);
             flights.any(|flight| matches!(&flight.message, Message::Copy(_, log, _) if log.contains(&order)))
         };
+        // Leave the wire to a copy in flight, or to the message that is drawn as the third step.
         let has_room =
             |id: &NodeId| !is_in_flight(*id) && overwrite.as_ref().is_none_or(|transit| transit.from != *id);
 
@@ -557,13 +568,15 @@ impl<'a, 'b> View<'a, 'b> {
         self.latest(Kind::ReadReturned, client).filter(|fact| fact.step > sent.step)
     }
 
-    /// Returns the headline for the most serious outcome so far.
+    /// Returns the headline for the first of these that applies: lost orders, a stale read, unavailable orders, orders
+    /// that the new leader lacks, a read's result, a stalled order, or a failover that lost nothing.
     fn outcome(&self) -> Option<Headline> {
         let world = self.moment.world;
         let ghost = self.moment.ghost;
         let headline = |text, color| Headline { text, color, source: None };
         let read_headline = |text, color, client| Headline { text, color, source: Some(near(client)) };
 
+        // “#1 #2” becomes “#1 and #2”.
         let missing = summary(&self.missing).replace(" #", " and #");
         if !self.lost.is_empty() {
             let verb = if self.lost.len() > 1 { "are" } else { "is" };
@@ -586,6 +599,7 @@ impl<'a, 'b> View<'a, 'b> {
             return Some(headline(format!("{name} lacks {missing}"), Color::Ink));
         }
 
+        // Show the read that has just returned, or else the result of the latest request if that is a read.
         let reader = [ANN, BEN].into_iter().find(|id| self.focused_event(Kind::ReadReturned, *id).is_some());
         let requested = || self.read_response(self.requested_read()?.0);
         if let Some(read) = reader.and_then(|id| self.latest(Kind::ReadReturned, id)).or_else(requested) {
@@ -594,6 +608,7 @@ impl<'a, 'b> View<'a, 'b> {
             return Some(read_headline(format!("{} read {orders}", read.node), Color::Ink, read.node));
         }
 
+        // A single pending order has stalled if it was retried, or if it needs a replica that is unreachable.
         let pending = [ANN, BEN].map(|id| self.pending(id)).concat();
         let is_unreachable = |id| {
             !world.is_up(id)

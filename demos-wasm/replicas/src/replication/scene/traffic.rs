@@ -6,6 +6,7 @@ use crate::replication::node::{Message, Order, Way, near};
 use demos_engine::scene::drawing::{Color, Drawing, Fate, Icon, MessageStyle, Style, Token, Transit};
 
 impl View<'_, '_> {
+    /// Describes the messages, and decides which of them a guided run shows.
     pub(super) fn messages(&self, drawing: &mut Drawing) {
         // The first and last steps that explain a lost order. `missing_copies` draws the second.
         let steps = [
@@ -38,13 +39,16 @@ impl View<'_, '_> {
         let world = self.moment.world;
         let ghost = self.moment.ghost;
 
-        match transit.message {
+        if transit.fate != Fate::Lost {
+            let is_routine = self.token(transit).is_none() || matches!(transit.message, Message::Stored(..));
             // A heartbeat that has just been sent would overlap its sender.
-            _ if transit.fate != Fate::Lost => {
-                let is_routine =
-                    self.token(transit).is_none() || matches!(transit.message, Message::Stored(..));
-                is_routine && (!self.missing.is_empty() || transit.fate == Fate::InFlight(0))
-            }
+            let is_just_sent = transit.fate == Fate::InFlight(0);
+            return is_routine && (!self.missing.is_empty() || is_just_sent);
+        }
+
+        // A lost read always matters, a lost order until it is acknowledged, and a lost request for a log while its sender
+        // is a candidate. Other losses are omitted while an order is unavailable.
+        match transit.message {
             Message::Look(_) | Message::Orders(..) => false,
             Message::Order(order) => ghost.confirmed.contains(order),
             Message::Latest(_) => !world.node(transit.from).process.is_candidate(),
@@ -52,21 +56,25 @@ impl View<'_, '_> {
         }
     }
 
-    /// Whether a delivered message is a read's response that is still up to date, or the newest order's copy or
-    /// acknowledgment.
+    /// Whether a guided run keeps showing a delivered message:
+    ///
+    /// - To a replica: the copy that brought it the newest order, unless that order is lost.
+    /// - To a client with no pending order: a read's response that is still up to date, or the acknowledgment of the
+    ///   newest order, unless that order is missing.
     fn explains_state(&self, transit: &Transit<'_, Message>) -> bool {
         let to = transit.to;
         let newest = self.slots.last();
+        // The receiver's latest event of this kind, if this message caused it.
         let caused_event =
             |kind| self.latest(kind, to).filter(|logged| logged.event.cause == Some(transit.id));
-        let is_newest = |kind, excluded: &[Order]| {
+        let concerns_newest = |kind, excluded: &[Order]| {
             caused_event(kind).zip(newest).is_some_and(|(logged, newest)| {
                 logged.event.orders.contains(newest) && !excluded.contains(newest)
             })
         };
 
         if !to.is_client() {
-            return !transit.from.is_client() && is_newest(Kind::Stored, &self.lost);
+            return !transit.from.is_client() && concerns_newest(Kind::Stored, &self.lost);
         }
 
         let is_current_read =
@@ -80,7 +88,7 @@ impl View<'_, '_> {
         // A leaderless order needs responses from a majority, so no single response is the acknowledgment.
         self.pending(to).is_empty()
             && (is_current_read
-                || (self.way != Way::Leaderless && is_newest(Kind::Acknowledged, &self.missing)))
+                || (self.way != Way::Leaderless && concerns_newest(Kind::Acknowledged, &self.missing)))
     }
 
     /// A message's token, or `None` for a log with nothing new and for its acknowledgment.
@@ -102,6 +110,8 @@ impl View<'_, '_> {
                 Some(result.message_label("read"))
             }
             Message::Copy(epoch, orders, _) | Message::Has(epoch, (_, orders)) => {
+                // The message carries a whole log. Show only the orders that the receiver lacks or has stored since it
+                // was sent, so that they stay on the token after delivery.
                 let since_sent =
                     || self.events(Kind::Stored).rev().take_while(|entry| entry.step > transit.sent_step);
                 let was_lacking = |order: &Order| {

@@ -93,6 +93,7 @@ impl GhostState {
             (Action::Deliver(_), State::Client(_), Some(Message::Got(read))) => {
                 let read = read.versions.iter().filter_map(|version| self.writes.get(&version.mark));
                 let seen = self.seen.entry(id).or_default();
+                // A read replaces the client's view, except that with per-client entries it is merged into the view.
                 if !before.mechanism.is_counted_by_clients() {
                     seen.clear();
                 }
@@ -100,6 +101,7 @@ impl GhostState {
             }
             // Check only message deliveries, because data lost from a disk is not the vectors' fault.
             (Action::Deliver(_), State::Server(server), Some(message)) => {
+                // The server must keep or supersede each version that it had, received, or has just acknowledged.
                 let previous = before.state.siblings().versions.iter();
                 let received: &[Version] = match message {
                     Message::Sync(theirs) => &theirs.versions,
@@ -126,7 +128,8 @@ impl GhostState {
         }
     }
 
-    /// Records a command's edit and, if it is a write, its name and causal history.
+    /// Records a command's edit and, if it is a write, its name and causal history. Also updates what the client has
+    /// seen.
     fn record_command(
         &mut self,
         client: NodeId,
@@ -152,6 +155,7 @@ impl GhostState {
 
         history.insert(mark);
         if mechanism.is_counted_by_clients() {
+            // The client's own entry covers all of its writes, so later ones have seen this one even without a read.
             seen.insert(mark);
         }
 

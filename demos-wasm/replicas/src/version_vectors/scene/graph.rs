@@ -38,6 +38,7 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
         Some(comparison) => comparison,
     };
 
+    // A write that is still in flight is drawn without a vector.
     let counters =
         [comparison.first, Some(comparison.second)].map(|version| match (version, comparison.outcome) {
             (Some(version), _) if pending.contains(version) => Vec::new(),
@@ -112,15 +113,15 @@ impl Graph<'_> {
         [self.comparison.first, Some(self.comparison.second)][side]
     }
 
-    /// Returns the first version if the second does not descend from it.
-    fn rival(&self) -> Option<&Version> {
+    /// Whether there is a first version, and the second does not descend from it.
+    fn are_concurrent(&self) -> bool {
         let Comparison { first, second, .. } = self.comparison;
-        first.filter(|first| !comparison::descends(self.tokens.ghost, second, first))
+        first.is_some_and(|first| !comparison::descends(self.tokens.ghost, second, first))
     }
 
     /// Returns the first version if the second descends from it, or else the latest version that both have seen.
     fn ancestor(&self) -> Option<&Version> {
-        if self.rival().is_none() {
+        if !self.are_concurrent() {
             return self.comparison.first;
         }
 
@@ -166,7 +167,7 @@ impl Graph<'_> {
                 tokens.among(all, version, card)
             });
 
-            let is_false_conflict = self.rival().is_none();
+            let is_false_conflict = !self.are_concurrent();
             let note = if is_false_conflict {
                 Some(Token::note("dashed: replaced by a later version, but still kept"))
             } else {
@@ -203,7 +204,7 @@ impl Graph<'_> {
         let ancestor = self.ancestor();
 
         let column = |side: usize| {
-            let caption = match self.version(side).filter(|_| side == 1 || self.rival().is_some()) {
+            let caption = match self.version(side).filter(|_| side == 1 || self.are_concurrent()) {
                 Some(version) => self.edits(ancestor, version),
                 None => Token::note("before"),
             };
@@ -254,7 +255,7 @@ impl Graph<'_> {
             ));
         }
 
-        if self.rival().is_some() {
+        if self.are_concurrent() {
             drawing.describe(format!(
                 "“{first_cart}” and “{second_cart}” both branched from “{}”",
                 notation::cart(&cart_of(ancestor))
@@ -267,10 +268,12 @@ impl Graph<'_> {
         self.vector_height / i64::try_from(self.tokens.actors.len()).unwrap_or(1)
     }
 
-    /// A version as a large card whose entries face the other version.
+    /// A version as a large card, with its cart at the outer edge and its vector's entries facing the other version. An
+    /// entry is solid if it counts a write that the other version lacks. The card is dashed while its write is in
+    /// flight, red if it was lost, and faded once it is replaced or merged.
     fn card(&self, drawing: &Drawing, side: usize) -> Token {
         let version = self.version(side);
-        let is_roomy = self.tokens.actors.len() == 2;
+        let has_two_entries = self.tokens.actors.len() == 2;
         // Orders the parts from the outer edge of the card toward the other version.
         let mirrored = |mut parts: Vec<Token>| {
             parts.rotate_left(side);
@@ -279,8 +282,9 @@ impl Graph<'_> {
 
         let entry = |(entry, counter): (usize, &Counter)| {
             let leads = self.leads(side, entry);
+            // Only a server's entry without a dot is short enough to be enlarged or labeled.
             let is_short = !counter.actor.is_client() && counter.dot.is_none();
-            let scale = if is_roomy && is_short { drawing.pick(155, 135) } else { 94 };
+            let scale = if has_two_entries && is_short { drawing.pick(155, 135) } else { 94 };
             let is_ahead = leads && !self.leads(1 - side, entry);
             let has_label = drawing.pick(is_ahead && is_short, false);
 
@@ -336,7 +340,9 @@ impl Graph<'_> {
         Token::column(signs).gap(0)
     }
 
-    /// Names the edit that created `new`, and its server. If several edits lead from the other card to `new`, counts them.
+    /// The caption of `new`: the edit that created it, and its server or “in flight”. `old` is an ancestor, or `None`
+    /// for the initial cart. If the two cards aren't concurrent and several edits lead from `old` to `new`, the caption
+    /// counts them instead.
     fn edits(&self, old: Option<&Version>, new: &Version) -> Token {
         let ghost = self.tokens.ghost;
         let mut edits = ghost.trace.edits.iter().rev().filter(|edit| {
@@ -344,11 +350,11 @@ impl Graph<'_> {
         });
         let added = new.cart.0.difference(&cart_of(old).0).count();
         let latest_action = edits.next().map(|edit| edit.action);
-        let earlier_count = if self.rival().is_some() { 0 } else { edits.count() };
+        let earlier_count = if self.are_concurrent() { 0 } else { edits.count() };
 
         let text = match (latest_action, earlier_count) {
             // The cart also has the items of earlier writes that never arrived.
-            (_, 0) if self.rival().is_none() && added > 1 => format!("add {added} items"),
+            (_, 0) if !self.are_concurrent() && added > 1 => format!("add {added} items"),
             (Some(Deed::Add(item) | Deed::AddBlindly(item)), 0) => format!("add {item}"),
             (Some(Deed::Remove(item)), 0) => format!("remove {item}"),
             (_, 0) => "merge".to_owned(),
@@ -368,7 +374,7 @@ impl Graph<'_> {
 
         let captions = drawing.area("edit 0").zip(drawing.area("edit 1"));
         if let Some((before, edit)) = captions
-            && self.rival().is_none()
+            && !self.are_concurrent()
             && edit.x - before.right() > CAPTION_GAP_MIN
         {
             let y = before.center().y;
@@ -378,6 +384,7 @@ impl Graph<'_> {
 
         for side in [0, 1] {
             let Some(version) = self.version(side) else { continue };
+            // Only with two servers is each one directly above a card.
             let is_holder_above = |id: &NodeId| {
                 self.moment.world.servers().count() == 2
                     && id.index() == side
@@ -385,7 +392,7 @@ impl Graph<'_> {
                     && siblings(self.moment, *id).has(version.write)
             };
             if let Some(edit) = self.tokens.ghost.trace.edit(version.mark)
-                && self.rival().is_some()
+                && self.are_concurrent()
                 && is_holder_above(&edit.server)
             {
                 let arrow = Line::connector().color(color(version.write.client)).arrow();
@@ -450,14 +457,16 @@ impl Graph<'_> {
         let ahead = |server| Some((format!("{server} is ahead"), Color::Ink));
 
         match (self.comparison.outcome, self.returned) {
+            // Anomalies come first, in red. Here, a version was lost, but other versions have all of its items.
             (Outcome::Lost, _) if self.missing().0.is_empty() => {
                 verdict("overwritten: the writer hadn’t read it", Color::Red)
             }
             (Outcome::Lost, _) => verdict("lost update", Color::Red),
-            (Outcome::Kept(_, all), _) if self.rival().is_none() => {
+            (Outcome::Kept(_, all), _) if !self.are_concurrent() => {
                 verdict(&format!("false conflict: {} kept", all.versions.len()), Color::Red)
             }
             (_, Some(item)) => verdict(&format!("removed {item} is back"), Color::Red),
+            // Without an anomaly, say what the servers have done so far.
             (Outcome::Pending, _) => None,
             (Outcome::Kept(_, all), _) if all.versions.len() > 2 => {
                 verdict("concurrent: keep all", Color::Green)
@@ -474,12 +483,14 @@ impl Graph<'_> {
                 [true, true] => verdict("concurrent: neither wins", Color::Ink),
                 [true, false] => ahead(comparison::holder(self.moment, self.comparison.first?)?),
                 [false, true] => ahead(server),
-                [false, false] => ahead(server).filter(|_| self.rival().is_none()),
+                // The vectors show no difference, so use the true causal order.
+                [false, false] => ahead(server).filter(|_| !self.are_concurrent()),
             },
         }
     }
 
-    /// The verdict. If a server has acted on it, a box also shows what remains or what was lost.
+    /// The verdict. If versions were kept, merged, or lost, it is in a box with what remains or what was lost, space
+    /// permitting.
     fn result(&self, drawing: &mut Drawing) -> Part {
         let Some((text, verdict_color)) = self.verdict() else { return Part::space() };
         let tokens = self.tokens;
@@ -488,6 +499,7 @@ impl Graph<'_> {
         };
 
         let contents = match self.comparison.outcome {
+            // Show the siblings' items, or their vector if they share one.
             Outcome::Kept(_, all) if all.shared.is_empty() => {
                 Token::row(all.union().0.into_iter().map(item)).scaled(130)
             }
@@ -514,6 +526,7 @@ impl Graph<'_> {
         drawing.describe(&text);
         let label = Token::text(&text).bold().scaled(drawing.pick(140, 105));
         let wrapped_label = Token::text(text.replace(", ", ",\n").replace(": ", ":\n")).bold();
+        // The alternatives, in order of preference. An empty text adds a gap at the end of a row.
         let boxes = [
             Token::row([contents.clone(), label.clone(), Token::text("")]).gap(7),
             Token::row([contents.clone(), wrapped_label]),
@@ -526,7 +539,8 @@ impl Graph<'_> {
     }
 }
 
-/// Explains the first dot among `counters`.
+/// Explains the first dot among `counters`. For example, dot 3 with a count of 1 at actor X gives “X:3 saw X:1, but not
+/// X:2”.
 fn dot_note<'a>(mut counters: impl Iterator<Item = &'a Counter>) -> Option<Token> {
     counters.find_map(|counter| {
         let name = notation::short_name(counter.actor);

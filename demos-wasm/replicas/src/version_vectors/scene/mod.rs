@@ -20,6 +20,7 @@ use tokens::Tokens;
 pub(super) type View<'a> = Moment<'a, VersionVectors>;
 
 pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
+    // The vectors have an entry either for each client or for each server.
     let is_counted = |id: &NodeId| id.is_client() == demo.mechanism.is_counted_by_clients();
     let actors = moment.world.ids().filter(is_counted).collect();
     let tokens = Tokens { ghost: moment.ghost, mechanism: demo.mechanism, actors };
@@ -34,6 +35,7 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     let network = network(&drawing, moment, &devices, &servers);
     drawing.arrange(Part::column([network, Part::space().named("graph").grow(1)]).gap(0));
 
+    // A guided run shows the wires from each device to its nearest server, and between adjacent servers.
     for &server in &servers {
         show_versions(&mut drawing, &tokens, server, siblings(moment, server));
         for &device in &devices {
@@ -101,15 +103,17 @@ fn spread(parts: Vec<Part>) -> Part {
     Part::row(spaced.skip(1)).gap(0)
 }
 
-/// The devices above the servers, or all of them in one row if there is room.
+/// Lays out the buttons, the devices, and the servers in three rows. In the wide layout, two devices and two servers
+/// share one row instead, with the servers in the middle and the buttons below.
 fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[NodeId]) -> Part {
-    let is_row = drawing.pick(devices.len() + servers.len() == 4, false);
+    let is_single_row = drawing.pick(devices.len() + servers.len() == 4, false);
     let mut buttons: Vec<Vec<Part>> = devices.iter().map(|id| buttons(drawing, moment, *id)).collect();
     let has_buttons = !buttons[0].is_empty();
 
     // A phone has one row of buttons, so each Merge button goes beside its device.
-    let is_flanked = drawing.pick(false, has_buttons && devices.len() == 2);
-    let [left_merge, right_merge] = [0, 1].map(|index| Part::from(buttons[index].pop_if(|_| is_flanked)));
+    let has_merge_at_sides = drawing.pick(false, has_buttons && devices.len() == 2);
+    let [left_merge, right_merge] =
+        [0, 1].map(|index| Part::from(buttons[index].pop_if(|_| has_merge_at_sides)));
 
     let device = |id: &NodeId| {
         let (silhouette, large, small) = match id.number() {
@@ -118,12 +122,12 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
             _ => (Silhouette::Tablet, (68, 68), (50, 52)),
         };
         let inward = if devices.last() == Some(id) { Side::Left } else { Side::Right };
-        let (size, side) = if is_row { (large, Side::Below) } else { (small, inward) };
+        let (size, side) = if is_single_row { (large, Side::Below) } else { (small, inward) };
         let mut actor = Actor::of(*id, silhouette).size(size).caption(side);
 
         if has_stale_read(moment, *id) {
             // A third device or the Merge buttons leave little width on a phone.
-            let is_cramped = drawing.pick(false, devices.len() > 2 || is_flanked);
+            let is_cramped = drawing.pick(false, devices.len() > 2 || has_merge_at_sides);
             let status = if is_cramped { "outdated\ncart" } else { "outdated cart" };
             actor = actor.status(Token::note(status));
         }
@@ -141,21 +145,21 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
     };
 
     let server_size = match servers.len() {
-        2 => drawing.pick((150, if is_row { 100 } else { 84 }), (116, 70)),
+        2 => drawing.pick((150, if is_single_row { 100 } else { 84 }), (116, 70)),
         3 => drawing.pick((156, 84), (90, 70)),
         _ => drawing.pick((140, 84), (70, 70)),
     };
     let server = |id: &NodeId| holder(Actor::of(*id, Silhouette::Store).size(server_size), *id);
 
     let keypad = |buttons: &Vec<Part>| {
-        let rows = buttons.chunks(if is_row { 2 } else { 4 });
+        let rows = buttons.chunks(if is_single_row { 2 } else { 4 });
         Part::column(rows.map(|row| Part::row(row.to_vec()).gap(0))).gap(0)
     };
     let buttons = spread(buttons.iter().map(keypad).collect());
     let devices: Vec<Part> = devices.iter().map(device).collect();
     let servers: Vec<Part> = servers.iter().map(server).collect();
 
-    if is_row {
+    if is_single_row {
         let gap = || Part::space().grow(1);
         let [phone, laptop] = [0, 1].map(|index| devices[index].clone().min_size((96, 0)));
         let row = [phone, gap(), spread(servers).min_size((490, 0)), gap(), laptop];
@@ -163,8 +167,8 @@ fn network(drawing: &Drawing, moment: &View<'_>, devices: &[NodeId], servers: &[
     }
 
     // Buttons have no badges, so they can use the drawing's margin. That leaves a gap between the devices' groups.
-    let overhang = if is_flanked { 10 } else { 0 };
-    let margin = drawing.pick(120, if devices.len() == 2 && !is_flanked { 18 } else { -overhang });
+    let overhang = if has_merge_at_sides { 10 } else { 0 };
+    let margin = drawing.pick(120, if devices.len() == 2 && !has_merge_at_sides { 18 } else { -overhang });
     let devices = Part::row([left_merge, spread(devices).grow(1), right_merge]).gap(0).padding(margin, 3);
     let wire_length = if has_buttons { drawing.pick(46, 52) } else { drawing.pick(30, 58) };
     let rows = [
@@ -205,14 +209,17 @@ fn fill(drawing: &mut Drawing, node: NodeId, lists: [Vec<Token>; 4], count: Stri
     drawing.arrange_in(area, fitting.held_by(node));
 }
 
-/// Draws a small card for each of a server's versions.
+/// Draws a small card for each of a server's versions, or an empty cart. A vector that all siblings share follows them,
+/// except at the smallest scale.
 fn show_versions(drawing: &mut Drawing, tokens: &Tokens<'_>, id: NodeId, stored: &Siblings) {
+    const SCALE_MIN: i64 = 65;
+
     let cards = |scale: i64| {
         let card = |version| tokens.among(stored, version, tokens.version(version)).scaled(scale);
         let mut cards: Vec<Token> = stored.versions.iter().map(card).collect();
         if cards.is_empty() {
             cards.push(tokens.cart(&stored.union()).scaled(scale));
-        } else if tokens.mechanism == Mechanism::PerObject && scale > 70 {
+        } else if tokens.mechanism == Mechanism::PerObject && scale > SCALE_MIN {
             let counters =
                 tokens.counters(&stored.shared, None).into_iter().filter(|counter| !counter.is_zero());
             let counters = Token::row(counters.map(|counter| counter.token(true).scaled(85))).gap(2);
@@ -221,7 +228,7 @@ fn show_versions(drawing: &mut Drawing, tokens: &Tokens<'_>, id: NodeId, stored:
         cards
     };
 
-    let scales = [drawing.pick(125, 100), 100, 80, 65];
+    let scales = [drawing.pick(125, 100), 100, 80, SCALE_MIN];
     fill(drawing, id, scales.map(cards), format!("{} carts", stored.versions.len()));
 
     let versions = stored.versions.iter().map(notation::version).collect::<Vec<_>>().join(" and ");

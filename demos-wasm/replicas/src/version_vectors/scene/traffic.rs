@@ -50,7 +50,8 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
     });
 }
 
-/// Whether a message changes something, or is a read other than those with which every run starts.
+/// Whether a message is worth showing: a write or its rejection, a read request other than those with which every run
+/// starts, or versions that the receiver lacks or that arrived in an important step.
 fn matters(moment: &View<'_>, transit: &Sent<'_>) -> bool {
     match transit.message {
         Message::Put(_) | Message::Overtaken(_) => true,
@@ -65,6 +66,8 @@ fn matters(moment: &View<'_>, transit: &Sent<'_>) -> bool {
     }
 }
 
+/// The appearance of a message. A write shows its cart and, if vectors have only two entries and it wasn't lost, its
+/// context. A read's response or a sync that matters shows one version, two small ones, or else their number.
 fn style(tokens: &Tokens<'_>, moment: &View<'_>, transit: &Sent<'_>, join: Join) -> MessageStyle {
     let bundle = |siblings: &Siblings| match siblings.versions.as_slice() {
         [] => tokens.cart(&siblings.union()).framed(),
