@@ -15,8 +15,10 @@ use self::recipe::{
     reproducible,
 };
 
-/// Returns a Rust expression for a slice of family names, each with its compressed JavaScript bindings and WebAssembly
-/// module. With `has_exercises`, an extra entry holds the exercise simulator and interpreter.
+/// Builds all demos, and returns a Rust expression for a slice of family names, each with its compressed JavaScript
+/// bindings and WebAssembly module.
+///
+/// With `has_exercises`, an extra entry holds the exercise simulator and interpreter.
 pub(crate) fn list(workspace: &Path, out: &Path, has_exercises: bool) -> Result<String, Box<dyn Error>> {
     let manifest = workspace.join("demos-wasm/page/Cargo.toml");
     for file in [&manifest, &workspace.join("Cargo.toml"), &workspace.join("Cargo.lock")] {

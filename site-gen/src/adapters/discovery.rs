@@ -40,10 +40,12 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
     let root = Folder { path: options.root().to_owned(), files: &files };
     let has_site_toml = options.config.exists();
     let explicit_content = options.content.clone().or_else(|| Some(root.join(config.content.as_ref()?)));
-    // Unless `site.toml` has a content folder, the pages are found as if that file didn't exist.
+    // Unless `site.toml` comes with a named content folder or with `content/`, the pages are found as if it didn't
+    // exist.
     let is_declared =
         has_site_toml && (explicit_content.is_some() || root.join("content").symlink_metadata().is_ok());
 
+    // Find the folder of a generator's configuration, if that isn't the root.
     let folder = match &explicit_content {
         Some(content) => site_folder::above(&root, content),
         None => site_folder::below(&root, is_declared),
@@ -72,6 +74,7 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
         project.layout.host_folders.push(site.root.join("static"));
     }
 
+    // Without a title, fall back on the names of the package and its folders.
     if config.title.is_empty() && project.metadata.title.as_ref().is_none_or(String::is_empty) {
         let folder_name = plain_repository::folder_name(&site.root.path);
         project.metadata.project_name = plain_repository::name(&site.root, folder_name.clone());
@@ -91,6 +94,8 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
         .iter()
         .map(|(name, patterns)| Exclusion::of_site(file.clone(), name, patterns.clone()));
 
+    // Look for nested projects, unless the site has a declared content folder other than its root, or a generator other
+    // than Jekyll.
     let is_repository = (!is_declared || site.content == site.root.path)
         && generators.iter().all(|generator| generator.name == jekyll::NAME);
     let nested =
@@ -131,7 +136,8 @@ pub(super) fn discover_nested(root: &Path, path: &Path, config: &Config) -> Opti
     Some(Discovery { project, rules, content: site.content, diagnostics, files: files.requested() })
 }
 
-/// Returns the content folder for the configuration in `folder`, and an error if that folder is unknown.
+/// Returns the content folder for the configuration in `folder`, and an error if that folder is unknown. The configured
+/// folder wins, then a conventional one, then `content/` if `site.toml` declares the site, and then `folder` itself.
 fn locate_content(
     root: &Folder<'_>,
     folder: &Folder<'_>,
@@ -230,8 +236,8 @@ fn load(
     (project, generators)
 }
 
-/// Records which file declares the generator's redirects, reads the hosts' configuration, and drops the redirects that
-/// are not between literal URLs or whose target is too long.
+/// Records which file declares the generator's redirects, and reads the hosts' configuration. Keeps only the redirects
+/// from a literal path without a fragment to a literal path or a full URL that isn't too long.
 fn complete_redirects(site: &Located<'_>, project: &mut Project, diagnostics: &mut Vec<Diagnostic>) {
     if !project.redirects.is_empty()
         && let Some(file) = detect(&site.folder).find_map(|found| found.config)

@@ -139,6 +139,7 @@ impl Rules {
             Source { path, location, is_translation, bytes, front_matter: Value::Null }
         });
 
+        // Front matter is parsed only for the generators' rules.
         if self.generators.is_empty() {
             return located.collect();
         }
@@ -167,6 +168,7 @@ impl Rules {
                     (current, verdict) if rank == 0 || restricts && current.refusal().is_none() => {
                         *current = verdict
                     }
+                    // An explicit refusal takes precedence over `Ignored`.
                     (current @ Verdict::Ignored(_), explicit @ (Verdict::Draft | Verdict::Withheld(_))) => {
                         *current = explicit
                     }
@@ -208,6 +210,7 @@ impl Rules {
         self.withhold.iter().find_map(|exclusion| exclusion.verdict(source, false))
     }
 
+    /// Reads a static file, or records why it isn't published.
     fn static_file(&self, source: &Source<'_>) -> StaticFile {
         let mut exclusions = self.generators.iter().flat_map(|generator| &generator.static_exclusions);
         let verdict =
@@ -257,6 +260,8 @@ fn generator_verdicts(generator: &Generator, sources: &[Source<'_>], context: &m
 
 /// Lists the files of a static folder without reading them. Each file's path is its URL.
 fn static_sources(Mount { target, source }: &Mount) -> Vec<Source<'static>> {
+    // Skip hidden entries and the output folders of earlier builds. Symbolic links are listed so that they can be
+    // reported.
     let is_visible = |entry: &DirEntry| {
         entry.depth() == 0 || !is_hidden(entry.file_name()) && !entry.path().join(MARKER).exists()
     };

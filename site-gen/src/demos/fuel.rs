@@ -39,7 +39,7 @@ struct Outline {
     globals: u32,
     has_global_section: bool,
     /// For each function with a body, the block type that matches the function's results, or `None` if the function has
-    /// several results.
+    /// several results or one that isn't a number.
     results: Vec<Option<BlockType>>,
 }
 
@@ -59,6 +59,7 @@ pub(super) fn instrument(wasm: &[u8], limits: Limits) -> Result<Vec<u8>, BinaryR
         match payload? {
             Payload::GlobalSection(globals) => add_globals(&mut module, entries(wasm, &globals)),
             Payload::ExportSection(exports) => {
+                // Sections have a fixed order, in which the globals directly precede the exports.
                 if !outline.has_global_section {
                     add_globals(&mut module, (0, &[]));
                 }
@@ -69,6 +70,7 @@ pub(super) fn instrument(wasm: &[u8], limits: Limits) -> Result<Vec<u8>, BinaryR
                 let results = outline.results.get(code.len() as usize).copied().flatten();
                 let results = results.filter(|_| limits == Limits::FuelAndDepth);
                 code.raw(&rewrite(wasm, &body, results, counters)?);
+                // Write the section after its last function.
                 if code.len() as usize == outline.results.len() {
                     module.section(&code);
                 }
@@ -155,7 +157,8 @@ fn add_exports(module: &mut Module, (count, entries): (u32, &[u8]), counters: Co
     module.section(&RawSection { id: SectionId::Export.into(), data: &section });
 }
 
-/// Returns a function's body with fuel and depth accounting added. The original instructions are copied byte for byte.
+/// Returns a function's body with accounting added. The original instructions are copied byte for byte. `results` is
+/// the function's result type, or `None` to count only fuel and not depth.
 fn rewrite(
     wasm: &[u8],
     body: &FunctionBody<'_>,
@@ -230,6 +233,8 @@ fn sites(body: &FunctionBody<'_>) -> Result<Vec<(usize, Site)>, BinaryReaderErro
             Operator::Return => sites.push((offset, Site::Return)),
             _ => {}
         }
+        // A bulk instruction's last operand is its length. With a small constant length, its cost is bounded and isn't
+        // charged.
         follows_small_constant = matches!(operator, Operator::I32Const { value: 0..=1024 });
     }
 

@@ -131,7 +131,7 @@ impl Adapter for Docusaurus {
 }
 
 /// Returns the content folder: the `path` option of the docs plugin, or the folder of the newest release if the site
-/// publishes only released versions.
+/// publishes only released versions or has no `docs` folder.
 fn content_folder(folder: &Folder<'_>, scripts: &Scripts) -> Option<NamedFolder> {
     let main = scripts.main().next();
     let config = main.map(|main| Configuration::read(folder, main));
@@ -166,7 +166,8 @@ fn content_folder(folder: &Folder<'_>, scripts: &Scripts) -> Option<NamedFolder>
     Some(NamedFolder::Literal(format!("versioned_docs/version-{}", versions.first()?)))
 }
 
-/// Reads the settings that determine which files are published, and adds the static folders to the project.
+/// Reads the settings that determine which files are published, and adds the static folders to the project. Reports
+/// unknown plugins, and the settings whose drafts or URLs can't be reproduced.
 fn generator(
     site: &Located<'_>,
     scripts: &Scripts,
@@ -229,6 +230,7 @@ fn generator(
 fn home_page(site: &Located<'_>, main: &Script) -> Option<Mount> {
     let config = Configuration::read(&site.folder, main);
     let presets = config.values.get("presets");
+    // A preset with options is written as `[name, options]`.
     let has_default_pages = presets.items().any(|preset| {
         matches!(preset, Js::List(parts)
             if parts.get(1).is_some_and(|options| options.get("pages") == Js::Undefined))
@@ -293,6 +295,7 @@ fn report_unread_folders(
 
     unread.retain(|name, _| {
         let folder = main.path.with_file_name(name);
+        // The home page may be mounted from `src/pages`, so that folder counts only if it has other Markdown files.
         let is_unread = |file: &DirEntry| {
             SourcePath::new(file.file_name().to_string_lossy()).is_markdown()
                 && project.layout.mounts.iter().all(|mount| !file.path().ends_with(&mount.source))
@@ -339,6 +342,8 @@ fn version_routes(main: &Script) -> Vec<String> {
     names.chain(configured.map(str::to_owned)).collect()
 }
 
+/// Reads the sidebar scripts into the project's navigation. A sidebar's heading is the label of its item in the
+/// navigation bar, or else is derived from its ID.
 fn read_sidebar(
     site: &Located<'_>,
     scripts: &Scripts,

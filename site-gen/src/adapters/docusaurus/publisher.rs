@@ -49,6 +49,7 @@ struct Instance {
 }
 
 impl DocusaurusPublisher {
+    /// Creates an [`Instance`] for each version of each docs plugin whose folder overlaps the content folder.
     pub(super) fn read(
         site: &Located<'_>,
         config: &Configuration<'_>,
@@ -86,7 +87,8 @@ impl DocusaurusPublisher {
             }
         }
 
-        // The content folder doesn't match any known docs instance, so its original URLs are unknown.
+        // No known docs instance matches, so treat the content folder as one. Its original URLs are known only if it is
+        // `docs/` and the configuration has no instance at all.
         if instances.is_empty() {
             let options = config.instances.first().cloned().unwrap_or_else(|| default_options(config));
             let is_standard = Location::of(&config.folder.join("docs")).canonical == content.canonical
@@ -143,6 +145,8 @@ impl DocusaurusPublisher {
         Err(verdict)
     }
 
+    /// Decides whether a file is published, and at which original URLs. `originals` has the paths of all files that
+    /// aren't translations.
     fn verdict(&self, source: &Source<'_>, originals: &BTreeSet<&str>) -> Verdict {
         let language =
             source.path.as_str().split('/').next().filter(|_| source.is_translation).unwrap_or_default();
@@ -268,6 +272,7 @@ impl Instance {
             }
         }
 
+        // A custom parser is a function, which can't be evaluated, so the URLs are then unknown.
         let parser = options.get("numberPrefixParser");
         instance.strips_numbers = parser != Js::Bool(false);
         if let Some(version) = version {

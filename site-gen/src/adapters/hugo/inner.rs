@@ -68,6 +68,7 @@ pub(super) fn visibility(template: &str, parameters: Parameters<'_>) -> BodyVisi
             is_in_comment = comment_start > comment_end;
         }
 
+        // Skip the trim marker of `{{-`, and any `/* … */` comment, which may contain `}}`.
         let opened = opened.trim_start_matches('-').trim_start();
         let comment = opened.strip_prefix("/*").and_then(|comment| comment.split_once("*/"));
         let Some((action, after)) = comment.map_or(opened, |(_, after)| after).split_once("}}") else {
@@ -126,13 +127,17 @@ impl<'a> Reader<'a> {
         let mut block = Block { branch: runs, rest: runs, dot: self.block().dot, ..ROOT };
         if let [keyword @ ("if" | "with" | "range"), condition @ ..] = words {
             let body = self.evaluate(condition);
+            // When this branch runs, and when the `else` branches after it are reached.
             let (branch, rest) = match in_production(condition, self.parameters) {
                 Some(true) => (Always, PreviewOnly),
                 Some(false) => (PreviewOnly, Always),
+                // The condition depends on the build but can't be evaluated, so either branch may be for previews.
                 None if condition.iter().any(|word| is_about_build(word)) => (PreviewOnly, PreviewOnly),
+                // A test of the body itself, or of how the shortcode is written, is not treated as hiding it.
                 None if body == Always || is_about_usage(condition) => (Always, Always),
                 None => (Conditional, Conditional),
             };
+            // `with` and `range` rebind `.`.
             let dot = if *keyword == "if" { block.dot } else { Dot::Value(body) };
             block = Block { branch: runs.min(branch), rest: runs.min(rest), dot, ..ROOT };
         }
@@ -144,6 +149,7 @@ impl<'a> Reader<'a> {
     /// that the pipeline assigns.
     fn evaluate(&mut self, words: &[&'a str]) -> BodyVisibility {
         let assignment = words.iter().position(|word| [":=", "="].contains(word));
+        // Visibilities are ordered from `Never` to `Always`, so `max` acts as “or”, and `min` as “and”.
         let (names, value) = words.split_at(assignment.unwrap_or(0));
         let body =
             value.iter().map(|word| self.body_in(word)).max().unwrap_or(Never).min(self.block().branch);
@@ -155,6 +161,7 @@ impl<'a> Reader<'a> {
         body
     }
 
+    /// The circumstances in which one word of a pipeline, such as `.Inner` or `$text`, contains the shortcode's body.
     fn body_in(&self, word: &str) -> BodyVisibility {
         // Treat the shortcode's store like `.Inner`, because nested shortcodes, such as tabs, pass their bodies to the
         // parent through it.

@@ -82,6 +82,8 @@ impl Page<'_> {
             return member(rule.values, "pattern")?.as_str();
         }
 
+        // Patterns are in `permalinks.page` or `permalinks.section`. A regular page also uses those directly in
+        // `permalinks`.
         let (kind, top_level) =
             if self.entry.kind == Kind::Page { ("page", Some(permalinks)) } else { ("section", None) };
         let tables = member(permalinks, kind).into_iter().chain(top_level).filter_map(Value::as_object);
@@ -123,6 +125,8 @@ impl Page<'_> {
         Some(url)
     }
 
+    /// Returns the URL text for a permalink token without its colon, such as `slug`, or `None` if it can't be
+    /// evaluated.
     fn token(&self, token: &str) -> Option<String> {
         let path = self.entry.page_path();
         let name = path.rsplit('/').next().unwrap_or_default();
@@ -147,6 +151,8 @@ impl Page<'_> {
         Some(self.urlized(&text))
     }
 
+    /// Formats the page's date for a named token or a part of Go's reference date, January 2, 2006. A page without a
+    /// date uses Go's zero time, in the year 1.
     fn date_token(&self, token: &str) -> Option<String> {
         let format = match token {
             "year" => "%-Y",

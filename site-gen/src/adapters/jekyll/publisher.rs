@@ -82,7 +82,8 @@ impl JekyllPublisher {
         self.filter.is_some()
     }
 
-    /// Decides whether a file is published. The date of a post is added to `posts`.
+    /// Decides whether a file is published, and adds a post's date to `posts`, for `limit_posts`. The caller treats
+    /// `Ok` and `Err` alike: `Err` only lets `?` return a refusal early.
     fn verdict(
         &self,
         source: &Source<'_>,
@@ -102,6 +103,7 @@ impl JekyllPublisher {
         let is_page = source.path.is_markdown() || OTHER_FORMATS.contains(&source.extension().as_str());
         let name_date = date_in_name(source.path.name(), &self.zone);
 
+        // First, the cases that don't depend on the values in the file's own front matter.
         match entry.collection {
             Some("drafts") if !context.drafts && self.settings["show_drafts"] != true => {
                 return Err(Verdict::Draft);
@@ -127,6 +129,7 @@ impl JekyllPublisher {
             return Err(Verdict::Draft);
         }
 
+        // Only a document in a collection can be scheduled.
         let date = if entry.collection.is_some() {
             self.date(source, &fields, context)?.or(name_date)
         } else {
@@ -215,6 +218,7 @@ impl JekyllPublisher {
         for set in values::list(&self.settings["defaults"]) {
             let path = set["scope"]["path"].as_str().unwrap_or_default();
             let kind = set["scope"]["type"].as_str();
+            // The type may be singular, such as `post` for `posts`.
             let has_type =
                 kind.is_none_or(|kind| [Some(own_kind), own_kind.strip_suffix('s')].contains(&Some(kind)));
 
@@ -258,7 +262,8 @@ impl Publisher for JekyllPublisher {
     }
 }
 
-/// Returns the front matter of a file in any format. Jekyll copies a file that has none.
+/// Returns the front matter of a file in any format, if it has any. Outside Markdown, front matter that can't be parsed
+/// counts as empty.
 fn front_matter(source: &Source<'_>) -> Option<Map<String, Value>> {
     if source.path.is_markdown() {
         return source.front_matter.as_object().cloned();

@@ -126,6 +126,7 @@ impl Reader<'_> {
                 }
                 Vec::new()
             }
+            // Filters and globs aren't evaluated. The first pattern takes all of the unlisted entries.
             Value::String(pattern) if pattern.starts_with("...") || pattern.contains('*') => {
                 let rest = Value::from(std::mem::take(&mut listing.rest));
                 self.entries(&rest, label, listing, depth)

@@ -58,6 +58,7 @@ fn edit_pattern(settings: &Settings) -> Option<String> {
     let absolute = |uri: String| match uri.chars().next() {
         _ if is_address(&uri) => uri,
         Some('?' | '#') => format!("{repository}{uri}"),
+        // Keep only `https://host` of the repository.
         Some('/') => Vec::from_iter(repository.split('/').take(3)).join("/") + &uri,
         _ => format!("{}/{uri}", repository.trim_end_matches('/')),
     };
@@ -67,6 +68,7 @@ fn edit_pattern(settings: &Settings) -> Option<String> {
         return Some(pattern).filter(|pattern| is_address(pattern) && pattern.contains("{path}"));
     }
 
+    // Material shows an edit link only if this feature is on.
     let is_shown = !is_material(settings) || has_feature(settings, "content.action.edit");
     let uri = match (settings.get("edit_uri"), repository.split('/').nth(2)) {
         (Some(uri), _) => uri.as_str().filter(|uri| !uri.is_empty())?,
@@ -77,9 +79,10 @@ fn edit_pattern(settings: &Settings) -> Option<String> {
     edit_url(&absolute(uri.to_owned()), "")
 }
 
-/// Reads the `announce` block of the theme's `main.html`, unless its text is computed.
+/// Reads the `announce` block of the theme's `main.html`, unless its text is computed or may be hidden.
 fn announced(site: &Located<'_>, folder: &str) -> Option<Announcement> {
     let file = site.folder.file(&format!("{folder}/main.html"))?;
+    // Each part after the first is `statement %} text`. Its tag is the first two words of the statement.
     let parts: Vec<_> = file.text.split("{%").collect();
     let tag = |part: &str| {
         let words = part.split("%}").next().unwrap_or_default().trim_matches(['-', ' ']);
@@ -95,6 +98,7 @@ fn announced(site: &Located<'_>, folder: &str) -> Option<Announcement> {
         parts[..start].concat().rsplit_once("{#").is_some_and(|(_, rest)| !rest.contains("#}"));
     let is_literal = !is_in_comment && block[1..].iter().all(|part| tag(part).starts_with("include "));
     let html: String = block.iter().filter_map(|part| Some(part.split_once("%}")?.1)).collect();
+    // Also reject expressions, comments, and words that suggest hiding by HTML or CSS.
     let is_plain =
         is_literal && !["{{", "{#", "hidden", "display"].iter().any(|marker| html.contains(marker));
     announcement(&file, "announce", &html).filter(|_| is_plain)

@@ -98,7 +98,10 @@ fn expand(word: &str) -> Vec<String> {
     choices.split(',').flat_map(|choice| expand(&format!("{before}{choice}{after}"))).collect()
 }
 
-/// Adds to `found` the shortest path of each key in `value` that no pattern covers. `value` is at `path`.
+/// Adds to `found` the shortest path of each key in `value` that no pattern covers, up to [`KEYS_MAX`]. `value` is at
+/// `path`. Empty strings and lists are skipped.
+///
+/// For example, with the pattern `theme.name`, `{theme: {font: 1}, extra: {a: 1}}` gives `theme.font` and `extra`.
 fn collect<'a>(
     patterns: &[Pattern],
     path: &mut Vec<&'a str>,
@@ -113,6 +116,8 @@ fn collect<'a>(
         let is_covered =
             overlapping.clone().any(|pattern| pattern.segments.len() <= path.len() && pattern.accepts(value));
         let is_empty = *value == "" || value.as_array().is_some_and(Vec::is_empty);
+        // If a `path=value` pattern expects another value, report the key itself. Otherwise, descend if a longer
+        // pattern may cover some of its children.
         let is_other_value = overlapping
             .clone()
             .any(|pattern| pattern.segments.len() == path.len() && pattern.value.is_some())
@@ -135,6 +140,7 @@ fn collect<'a>(
         match item {
             Value::Object(table) => {
                 for (key, inner) in table {
+                    // A null value leaves a key unset, except in a list, where `- name:` still names an entry.
                     if value.is_array() || !inner.is_null() {
                         visit(key, inner, found);
                     }

@@ -255,7 +255,8 @@ pub(in crate::adapters) fn strings(value: &[Node]) -> impl Iterator<Item = &str>
         .filter_map(|item| if let [Node::Text(text)] = item { Some(text.as_str()) } else { None })
 }
 
-/// Reads the import aliases from the `paths` setting of `tsconfig.json`.
+/// Reads the wildcard import aliases, such as `"@/*": ["src/*"]`, from `paths` in `tsconfig.json`. Only the first
+/// target of each is used.
 pub(in crate::adapters) fn path_aliases(folder: &Folder<'_>) -> Vec<Mount> {
     let scripts = Scripts::at(folder, [folder.join("tsconfig.json")].into_iter());
     let Some(config) = scripts.0.first() else { return Vec::new() };

@@ -143,15 +143,19 @@ pub(crate) fn declarations(file: &[Node]) -> impl Iterator<Item = (&str, &[Node]
         |node: &Node, words: &[&str]| matches!(node, Node::Name(name) if words.contains(&name.as_str()));
     let statement_keywords = ["const", "let", "var", "function", "export", "import", "module"];
 
+    // Semicolons are optional, so split before each keyword that starts a statement.
     file.chunk_by(move |_, next| !is_word(next, &statement_keywords)).filter_map(move |statement| {
         let statement = statement.strip_suffix(&[Node::Sign(';')]).unwrap_or(statement);
         let assigned = || statement.splitn(2, |node| *node == Node::Sign('=')).nth(1);
         let (name, value) = match statement {
+            // `module.exports = value`
             [first, ..] if is_word(first, &["module"]) => ("default", assigned()?),
+            // `const name = value`, `function name() { … }`, or `export default value`
             [_, Node::Name(name), rest @ ..] => (name.as_str(), assigned().unwrap_or(rest)),
             _ => return None,
         };
 
+        // If the value ends in a function body, take everything after its first top-level `return`.
         let returned = match value.last()? {
             Node::Group('{', body) => body.splitn(2, |node| is_word(node, &["return"])).nth(1),
             _ => None,
@@ -198,7 +202,9 @@ pub(crate) fn imports(file: &[Node]) -> Vec<(&str, &str, &str)> {
         for item in items(names) {
             match item {
                 [Node::Name(name)] => imports.push((name.as_str(), "default", from.as_str())),
+                // `* as name`
                 [Node::Sign('*'), _, Node::Name(name)] => imports.push((name, "*", from)),
+                // `{ name, exported as local }`
                 [Node::Group('{', list)] => {
                     for binding in items(list) {
                         if let Some(Node::Name(exported)) = binding.first()

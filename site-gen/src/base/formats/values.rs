@@ -24,6 +24,7 @@ pub(crate) fn parse(file: &str, text: &str, format: Format) -> Result<Map<String
             .map_err(|error| (error.message().to_owned(), error.span().unwrap_or_default().start)),
         Format::Json => serde_json::from_str(text)
             .map_err(|error| (error.to_string(), offset(text, error.line(), error.column()))),
+        // The file has only blank lines, comments, and document markers.
         Format::Yaml
             if text.lines().all(|line| matches!(line.split('#').next().map(str::trim), Some("" | "---"))) =>
         {
@@ -133,8 +134,9 @@ pub(crate) fn scalar(value: &Value) -> Option<String> {
 /// The maximum number of occurrences of a key that [`locate`] considers.
 const OCCURRENCES_MAX: usize = 1_000;
 
-/// Finds a key in a file by looking for its segments in order, outside comments. Returns a score for the match, and the
-/// range of the last segment that was found.
+/// Guesses where a dotted key is in a file of any format, by looking for its segments in order, outside comment and
+/// import lines. Returns a score, and the range of the last segment that was found, or `0..0`. Each segment that is
+/// found adds to the score, and deeper ones add more.
 pub(crate) fn locate(text: &str, path: &str) -> (usize, std::ops::Range<usize>) {
     let is_name = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-');
     let mut score = 0;
@@ -151,6 +153,7 @@ pub(crate) fn locate(text: &str, path: &str) -> (usize, std::ops::Range<usize>) 
                 .any(|prefix| before.trim_start().starts_with(prefix));
             let is_key =
                 after.trim_start_matches(' ').starts_with([':', '=', '.', ']', '(', '\n', '\r', ',']);
+            // Reject a part of a longer name, or a segment of a path or URL.
             let is_word = !before.ends_with(is_name) && !before.ends_with('/') && !after.starts_with(is_name);
 
             // The first segment is the least indented one with its name.

@@ -59,7 +59,8 @@ fn without_alternative_text(declaration: &str) -> Option<String> {
     Some(format!("content:{}", value.trim_end()))
 }
 
-/// Splits `text` around the first of `delimiters` that is outside strings, comments and parentheses.
+/// Splits `text` around the first of `delimiters` that is outside strings, parentheses, and `/*! … */` comments. The
+/// text is minified, so other comments aren't recognized.
 fn split<'a>(text: &'a str, delimiters: &[char]) -> Option<(&'a str, char, &'a str)> {
     let mut depth = 0_usize;
     let mut quote = None;
