@@ -91,6 +91,7 @@ pub(crate) fn check(site: &Site, config: &Config, in_templates: &BTreeSet<String
         for (name, value) in all.as_object()?.iter().filter(|(name, value)| !is_privacy_flag(name, value)) {
             let earlier_count = checker.found.len();
             checker.check_key("", name, value, 1);
+            // A key that is read elsewhere has an effect, so its diagnostics are withdrawn.
             let is_read =
                 || *name == commit_key || in_templates.contains(name) || in_text.contains(name.as_str());
             if checker.found.len() > earlier_count && is_read() {
@@ -169,6 +170,7 @@ impl<'a> Checker<'a> {
         self.report(&format!("is ignored because it is not a known key{suggestion}"), hint, false);
     }
 
+    /// Reports a valid key that has no effect on this page. Otherwise, checks the keys nested in its value.
     fn check_known(&mut self, key: &Key, path: &str, value: &'a Value) {
         if let Some((reason, hint)) = self.unmet(key.needs, value) {
             return self.report(&format!("is ignored {reason}"), hint.to_owned(), false);
@@ -188,6 +190,8 @@ impl<'a> Checker<'a> {
         }
     }
 
+    /// Checks the keys of each table against those known below `parent`, and reports a table without the `required`
+    /// key.
     fn check_tables(
         &mut self,
         parent: &str,

@@ -113,6 +113,7 @@ impl Dialect {
         };
         let (inside, after) = text[delimiter.len()..].split_once(delimiter)?;
 
+        // `$x$` is tight, and `$ x^2 $` is like TeX. The text between the signs in `$5 or $6` is neither.
         let is_like_tex = inside.contains(['\\', '^']) || inside.starts_with(['\n', '\r']);
         let leaves_paragraph = inside.contains("\n\n") || inside.contains("\n\r\n");
         let is_tight = inside.trim() == inside && !inside.contains('\n');
@@ -154,8 +155,9 @@ impl Dialect {
         Some((paragraph.len(), format!("$${}$$", on_one_line(paragraph, false))))
     }
 
-    /// Returns the first macro in a piece of prose, and a label for its syntax. `{% … %}` counts as a macro even if
-    /// `has_macros` is off.
+    /// Returns a macro in a piece of prose, and a label for its syntax. Tries the first `{% … %}`, then the first
+    /// `{{ … }}`, then the first tag. If `has_macros` is off, only `{% … %}` and mdBook's preprocessor directives
+    /// count.
     pub(super) fn first_macro(self, text: &str) -> Option<(&str, &'static str)> {
         let between = |opening: &str, closing: &str| {
             let rest = &text[text.find(opening)?..];

@@ -123,6 +123,7 @@ impl Document {
             _ => self.title.as_str(),
         };
 
+        // Check the headings first, because `pieces` decodes the whole body.
         let may_repeat = self.title_id.is_empty()
             && self.headings.iter().any(|heading| structure::titles_match(&heading.text, title));
         let repetition =
@@ -142,6 +143,7 @@ impl Document {
             let mut body = self.pieces();
             let pieces: Vec<Piece> = body.drain(range).collect();
             document.body = Packed::of(&body);
+            // Omit the pieces that start and end the heading.
             document.title_pieces = pieces[1..pieces.len() - 1].to_vec();
         }
         Arc::new(document)
@@ -208,7 +210,8 @@ impl Document {
     }
 }
 
-/// Whether `pieces` contains prose. Links, images and punctuation don't count.
+/// Whether `pieces` contains words, or a structure other than a paragraph. Links, images, inline code and punctuation
+/// don't count.
 fn has_prose(pieces: &[Piece]) -> bool {
     let mut is_linked = false;
     for piece in pieces {

@@ -184,6 +184,7 @@ pub(super) fn tolerate(front_matter: &str, problems: &mut [Diagnostic]) {
     }
 
     for problem in problems {
+        // Severities are ordered from the most severe to the least, so a note stays a note.
         problem.severity = problem.severity.max(crate::Severity::Warning);
     }
 }
@@ -337,6 +338,7 @@ fn yaml(source: &str) -> Result<Values, Failure> {
     }
 
     crate::base::execution::guard::yaml::<Values>(source).map_err(|error| {
+        // Convert the 1-based line and column to an offset.
         let place = error.location().map_or(0, |location| {
             let line = usize::try_from(location.line()).unwrap_or(1).max(1);
             let column = usize::try_from(location.column()).unwrap_or(1).max(1);
@@ -368,6 +370,7 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
+    /// Converts the known keys and reports invalid values. The keys that aren't removed from `values` become `extra`.
     fn read(&mut self, mut values: Values) -> FrontMatter {
         if let Some(tag) = values.get("lang").and_then(Value::as_str)
             && let Some(problem) =
@@ -385,6 +388,7 @@ impl Reader<'_> {
             order: self.take(&mut values, "order", "a number", Value::as_f64),
             label: None,
             is_hidden: false,
+            // The order matters: `draft` and `slug` are each inspected before they are removed.
             says_draft: values.get("draft").is_some_and(Value::is_boolean),
             draft: self.take(&mut values, "draft", "`true` or `false`", Value::as_bool).unwrap_or_default(),
             language: LANGUAGE.iter().find_map(|key| values.get(*key)?.as_str().map(str::to_owned)),
@@ -395,7 +399,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Reads the slug: a path below the site root, without leading or trailing `/`. It becomes a folder in the output.
+    /// Removes and validates the slug, which becomes a folder in the output. Its outer slashes are trimmed, except that
+    /// `/name` on a page in a subfolder keeps the leading one, so that it still replaces the whole path.
     fn slug(&mut self, values: &mut Values) -> Option<String> {
         let slug = self.text(values, "slug")?;
         let path = slug.trim().trim_matches('/');
@@ -421,6 +426,7 @@ impl Reader<'_> {
         None
     }
 
+    /// Removes `key` from `values` and returns it as a string. Reports a list or table.
     fn text(&mut self, values: &mut Values, key: &str) -> Option<String> {
         let rest_of_line = self.text[self.place(key).end..].lines().next().unwrap_or_default();
         let written = rest_of_line
@@ -439,6 +445,8 @@ impl Reader<'_> {
         })
     }
 
+    /// Removes `key` from `values` and converts it. If that fails, reports that it must be `wanted`. Null counts as
+    /// absent.
     fn take<T>(
         &mut self,
         values: &mut Values,

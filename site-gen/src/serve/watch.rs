@@ -82,6 +82,7 @@ impl Watcher {
                 return;
             }
 
+            // A change is structural if it may have created, removed or renamed the path.
             let is_structural = match event.kind {
                 EventKind::Modify(kind) => matches!(kind, ModifyKind::Name(_)),
                 _ => true,
@@ -154,6 +155,8 @@ impl Watcher {
     }
 
     /// Records that a build is starting in response to the changes in `batch`.
+    ///
+    /// Also removes the watches that those changes may have broken, so that the build recreates them.
     pub(super) fn begin_build(&mut self, batch: &Batch) {
         self.build_start = SystemTime::now();
 
@@ -165,10 +168,12 @@ impl Watcher {
         // The operating system drops the watch on a removed folder even if a new folder takes its name, so that watch
         // must be recreated.
         // A symbolic link to a folder shares its watch with that folder, so removing the link ends both.
-        let links: Vec<_> = batch.paths.iter().filter(|path| path.is_symlink() || !path.exists()).collect();
+        // Any path that no longer exists may have been such a link.
+        let possible_links: Vec<_> =
+            batch.paths.iter().filter(|path| path.is_symlink() || !path.exists()).collect();
         let is_replaced = |folder: &Path| {
             batch.paths.iter().any(|path| folder.starts_with(path))
-                || links.iter().any(|link| link.starts_with(folder))
+                || possible_links.iter().any(|link| link.starts_with(folder))
         };
         let replaced = self.watches.extract_if(.., |folder, _| renews_all || is_replaced(folder));
         for (folder, _) in replaced {
@@ -211,6 +216,8 @@ impl Watcher {
         self.watch(sources)
     }
 
+    /// Replaces the sources, adds and removes watches to match, and reports changes that the new watches missed. If a
+    /// recursive watch fails, the others are still set up before the error is returned.
     fn watch(&mut self, sources: Sources) -> Result<(), Error> {
         let wanted = sources.watches();
         let unknown: Vec<_> = sources.entries().filter(|file| !self.known.contains(*file)).cloned().collect();

@@ -54,6 +54,7 @@ impl Site {
             ..Self::default()
         };
 
+        // Collect the hidden text before the drafts are removed, so that its private images are never found by name.
         let hidden = if config.wiki_links {
             super::hidden_texts(&documents, &BTreeMap::new(), config)
         } else {
@@ -70,6 +71,7 @@ impl Site {
             documents.into_iter().map(|page| page.with_exercises(&exercises, &mut problems)).collect();
         problems.extend(site.take_not_found_page(&mut documents, config));
 
+        // Save the summaries before the navigation takes them, then keep those that it uses.
         site.summaries =
             documents.iter().filter(|page| page.path.name().starts_with("SUMMARY.")).cloned().collect();
         let mut navigations = Navigations::take(&mut documents, config, |path| site.selection.allows(path));
@@ -96,6 +98,7 @@ impl Site {
         problems.extend(site.add_pages(documents, &navigations, config));
         let redirects = site.resolve_links(config, hidden, &mut problems);
 
+        // Compare the navigation with the pages that exist.
         for contents in navigations.all() {
             problems.extend(site.missing_summary_entries(contents, config));
         }
@@ -110,6 +113,7 @@ impl Site {
             site.finish_public_folder();
         }
 
+        // Now that the links are known, settle which files and URLs are published.
         problems.extend(site.unread_pages());
         site.drop_unlinked_files(|selection, path| {
             path.starts_with(OUTSIDE) || selection.verdict(path) == Some(&Verdict::IfLinked)
@@ -212,6 +216,7 @@ impl Site {
         hidden: Vec<HiddenText>,
         problems: &mut Vec<Diagnostic>,
     ) -> Vec<(String, PageIndex)> {
+        // Resolve everything before storing any result, because the index borrows the site.
         let link_index = links::LinkIndex::of(self, &config.project);
         let targets: Vec<Vec<Target>> =
             parallel::map(&self.pages, |page| links::targets(self, page, config, &link_index));
@@ -222,6 +227,7 @@ impl Site {
         let not_found_targets =
             self.not_found.as_ref().map(|page| links::targets(self, page, config, &link_index));
 
+        // Resolve the anchors of navigation entries that link to sections.
         let mut listed = self.listed.clone();
         for (page, id) in listed.values_mut().flatten().filter_map(|entry| entry.section.as_mut()) {
             *id = link_index.anchor(self, *page, id).map(|anchor| anchor.id).unwrap_or_default();
@@ -242,6 +248,7 @@ impl Site {
         self.moves = moves;
         problems.extend(invalid_moves.into_iter().chain(self.follow_moved_anchors()));
 
+        // Record what the remaining dead links point to, such as a folder that has files but no pages.
         let has_files = |path: &&str| {
             let inside = format!("{path}/");
             self.files.range(inside.clone()..).next().is_some_and(|(file, _)| file.starts_with(&inside))

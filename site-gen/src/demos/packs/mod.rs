@@ -68,13 +68,13 @@ struct Load<'a> {
 }
 
 impl Load<'_> {
-    fn reported(&mut self, config: &PackConfig, failure: Failure) -> Failure {
+    fn report(&mut self, config: &PackConfig, failure: Failure) -> Failure {
         self.problems.push(config.error(&failure.message, failure.hint.as_deref()));
         failure
     }
 
     fn fail(&mut self, config: &PackConfig, message: String, hint: &str) -> Failure {
-        self.reported(config, Failure { message, hint: Some(hint.to_owned()) })
+        self.report(config, Failure { message, hint: Some(hint.to_owned()) })
     }
 }
 
@@ -108,8 +108,8 @@ impl Loader {
             let Some(module) = module else { continue };
 
             let pack = module.and_then(|wasm| {
-                let pack = self.pack(&config.name, wasm).map_err(|failure| load.reported(config, failure))?;
-                demos.check_ids(&pack).map_err(|failure| load.reported(config, failure))?;
+                let pack = self.pack(&config.name, wasm).map_err(|failure| load.report(config, failure))?;
+                demos.check_ids(&pack).map_err(|failure| load.report(config, failure))?;
                 Ok(pack)
             });
             match pack {
@@ -160,6 +160,8 @@ impl Loader {
 
     /// Returns the WebAssembly module for a pack's crate. Compiles the crate unless a cached or committed module can be
     /// used or Cargo is unavailable.
+    ///
+    /// Returns `None` if a background job has not produced a module, and there is no current committed one.
     fn crate_module(
         &mut self,
         config: &PackConfig,
@@ -216,6 +218,7 @@ impl Loader {
         let job = Job::Pack(config.name.clone());
         match self.jobs.crate_module(job, inputs, load.progress, cached, compile)? {
             Ok(Some(wasm)) => self.store(config, folder, profile, wasm, load).map(Some),
+            // The background job has no module yet, so the committed one stands in.
             Ok(None) if is_current => Ok(committed.map(Ok)),
             Ok(None) => Ok(None),
             Err(errors) => {

@@ -93,6 +93,7 @@ impl Package {
             ));
         }
 
+        // An import's path is the last quoted text on its line.
         let imports = script.lines().filter(|line| line.starts_with("import "));
         let mut imports = imports.filter_map(|line| line.rsplit(['\'', '"']).nth(1));
         match imports.find(|path| !self.files.contains_key(path.trim_start_matches("./"))) {

@@ -55,6 +55,7 @@ pub(super) struct Css {
 }
 
 impl Css {
+    /// Returns the position after one more character.
     fn after(mut self, character: char) -> Self {
         let is_escaped = std::mem::take(&mut self.is_escaped);
         self.is_in_declaration |= !character.is_whitespace();
@@ -75,6 +76,8 @@ impl Css {
     }
 
     /// Whether a value at this position leaves the declaration open, and its own brackets and strings closed.
+    ///
+    /// Trailing semicolons are ignored. Unless the position is in a string, the value must not start a comment.
     pub(super) fn contains(self, value: &str) -> bool {
         let mut css = self;
         for character in value.trim_end().trim_end_matches(';').chars() {
@@ -119,7 +122,8 @@ pub(super) fn of(parts: &[Part], is_markdown: bool) -> Vec<Context> {
     contexts.map(|(hole, context)| in_markdown(&text, &code, *hole, context)).collect()
 }
 
-/// Corrects the context that the hole at offset `hole` has in HTML.
+/// Returns the context of the placeholder at offset `hole`. Markdown code, a link's destination and a quoted argument
+/// override `in_html`, the context that it has if the text is read as HTML.
 fn in_markdown(text: &str, code: &Code, hole: usize, in_html: Context) -> Context {
     let line = recent_line(&text[..hole]).1;
     let is_open =
@@ -128,6 +132,7 @@ fn in_markdown(text: &str, code: &Code, hole: usize, in_html: Context) -> Contex
     match code.around(hole) {
         _ if in_html == Context::Comment => in_html,
         Some(code) => {
+            // The delimiter is the run of backticks or tildes that opens the code. Three or more can be a fence.
             let before = &text[code.start..hole];
             let opening = &before[prefix_length(before)..];
             let mark = if opening.starts_with('~') { '~' } else { '`' };
@@ -144,12 +149,14 @@ fn in_markdown(text: &str, code: &Code, hole: usize, in_html: Context) -> Contex
     }
 }
 
+/// Reads `text` as HTML, and returns the context of the placeholder at each of the ascending offsets in `holes`.
 fn in_html(text: &str, holes: &[usize], is_markdown: bool) -> Vec<Context> {
     let mut contexts = Vec::new();
     let mut preformatted_depth = 0usize;
     let is_preformatted = |name: &str| matches!(name, "code" | "pre");
 
     for (token, range) in html::tokens(text) {
+        // Each hole before this token already has a context.
         let rest = &holes[contexts.len()..];
         let inside = &rest[..rest.partition_point(|hole| *hole < range.end)];
         let context = match token {
@@ -183,11 +190,13 @@ fn in_tag(tag: &Tag<'_>, holes: &[usize]) -> Vec<Context> {
     }
 
     for (name, value) in tag.attributes.iter().filter(|(_, value)| !value.is_empty()) {
+        // `value` is a slice of the tag's source, so the addresses give its offset.
         let start = value.as_ptr().addr() - tag.source.as_ptr().addr();
         let end = start + value.len();
         let quotes = if tag.source[..start].ends_with(['"', '\'']) {
             Quotes::Present
         } else if value.len() == 1 {
+            // If the value has a placeholder, it has nothing else.
             Quotes::MissingAroundValue
         } else {
             Quotes::Missing

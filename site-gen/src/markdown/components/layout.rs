@@ -90,6 +90,8 @@ impl Output {
             return 0;
         }
 
+        // A block starts on its own line, unless it directly follows a list marker. Markdown also gets a blank line on
+        // each side.
         let (prefix, content) = page.line();
         let starts_item = content.is_empty() && prefix.contains(|c: char| !c.is_whitespace() && c != '>');
         let blank_lines = usize::from(self.is_markdown);
@@ -99,6 +101,7 @@ impl Output {
         }
 
         let mut block = if self.is_markdown { self.markdown_block() } else { self.html_block() };
+        // Text after the call moves to a new line, without its leading spaces.
         let rest = following.trim_start_matches([' ', '\t', '\r']);
         let continues = !rest.is_empty() && !rest.starts_with('\n');
         block.generate(&"\n".repeat(blank_lines + usize::from(continues)), self.source);
@@ -142,6 +145,7 @@ impl Output {
         self.with_bodies(self.text.replace(INCLUDE, "").trim())
     }
 
+    /// Replaces each [`BODY`] placeholder in `text` with the next body.
     fn with_bodies(&self, text: &str) -> Traced {
         let mut traced = Traced::default();
         let mut bodies = self.bodies.iter();
@@ -185,6 +189,9 @@ impl Output {
 
     /// Inserts each body of one paragraph directly into its element, if that can't contain a paragraph. Returns the text
     /// and the remaining bodies.
+    ///
+    /// For example, a body in `<summary>` gives `<summary markdown>the *body*</summary>`. The attribute makes the text
+    /// Markdown. Each remaining body keeps its [`BODY`] placeholder.
     fn with_inline_bodies(&self) -> (String, Vec<&Traced>) {
         let mut text = String::new();
         let mut open: Vec<OpenElement> = Vec::new();

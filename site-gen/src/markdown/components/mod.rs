@@ -187,6 +187,7 @@ impl Expansion<'_> {
             // In `List<Item>`, the name in brackets is not a call.
             let is_bare =
                 call.is_unclosed() && call.form == Form::Element && call.arguments.trim().is_empty();
+            // A call that starts before `at` is inside the previous call, which expands its own body.
             if call.opening.start < at || is_bare {
                 continue;
             }
@@ -209,6 +210,7 @@ impl Expansion<'_> {
                 && let Some(output) = self.render(&call, input, parent, index, placement)
             {
                 let length = page.text.len();
+                // An open row is a table row without a leading pipe. It is left alone if the parent call is in a cell.
                 let row = || last_line(&text[..call.opening.start]).1;
                 let is_open_row = own == Placement::Cell && parent.placement < own && !row().starts_with('|');
                 if is_open_row {
@@ -307,7 +309,8 @@ impl Expansion<'_> {
             return None;
         }
 
-        // The body may be empty only because a call in it failed, so a sample shows whether it would be used.
+        // Discard the body's problems if the template omits the body. The body may be empty only because a call in it
+        // failed, so a sample shows whether it would be used.
         if self.problems.len() > earlier_problems {
             let sample = if body.text.is_empty() { "sample" } else { body.text.as_str() };
             let trial = parts::render(self.templates, template, context.clone(), sample);
@@ -339,6 +342,8 @@ impl Expansion<'_> {
         Some(output)
     }
 
+    /// Reports a template's rendering error at the call, with the position in the template as a hint. Stops the
+    /// expansion if the output is too large.
     fn report_failure(
         &mut self,
         call: &Call<'_>,
@@ -349,6 +354,7 @@ impl Expansion<'_> {
     ) {
         let Diagnostic { file, place, message, .. } = self.templates.files.of_rendering(template, error);
         let line = place.map_or(String::new(), |place| format!(":{}:{}", place.line, place.column));
+        // Templates cannot name this internal variable, so the message shouldn't list it.
         let message = message.replace(&format!("{}, ", parts::HAS_BODY), "");
 
         let lacks_parent = parent.depth == 0 && self.templates.variables(template).contains("parent");

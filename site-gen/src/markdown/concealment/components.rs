@@ -31,6 +31,8 @@ pub(crate) struct Components(BTreeMap<String, bool>);
 
 impl Components {
     /// Adds the components of a source file. `name` is the name under which its default export is usually imported.
+    ///
+    /// A script may declare several components. Any other file is one component, which may have named slots.
     pub(crate) fn add_file(&mut self, name: &str, source: &str, is_script: bool) {
         if !is_script {
             for (at, _) in source.match_indices("<slot ").take(SLOTS_MAX) {
@@ -61,7 +63,8 @@ impl Components {
         }
     }
 
-    /// Adds the names under which a script registers components, as in `component('A', B)` or `A: () => null`.
+    /// Adds the names under which a script registers components that may hide their children, as in `component('A', B)`
+    /// or `A: () => null`.
     pub(crate) fn add_registrations(&mut self, source: &str) {
         let own = self.in_page(source);
         let calls =
@@ -91,6 +94,7 @@ impl Components {
         let mut own = Self::default();
         for line in text.lines().filter(|line| !line.contains('{')) {
             let Some((name, file)) = import(line.trim_start()) else { continue };
+            // Both `./Card.vue` and `./Card/index.js` refer to the project's `Card`.
             let mut names = file.rsplit('/').filter_map(|name| name.split('.').next());
             if let Some(hides) = names.find(|name| *name != "index").and_then(|stem| self.0.get(&key(stem))) {
                 own.insert(name, *hides);
@@ -103,8 +107,9 @@ impl Components {
         own
     }
 
-    /// Whether an element is a component that may hide its content. An element without a body is judged only by its
-    /// name, because a component without children is not necessarily hidden.
+    /// Whether an element is a component that may hide its content. A known component is judged by its source, and any
+    /// other by [`HIDING_NAMES`]. An element without a body must have one of those names in either case, because a
+    /// component without children is not necessarily hidden.
     pub(super) fn hides(&self, in_page: &Self, name: &str, has_body: bool) -> bool {
         if !name.starts_with(char::is_uppercase) && !name.contains('-') {
             return false;
@@ -133,8 +138,8 @@ fn key(name: &str) -> String {
     name.replace('-', "").to_lowercase()
 }
 
-/// Returns the top-level functions of a script, each with its name and its code up to the next statement. An anonymous
-/// default export is named `default`.
+/// Returns a script's top-level functions that may be components: those with a capitalized name, and an anonymous
+/// default export, which is named `default`. Each comes with its code, up to the next `export`, `const` or `function`.
 fn declarations(source: &str) -> impl Iterator<Item = (&str, &str)> {
     let is_start = |at: &usize| {
         ["export ", "const ", "function "].iter().any(|keyword| source[*at..].starts_with(keyword))
@@ -144,6 +149,7 @@ fn declarations(source: &str) -> impl Iterator<Item = (&str, &str)> {
 
     (1..starts.len()).filter_map(move |index| {
         let code = &source[starts[index - 1]..starts[index]];
+        // For `export const Card = () => …`, the head is `export const Card`.
         let head = code.split(['(', '=', ':', '<', '\n']).next()?;
         let name = head.split_whitespace().next_back()?;
         let name = if head.starts_with("export default") && name == "function" { "default" } else { name };
@@ -153,7 +159,8 @@ fn declarations(source: &str) -> impl Iterator<Item = (&str, &str)> {
     })
 }
 
-/// Whether a component never renders its children, or renders them under a condition that the reader doesn't control.
+/// Guesses whether a component never renders its children, or renders them under a condition that the reader doesn't
+/// control. A component that reads the build mode always counts.
 fn may_hide(code: &str) -> bool {
     let has = |words: &[&str]| words.iter().any(|word| code.contains(word));
 
@@ -161,6 +168,8 @@ fn may_hide(code: &str) -> bool {
     let is_use = |at: &usize| !code[..*at].trim_end().ends_with('(');
     let uses = CHILDREN.iter().flat_map(|word| code.match_indices(word)).map(|(at, _)| at).filter(is_use);
     let uses: Vec<_> = uses.take(USES_MAX).collect();
+    // The children may be rendered indirectly, as with `{...props}`. One mention of `children`, or of `props` as a
+    // whole, may be only the parameter.
     let forwards = has(&["...", "import(", "Astro.slots", "useSlots"])
         || code.matches("children").count() > 1
         || code.matches("props").count() > code.matches("props.").count() + 1;
@@ -170,28 +179,39 @@ fn may_hide(code: &str) -> bool {
 
     let is_guarded = has(&["return null", "? children", "&& children", "? null"])
         || !uses.is_empty() && uses.iter().all(|at| is_under_condition(code, *at));
-    let reads_environment = has(&["NODE_ENV", "env.DEV", "env.PROD", "env.MODE"]);
-    reads_environment || is_guarded && (has(&ENVIRONMENT) || !has(&INTERACTION))
+    let reads_build_mode = has(&["NODE_ENV", "env.DEV", "env.PROD", "env.MODE"]);
+    reads_build_mode || is_guarded && (has(&ENVIRONMENT) || !has(&INTERACTION))
 }
 
-/// Whether the code at offset `at` is in a JSX condition, a Svelte `if` block, or an element with `v-if`.
+/// Guesses from the text whether the code at offset `at` is rendered conditionally in Vue, Svelte or JSX.
 fn is_under_condition(code: &str, at: usize) -> bool {
     let before = &code[..at];
-    let tags_start = before.rfind('<').unwrap_or(0);
-    let tags_end = code[at..].find('>').map_or(at, |end| at + end);
-    let tags = &code[tags_start..tags_end];
-    let root = before.split_once("<template>").and_then(|(_, rest)| rest.split('>').next());
+    let is_in_svelte_if = || before.matches("{#if").count() > before.matches("{/if").count();
+    has_vue_condition(code, at) || is_in_svelte_if() || ends_in_jsx_condition(before)
+}
+
+/// Whether `v-if` or `v-show` is on the tag at offset `at`, the tag before it, or the template's root element. Other
+/// ancestors are not checked, and after an end tag, only the root is.
+fn has_vue_condition(code: &str, at: usize) -> bool {
+    let before = &code[..at];
     let has_directive = |tag: &str| tag.contains("v-if") || tag.contains("v-show");
 
-    has_directive(tags) && !tags.starts_with("</")
-        || root.is_some_and(has_directive)
-        || before.matches("{#if").count() > before.matches("{/if").count()
-        || ends_in_jsx_condition(before)
+    // For the slot in `<main><p v-if="a"><slot>`, the nearest tags are `<p v-if="a"><slot`.
+    let previous_tag_start = before.rfind('<').unwrap_or(0);
+    let own_tag_end = code[at..].find('>').map_or(at, |end| at + end);
+    let nearest_tags = &code[previous_tag_start..own_tag_end];
+    if has_directive(nearest_tags) && !nearest_tags.starts_with("</") {
+        return true;
+    }
+
+    let root_tag = before.split_once("<template>").and_then(|(_, rest)| rest.split('>').next());
+    root_tag.is_some_and(has_directive)
 }
 
 /// Whether the code in `before` ends inside an expression that `&&` or `?` guards.
 fn ends_in_jsx_condition(before: &str) -> bool {
     // Collect the enclosing code of the current statement, without the expressions that have already ended.
+    // It starts after the last `return` or Astro's `---`. `open` has its text at each level of braces.
     let statement =
         before.rsplit("return").next().and_then(|code| code.rsplit("\n---").next()).unwrap_or(before);
     let mut open = vec![String::new()];
@@ -205,6 +225,7 @@ fn ends_in_jsx_condition(before: &str) -> bool {
         }
     }
 
+    // A guard precedes an element or ends the text. Astro's `slots.has` only tests whether there is content.
     open.iter().any(|code| {
         ["&&<", "&&(", "?<", "?("].iter().any(|guard| code.contains(guard)) && !code.contains("slots.has")
             || code.ends_with("&&")

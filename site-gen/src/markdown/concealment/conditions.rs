@@ -107,16 +107,19 @@ impl Scope<'_> {
             _ => &["$frontmatter.", "frontmatter."],
         };
         let key = prefixes.iter().find_map(|prefix| name.strip_prefix(prefix));
-        let is_own = |key: &&str| key.split('.').next().is_some_and(|first| self.page.get(first).is_some());
-        let (mut value, path) = match key.filter(is_own) {
+        let is_in_front_matter =
+            |key: &&str| key.split('.').next().is_some_and(|first| self.page.get(first).is_some());
+        let (mut value, path) = match key.filter(is_in_front_matter) {
             Some(key) => (self.page, key),
             None => (self.project, name),
         };
 
         for (depth, member) in path.split('.').enumerate() {
             // A missing member of a known table is null, unless a plugin's code or the environment may define it.
-            let is_open = self.language == TemplateLanguage::Jinja || path.starts_with("import.");
-            let is_null = depth > 0 && !is_open && member != "size";
+            let may_be_defined_elsewhere =
+                self.language == TemplateLanguage::Jinja || path.starts_with("import.");
+            // Liquid computes `size`, so it has a value without being a member.
+            let is_null = depth > 0 && !may_be_defined_elsewhere && member != "size";
             value = match value.as_object()?.get(member) {
                 Some(value) => value,
                 None if is_null => return Some(Value::Null),

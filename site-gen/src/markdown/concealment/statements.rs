@@ -42,6 +42,7 @@ impl<'a> Page<'a> {
                 ends.find(|end| ["{:/}", "{:/comment}"].iter().any(|tag| self.text[*end..].starts_with(tag)));
 
             at = match end {
+                // `{::comment /}` closes itself.
                 _ if self.text[..opened].ends_with("/}") => opened,
                 Some(end) => self.after("}", end),
                 None => return,
@@ -62,6 +63,7 @@ impl<'a> Page<'a> {
 
         let statements = self.statements(delimiters);
         let is_liquid = self.scope.language == TemplateLanguage::Liquid;
+        // A tag opens a block only if the page has an end tag for its name.
         let block_names: HashSet<_> =
             statements.iter().filter_map(|tag| tag.name.strip_prefix("end")).collect();
 
@@ -79,7 +81,9 @@ impl<'a> Page<'a> {
             let is_assignment = name == "assign" || name == "set" && argument.contains('=');
             // The arms that `continue` skip hiding the tag itself.
             match name {
+                // The innermost block ends.
                 _ if name.strip_prefix("end") == Some(innermost) && !blocks.is_empty() => drop(blocks.pop()),
+                // Inside a comment, only a nested comment opens a block.
                 _ if innermost == "comment" && name != "comment" => {}
                 "else" | "elsif" | "elif" | "when" => match blocks.last_mut() {
                     Some(block) => self.enter_branch(block, statement),
@@ -92,8 +96,10 @@ impl<'a> Page<'a> {
                 }
                 "liquid" => self.report(Reason::unknown("{% liquid %}"), statement.span.clone()),
                 _ if is_assignment || name.starts_with('#') => {}
+                // Other standalone tags, and blocks that show their bodies, stay in the text.
                 _ if !block_names.contains(name) || SHOWING.split(' ').any(|known| known == name) => continue,
                 _ => {
+                    // Any other tag opens a block, with no branch taken yet. Its body is hidden by default.
                     let chain = Chain(Some(false));
                     let mut block = Block { name, is_reached: shows, shows: false, chain, subject: argument };
                     match name {
@@ -119,6 +125,7 @@ impl<'a> Page<'a> {
         let mut blocks: Vec<(Chain, Option<usize>)> = Vec::new();
         for Statement { span, name, argument } in self.statements(delimiters) {
             let mut chain = Chain(Some(false));
+            // An end tag ends the current branch. So do `else` and `elsif`, which then start another in the same chain.
             let is_end = matches!(name, "endif" | "endunless" | "endcomment" | "endcase" | "endfor");
             if (is_end || matches!(name, "else" | "elsif"))
                 && let Some((earlier, unreachable)) = blocks.pop()
@@ -142,6 +149,8 @@ impl<'a> Page<'a> {
         }
     }
 
+    /// Starts the branch of `block` that `statement` opens, which is shown only if it is known to be taken. In a block
+    /// that is reached, reports the first condition that leaves this unknown.
     fn enter_branch(&mut self, block: &mut Block<'_>, statement: &Statement<'_>) {
         let Statement { name, argument, .. } = *statement;
         let holds = match name {
@@ -175,6 +184,7 @@ impl<'a> Page<'a> {
         let following = &self.text[statements[end].span.end..limit];
         let paragraph = following.trim_start().split("\n\n").next().unwrap_or_default();
 
+        // Look for `{{ name }}`, `{{name}}`, or an include's argument such as `content=name`.
         let name = statements[0].argument;
         [format!("{{{{ {name} "), format!("{{{{{name}}}}}"), format!("={name} ")]
             .iter()
@@ -184,6 +194,7 @@ impl<'a> Page<'a> {
     /// Lists the tags outside `raw` blocks. A Jinja comment is listed as a tag named `#`.
     fn statements(&self, [open, close, comment, comment_end]: &[String; 4]) -> Vec<Statement<'a>> {
         let text = self.text;
+        // A tag or comment that opens after the last closing delimiter is never closed, and is skipped.
         let last_close = text.rfind(close.as_str()).unwrap_or(0);
         let last_comment_end = text.rfind(comment_end.as_str()).unwrap_or(0);
         let has_comments = self.scope.language == TemplateLanguage::Jinja;
@@ -218,6 +229,7 @@ impl<'a> Page<'a> {
                 }
             }
 
+            // Search again only for a delimiter that has been passed.
             if next_tag.is_some_and(|offset| offset < at) {
                 next_tag = self.find(open, at);
             }

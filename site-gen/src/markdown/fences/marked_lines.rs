@@ -36,6 +36,7 @@ pub(in crate::markdown) fn by_number(info: &Info<'_>, code: &str) -> Marks {
         }
     }
 
+    // Expand each `3` or `3-5` into line numbers, up to the code's last line.
     let ranges = lists.into_iter().flat_map(|(list, element)| {
         list.split(|c: char| !c.is_ascii_digit() && c != '-').filter_map(move |range| {
             let (first, last) = range.split_once('-').unwrap_or((range, range));
@@ -66,6 +67,7 @@ pub(in crate::markdown) fn by_comment(code: MappedText, marks: &mut Marks) -> Ma
             Some(Directive { before, element: requested, line_count }) => {
                 element = requested;
                 lines_left = line_count;
+                // A comment on its own line is removed with that line, so it applies from the next one.
                 if before.is_empty() {
                     continue;
                 }
@@ -92,6 +94,8 @@ struct Directive<'a> {
     line_count: usize,
 }
 
+/// Parses a line that ends with a highlighting comment. For example, `a() // [!code ++:3]` marks three lines with
+/// `ins`.
 fn parse_directive(line: &str) -> Option<Directive<'_>> {
     COMMENTS.iter().find_map(|(start, end)| {
         let line = line.trim_end().strip_suffix(end)?.trim_end();
@@ -99,6 +103,7 @@ fn parse_directive(line: &str) -> Option<Directive<'_>> {
 
         let (element, line_count) = match words {
             "highlight-next-line" | "highlight-line" => ("mark", 1),
+            // The marking lasts until the next directive replaces the count.
             "highlight-start" => ("mark", usize::MAX),
             "highlight-end" => ("mark", 0),
             _ => {

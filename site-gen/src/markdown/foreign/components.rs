@@ -51,6 +51,8 @@ impl<'a> Found<'a> {
     }
 
     /// Handles an MDX tag. A capitalized tag is a component; other tags may have expressions in their attributes.
+    ///
+    /// Returns the offset at which to resume scanning, or `None` if no tag or one-line comment is handled at `start`.
     pub(super) fn tag(&mut self, start: usize) -> Option<usize> {
         let rest = &self.text[start..];
         if rest.starts_with("<!--") {
@@ -109,7 +111,9 @@ impl<'a> Found<'a> {
         let tokens = html::tokens(&html);
         let span = |tag: &Tag<'_>| start..start + 1 + tag.name.len();
 
+        // The arms that yield a text replace only the start tag, with that text. The others finish on their own.
         let words = match tokens.first() {
+            // A dotted name, such as `<Terms.Quorum />`.
             Some((Token::Open(tag), _)) if !member.is_empty() => {
                 self.member(start..end, tag, member);
                 return Some(end);
@@ -120,7 +124,9 @@ impl<'a> Found<'a> {
             {
                 return None;
             }
-            Some((Token::Open(tag), _)) if let Some((length, text)) = pair(tag, &self.text[end..]) => {
+            Some((Token::Open(tag), _))
+                if let Some((length, text)) = convert_wrapper(tag, &self.text[end..]) =>
+            {
                 self.problems.extend(approximation_note(tag, span(tag)));
                 self.change(start..end + length, text);
                 return Some(end + length);
@@ -128,6 +134,7 @@ impl<'a> Found<'a> {
             Some((Token::Open(tag), _))
                 if tag.name == "badge" && self.text.starts_with('#') && tag.source.ends_with("/>") =>
             {
+                // A badge in a heading becomes a superscript.
                 format!("{BADGE}{}</sup>", words(tag))
             }
             Some((Token::Open(parsed), _)) if let Some(image) = image_markdown(parsed, tag) => {
@@ -150,10 +157,14 @@ impl<'a> Found<'a> {
     }
 
     /// Removes attributes whose value is an expression. Numbers, strings and imported files are kept as plain values.
+    ///
+    /// For example, `<a width={2} onClick={go}>` gives `<a width="2">`. An expression in `style` is always removed, and
+    /// the removal of a link's or image's URL is reported.
     fn without_expressions(&mut self, tag: Range<usize>) -> String {
         let mut html = String::new();
         let mut rest = &self.text[tag.clone()];
         while let Some(equals) = rest.find("={") {
+            // `before` ends with the attribute's name, and `value` starts with `=`. `length` includes both braces.
             let (before, value) = rest.split_at(equals);
             let length = braces(&value[1..]).unwrap_or(value.len() - 1);
             let expression = value[1..=length].trim_matches(['{', '}', ' ']);
@@ -245,6 +256,7 @@ impl<'a> Found<'a> {
             }
         };
 
+        // Remove the code from the tag, so that a `title=` in it isn't read as an attribute.
         let others = tag.replacen(code, "", 1);
         let attribute = |key| {
             let value = attributes::value(&others, key)?;
@@ -289,7 +301,7 @@ fn as_html(tag: &str) -> String {
 
 /// Converts a component that wraps a short text, if it has a URL or is Docusaurus's `<Heading>` or `<CodeInline>`. Returns
 /// the number of bytes consumed after the tag, and the replacement.
-fn pair(tag: &Tag<'_>, following: &str) -> Option<(usize, String)> {
+fn convert_wrapper(tag: &Tag<'_>, following: &str) -> Option<(usize, String)> {
     let (before, after) = match (tag.name.as_str(), tag.attribute("as")) {
         _ if tag.source.ends_with("/>") => return None,
         ("codeinline", _) => ("<code>".to_owned(), "</code>".to_owned()),
@@ -340,8 +352,9 @@ pub(in crate::markdown) fn unknown_component(
     omission_warning(tag, is_empty, span.clone()).or_else(|| approximation_note(tag, span))
 }
 
-/// Returns the warning for a component that would have rendered its own content, or `None` for a link, label, icon or
-/// outline. `is_empty` means that the end tag follows immediately.
+/// Returns the diagnostic for a component that is omitted, which is milder for an icon or decoration. Returns `None`
+/// for a line break, or if the component has a URL, a `text` or children to show. `is_empty` means that the end tag
+/// follows immediately.
 fn omission_warning(tag: &Tag<'_>, is_empty: bool, span: Range<usize>) -> Option<Problem> {
     let is_shown = link_target(tag).is_some() || tag.attribute("text").is_some();
     if is_shown || !(is_empty || tag.source.ends_with("/>")) || tag.name == "br" {
@@ -415,7 +428,8 @@ pub(in crate::markdown) fn words(tag: &Tag<'_>) -> String {
     }
 }
 
-/// Returns a component's link target: its `href`, or the URL of the video that it would embed.
+/// Returns a component's link target. In order of preference, that is its `href`, a link component's `to`, an HTTPS URL
+/// in `url`, `link` or `src`, or the YouTube video that it would embed.
 fn link_target(tag: &Tag<'_>) -> Option<String> {
     let video_url = || {
         if !tag.name.contains("youtube") {

@@ -30,6 +30,7 @@ pub(in crate::markdown) fn program(text: &str) -> usize {
             if depth == 0 && !is_template {
                 return at - 1;
             }
+            // Record the first blank line, and stop looking for the closing bracket far beyond it.
             if at > *first_blank.get_or_insert(at - 1) + MAX_TAG_BYTES {
                 break;
             }
@@ -65,6 +66,7 @@ pub(in crate::markdown) fn braces(text: &str) -> Option<usize> {
 
     let mut depth = 0usize;
     for (at, byte) in text.bytes().enumerate().take(EXPRESSION_MAX) {
+        // Skip a single character in quotes, such as `'}'`.
         let is_quoted =
             at > 0 && matches!(text.as_bytes()[at - 1..], [b'"', _, b'"', ..] | [b'\'', _, b'\'', ..]);
         if is_quoted {

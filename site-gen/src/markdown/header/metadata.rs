@@ -59,6 +59,7 @@ const LABEL_WORDS_MAX: usize = 4;
 /// Parses the metadata block that starts at `events[start]`, if there is one. Returns its fields and the range of
 /// events that it covers.
 pub(in crate::markdown) fn find(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize>)> {
+    // A horizontal rule may precede the block.
     let start = start + usize::from(matches!(events.get(start), Some((Event::Rule, _))));
     let (segments, end) = match &events.get(start)?.0 {
         Event::Start(Tag::BlockQuote(_)) => quote(events, start)?,
@@ -116,6 +117,8 @@ fn end_of(events: &[Located], start: usize) -> Option<usize> {
     None
 }
 
+/// Returns a block quote's segments and the index after its end. Returns `None` if it has more than paragraphs of text,
+/// or is an alert such as `[!NOTE]`.
 fn quote(events: &[Located], start: usize) -> Option<(Vec<Segment>, usize)> {
     let end = end_of(events, start)?;
     let inside = &events[start + 1..end - 1];
@@ -136,6 +139,7 @@ fn paragraph(events: &[Located], start: usize) -> Option<(Vec<Segment>, usize)> 
     if starts_bold { Some((split(&events[start + 1..end - 1]), end)) } else { None }
 }
 
+/// Returns a segment for each consecutive H2 with a known label, such as `## Time: 1 hour`, and the index after them.
 fn headings(events: &[Located], start: usize) -> Option<(Vec<Segment>, usize)> {
     let mut segments = Vec::new();
     let mut end = start;
@@ -168,6 +172,7 @@ fn table_cells(events: &[Located]) -> Option<Vec<Vec<Vec<Located>>>> {
     Some(rows)
 }
 
+/// Like [`find`], for a table whose labels are in its first row or its first column.
 fn table(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize>)> {
     let end = end_of(events, start)?;
     let rows = table_cells(&events[start..end])?;
@@ -176,6 +181,7 @@ fn table(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize
     let named = |label: String, value: &Vec<Located>| RawField { label, value: without_strong(value) };
     let fields: Vec<RawField> = match rows.as_slice() {
         // A row of labels above a row of values.
+        // A 2×2 table fits both forms, so its lower left cell decides.
         [head, values] if head.len() > 2 || (head.len() == 2 && !is_known(&label(&values[0]))) => {
             head.iter().zip(values).map(|(head, value)| named(label(head), value)).collect()
         }
@@ -271,7 +277,8 @@ fn split_at_separators<'a>(text: &'a str, depth: &mut usize) -> Vec<&'a str> {
     parts
 }
 
-/// Splits a segment into label and value. Returns `None` for an empty segment.
+/// Splits a segment such as `**Time:** 1 hour` at its first colon. If no short label in plain or bold text precedes a
+/// colon, the whole segment is the value. Returns `None` for an empty segment.
 fn field(segment: &Segment) -> Option<RawField> {
     if text(&segment.events).trim().is_empty() {
         return None;

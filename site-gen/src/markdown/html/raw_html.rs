@@ -128,6 +128,7 @@ impl Walker<'_> {
         }
     }
 
+    /// Adds the token at `range` in `raw` to the body, unless it is inside a dropped element.
     fn token(&mut self, token: Token<'_>, raw: &MappedText, range: Range<usize>, is_block: bool) {
         if let Some(skipped) = &self.html.skipped_element {
             if token == Token::Close(skipped.clone()) {
@@ -224,7 +225,7 @@ impl Walker<'_> {
         }
     }
 
-    /// Gives HTML headings the same ids as GitHub and mdBook do, so that links to them resolve.
+    /// Gives each `<h2>` to `<h6>` without an id the same id as GitHub and mdBook do, so that links to it resolve.
     pub(in crate::markdown) fn name_raw_headings(&mut self) {
         let is_heading_tag = |html: &str, start: &str| {
             html.strip_prefix(start).and_then(|rest| rest.get(..2)).is_some_and(html::is_heading)
@@ -254,6 +255,7 @@ impl Walker<'_> {
         }
     }
 
+    /// Adds the text at `offset` as inline Markdown. Whitespace at either end becomes one space.
     fn markdown_line(&mut self, text: &str, offset: usize) {
         let trimmed = text.trim();
         let indent = text.len() - text.trim_start().len();
@@ -270,6 +272,7 @@ impl Walker<'_> {
         }
     }
 
+    /// Handles a start tag as a component, as trusted HTML, or according to the sanitizer's verdict.
     fn open_tag(&mut self, tag: &Tag<'_>, span: Range<usize>, is_block: bool) {
         self.html.holds_markdown |= tag.holds_markdown();
 
@@ -310,23 +313,26 @@ impl Walker<'_> {
         }
     }
 
-    /// Whether a tag is a site-specific component: its name is capitalized or hyphenated, and it doesn't look like a
-    /// placeholder.
+    /// Guesses whether a tag is a site-specific component, rather than HTML or a placeholder such as `<Your Name>`.
     fn is_component(&self, tag: &Tag<'_>) -> bool {
         let is_capital = tag.source[1..].starts_with(|first: char| first.is_ascii_uppercase());
         let has_value = tag.attributes.iter().any(|(_, value)| !value.is_empty());
-        let is_custom = tag.name.contains('-')
-            && (has_value || self.options.dialect.has_components || tag.source.ends_with("/>"))
-            || has_value && self.options.dialect.has_components && html::verdict(&tag.name) == Verdict::Text;
+        let is_self_closing = tag.source.ends_with("/>");
+        let has_components = self.options.dialect.has_components;
 
-        let is_certain =
-            self.is_mdx || self.options.dialect.has_components && tag.source.contains(char::is_lowercase);
+        // A hyphen alone is not enough, because `<node-name>` may be a placeholder.
+        if tag.name.contains('-') && (has_value || has_components || is_self_closing) {
+            return true;
+        }
+        if has_value && has_components && html::verdict(&tag.name) == Verdict::Text {
+            return true;
+        }
+
+        // A capitalized name needs more evidence, either from the page's syntax or from the tag itself.
+        let is_certain = self.is_mdx || has_components && tag.source.contains(char::is_lowercase);
         let is_placeholder = || tag.is_bare() && !self.has_end_tag(&tag.name);
 
-        is_custom
-            || is_capital
-                && !is_placeholder()
-                && (is_certain || !tag.attributes.is_empty() || tag.source.ends_with("/>"))
+        is_capital && !is_placeholder() && (is_certain || !tag.attributes.is_empty() || is_self_closing)
     }
 
     /// Omits a component's tag, rendering any readable text in its attributes and reporting lost content.
@@ -345,10 +351,13 @@ impl Walker<'_> {
         self.body.problems.extend(foreign::unknown_component(tag, is_empty, span));
     }
 
+    /// Handles an element that the sanitizer rejects. A frame may be embedded or become a link; anything else is
+    /// removed.
     fn drop(&mut self, tag: &Tag<'_>, span: Range<usize>) {
         // An `<iframe>` whose host is not allowed is replaced by a link to its URL.
         let url = tag.attribute("src").filter(|url| tag.name == "iframe" && is_address(url));
         match url {
+            // If the guard succeeds, it has already added the frame.
             _ if self.embed_frame(tag, &span) => {}
             Some(url) => self.link_to(url, tag.attribute("title"), &span),
             // A Vue `<script setup>` only imports components, which are reported where they are used.
@@ -395,6 +404,7 @@ impl Walker<'_> {
         }
     }
 
+    /// Adds the sanitized start tag of an allowed element, and records the pieces that will close it.
     fn keep(&mut self, tag: &Tag<'_>, span: Range<usize>) {
         self.close_implied_by(&tag.name);
         // Skip a nested heading, because a browser would close the outer heading and then match its end tag to an
@@ -415,6 +425,7 @@ impl Walker<'_> {
 
         let url = tag.attribute("href").or_else(|| tag.attribute("src"));
         let url = url.filter(|url| html::is_safe_url(&html::unescaped(url)));
+        // Each arm writes the element's start, and replaces `end` if the plain end tag doesn't match that.
         let mut end = vec![Piece::Html(format!("</{}>", tag.name))];
         match (tag.name.as_str(), url) {
             // Part of the URL could not be resolved, which has already been reported, so show only the text.
@@ -480,6 +491,7 @@ impl Walker<'_> {
             return false;
         }
 
+        // Keep only the HTML of the text that follows, so that an end tag in Markdown code doesn't count.
         let rest = self.source.get(span.end..).unwrap_or_default();
         let markdown = format!("{}{}", tag.source, &rest[..rest.floor_char_boundary(MAX_FALLBACK_BYTES)]);
         let mut markup = String::new();
@@ -489,6 +501,7 @@ impl Walker<'_> {
             }
         }
 
+        // The first token is the tag itself. It has an end tag if the next tag of the same name is one.
         let tokens = html::tokens(&markup);
         let next = tokens.iter().skip(1).find(|(token, _)| {
             matches!(token, Token::Open(Tag { name, .. }) | Token::Close(name) if *name == tag.name)
@@ -610,6 +623,8 @@ impl Walker<'_> {
         self.piece(Piece::Media { name: tag.name.clone(), attributes });
     }
 
+    /// Handles an end tag. That of a sanitized element must be in the same Markdown container as its start tag, and
+    /// also closes the elements that are still open inside it.
     fn close_tag(&mut self, name: &str, written: &str, span: Range<usize>) {
         match html::verdict(name) {
             Verdict::Text => {

@@ -19,7 +19,7 @@ pub(in crate::markdown) fn without_icons(text: &str) -> Option<String> {
         let Some(rest) = after_name.strip_prefix(':') else { continue };
         let after = &rest[attributes::length(rest)..];
 
-        // In `key:simple-auth:token`, it is part of a name.
+        // An icon must be free on one side, or follow another icon. In `key:simple-auth:token`, it is part of a name.
         if stands_alone(&text[..start], "") || start == at || stands_alone("", after) {
             without.push_str(&text[at..start]);
             at = text.len() - after.trim_start().len();

@@ -54,6 +54,9 @@ pub(super) struct Open {
 
 impl<'a> Scanner<'a> {
     /// If the line opens a container, replaces it with a start marker and returns `true`.
+    ///
+    /// The line ends at offset `end`. `prefix` is its indentation with any quote and list markers, and `content` is the
+    /// rest.
     pub(super) fn open_container(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         let Some(Opening { kind, title, end: terminator }) = admonitions::opening(content)
             .or_else(|| self.next_tab(prefix, content))
@@ -82,6 +85,7 @@ impl<'a> Scanner<'a> {
             return false;
         }
 
+        // Options or a `<summary>` below the line belong to the opening, so they move `end`.
         let place = self.at + prefix.len()..self.at + prefix.len() + content.len();
         let (kind, end) =
             if terminator == End::Line("///") { self.with_options(kind, end, prefix) } else { (kind, end) };
@@ -93,12 +97,14 @@ impl<'a> Scanner<'a> {
         let summary = if is_untitled { self.summary(end) } else { None };
         let (title, title_at, end) = summary.unwrap_or((title, title_at, end));
 
+        // Only the first tab gets the key that links its group to others.
         let link = match self.containers.open.last_mut() {
             Some(group) if kind == ContainerKind::Tab => group.tabs.link.take(),
             _ => None,
         };
         let (kind, label) = self.as_tab(kind, title, content);
 
+        // The title also carries a card's description, and the container's id as an empty link.
         let mut shown = label.unwrap_or_else(|| title.to_owned());
         if let Some(description) = attributes::value(content, " description")
             && content.starts_with("<Card")
@@ -215,6 +221,7 @@ impl<'a> Scanner<'a> {
             line.split_once('>').filter(|(tag, _)| tag.ends_with("summary") || tag.ends_with("summary\""))?;
         let text_length = rest.find("</summary").or_else(|| rest.rfind("</"))?;
 
+        // Any text after the end tag remains to be scanned.
         let after = rest[text_length..].split_once('>').map_or("", |(_, after)| after);
         let unread = if after.trim().is_empty() { 0 } else { after.len() };
         Some((&rest[..text_length], start + tag.len() + 1, start + line.len() - unread))
@@ -282,12 +289,14 @@ impl<'a> Scanner<'a> {
         let Some(name) = content.trim_start_matches(['#', ' ']).strip_prefix("::: ") else { return false };
         let is_name = name.starts_with(char::is_alphabetic)
             && name.chars().all(|c| c.is_alphanumeric() || "._-".contains(c));
+        // A name without a dot opens a container instead, if a closing `:::` follows or the name is known.
         let may_be_container =
             || self.at < self.containers.last_end || admonitions::opening(content).is_some();
         if !is_name || !name.contains('.') && may_be_container() {
             return false;
         }
 
+        // Keep everything before `:::`, including a heading's `#`.
         self.copy(self.at + prefix.len() + content.len() - name.len() - "::: ".len());
         let message = "generating API documentation with `:::` is not supported, so only the name is shown";
         let problem = Problem::warning("unsupported", self.at..end, message.to_owned());
@@ -302,7 +311,8 @@ impl<'a> Scanner<'a> {
         true
     }
 
-    /// Recognizes a `:::` block with an unknown name.
+    /// Recognizes and reports a `:::` block with an unknown name, if a closing line follows. A block with a title
+    /// usually becomes a note; any other only groups its content.
     fn unknown_container<'b>(&mut self, content: &'b str) -> Option<Opening<'b>> {
         let name = content.strip_prefix(":::")?.trim_start_matches(':').trim();
         let is_name = name.starts_with(|first: char| first.is_alphabetic() || matches!(first, '{' | '.'));
@@ -320,6 +330,7 @@ impl<'a> Scanner<'a> {
             "its content is still shown; {}",
             definition_hint(name.trim_matches(['{', '}', '.']))
         ));
+        // The plural of a known name, such as `notes`, gets a warning instead of a note.
         let is_typo = admonitions::style_of_name(name.trim_end_matches('s')).is_some();
         // `::: div` and `::: section` only affect layout, so they are not reported.
         let is_element = matches!(name, "div" | "section");
@@ -442,6 +453,7 @@ impl<'a> Scanner<'a> {
                 // unless the container absorbs a section.
                 let contains_section =
                     open.has_visible_end && self.prepared.source[open.place.end..].contains("\n#");
+                // After one warning, the remaining containers get only advice.
                 let is_advice = is_reported || open.column > 0 || !contains_section;
                 is_reported |= !is_advice;
                 let problem = problem.hint(&format!("close it with a line containing only `{end}`"));
@@ -483,7 +495,8 @@ fn spare_ends(source: &str) -> Vec<(usize, usize)> {
     for line in source.split_inclusive('\n') {
         let content = line[prefix_length(line)..].trim_end();
         if content.starts_with(":::") && !code.contains(at) {
-            lines.push((at, usize::from(content.bytes().all(|byte| byte == b':'))));
+            let is_closing = content.bytes().all(|byte| byte == b':');
+            lines.push((at, usize::from(is_closing)));
         }
         at += line.len();
     }

@@ -19,6 +19,8 @@ enum Url {
 }
 
 impl Writer<'_> {
+    /// Writes the start tag of the link at `index`, and pushes its end tag on `self.links`. `following` has the pieces
+    /// after the link's start, which give its class and text.
     pub(super) fn link_start(&mut self, index: usize, following: &[Piece]) {
         let own_class = match following.first() {
             Some(Piece::Html(html)) => {
@@ -54,6 +56,7 @@ impl Writer<'_> {
             Some(Target::File(path)) => MediaKind::of(path),
             // An image service may have the name of a document in its URL.
             Some(Target::External(url)) if MediaKind::of(url) != MediaKind::Download => MediaKind::of(url),
+            // Another page in image syntax becomes a link.
             Some(Target::Page { page, .. }) if self.sheet.site.pages[*page].url != self.sheet.page.url => {
                 MediaKind::Download
             }
@@ -68,6 +71,7 @@ impl Writer<'_> {
         }
     }
 
+    /// Writes a `<video>` or `<audio>` with a link as its fallback. Writes nothing if the URL is blocked or broken.
     fn player(&mut self, element: &str, index: usize, alternative: &str, attributes: &str) {
         let (Url::Internal(url) | Url::External(url)) = self.url(index) else { return };
         let Link { title, destination, .. } = &self.sheet.document.links[index];
@@ -95,6 +99,7 @@ impl Writer<'_> {
         self.inline(text + end);
     }
 
+    /// Writes an `<img>`. A blocked image becomes a link, and a missing one becomes its alternative text.
     fn image_element(&mut self, index: usize, alternative: &str, attributes: &str) {
         let Link { title, destination, .. } = &self.sheet.document.links[index];
         let scheme = scheme(destination);
@@ -161,6 +166,7 @@ impl Writer<'_> {
         self.inline(html + ">");
     }
 
+    /// Returns the URL of the link at `index`. That of a page or file is relative to the current page.
     fn url(&self, index: usize) -> Url {
         let relative = |target: &str| relative_url(&self.sheet.page.url, target);
         match self.sheet.page.targets.get(index) {
@@ -178,6 +184,7 @@ impl Writer<'_> {
             Some(Target::File(path)) => {
                 let destination = &self.sheet.document.links[index].destination;
                 let mut url = relative(path);
+                // A fragment that selects a color scheme is not part of the published URL.
                 if scheme(destination).is_none() {
                     url += &self.sheet.site.link_suffix(path, destination);
                 }

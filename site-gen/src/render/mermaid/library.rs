@@ -108,6 +108,7 @@ pub(super) fn render(
 fn axis_format(model: &Value) -> Option<&'static str> {
     let (first, last) = model::time_span(model);
     match model::text(&model["dateFormat"]) {
+        // `X` and `x` are Unix timestamps, in seconds and in milliseconds.
         "X" => Some("%s"),
         "x" => Some("%Q"),
         _ if last - first < 15 * MINUTE_MS => Some("%H:%M:%S"),
@@ -123,6 +124,7 @@ fn renderer(config: Value) -> Renderer {
     Renderer::new().with_engine(engine).with_parse_options(ParseOptions::strict())
 }
 
+/// Returns the policy with which `merman` measures text: by [`font::width`], with the placeholders restored.
 fn measurement(prepared: &Prepared) -> Option<TextMeasurementPolicy> {
     let stand_ins = prepared.stand_ins.clone();
     let measurer =
@@ -136,6 +138,7 @@ fn measurement(prepared: &Prepared) -> Option<TextMeasurementPolicy> {
     Some(TextMeasurementPolicy::uniform(TextMeasurementProfile::new(identity, measurer)))
 }
 
+/// Returns the Mermaid configuration for a spacing, with the author's values for [`AUTHOR_SETTINGS`].
 fn config(source: &Source<'_>, spacing: Spacing) -> Value {
     let graph = json!({
         "wrappingWidth": spacing.pick(120, 200, 200),
@@ -192,6 +195,7 @@ fn config(source: &Source<'_>, spacing: Spacing) -> Value {
     config
 }
 
+/// Converts an error from `merman`, and locates a syntax error in the author's source where possible.
 fn fault(source: &Source<'_>, prepared: &Prepared, error: &RenderError) -> Fault {
     match error {
         RenderError::Parse(diagnostic) => {
@@ -200,6 +204,7 @@ fn fault(source: &Source<'_>, prepared: &Prepared, error: &RenderError) -> Fault
                 return Fault::too_large(0..0, PARTS_MAX, "nodes and edges");
             }
 
+            // The span refers to the rewritten source, which shares only its line numbers with the original.
             let span = diagnostic.terminal_diagnostic_details().span;
             let at = span.map_or(0..0, |span| {
                 let text = prepared.text.trim_end();
@@ -238,6 +243,7 @@ fn gantt_fault(source: &Source<'_>, reason: &str) -> Option<Fault> {
     let first_line = source.line_where(is_task);
     let first_has_start = source.line_where(|line| is_task(line) && line.contains("after ")) == first_line;
 
+    // `task1` is the ID that Mermaid generates for the first task without one.
     Some(if (id == "task1" || own_line == first_line) && !first_has_start {
         Fault { at: first_line, message: "the first task needs a start date".to_owned() }
     } else {

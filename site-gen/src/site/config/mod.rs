@@ -321,6 +321,7 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
+    /// Reads a top-level key into `config`, or reports it as unknown.
     fn entry(&mut self, config: &mut Config, key: &str, place: Range<usize>, value: &Value<'_>) {
         if keys::read(self, config, key, value) {
             return;
@@ -353,6 +354,8 @@ impl Reader<'_> {
         named.map(|(_, style)| style).unwrap_or_default()
     }
 
+    /// Reads `ignore_access_rules`. Each path is stored with a note, which is reported later only if it matches
+    /// nothing.
     fn ignore_access_rules(&mut self, config: &mut Config, value: &Value<'_>) {
         let paths = value.get_ref().as_array().and_then(|items| {
             items.iter().map(|item| Some((item.get_ref().as_str()?, item.span()))).collect::<Option<Vec<_>>>()

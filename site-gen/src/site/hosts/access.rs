@@ -65,6 +65,8 @@ impl<'a> AccessRules<'a> {
     }
 
     /// Returns a path at which `file` is served without one of the `needed` restrictions, and the rule for that one.
+    ///
+    /// A path that is denied to every visitor is not served, so it is never a gap.
     pub(super) fn gap(&self, file: &str, needed: &Audiences<'_>) -> Option<(String, usize)> {
         if needed.is_empty() {
             return None;
@@ -130,12 +132,15 @@ impl Site {
                 continue;
             }
 
+            // Keep the page out of the printable pages that its rules don't cover.
             for folder in [page.folder.clone(), self.home(&page.folder).to_owned()] {
                 if config.one_page && access.gap(&Self::printable_url(&folder), needed).is_some() {
                     self.restrictions.unprintable.entry(folder).or_default().insert(page.url.clone());
                 }
             }
 
+            // A gap in one of the page's own files is an error. A gap in a site-wide file only omits the page from
+            // those files. Without either, the page is no more restricted than the site.
             let has_copy = config.markdown_copies && page.document.is_some();
             let copy = if has_copy { Some(page.url.replace(".html", ".md")) } else { None };
             let spellings =
@@ -192,7 +197,8 @@ impl Site {
     }
 }
 
-/// Returns the error for the text of `source`, which `rule` protects but which is served at `path`.
+/// Returns the error for the text of `source`, which the rule at `position` should protect but which is served at
+/// `path`.
 fn exposure(rules: &HostRules<'_>, position: usize, source: &str, path: &str) -> Diagnostic {
     let rule = &rules.all[position];
     let name = &rule.name;

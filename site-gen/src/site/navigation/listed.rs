@@ -56,6 +56,7 @@ impl Contents {
             return BTreeMap::from([(String::new(), nested(site, "", joined(all)))]);
         }
 
+        // Find the languages that have a listed page other than their home page.
         let listed_pages = self.places.keys().filter_map(|path| listed_page(site, path));
         let listed_homes: BTreeSet<&str> = listed_pages
             .map(|page| &site.pages[page])
@@ -72,7 +73,7 @@ impl Contents {
         let original = if is_kept_whole { joined(all.clone()) } else { in_language(&site.own_home, &all) };
 
         // A page that exists only in a translation is listed only in that translation's navigation.
-        let is_foreign = |page: PageIndex| {
+        let is_from_other_translation = |page: PageIndex| {
             let page = &site.pages[page];
             page.is_borrowed && site.original(page).is_some_and(|original| site.pages[original].is_borrowed)
         };
@@ -87,6 +88,7 @@ impl Contents {
                 original.clone()
             } else if listed_homes.contains(home.as_str()) {
                 let mut own = all.clone();
+                // If the navigation includes the rest of the root folder, do the same for this language's folder.
                 let has_rest = self.has("/") && site.own_home.is_empty() && !self.has(&format!("{home}/"));
                 if has_rest {
                     let rest = Entry { is_folder: true, path: home.clone(), ..Entry::default() };
@@ -103,7 +105,7 @@ impl Contents {
             };
 
             if is_sidebar {
-                entries = only(&entries, |page| !is_foreign(page));
+                entries = only(&entries, |page| !is_from_other_translation(page));
             }
             for Listed { name, translations, .. } in &mut entries {
                 if let Some(translated) = self.translated(site, home, name, Some(translations)) {
@@ -149,6 +151,7 @@ impl Contents {
         };
         let is_new = |index: &PageIndex| !self.has(site.pages[*index].file());
 
+        // A folder entry expands to its index and unlisted pages, all at the entry's own level.
         if *is_folder {
             let index = site.folders.get(path).map(|folder| folder.index);
             let index = index.filter(|index| site.pages[*index].document.is_some()).filter(is_new);
@@ -169,6 +172,7 @@ impl Contents {
                 .collect();
         }
 
+        // Any other entry is a single link or label.
         let url = if is_address(path) { Some(path.clone()) } else { listed_file(site, path) };
         let url = url.or_else(|| future_url.clone());
         if url.is_none() && self.unresolved.iter().any(|(other, _)| other == path) {
@@ -200,12 +204,15 @@ impl Contents {
 
         for index in &folder.children {
             let page = &site.pages[*index];
+            // Skip a subfolder that has its own entry.
             if page.is_index() && self.has(&format!("{}/", page.folder)) {
                 continue;
             }
 
             let mut below =
                 if page.is_index() { self.unlisted(site, &page.folder, indent + 1) } else { Vec::new() };
+            // `own` is the page that the entry links to. A group with a generated index links to its folder's opening
+            // page instead, which is then not repeated below it.
             let opening = site.folders.get(&page.folder).and_then(|folder| folder.opening);
             let own = if page.document.is_some() {
                 Some(*index)
@@ -290,6 +297,7 @@ fn with_indexes(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
 fn joined(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
     let mut groups: Vec<Vec<Listed>> = Vec::new();
     let mut by_name: BTreeMap<String, usize> = BTreeMap::new();
+    // Each chunk is a top-level entry with its descendants.
     for group in with_indexes(site, entries).chunk_by(|_, next| next.depth > 0) {
         let head = &group[0];
         let children = &group[1..];
@@ -315,8 +323,9 @@ fn joined(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
         }
 
         let can_merge = |first: &&mut Vec<Listed>| {
-            first[0].page.and(head.page).is_none()
-                && (head.is_added || first.len() == 1 || children.is_empty())
+            let both_have_pages = first[0].page.is_some() && head.page.is_some();
+            let both_have_children = first.len() > 1 && !children.is_empty();
+            !both_have_pages && (head.is_added || !both_have_children)
         };
         match by_name.get(&name).map(|first| &mut groups[*first]).filter(can_merge) {
             Some(first) => {
@@ -349,6 +358,7 @@ fn only(all: &[Listed], is_kept: impl Fn(PageIndex) -> bool) -> Vec<Listed> {
 
         match entry.page.or(entry.section.as_ref().map(|(page, _)| *page)) {
             Some(page) => is_last_page_kept = is_kept(page),
+            // An external link is kept if the page before it is.
             None if entry.address.is_some() => {}
             None => {
                 parts.push(entry);
@@ -379,7 +389,8 @@ fn without_empty(entries: impl DoubleEndedIterator<Item = Listed>) -> Vec<Listed
     result
 }
 
-/// Converts each entry's indentation to a nesting depth, and removes the home page, which is shown above the entries.
+/// Converts each entry's indentation to a nesting depth. Removes empty groups, entries with neither a page nor a name,
+/// and the home page, which is shown above the entries.
 fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
     let home = site.folders.get(home).map(|root| root.index);
     let mut listed = Vec::new();

@@ -132,6 +132,7 @@ fn pages_by_url(documents: &[Arc<Document>]) -> HashMap<String, &str> {
         let urls = names.into_iter().flatten().map(|name| normal(path.folder(), name));
 
         for url in urls.chain(front_matter.slug.iter().map(|slug| normal("", slug))) {
+            // An exact URL takes precedence over one that matches only without its numbers.
             pages.entry(without_numbers(&url).to_lowercase()).or_insert(path.as_str());
             pages.insert(url.to_lowercase(), path.as_str());
         }
@@ -151,6 +152,7 @@ struct Resolver<'a> {
 }
 
 impl<'a> Resolver<'a> {
+    /// Adds `items` and their descendants to `self.contents`.
     fn add_all(&mut self, items: &'a [SidebarItem], indent: usize) {
         for item in items {
             match item {
@@ -173,6 +175,7 @@ impl<'a> Resolver<'a> {
                     }
                     self.add_all(children.as_deref().unwrap_or_default(), indent + usize::from(is_shown));
                 }
+                // These were read with their group, by `own_folder` and `start`.
                 SidebarItem::Index | SidebarItem::Start(_) => {}
                 SidebarItem::Folder(path) => self.contents.add_folder(path.clone(), indent),
                 SidebarItem::Remainder(path) => self.contents.add_remainder(path.clone(), indent),
@@ -189,9 +192,9 @@ impl<'a> Resolver<'a> {
     fn start(&mut self, children: &'a [SidebarItem]) -> Option<String> {
         let [SidebarItem::Start(link), ..] = children else { return None };
 
-        // `path` records a link that matches no page. Undo that.
+        // Undo the recording, so that a missing page is not reported here.
         let missing = self.missing.len();
-        let path = self.path(link);
+        let path = self.resolve_or_record_missing(link);
         self.missing.truncate(missing);
         if path.is_empty() { None } else { Some(path) }
     }
@@ -203,10 +206,12 @@ impl<'a> Resolver<'a> {
             [SidebarItem::Folder(folder)] => folder.clone(),
             items => {
                 let missing = self.missing.len();
+                // Missing links are recorded when the items are added, so don't record them here too.
                 let mut listed = BTreeSet::new();
                 self.collect_pages(items, &mut listed);
                 self.missing.truncate(missing);
 
+                // Find a folder that contains all listed pages, then check that it has no others.
                 let holds_all =
                     |folder: &&str| listed.iter().all(|page| page.starts_with(&format!("{folder}/")));
                 let folder = folders_above(listed.first()?).find(holds_all)?;
@@ -222,6 +227,7 @@ impl<'a> Resolver<'a> {
         if folder.is_empty() || self.contents.has(&path) { None } else { Some(path) }
     }
 
+    /// Adds the paths of the internal links in `items` and their groups to `pages`. Also records missing links.
     fn collect_pages(&mut self, items: &'a [SidebarItem], pages: &mut BTreeSet<String>) {
         for item in items {
             let (link, children) = match item {
@@ -231,7 +237,7 @@ impl<'a> Resolver<'a> {
             };
 
             if let Some(link) = link {
-                let path = self.path(link);
+                let path = self.resolve_or_record_missing(link);
                 if !path.is_empty() && !path.contains("://") {
                     pages.insert(path);
                 }
@@ -242,8 +248,10 @@ impl<'a> Resolver<'a> {
 
     /// Returns the path to list for a link, or an empty string if the page stays listed in another place. A page in
     /// several sidebars is listed in the site-wide sidebar, or else in the sidebar with the longest matching scope.
+    ///
+    /// If this link takes precedence, the page is removed from its earlier place. In a tie, the earlier link wins.
     fn claim(&mut self, link: &'a SidebarLink) -> String {
-        let path = self.path(link);
+        let path = self.resolve_or_record_missing(link);
         let is_inside = path.starts_with(link.scope.trim_start_matches('/'));
         let rank = if !is_inside {
             0
@@ -263,7 +271,7 @@ impl<'a> Resolver<'a> {
 
     /// Resolves a sidebar link to a page, section, file or external URL. A link that matches no page is recorded as
     /// missing, and yields an empty path unless it looks like a download.
-    fn path(&mut self, link: &'a SidebarLink) -> String {
+    fn resolve_or_record_missing(&mut self, link: &'a SidebarLink) -> String {
         let SidebarLink { url, base, .. } = link;
         if url.contains("://") {
             return url.clone();

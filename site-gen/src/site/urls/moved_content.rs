@@ -146,6 +146,7 @@ fn forwarded_anchors(site: &Site, former: PageIndex, pages: &[PageIndex]) -> BTr
         }
     }
 
+    // Number the figures as if they were all still on the former page, starting with those that stayed.
     let own_figures = figures(site, former);
     let mut figure_ids = FigureIds::of(&site.pages[former]);
     let moved_figures: Vec<_> = pages.iter().flat_map(|page| figures(site, *page)).collect();

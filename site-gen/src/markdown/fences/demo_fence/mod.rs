@@ -59,6 +59,7 @@ impl DemoFence {
             return false;
         }
 
+        // The default scenario is the first one. Its questions don't count if a saved run or a script replaces it.
         let scenario = self.settings.scenario.as_deref();
         let played = demo.manifest().scenarios.iter().find(|known| scenario.is_none_or(|id| known.id == id));
         self.predict.is_some()
@@ -176,6 +177,7 @@ struct Reader<'code> {
 }
 
 impl Reader<'_> {
+    /// Reads all keys and records their faults. May return a fence even if there are errors.
     fn demo(&mut self, table: &DeTable<'_>, catalog: &Catalog) -> Option<DemoFence> {
         let seed = self.seed(table);
         let scenario = self.text(table, "scenario");
@@ -208,6 +210,8 @@ impl Reader<'_> {
         }
     }
 
+    /// Returns the demo that `id` names. An unknown demo is not reported while the catalog is incomplete, because a
+    /// pack that is still compiling may provide it.
     fn find<'a>(&mut self, table: &DeTable<'_>, catalog: &'a Catalog) -> Option<&'a Demo> {
         let ids = || catalog.demos().iter().map(Demo::id);
         if !table.contains_key("id") {
@@ -229,7 +233,8 @@ impl Reader<'_> {
         demo
     }
 
-    /// Asks the demo to validate the fence, then adds the saved run and the comparison to the fence.
+    /// Asks the demo to validate the fence, then adds the saved run, the comparison and the showcase flag to the fence.
+    /// Invalid settings are recorded as faults; an error means that the demo's provider failed.
     fn validate(
         &mut self,
         table: &DeTable<'_>,
@@ -386,6 +391,7 @@ impl Reader<'_> {
         Some(saved.state)
     }
 
+    /// Returns the demo's own options, sorted by name. Reports unknown keys and values of an unsupported type.
     fn options(&mut self, table: &DeTable<'_>, manifest: &Manifest) -> Vec<(String, Value)> {
         let elections = manifest.has_manual_elections.then_some(steps::ELECTIONS_KEY);
         let known = || manifest.options.iter().map(|option| option.name.as_str()).chain(elections);
@@ -415,6 +421,7 @@ impl Reader<'_> {
         options
     }
 
+    /// Reports a setting that the demo rejected. For a misspelled scenario, suggests the nearest one.
     fn refused(&mut self, table: &DeTable<'_>, manifest: &Manifest, error: SettingsError) {
         if let Some(line) = steps::line_of(&error) {
             return self.script_error(table, manifest, line, error);

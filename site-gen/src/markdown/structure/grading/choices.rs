@@ -115,6 +115,7 @@ impl Choices {
         Some(Self { items, style, first_number: 1, range, question: String::new(), precedes_question: false })
     }
 
+    /// Reads a list's items as choices. They are lettered only if their letters run from the first one without a gap.
     fn of_list(pieces: &[Piece], list: &Block) -> Option<Self> {
         let items = list.items(pieces);
         let texts = Vec::from_iter(items.iter().map(|item| flattened(&pieces[item.start..item.end])));
@@ -151,6 +152,8 @@ impl Choices {
         Some(choices)
     }
 
+    /// Reads paragraph lines such as `A) Two` and `B) Three` as choices. A line without the next letter continues the
+    /// previous choice in its paragraph.
     fn of_lines(pieces: &[Piece], prompt: &[Block]) -> Option<Self> {
         let mut ranges: Vec<Range<usize>> = Vec::new();
         for run in runs::paragraphs(pieces, prompt) {
@@ -191,6 +194,9 @@ impl Choices {
 
     /// Returns the choices that an answer refers to. `is_explained` returns whether the answer has a sentence about a
     /// choice, such as "Option 2 is correct", which shows that its numbers are positions.
+    ///
+    /// The answer is read both as names (the numbers or letters of choices) and as a choice's text. The readings can
+    /// disagree: among `1. 2` and `2. 4`, the answer `2` is the text of one choice and the name of the other.
     pub(super) fn select(
         &self,
         value: &str,
@@ -200,35 +206,41 @@ impl Choices {
         let exist = |(named, _): &(Selection, &str)| named.choices.iter().all(|at| *at < self.items.len());
         let by_text = self.by_text(value);
         let Some((named, rest)) = names(value, words).filter(exist) else { return by_text };
+        let written_names = &value[..value.len() - rest.len()];
 
         // A choice may itself be a list of names, such as "Both A and C".
-        let list = normalized(&value[..value.len() - rest.len()]);
-        let is_quoted = |found: &Selection| matches!(found.choices[..], [only] if self.items[only].text.starts_with(&list));
-        if named.choices.len() > 1 && by_text.as_ref().is_ok_and(is_quoted) {
+        let list = normalized(written_names);
+        let starts_with_list = |found: &Selection| matches!(found.choices[..], [only] if self.items[only].text.starts_with(&list));
+        if named.choices.len() > 1 && by_text.as_ref().is_ok_and(starts_with_list) {
             return by_text;
         }
 
         // In `B) Three`, the text either confirms the name or contradicts it.
-        let repeated =
+        let rest_by_text =
             self.by_text(rest.trim_start_matches(|c: char| c.is_whitespace() || ".:,-–—(".contains(c)));
 
         let is_numeric = value.starts_with(|first: char| first.is_ascii_digit());
         let matches_style = self.style == if is_numeric { Style::Numbered } else { Style::Lettered };
-        let is_name = ends_name(rest) || value[..value.len() - rest.len()].ends_with(')');
+        let is_name = ends_name(rest) || written_names.ends_with(')');
         let sentence = rest.replace(BOLD_EDGE, "");
         let sentence = sentence.split(['.', '\n']).next().unwrap_or_default();
         let line = rest.split([BOLD_EDGE, '\n']).next().unwrap_or_default();
 
-        match (by_text, repeated) {
+        // The arms go from the strongest evidence to the weakest.
+        match (by_text, rest_by_text) {
+            // The same sentence has the letter of another choice.
             (Err(_), _) if is_name && self.names_another(sentence, &named) => Err(Ungraded::AmbiguousChoice),
             // The text after the name confirms it.
             (_, Ok(repeated)) if repeated.choices == named.choices => Ok(named),
             // The answer is a choice's text, and no name in the list's style contradicts it.
             (Ok(by_text), _) if by_text.choices == named.choices || !matches_style || !is_name => Ok(by_text),
+            // The number or letter only starts a phrase, as in "3 nodes".
             _ if !is_name => Err(Ungraded::NoSuchChoice),
+            // The answer may reject the choice, or its letter may be the text of another.
             _ if may_reject(rest) || !matches_style && self.is_text_of_another(value, &named) => {
                 Err(Ungraded::AmbiguousChoice)
             }
+            // The explanation confirms the names, which settles the doubts below.
             _ if named.choices.iter().all(|choice| is_explained(*choice)) => Ok(named),
             // The answer is both the name of one choice and the text of another.
             (Ok(_), _) => Err(Ungraded::AmbiguousChoice),
@@ -321,8 +333,11 @@ impl Choices {
 }
 
 /// Reads a list such as `2`, `(b)` or `options A and C`. Also returns the text after it.
+///
+/// The list ends where numbers change to letters, or the reverse.
 fn names<'a>(value: &'a str, words: &Words) -> Option<(Selection, &'a str)> {
     let option = say(words, "Option").to_lowercase();
+    // Reads one name. Returns its position, and whether it is a number.
     let next = |cursor: &mut Cursor<'a>| {
         cursor.skip(&["options", "option", "choices", "choice", "#", option.as_str()]);
         let is_enclosed = cursor.skip(&["("]);
@@ -339,6 +354,7 @@ fn names<'a>(value: &'a str, words: &Words) -> Option<(Selection, &'a str)> {
     let mut is_any = false;
 
     loop {
+        // Read a separator and a name ahead. `cursor` moves only if they belong to the list.
         let mut ahead = cursor;
         let has_mark = ahead.skip(&[",", ";", "/", "+", "、"]);
         // The list may continue in parentheses, as in `2 (or 3)`.
@@ -349,6 +365,7 @@ fn names<'a>(value: &'a str, words: &Words) -> Option<(Selection, &'a str)> {
 
         let is_or = ahead.skip(OR);
         let is_and = ahead.skip(AND) || ahead.skip(&["plus"]);
+        // A space also joins names, as in `A C`, but not across a line break, the edge of bold text or a parenthesis.
         let is_joined = is_or || is_and || has_mark || !cursor.is_at_edge() && !cursor.sees(&["("]);
         let named = next(&mut ahead);
         // In `B, D is wrong`, the second name starts a new clause.
@@ -397,6 +414,7 @@ fn may_reject(rest: &str) -> bool {
 pub(super) fn name(cursor: &mut Cursor<'_>) -> Option<usize> {
     let text = cursor.0.trim_start();
     let (word, rest) = text.split_at(text.find(|c: char| !c.is_alphanumeric()).unwrap_or(text.len()));
+    // `1.5`, `B-tree` and `I'm` don't start with a name.
     let continues = rest
         .strip_prefix(['.', '-', '–', '\'', '’'])
         .is_some_and(|after| after.starts_with(char::is_alphanumeric));

@@ -62,6 +62,8 @@ struct Quantity<'a> {
 
 impl Quantity<'_> {
     /// Whether this may be `other` in another form, as `75%` is for `0.75`, and `1.5 s` for `1500 ms`.
+    ///
+    /// Units are not converted, so any value with a different one-word unit counts.
     fn may_restate(self, other: Self) -> bool {
         let plain = |quantity: Self| {
             rounded(if quantity.unit == "%" { quantity.value / 100.0 } else { quantity.value })
@@ -77,6 +79,7 @@ impl Quantity<'_> {
 /// Reads an answer such as `-1`, `1,500 ms`, `63 ± 3` or `63 (60 to 66)`, which an explanation may follow.
 pub(super) fn read(value: &str, language: &str) -> Result<Accepted, Ungraded> {
     let language = language.split(['-', '_']).next().unwrap_or_default();
+    // Skip a variable's name, as in `x = 3`.
     let equation = value.split_once('=').filter(|(name, _)| name.trim().chars().all(char::is_alphabetic));
     let mut reader = Reader { text: Cursor(equation.map_or(value, |(_, value)| value)), language };
 
@@ -87,6 +90,7 @@ pub(super) fn read(value: &str, language: &str) -> Result<Accepted, Ungraded> {
         return Err(if is_numeric { Ungraded::AmbiguousNumber } else { Ungraded::Text });
     };
 
+    // The answer itself may be a range, as in `60 to 66` or `63 ± 3`.
     let last = reader.attempt(|reader| {
         let is_range =
             !reader.text.is_at_edge() && (reader.text.skip(TO) || has_from && reader.text.skip(AND));
@@ -100,6 +104,7 @@ pub(super) fn read(value: &str, language: &str) -> Result<Accepted, Ungraded> {
     if reader.has_another_number() || reader.has_alternative(first) || !reader.is_at_boundary() {
         return Err(Ungraded::AmbiguousNumber);
     }
+    // Otherwise, a remark may give the range. An approximate answer can't be graded without one.
     let (min, max) = match range.map(Ok).or_else(|| reader.accepted_range(first)) {
         Some(range) => range?,
         None if is_approximate || first.is_truncated => return Err(Ungraded::Approximate),
@@ -108,6 +113,7 @@ pub(super) fn read(value: &str, language: &str) -> Result<Accepted, Ungraded> {
 
     let unit = last.map(|last| last.unit).filter(|unit| !unit.is_empty()).unwrap_or(first.unit);
     let is_in_sentence = unit.split_whitespace().count() > MAX_UNIT_WORDS;
+    // Of a sentence, keep only a leading symbol such as `%`.
     let unit = if is_in_sentence { unit.split(char::is_alphabetic).next().unwrap_or_default() } else { unit };
     Ok(Accepted {
         min,
@@ -203,12 +209,15 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads a range that directly follows the answer, or that words such as "we accept" introduce.
+    ///
+    /// Returns `None` if there is no such range, and an error if it is invalid or excludes the answer.
     fn accepted_range(mut self, answer: Quantity<'_>) -> Option<Result<(f64, f64), Ungraded>> {
         let is_new_sentence = self.text.skip(&[".", "—", "–", "- "]) || self.text.0.starts_with('\n');
         self.text.skip(&[",", ";"]);
         let is_enclosed = self.text.skip(&["(", "[", "（"]);
         let is_adjacent = is_enclosed || !is_new_sentence;
 
+        // Skip words up to the first tolerance or number, which counts only where a range is expected.
         let mut is_introduced = false;
         for skipped in 0..=MAX_INTRODUCTION_WORDS {
             // The words that introduce a range in other languages are unknown.
@@ -231,7 +240,8 @@ impl<'a> Reader<'a> {
         None
     }
 
-    /// Reads the rest of a range. Two numbers that only may be a range, as in `(5 - 2)`, must surround the answer.
+    /// Reads the rest of a range, which must be valid and contain the answer. Otherwise, it is an error, or `None` if
+    /// the two numbers may not be meant as a range, as in `(5 - 2)`.
     fn range_from(
         mut self,
         first: Quantity<'_>,
@@ -250,6 +260,8 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Reads a number with its unit or currency, such as `-$5`, `1/3`, `2^10` or `1.5e3 ms`. May advance even if it
+    /// fails.
     fn quantity(&mut self) -> Option<Quantity<'a>> {
         let is_negative = self.text.skip(&["-", "−", "–"]);
         let currency = self.text.take(CURRENCIES);
@@ -302,6 +314,7 @@ impl<'a> Reader<'a> {
         self.attempt(|reader| if reader.text.skip(operators) { reader.signed() } else { None })
     }
 
+    /// Reads an optional sign and digits with separators, such as `-1,250.5`.
     fn signed(&mut self) -> Option<f64> {
         let sign =
             if self.text.take(&["-", "−", "+"]).is_some_and(|sign| sign != "+") { -1.0 } else { 1.0 };
@@ -323,6 +336,8 @@ impl<'a> Reader<'a> {
         Some(sign * decimal(&text[..end], self.language)?)
     }
 
+    /// Reads the words after a number that may be its unit. If there are none, returns an empty string and doesn't
+    /// advance.
     fn unit(&mut self) -> &'a str {
         let text = self.text.0.trim_start_matches(|c: char| c.is_whitespace() && c != '\n');
         let mut end = 0;
@@ -348,6 +363,7 @@ fn unit_word(text: &str) -> Option<&str> {
     let is_part = |c: char| c.is_alphanumeric() || UNIT_SYMBOLS.contains(c) || "/^·".contains(c);
     let (word, rest) = text.split_at(text.find(|c| !is_part(c)).unwrap_or(text.len()));
 
+    // The `to` in `3 to 5` joins two numbers, so it is not a unit.
     let mut ahead = Cursor(text);
     let is_conjunction = [TO, AND, OR].into_iter().any(|words| ahead.skip(words))
         && ahead.0.trim_start().starts_with(|c: char| !c.is_alphabetic());
@@ -369,6 +385,7 @@ fn decimal(written: &str, language: &str) -> Option<f64> {
     let tail = &text[at + 1..];
 
     // The last separator either groups digits or starts the fraction.
+    // It groups them if it is repeated, or if both the shape and the language fit. `1,000` fits any language.
     let groups_digits = mark.starts_with(group_separator(language)) || mark == "," && tail == "000";
     let may_be_group = tail.len() == 3 && (1..=3).contains(&head.len()) && !head.starts_with('0');
     let is_group = head.contains(mark) || may_be_group && groups_digits;

@@ -125,6 +125,7 @@ impl<'a> Source<'a> {
         self.lines.iter().position(|line| matches(line.trim())).map_or(0..0, |index| self.line(index))
     }
 
+    /// Rewrites the source for `merman`: first each line's styling and text, then the syntax of the diagram's type.
     pub(super) fn prepare(&self, leniency: Leniency, spacing: Spacing) -> Prepared {
         let mut stand_ins = StandIns::new(self.written);
         let is_repaired = leniency != Leniency::Strict;
@@ -173,8 +174,9 @@ fn protect(kind: Kind, line: &str, is_repaired: bool, stand_ins: &mut StandIns) 
     protect_names(kind, &line, is_repaired, stand_ins)
 }
 
-/// Replaces emoji and combining marks with placeholders, because the flowchart and class grammars reject them in names.
-/// Wide letters are left unchanged, so that lines can still break between them.
+/// If `is_repaired` is set, replaces non-ASCII characters in a flowchart or class diagram with placeholders, because
+/// those grammars reject emoji and combining marks in names. Whitespace and wide letters are left unchanged, so that
+/// lines can still break there.
 fn protect_names(kind: Kind, line: &str, is_repaired: bool, stand_ins: &mut StandIns) -> String {
     let has_strict_names = is_repaired && matches!(kind, Kind::Flowchart | Kind::Class);
     let is_unusual =
@@ -189,6 +191,7 @@ fn rewrite_state(line: &mut String, is_repaired: bool, stand_ins: &mut StandIns)
         *line = stand_ins.hide_in_words(line, '-');
     }
 
+    // The label follows a colon, but `:::` assigns a class. Text with an arrow holds another transition.
     let label = line.rsplit(":::").next().and_then(|tail| tail.split_once(':')).map(|(_, label)| label);
     if let Some(label) = label.filter(|label| !label.contains("-->")) {
         let start = line.len() - label.len();
@@ -205,6 +208,7 @@ fn quote_relationship(line: &mut String) {
         _ => (line.as_str(), ""),
     };
 
+    // A line is a relationship if it has `--` or `..` outside quotes.
     let unquoted: String = relationship.split('"').step_by(2).collect();
     if (unquoted.contains("--") || unquoted.contains("..")) && !label.contains('"') {
         *line = format!("{relationship} : \"{label}\"");
@@ -219,7 +223,8 @@ fn line_range(text: &str, index: usize) -> Range<usize> {
     start..start + line.trim().len()
 }
 
-/// Returns the source's lines and its title. Comments, front matter and directives become empty lines.
+/// Returns the source's lines and its title. Comments, front matter, directives, `accTitle` and `accDescr` become empty
+/// lines.
 fn statements(source: &str) -> (Vec<&str>, Option<String>) {
     let mut title = None;
     // The delimiter that ends the current block.

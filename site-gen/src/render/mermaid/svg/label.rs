@@ -154,6 +154,8 @@ impl Label {
         directions.first() == Some(&true) || 2 * right_to_left_count > directions.len()
     }
 
+    /// Appends a `<text>` for each line. The default size and anchor are omitted, because the enclosing group sets
+    /// them.
     pub(super) fn write(&self, svg: &mut String) {
         let is_right_to_left = self.is_right_to_left();
         // In SVG, the start of right-to-left text is its right edge.
@@ -298,6 +300,7 @@ fn text_lines(text: Node<'_, '_>, size: f64, stand_ins: &StandIns) -> Vec<Line> 
         let shift = length(row, "dy").or_else(inherited_shift);
         y = length(row, "y").unwrap_or(y) + shift.unwrap_or_default();
 
+        // The baseline says which part of the line is at `y`. Estimate the line's middle from it.
         let baseline = row.inherited("dominant-baseline").or_else(|| row.attribute("alignment-baseline"));
         let middle = match baseline {
             Some("central") => y,
@@ -322,6 +325,7 @@ fn html_lines(object: Node<'_, '_>, size: f64, stand_ins: &StandIns) -> (Vec<Lin
     let wrapped = |limit: f64| -> Vec<&[Glyph]> {
         glyphs.split(|(c, _)| *c == '\n').flat_map(|paragraph| wrap(paragraph, limit)).collect()
     };
+    // The rows may exceed the box's height by less than one em.
     let fits = |rows: &Vec<&[Glyph]>| count(rows) * LINE_HEIGHT * size < frame.height() + size;
     // Retry with slightly wider limits, because `merman` may have measured different text, such as a name before it was
     // made bold.
@@ -337,6 +341,7 @@ fn html_lines(object: Node<'_, '_>, size: f64, stand_ins: &StandIns) -> (Vec<Lin
         _ => (frame.left.midpoint(frame.right), "middle"),
     };
     let step = (frame.height() / count(&rows)).clamp(LINE_STEP_MIN * size, LINE_STEP_MAX * size);
+    // Start one step above the first row.
     let mut middle = frame.top.midpoint(frame.bottom) - step * (count(&rows) + 1.0) / 2.0;
 
     let mut lines = Vec::with_capacity(rows.len());

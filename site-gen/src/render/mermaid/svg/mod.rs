@@ -76,6 +76,8 @@ impl Drawing {
         }
     }
 
+    /// Returns the published SVG, with `description` as its accessible name. Its size is multiplied by `scale` and
+    /// rounded down to whole pixels, with a small allowance for floating-point error.
     pub(super) fn to_svg(&self, description: &str, scale: f64) -> String {
         let canvas = self.canvas();
         let mut svg = format!(
@@ -160,6 +162,7 @@ struct Converter<'a> {
 }
 
 impl Converter<'_> {
+    /// Adds an element and its descendants to the drawing. `outer` is the combined transform of its ancestors.
     fn element(&mut self, node: Node<'_, '_>, outer: Matrix) {
         let matrix = outer.times(Matrix::parse(node.attribute("transform")));
         match node.tag_name().name() {
@@ -185,6 +188,7 @@ impl Converter<'_> {
         let bottom = |drawing: &Drawing| Rect::around(drawing.extent.iter().copied()).bottom;
         let mut shift = 0.0;
         for node in axis.next_siblings().skip(1) {
+            // A positioned element without a class starts a section.
             if !node.has_attribute("class") && node.has_attribute("transform") {
                 let (_, top) = Matrix::parse(node.attribute("transform")).apply((0.0, 0.0));
                 shift = f64::max(shift, bottom(&self.drawing) + SECTION_GAP - top);
@@ -212,6 +216,7 @@ impl Converter<'_> {
             Kind::XyChart => text.is_within("chart-title"),
             _ => false,
         };
+        // The suffix matches both `titleText` and names such as `pieTitleText`.
         is_bare || is_in_chart_title || text.classes().any(|class| class.ends_with("itleText"))
     }
 
@@ -221,6 +226,7 @@ impl Converter<'_> {
         self.drawing.labels.push(label);
     }
 
+    /// Draws a shape with its arrowheads. In a graph, also records opaque nodes and edges, for finding overlaps.
     fn shape(&mut self, node: Node<'_, '_>, mut matrix: Matrix) {
         if self.kind == Kind::Gantt && node.has("milestone") {
             // Rotate the rectangle by 45° around its center.
@@ -282,6 +288,8 @@ impl Converter<'_> {
     }
 
     /// Draws an arrowhead as ordinary shapes, because a `<marker>` would need an ID that is unique on the page.
+    ///
+    /// `reference` has the form `url(#id)`. The marker is placed at `tip` and rotated to the direction `(dx, dy)`.
     fn marker(&mut self, reference: &str, (tip, (dx, dy)): (Point, Point), is_start: bool, edge: &Paint) {
         let id = reference.trim_start_matches("url(#").trim_end_matches(')');
         // Fall back to matching the end of the ID, because vertical timelines refer to their marker without its prefix.
@@ -302,6 +310,7 @@ impl Converter<'_> {
             scale *= (marker.length("markerWidth") / width).min(marker.length("markerHeight") / height);
         }
         if is_start && marker.attribute("orient") == Some("auto-start-reverse") {
+            // A negative scale turns the marker by 180°.
             scale = -scale;
         }
 

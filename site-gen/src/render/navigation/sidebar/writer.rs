@@ -20,6 +20,8 @@ pub(super) struct Writer<'a> {
 impl Writer<'_> {
     /// Writes the items of a list. `path` has the positions that lead to the current page, if it is among `nodes` or
     /// below them. `parent` is their group, or the home page.
+    ///
+    /// `is_complete` means that groups away from the current page are written with their children too.
     pub(super) fn items(&mut self, nodes: &[Node], path: &[usize], is_complete: bool, parent: &Node) {
         let write_item = |writer: &mut Self, position: usize| {
             let below = match path {
@@ -60,6 +62,8 @@ impl Writer<'_> {
     }
 
     /// Writes an entry. `path` is `Some` if the entry is or contains the current page.
+    ///
+    /// Unless `is_complete` is set, any other group is reduced to a link, if it has a page to link to.
     fn item(&mut self, node: &Node, path: Option<&[usize]>, is_complete: bool) {
         if node.children.is_empty() {
             self.html.push_str("<li>");

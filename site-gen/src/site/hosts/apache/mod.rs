@@ -94,6 +94,8 @@ fn hides(status: &str, is_gate: bool) -> bool {
 }
 
 impl<'a> Parser<'a> {
+    /// Returns the rule that a line creates, if any. Section tags, `RewriteCond` and authorization directives only
+    /// update the parser's state, for rules that are created later.
     fn directive(&mut self, offset: usize, line: &'a str) -> Option<Rule<'a>> {
         if line.starts_with("</") {
             self.sections.pop();
@@ -111,6 +113,7 @@ impl<'a> Parser<'a> {
             lowercase.contains("request_uri") || self.has_path_variables && lowercase.contains(" env");
         let scope = self.scope(if uses_path { Condition::Unknown } else { Condition::Always });
 
+        // Both lists have the same words: `keywords` in lowercase, and `words` as written, for paths and patterns.
         match (&keywords[..], &words[..]) {
             ([name, ..], _) if authorization::DIRECTIVES.contains(name) => {
                 self.add_authorization(offset, keywords.join(" "), scope);
@@ -125,6 +128,7 @@ impl<'a> Parser<'a> {
             {
                 self.refusal(path_matches(path))
             }
+            // Without a status, a redirect is temporary. The slash distinguishes a path from a status.
             (["redirectmatch", ..], [_, path, target]) if path.contains('/') && is_gate(path, target) => {
                 self.refusal(path_matches(path))
             }
@@ -155,6 +159,7 @@ impl<'a> Parser<'a> {
         }
     }
 
+    /// Adds a directive to the block of the innermost section that has a condition, or else to the file's own block.
     fn add_authorization(&mut self, offset: usize, directive: String, scope: Vec<Condition>) {
         let section =
             self.sections.iter().take(CONDITIONS_MAX).rfind(|(_, condition)| *condition != Condition::Always);
@@ -168,7 +173,8 @@ impl<'a> Parser<'a> {
         block.directives.push(directive);
     }
 
-    /// Returns the rules of all blocks. A later section overrides an earlier one, so it comes first.
+    /// Returns the rules of all blocks, starting with those whose conditions can't be evaluated. Apart from that, a
+    /// later section comes first, because it overrides an earlier one. `accounts` is the `AuthUserFile` line, or empty.
     fn authorization_rules(&self, accounts: &str) -> Vec<Rule<'a>> {
         let mut rules = Vec::new();
         for Block { offset, scope, directives } in self.authorization.values() {
@@ -195,6 +201,9 @@ impl<'a> Parser<'a> {
     }
 
     /// Creates a rule for the requests that satisfy all `conditions`.
+    ///
+    /// Returns `None` if a condition never holds. The rule is inexact if a condition is unknown and therefore ignored,
+    /// or if the pattern doesn't compile, in which case the rule covers the whole folder.
     fn rule(&self, list: List, conditions: &[Condition]) -> Option<Rule<'a>> {
         let mut lookaheads = String::new();
         let mut is_exact = true;
@@ -217,10 +226,9 @@ impl<'a> Parser<'a> {
 
         // A subfolder overrides its parents, and a section overrides every folder's authorization.
         let depth = self.folder.matches('/').count();
+        let is_conditional = !lookaheads.is_empty() || !is_exact;
         let rank = match list {
-            List::Authorization | List::Addresses if !lookaheads.is_empty() || !is_exact => {
-                depth + SECTION_RANK
-            }
+            List::Authorization | List::Addresses if is_conditional => depth + SECTION_RANK,
             List::Authorization | List::Addresses | List::Rewrites => depth,
             _ => 0,
         };
