@@ -71,6 +71,18 @@ fn existing_pages_keep_their_text_and_their_navigation() {
 }
 
 #[test]
+fn existing_files_are_not_overwritten() {
+    let files = [("site.toml", "title = 'Pears'\n"), (".gitignore", "*.log\n"), (WORKFLOW, "name: Mine\n")];
+    let site = Project::of(&files);
+
+    stdout(run_in(site.path(), "init"));
+
+    for (name, text) in files {
+        assert_eq!(site.read(name), text);
+    }
+}
+
+#[test]
 fn the_steps_that_are_left_to_the_author_are_named() {
     let site = Project::of(&[
         (".gitignore", "*.log\n"),
