@@ -3,6 +3,7 @@
 use crate::support::Project;
 use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::program::program;
+use crate::support::server::{self, Served};
 
 /// Runs the program as the aliases do, and returns what it printed.
 fn run_alias(clone: &Project, line: &str) -> String {
@@ -27,19 +28,16 @@ fn hints_name_the_alias_and_the_site() {
         Project::of(&[("../notes/README.md", "# Notes\n"), ("../notes/a.md", "---\ndraft: true\n---\n")]);
 
     for (line, hint) in [
-        ("init ../track", "`cargo site-gen serve --open ../track` to"),
-        ("init ../track", "`cargo site-gen build ../track`"),
-        (
-            "new exercise sum --config ../track/site.toml",
-            "`cargo site-gen serve --open --config ../track/site.toml`",
-        ),
+        ("init ../track", "`cargo book ../track` to"),
+        ("init ../track", "`cargo site-gen build ../track` writes it to `../track/dist`"),
+        ("new exercise sum --config ../track/site.toml", "`cargo book --config ../track/site.toml`"),
         (
             "template --config ../track/site.toml",
             "`cargo site-gen template NAME --config ../track/site.toml`",
         ),
         ("check ../notes", "`cargo site-gen files ../notes`"),
         ("new demo echo --config ../notes/site.toml", "`cargo site-gen init ../notes`"),
-        ("watch", "`cargo site-gen serve`"),
+        ("watch", "`cargo book`"),
     ] {
         let printed = run_alias(&clone, line);
 
@@ -54,4 +52,22 @@ fn a_command_in_an_authors_text_is_quoted_unchanged() {
     let clone = Project::of(&[("../notes/README.md", &format!("# Notes\n\n{line}\n"))]);
 
     assert_contains(&run_alias(&clone, "check ../notes"), &[line]);
+}
+
+#[test]
+fn init_suggests_the_preview_first_and_its_page_mentions_the_alias() {
+    let clone = Project::of(&[]);
+    let printed = run_alias(&clone, "init track");
+
+    assert_contains(printed.split_once("To publish").unwrap().0, &["to preview"]);
+    assert_contains(&clone.read("track/content/module-1-electing-a-leader.md"), &["`cargo site-gen demos "]);
+}
+
+#[test]
+fn hints_in_the_error_overlay_name_the_alias() {
+    let clone = Project::of(&[("README.md", "# Notes\n\n```demo\nid = \"zzzzzz\"\n```\n")]);
+    let served = Served::of(server::command(clone.path()).env("SITE_GEN_CARGO_ALIAS", "1"));
+    let state = served.events().find(|line| line.contains("problems")).unwrap();
+
+    assert_contains(&state, &["`cargo site-gen "]);
 }

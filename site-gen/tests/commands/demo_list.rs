@@ -22,6 +22,10 @@ fn the_actions_of_every_crdt_type_are_listed() {
     let printed = run(&folder, "demos crdt", 0);
 
     assert_contains(&printed, &["NODE: Add milk", "NODE: Like", "steps with type = \""]);
+    for (kind, can_remove) in [("or-set", true), ("2p-set", true), ("g-set", false)] {
+        let steps = printed.split("steps with type = \"").find(|steps| steps.starts_with(kind)).unwrap();
+        assert_eq!(steps.contains("NODE: Remove milk"), can_remove, "{steps}");
+    }
 }
 
 #[test]

@@ -207,3 +207,13 @@ fn a_wasm_pack_without_profiles_is_not_used() {
         assert!(String::from_utf8_lossy(&output.stderr).contains("has no `--profile`"), "{output:?}");
     }
 }
+
+#[test]
+fn a_build_announces_the_wait_and_reports_its_steps_in_order() {
+    let messages = build(&checkout(), None, 0);
+
+    let mut rest = messages.as_str();
+    for step in ["for publishing", "takes minutes", "(1 of 1)", "JavaScript bindings", "demos compiled"] {
+        rest = rest.split_once(step).expect(&messages).1;
+    }
+}

@@ -236,3 +236,16 @@ fn a_build_compiles_all_modules_together_and_the_server_keeps_its_interpreter() 
     assert!(served.output.join("\n").contains("wrote it with the fallback interpreter"));
     assert!(site.files("dist") == before);
 }
+
+#[test]
+fn cargo_book_says_once_how_to_publish_and_names_no_variable() {
+    let site = checkout();
+    site.write(SOURCE, "first source");
+    let mut program = program_with_scripts(&site, "serve");
+    let mut served = Served::of(program.env("SITE_GEN_FAST_DEMOS", "1").env("SITE_GEN_CARGO_ALIAS", "1"));
+    assert!(served.wait_for("not optimized").ends_with("run `cargo site-gen build`"));
+
+    append(&site, SOURCE, "second source");
+    served.wait_for("demos compiled by");
+    assert!(!served.wait_for("demos").contains("not optimized"));
+}
