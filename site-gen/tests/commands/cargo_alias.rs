@@ -65,7 +65,7 @@ fn init_suggests_the_preview_first_and_its_page_mentions_the_alias() {
 
 #[test]
 fn hints_in_the_error_overlay_name_the_alias() {
-    let clone = Project::of(&[("README.md", "# Notes\n\n```demo\nid = \"zzzzzz\"\n```\n")]);
+    let clone = Project::of(&[("README.md", "# Notes\n"), ("site.toml", "[exercises.sum]\npath = 'gone'\n")]);
     let served = Served::of(server::command(clone.path()).env("SITE_GEN_CARGO_ALIAS", "1"));
     let state = served.events().find(|line| line.contains("problems")).unwrap();
 
