@@ -160,7 +160,10 @@ fn the_errors_of_a_first_build_mention_no_earlier_one() {
 fn a_demo_says_why_it_does_not_run_and_then_starts_without_moving_the_text() {
     in_browser(|browser| async move {
         let demo = "```demo\nid = \"raft-election\"\n```\n";
-        let page = format!("# Home\n\n{demo}\n## Here\n\n{demo}\n{}", "More text.\n\n".repeat(40));
+        let page = format!(
+            "# Home\n\n{demo}\nAbove.\n\nAbove.\n\nAbove.\n\n## Here\n\n{demo}\n{}",
+            "More text.\n\n".repeat(40)
+        );
         let site = Project::of(&[
             ("site.toml", "title = \"Test\"\nemit_demos = \"used\"\n"),
             ("content/index.md", &page),
@@ -173,6 +176,16 @@ fn a_demo_says_why_it_does_not_run_and_then_starts_without_moving_the_text() {
 
         let top = "document.getElementById('here').getBoundingClientRect().top";
         browser.script(&format!("scrollBy({{ top: {top} - 100, behavior: 'instant' }})")).await;
+
+        // The edit changes the first text in the window, by which the page finds its place.
+        site.write("content/index.md", page.replace("Above.", "Edited."));
+        server.wait_for("reloading");
+        browser
+            .until(
+                "document.querySelector('.site-gen-delay') && document.body.textContent.includes('Edited.')",
+            )
+            .await;
+        browser.until(&format!("Math.abs({top} - 100) < 2")).await;
 
         // Without its own broken sources, the site uses those of the repository.
         std::fs::remove_file(site.join("demos-wasm/Cargo.toml")).unwrap();
