@@ -145,3 +145,11 @@ fn progress_is_offered_only_where_there_are_modules() {
         assert_eq!(page(&project(&[(name, "# A"), built_in]), "").contains("\"_progress\""), is_offered);
     }
 }
+
+#[test]
+fn lost_progress_is_listed_among_the_things_to_check_before_publishing() {
+    let site = Project::of(&[("README.md", "---\nprivate: true\n---\n# Takeover"), ("b.md", "# B")]);
+    let printed = run(&site, "check --strict", 0);
+    assert_contains(&printed, &["check these before you publish", "progress_key"]);
+    assert_lacks(&printed, &["problems are in unpublished pages"]);
+}
