@@ -143,6 +143,13 @@ fn a_note_names_the_page_that_includes_a_private_file() {
 }
 
 #[test]
+fn a_note_names_the_page_that_includes_a_file_with_a_flag_below_a_comment() {
+    let file = ("content/wages.md", "<!-- License -->\n---\nprivate: true\n---\nText");
+    let site = native("", "{{#include wages.md}}", &[file]);
+    assert_contains(&site.problem("`index.md` includes it").message, &["`wages.md`", "`private`"]);
+}
+
+#[test]
 fn a_private_index_is_told_how_to_withhold_its_folder() {
     for index in ["keys [1]/README.md", "keys [1].md"] {
         let site = Project::of(&[
