@@ -158,7 +158,7 @@ fn a_private_index_is_told_how_to_withhold_its_folder() {
             ("keys [1]/rye.md", "# Rye"),
         ]);
         let printed = run(&site, "check --strict", 0);
-        assert_contains(&printed, &["`keys [1]/rye.md`"]);
+        assert_contains(&printed, &["`keys [1]/rye.md`", "if that list exists, add to it"]);
 
         site.write("site.toml", suggested(&printed, "withhold.private"));
         assert_lacks(&run(&site, "build --strict --demos none", 0), &["rye.md"]);
