@@ -70,6 +70,14 @@ fn a_moved_image_is_suggested_in_a_plain_folder_unless_it_is_withheld() {
 }
 
 #[test]
+fn a_withheld_file_is_not_reported_as_missing_or_moved() {
+    let files = [("content/staff/tides.csv", ""), ("content/data/tides.csv", "")];
+    let site = native("withhold.private = ['/staff/']", "[Tides](staff/tides.csv)", &files);
+    let problem = site.problem("points to a file that is withheld");
+    assert_contains(problem.hint.as_ref().unwrap(), &["`site-gen files`"]);
+}
+
+#[test]
 fn a_link_with_the_wrong_case_gets_the_correct_path_as_a_hint() {
     let site = sandbox(&[
         ("content/README.md", "# Home\n\n[a](T/guide.md) [b](a/guide.md) [c](t/guide.md)\n"),
