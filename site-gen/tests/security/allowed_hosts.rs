@@ -59,6 +59,21 @@ fn one_line_allows_every_image_and_the_hosts_that_github_redirects_to() {
 }
 
 #[test]
+fn an_allowed_image_gets_a_note_if_its_redirect_is_blocked() {
+    let page = "# Guide\n\n![Map](https://github.com/me/docs/blob/main/map.png) \
+        [Log](https://github.com/user-attachments/files/1)";
+    let site = with_page("allow.images = ['github.com']", page).passing_strict();
+    assert_eq!(site.problems().len(), 1);
+
+    let hint = site.problem("is redirected").hint.as_ref().unwrap();
+    let setting = hint.rsplit('`').nth(1).unwrap();
+    assert_eq!(setting, r#"allow.images = ["github.com", "raw.githubusercontent.com"]"#);
+    for config in [setting, "trust_raw_html = true\nallow.images = ['github.com']"] {
+        assert_eq!(with_page(config, page).problems(), [], "{config}");
+    }
+}
+
+#[test]
 fn allowed_hosts_are_embedded_without_trusting_raw_html() {
     let site = with_page(ALLOW, PAGE);
     assert_eq!(site.problems(), []);
