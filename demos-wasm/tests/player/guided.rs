@@ -197,3 +197,29 @@ fn verdicts_give_causes_and_define_their_terms() {
         assert!(text(&player, "story").contains(words), "{demo}");
     }
 }
+
+/// The narration at the end of a lesson in which the reader chose the first answer.
+fn conclusion(demo: &str, settings: &str) -> String {
+    let mut player = Player::new(find_run(demo).unwrap(), "f", parse_settings(settings), None).unwrap();
+    player.handle("choose:0", "");
+    finish(&mut player);
+    text(&player, "story")
+}
+
+#[test]
+fn a_kubernetes_verdict_uses_the_node_status_that_kubectl_shows() {
+    let story = conclusion("kubernetes", "scenario=cut-off;kind=statefulset");
+    assert!(story.contains("No replacement started while node 1 was NotReady."), "{story}");
+}
+
+#[test]
+fn the_list_of_charged_customers_has_a_serial_comma() {
+    let story = conclusion("uncertain-call", "scenario=five-silences");
+    assert!(story.contains("Ann, Cara, Dan, and Eve"), "{story}");
+}
+
+#[test]
+fn the_explanation_of_siblings_does_not_repeat_the_verdict() {
+    let story = conclusion("version-vectors", "scenario=ancestor-or-conflict");
+    assert_eq!(story.matches("Neither device had seen").count(), 1, "{story}");
+}
