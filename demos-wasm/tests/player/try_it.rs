@@ -1,6 +1,7 @@
 //! The challenge at the end of a guided run.
 
 use demos::figure::OptionLabel;
+use demos::page::{FigureFacts, Host, LiveDemo};
 use demos::player::Widget;
 
 use super::*;
@@ -160,4 +161,53 @@ fn the_cap_challenge_trades_one_guarantee_for_the_other() {
     assert!(paragraph(&player, "is-earlier").contains("consistent but not available"));
     assert!(paragraph(&player, "is-current").contains("available but not consistent"));
     assert_eq!(player.run().cluster().violations().len(), 1);
+}
+
+/// A page that records the phase, and whether anything was redrawn.
+#[derive(Default)]
+struct RecordingPage {
+    phase: String,
+    is_redrawn: bool,
+}
+
+impl Host for RecordingPage {
+    fn show(&mut self, _: &str, _: &str) {
+        self.is_redrawn = true;
+    }
+    fn set_figure_attribute(&mut self, _: &str, _: &str) {}
+    fn set_shell_attribute(&mut self, name: &str, value: &str) {
+        if name == "data-phase" {
+            value.clone_into(&mut self.phase);
+        }
+    }
+    fn set_solved(&mut self, _: &str) {}
+    fn set_fragment(&mut self, _: &str) {}
+    fn request_frame(&mut self) {}
+    fn copy_link(&mut self, _: &str) {}
+    fn download(&mut self, _: &str, _: &str) {}
+    fn reveal_figure(&mut self) {}
+    fn scroll_to_scene(&mut self) {}
+    fn is_visible(&self) -> bool {
+        true
+    }
+    fn prefers_reduced_motion(&self) -> bool {
+        false
+    }
+}
+
+#[test]
+fn a_double_press_does_not_pause_the_free_play_that_it_opens() {
+    let mut player = open(find_run("version-vectors").unwrap(), "ancestor-or-conflict");
+    finish(&mut player);
+    let facts = FigureFacts::parse("version-vectors\n\nf\n\n\n\n");
+    let mut live = LiveDemo::new(Box::new(player), &facts, RecordingPage::default());
+    live.input("try-it");
+    assert_eq!(live.host_mut().phase, "free");
+
+    for (time, is_accepted) in [(0, false), (300_000, false), (450_000, true)] {
+        live.frame(time);
+        live.host_mut().is_redrawn = false;
+        live.input("play");
+        assert_eq!(live.host_mut().is_redrawn, is_accepted, "after {time} microseconds");
+    }
 }
