@@ -223,3 +223,9 @@ fn the_explanation_of_siblings_does_not_repeat_the_verdict() {
     let story = conclusion("version-vectors", "scenario=ancestor-or-conflict");
     assert_eq!(story.matches("Neither device had seen").count(), 1, "{story}");
 }
+
+#[test]
+fn a_kubernetes_verdict_keeps_numbers_with_their_units() {
+    let story = conclusion("kubernetes", "scenario=cut-off");
+    assert!(story.contains("It took 5\u{a0}min"), "{story}");
+}
