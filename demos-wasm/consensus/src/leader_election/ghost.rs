@@ -110,3 +110,13 @@ pub(super) fn liveness() -> Liveness<Node, Reigns> {
             .then(|| format!("the servers disagree. {}", describe_leaders(&believers(world))))
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_list_of_leaders_has_a_serial_comma() {
+        assert_eq!(describe_leaders(&[NodeId(0), NodeId(1), NodeId(2)]), "S1, S2, and S3 act as leaders");
+    }
+}

@@ -117,7 +117,7 @@ mod tests {
             ([1, 0, 0], "one crash"),
             ([0, 2, 0], "two partitions"),
             ([2, 1, 0], "two crashes and one partition"),
-            ([10, 1, 3], "10 crashes, one partition and three requests"),
+            ([10, 1, 3], "10 crashes, one partition, and three requests"),
         ] {
             assert_eq!(Tally(counts).to_string(), words);
             assert_eq!(Tally::read(&Tally(counts).code()), Some(Tally(counts)));

@@ -446,3 +446,13 @@ pub(super) const MISSIONS: &[MissionOf<Quorum>] = &[
         solution: Solution::Run("seed=0;do=19.59.w65-office,29.184.w65-office-2,38.309.t2"),
     },
 ];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_list_of_replicas_has_a_serial_comma() {
+        assert_eq!(list(NodeId::all(3)), "S1, S2, and S3");
+    }
+}
