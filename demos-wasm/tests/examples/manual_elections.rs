@@ -341,3 +341,10 @@ fn a_granted_pre_vote_is_not_narrated_as_denied() {
         assert!(story.contains("S1 wins") && !story.contains("denied"), "{story}");
     }
 }
+
+#[test]
+fn a_crashed_leader_does_not_wait_for_a_majority() {
+    let text = "S1: Force timeout\nS1: Isolate & S1: Client write\nS1: Crash & wait 2 s";
+    let story = narration(&manual("raft-election", text).at_end());
+    assert!(story.contains("Stored on 1 of 5; a later leader decides its fate"), "{story}");
+}
