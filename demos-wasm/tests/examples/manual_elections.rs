@@ -348,3 +348,24 @@ fn a_crashed_leader_does_not_wait_for_a_majority() {
     let story = narration(&manual("raft-election", text).at_end());
     assert!(story.contains("Stored on 1 of 5; a later leader decides its fate"), "{story}");
 }
+
+#[test]
+fn a_refusal_is_narrated_whatever_becomes_of_its_episode() {
+    const BEHIND: &str = "S5: Isolate & S1: Client write";
+    let after_outcome = format!("{BEHIND}\nheal & S1: Crash & partition S4, S5 & S5: Force timeout");
+    let with_pending_write =
+        format!("{BEHIND}\nS1: Isolate & S1: Client write\nS1: Crash & heal & S5: Force timeout & wait 2 s");
+
+    for (options, steps, sentence) in [
+        ("", after_outcome.as_str(), "S5 is denied a vote by S4: S5’s log is behind"),
+        ("", &with_pending_write, "S5 is denied a vote by S2, S3, and S4: S5’s log is behind"),
+        ("nodes=3;pre-vote=true", "S3: Crash\nS2: Force timeout", "S2 is denied a pre-vote by S1: a leader"),
+    ] {
+        let options = format!("elections=manual;{options}");
+        let text = format!("S1: Force timeout\n{steps}");
+        let script = Script { demo: "raft-election", options: &options, text: &text };
+        for story in [script.text_version(), narration(&script.at_end())] {
+            assert_eq!(story.matches(sentence).count(), 1, "{sentence}: {story}");
+        }
+    }
+}
