@@ -369,3 +369,19 @@ fn a_refusal_is_narrated_whatever_becomes_of_its_episode() {
         }
     }
 }
+
+#[test]
+fn the_picture_gives_the_indexes_of_a_folded_column() {
+    for (writes, indexes) in [(14, "1–3"), (22, "“…” = entries 1–11")] {
+        let text =
+            format!("S1: Force timeout\n{}", "S1: Client write & S1: Client write\n".repeat(writes / 2));
+        assert_drawn(&manual("raft-election", &text).at_end(), indexes);
+    }
+}
+
+#[test]
+fn stage_d_of_figure_8_names_both_servers_that_deleted_the_entry() {
+    let player = manual("raft-election", FIGURE_8).at_end();
+    assert_drawn(&player, "S2, S3 deleted x=2");
+    assert!(player.run().describe().contains("S2, S3 deleted x=2"));
+}
