@@ -1,6 +1,7 @@
 //! The build script. It collects the inputs from outside the crate: the theme, the demos, and the source repository and
 //! revision.
 
+mod minified;
 mod modules;
 mod origin;
 mod sources;
@@ -21,6 +22,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     for folder in [root.join("templates"), root.join("static"), package.join("first-site")] {
         println!("cargo::rerun-if-changed={}", folder.display());
     }
+    fs::write(out.join("minified.rs"), minified::list(&root)?)?;
     fs::write(out.join("sources.rs"), sources::list(&root)?)?;
 
     // `cargo install --git` builds in a checkout that may be gone when the program runs, so the compiled demos must be

@@ -43,7 +43,8 @@ pub(crate) fn list(root: &Path) -> io::Result<String> {
     Ok(format!("&[\n{}]", paths.iter().map(entry).collect::<String>()))
 }
 
-fn add_files(root: &Path, folder: &str, paths: &mut Vec<String>) -> io::Result<()> {
+/// Adds the paths of the files under `folder`, relative to `root`, except for hidden files and backups.
+pub(crate) fn add_files(root: &Path, folder: &str, paths: &mut Vec<String>) -> io::Result<()> {
     for entry in root.join(folder).read_dir()? {
         let entry = entry?;
         let name = entry.file_name().to_string_lossy().into_owned();

@@ -5,7 +5,7 @@ use crate::base::caching::hash::hashed_name;
 use crate::base::web::asset_manifest::{EXERCISE_SCRIPT, EXERCISE_SHEET};
 use crate::base::web::{css_fallback, minify};
 use crate::site::Site;
-use crate::site::source::{Theme, is_built_in};
+use crate::site::source::{Theme, is_built_in, minified_built_in};
 
 /// The script and the style sheet that draw conflicting operations. A page loads them when a run has such a conflict.
 const CONFLICT_FILES: [&str; 2] = ["exercise-conflict.js", "exercise-conflict.css"];
@@ -36,10 +36,10 @@ pub(crate) fn add(site: &mut Site, theme: &mut Theme, runtime: Option<ExerciseRu
 
     let minified = |(name, bytes): (&str, Vec<u8>)| {
         let text = String::from_utf8_lossy(&bytes);
-        match (name.ends_with(".css"), is_built_in(name, &bytes)) {
-            (true, _) => css_fallback::add(&minify::css(&text)),
-            (false, true) => minify::script(&text),
-            (false, false) => format!("{text}\n"),
+        match (name.ends_with(".css"), minified_built_in(name, &bytes)) {
+            (_, Some(minified)) => minified.to_owned(),
+            (true, None) => css_fallback::add(&minify::css(&text)),
+            (false, None) => format!("{text}\n"),
         }
     };
     let script: String = parts.into_iter().map(minified).collect();

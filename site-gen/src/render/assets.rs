@@ -10,7 +10,8 @@ pub use crate::base::caching::hash::hashed_name;
 use crate::base::caching::memo::Memo;
 use crate::base::web::asset_manifest::{DEMO_SHEET, HEAD_SCRIPT, is_only_joined};
 use crate::base::web::{css_fallback, minify};
-use crate::site::{relative_url, source};
+use crate::site::relative_url;
+use crate::site::source::minified_built_in;
 
 /// A map from logical names (paths in `static/`) to URLs relative to the site root.
 pub type AssetUrls = BTreeMap<String, String>;
@@ -86,9 +87,9 @@ impl Assets<'_> {
         open.push(name.to_owned());
         let bytes = match std::str::from_utf8(original) {
             _ if name == DEMO_SHEET.name => {
-                self.rewritten(name, &minify::css(&demo_styles::current(self.statics)), open).into_bytes()
+                self.sheet(name, DEMO_SHEET.sources, &demo_styles::current(self.statics), open)
             }
-            Ok(css) if name.ends_with(".css") => self.rewritten(name, &minify::css(css), open).into_bytes(),
+            Ok(css) if name.ends_with(".css") => self.sheet(name, &[name], css, open),
             _ if name == HEAD_SCRIPT.name => {
                 let sources = HEAD_SCRIPT.sources.iter().filter_map(|source| self.script(source));
                 // A theme's script may end in a comment, or without a semicolon.
@@ -107,12 +108,22 @@ impl Assets<'_> {
     /// Returns a script, which is minified if it is built in.
     fn script(&self, name: &str) -> Option<Vec<u8>> {
         let original = self.statics.get(name)?;
-        Some(match std::str::from_utf8(original) {
-            Ok(script) if source::is_built_in(name, original) => minify::script(script).into_bytes(),
-            _ => original.clone(),
-        })
+        Some(minified_built_in(name, original).map_or_else(|| original.clone(), Vec::from))
     }
 
+    /// Prepares a style sheet for publishing. Its text, `css`, is joined from the files `sources`.
+    fn sheet(&mut self, name: &str, sources: &[&str], css: &str, open: &mut Vec<String>) -> Vec<u8> {
+        let built_in: Option<String> =
+            sources.iter().map(|&source| minified_built_in(source, self.statics.get(source)?)).collect();
+
+        let sheet = match built_in {
+            Some(minified) => self.rewritten(name, &minified, open),
+            None => css_fallback::add(&self.rewritten(name, &minify::css(css), open)),
+        };
+        sheet.into_bytes()
+    }
+
+    /// Replaces the URLs in a style sheet with those of the hashed files.
     fn rewritten(&mut self, name: &str, css: &str, open: &mut Vec<String>) -> String {
         let folder = name.rsplit_once('/').map_or("", |(folder, _)| folder);
         let mut rewritten = String::with_capacity(css.len() + 64);
@@ -136,7 +147,7 @@ impl Assets<'_> {
             }
             rest = &from[end..];
         }
-        css_fallback::add(&(rewritten + rest))
+        rewritten + rest
     }
 }
 
@@ -173,6 +184,18 @@ mod tests {
         let font = urls["fonts/a.woff2"].strip_prefix("assets/").unwrap();
         assert_eq!(css, format!("x{{src:url(\"{font}\")}}y{{b:url(data:image/png;base64,A)}}"));
         assert!(output.files.contains_key(&urls["fonts/a.woff2"]));
+    }
+
+    #[test]
+    fn a_built_in_sheet_is_published_like_an_authors_copy() {
+        let built_in = crate::site::source::Theme::read_all(&[]).unwrap().statics;
+        let mut copies = built_in.clone();
+        for (name, bytes) in copies.iter_mut().filter(|(name, _)| name.ends_with(".css")) {
+            assert!(minified_built_in(name, bytes).is_some(), "{name}");
+            bytes.push(b'\n');
+        }
+
+        assert_eq!(process(&built_in).0, process(&copies).0);
     }
 
     #[test]

@@ -28,6 +28,7 @@ mod print;
 pub(crate) mod search;
 pub(crate) mod theme;
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::{Mutex, OnceLock, PoisonError};
@@ -379,7 +380,7 @@ pub fn undrawn(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
 /// Returns a `style-token` error for each design token that a code fence names but the style sheet doesn't define.
 #[must_use]
 pub fn unknown_tokens(site: &Site, theme: &Theme) -> Vec<Diagnostic> {
-    let tokens = tokens_of(theme, PageLayout::default());
+    let tokens = LazyCell::new(|| tokens_of(theme, PageLayout::default()));
     let documents = site.pages.iter().filter_map(|page| page.document.as_deref());
     let fences = documents.flat_map(|document| document.fences.iter().map(move |fence| (document, fence)));
     let mut problems = Vec::new();

@@ -32,7 +32,7 @@ pub(crate) use layout::has_pages;
 pub(crate) use page_texts::PageTexts;
 pub(crate) use sandbox::Sandbox;
 pub use theme::Theme;
-pub(crate) use theme::{built_in_template, built_in_templates, is_built_in};
+pub(crate) use theme::{built_in_template, built_in_templates, is_built_in, minified_built_in};
 
 use crate::base::execution::parallel;
 use crate::base::files::path::{SourcePath, is_hidden, is_open};

@@ -18,6 +18,9 @@ static BUILT_IN_TEMPLATES: Dir<'_> = include_dir!("$INCLUDE_ROOT/templates");
 
 static BUILT_IN_STATIC: Dir<'_> = include_dir!("$INCLUDE_ROOT/static");
 
+/// The name and the minified text of each built-in script and style sheet.
+static MINIFIED: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/minified.rs"));
+
 /// The file extensions that identify a file as a template.
 const TEMPLATES: [&str; 5] = ["html", "htm", "xml", "svg", "tera"];
 
@@ -108,8 +111,8 @@ impl Theme {
 
     /// Returns whether the site provides the template `name`, either as a new template or as a modified built-in one.
     pub(crate) fn has_own_template(&self, name: &str) -> bool {
-        let (text, built_in) = (self.templates.get(name), built_in_template(name));
-        text.is_some_and(|text| built_in.is_none_or(|built_in| built_in.lines().ne(text.lines())))
+        let Some(text) = self.templates.get(name) else { return false };
+        built_in_template(name).is_none_or(|built_in| built_in != text && built_in.lines().ne(text.lines()))
     }
 
     /// Whether the `heading` component lacks the `html` argument, as it does in older themes.
@@ -162,6 +165,12 @@ pub(crate) fn built_in_template(name: &str) -> Option<&'static str> {
 /// Returns whether `bytes` is the unmodified content of the built-in static file `name`.
 pub(crate) fn is_built_in(name: &str, bytes: &[u8]) -> bool {
     BUILT_IN_STATIC.get_file(name).is_some_and(|file| file.contents() == bytes)
+}
+
+/// Returns the minified text of an unmodified built-in script or style sheet. A sheet includes its fallbacks for older browsers.
+pub(crate) fn minified_built_in(name: &str, bytes: &[u8]) -> Option<&'static str> {
+    let (_, minified) = MINIFIED.iter().find(|(built_in, _)| *built_in == name)?;
+    is_built_in(name, bytes).then_some(minified)
 }
 
 /// Returns the built-in files of a folder and its subfolders by name, overridden by the files on disk.
