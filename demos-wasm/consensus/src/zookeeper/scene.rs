@@ -106,7 +106,7 @@ impl View<'_, '_> {
         let queue = self.queue_part(drawing, rules, &owners);
         let server = Actor::of(SERVER, Silhouette::Server).without_caption().holding(queue);
 
-        // On a phone, many clients alternate between two heights, so that their names fit.
+        // On a phone, many clients alternate between two heights.
         let is_staggered = drawing.pick(false, self.clients.len() > ROOMY);
         let mut clients = Vec::new();
         for (index, &id) in self.clients.iter().enumerate() {
@@ -334,7 +334,6 @@ impl View<'_, '_> {
         drawing.line(if has_fired { line.thick() } else { line });
 
         let has_label = match shape {
-            // The badge would be above the columns that the arc skips, which belong to other clients.
             WatchShape::LongArc => return,
             WatchShape::Straight => false,
             // A client that watches its own orphaned znode has no arc with room for a label.

@@ -313,7 +313,7 @@ impl Player {
     /// Continues the cached search for the next notable step, and returns the boost (the extra speed) for the wait
     /// until that step. The boost is zero in a short wait, and peaks in the middle of a long one.
     fn track_wait(&mut self) -> u64 {
-        // An example's reader needs no time to act, so shorter waits speed up too, and lost messages don't end them.
+        // In an example, shorter waits speed up too, and lost messages don't end them.
         let is_example = self.mode.example().is_some();
         let is_end = if is_example { is_change } else { is_notable };
         self.playback.tempo.quiet = self.search_wait(self.playback.tempo.quiet, is_end);

@@ -69,7 +69,6 @@ pub(super) fn retried_write(now: &NowOf<'_, Raft>, links: &Links) -> String {
 pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
     let Some(&old) = leading(now).first() else { return "There is no leader at the moment.".to_owned() };
     let has_lease_reads = server(now, old).config.reads == Reads::Lease;
-    // Waiting could run past the end of the old leader's lease.
     let advance = if has_lease_reads { "Select Step" } else { "Wait" };
 
     // A read can be stale only after another leader has been elected.

@@ -142,7 +142,7 @@ fn affects_election(
         return message.grants() && is_current;
     }
 
-    // A voter may deny a pre-vote without adopting the candidate's term, so the terms needn't match.
+    // A reply to a pre-vote request carries the voter's own term, so the terms needn't match.
     Tally::of(cluster, candidate).is_some_and(|tally| tally.kind == Kind::PreVotes || is_current)
 }
 

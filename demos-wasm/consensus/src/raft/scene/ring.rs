@@ -205,7 +205,6 @@ fn status(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server) -> Option<T
         "follower" if cluster.focus == Focus::Membership => configuration(cluster, server).map(word),
         "follower" if honors_lease(cluster, server) => Some(Token::note("won’t vote yet")),
         "follower" => None,
-        // Every running server is a candidate, so the role would distinguish none of them.
         _ if cluster.is_split() => None,
         _ if server.holds_lease() => Some(lease(cluster, server)),
         "pre-candidate" => Some(word(drawing.pick("pre-candidate", "pre-vote"))),

@@ -226,7 +226,6 @@ impl Choices {
         let sentence = sentence.split(['.', '\n']).next().unwrap_or_default();
         let line = rest.split([BOLD_EDGE, '\n']).next().unwrap_or_default();
 
-        // The arms go from the strongest evidence to the weakest.
         match (by_text, rest_by_text) {
             // The same sentence has the letter of another choice.
             (Err(_), _) if is_name && self.names_another(sentence, &named) => Err(Ungraded::AmbiguousChoice),
