@@ -46,19 +46,27 @@ pub(super) fn compile_all(
     uses_wasm_pack: bool,
     progress: &dyn Progress,
 ) -> Result<Vec<Bound>, Error> {
-    let announced = (1..).zip(families).map(|(number, family)| {
-        let tool = if uses_wasm_pack { " with wasm-pack" } else { "" };
-        let count = families.len();
-        progress.stage(&format!("compiling the `{}` demos{tool} ({number} of {count})", family.name));
-        *family
-    });
+    let demos = match profile {
+        Profile::Optimized => "optimized demos for publishing",
+        Profile::Fast => "the demos",
+    };
+    progress.rest();
+    progress.note(&format!("compiling {demos}, which takes minutes the first time …"));
+    let report = |family: &Family, number: usize| {
+        progress.note(&format!("compiled the `{}` demos ({number} of {})", family.name, families.len()));
+    };
+
     if uses_wasm_pack {
         // wasm-pack builds one package at a time, but reuses what Cargo has compiled.
         if let [first, _, ..] = families {
-            progress.stage("compiling the libraries of the demos");
             link(workspace, first, families, profile)?;
         }
-        return announced.map(|family| with_wasm_pack(workspace, family, profile)).collect();
+        let mut modules = Vec::new();
+        for &family in families {
+            modules.push(with_wasm_pack(workspace, family, profile)?);
+            report(family, modules.len());
+        }
+        return Ok(modules);
     }
 
     // Linking a family rarely keeps more than one core busy, so the bindings generator is built and run in parallel.
@@ -73,12 +81,13 @@ pub(super) fn compile_all(
         process_group::spawn(scope, bindgen);
 
         let mut binders = Vec::new();
-        for family in announced {
+        for &family in families {
             let module = link(workspace, family, families, profile)?;
             binders.push(process_group::spawn(scope, move || bind(&bindgen()?, &module)));
+            report(family, binders.len());
         }
 
-        progress.stage("generating the JavaScript bindings of the demos");
+        progress.note("generating the JavaScript bindings of the demos …");
         let results = binders.into_iter().map(thread::ScopedJoinHandle::join);
         results.map(|result| result.unwrap_or_else(|panic| std::panic::resume_unwind(panic))).collect()
     })
