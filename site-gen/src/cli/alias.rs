@@ -41,8 +41,14 @@ pub(super) fn adapt_hints(message: &str) -> String {
             && let Some((before, from_command)) = rest.split_once(COMMAND_START)
             && let Some((command, after)) = from_command.split_once('`')
         {
-            adapted += &format!("{before}`cargo site-gen {command}{}`", missing_arguments(command));
-            rest = after;
+            // `cargo site-gen serve` would compile the demos again, with optimizations.
+            let alias = match command.strip_prefix("serve") {
+                Some(flags) => format!("book{}", flags.trim_start_matches(" --open")),
+                None => format!("site-gen {command}"),
+            };
+            adapted += &format!("{before}`cargo {alias}{}`", missing_arguments(command));
+            // `cargo book` sets this variable itself, and only for its own run.
+            rest = after.trim_start_matches(" without `SITE_GEN_FAST_DEMOS`");
         }
         adapted += rest;
     }

@@ -111,15 +111,16 @@ pub(super) fn write(folder: &Path, layout: Layout, mut origin: Origin) -> Result
         let file = displayed(folder.join(".gitignore"));
         report += &format!("\nAdd `/dist` to `{file}`, so that the generated site is not committed.\n");
     }
-    report +=
-        &format!("\nTo publish with GitHub Pages:\n- {}\n", location.remaining_steps(&origin).join("\n- "));
 
     let runs_here = folder == Path::new(".") || alias::is_used();
     let place = if runs_here { String::new() } else { format!(" in `{}`", displayed(folder)) };
     report += &format!(
         "\nRun `site-gen serve --open`{place} to preview the site. It reloads whenever you save a file.\n\
-         `site-gen build` writes it to `dist`, for any static host.\n"
+         `site-gen build` writes it to `{}`, for any static host.\n",
+        displayed(folder.strip_prefix(".").unwrap_or(folder).join("dist"))
     );
+    report +=
+        &format!("\nTo publish with GitHub Pages:\n- {}\n", location.remaining_steps(&origin).join("\n- "));
     Ok(report)
 }
 

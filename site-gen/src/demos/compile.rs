@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::path::Path;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, Once, PoisonError};
 
 use demos::demos::{FAMILIES, Family};
 use wasm_encoder::{Module, RawSection, SectionId};
@@ -120,6 +120,8 @@ impl Entry {
 
     /// Prepares the modules for publishing, and reports their `origin`.
     fn finish(self, origin: &str, progress: &dyn Progress) -> Result<Compiled, Error> {
+        static CAVEAT: Once = Once::new();
+
         let read_script = |name: &str| {
             let path = self.sources.workspace.join(name);
             fs::read_to_string(&path).map_err(Error::io("read", &path))
@@ -129,7 +131,7 @@ impl Entry {
         let made_by = tool_versions(self.wasm_pack.as_deref());
         progress.note(&format!("demos {origin} by {made_by}"));
         if let Some(caveat) = self.profile.caveat() {
-            progress.note(&caveat);
+            CAVEAT.call_once(|| progress.note(&caveat));
         }
         Ok(Compiled { modules, made_by })
     }
