@@ -241,6 +241,7 @@ pub(crate) fn run() -> ExitCode {
         }
         Command::Serve { build, date, host, port, open, poll } => {
             let mut settings = site_gen::serve::ServeOptions::default();
+            settings.adapt_hints = Some(adapt_hints);
             settings.date = date.date;
             settings.host = host;
             settings.port = port;

@@ -85,6 +85,16 @@ impl Problem {
     pub fn of_error(error: &Error) -> Self {
         Self(json!({ "severity": "error", "message": error.to_string() }))
     }
+
+    /// Applies `adapt` to the texts that may suggest a command.
+    pub(super) fn adapt_hints(mut self, adapt: fn(&str) -> String) -> Self {
+        for key in ["message", "hint"] {
+            if let Some(Value::String(text)) = self.0.get_mut(key) {
+                *text = adapt(text);
+            }
+        }
+        self
+    }
 }
 
 /// The site that the server is currently serving, and the status of the latest build.

@@ -74,6 +74,9 @@ pub struct ServeOptions {
     pub opens_browser: bool,
     /// Whether to check the sources periodically instead of relying on events from the file system.
     pub polls: bool,
+    /// Rewrites the commands that the error overlay suggests.
+    #[doc(hidden)]
+    pub adapt_hints: Option<fn(&str) -> String>,
 }
 
 /// Builds, serves and watches the site until interrupted. If no port is given, the first free port from 8000 upward is
@@ -118,7 +121,7 @@ pub fn run_with(
     settings: &ServeOptions,
     progress: &dyn Progress,
 ) -> Result<(), Error> {
-    let ServeOptions { date, host, port, opens_browser, polls } = settings.clone();
+    let ServeOptions { date, host, port, opens_browser, polls, adapt_hints } = settings.clone();
     let (sender, events) = mpsc::channel();
     let mut watcher = match polls {
         true => watch::Watcher::polling(options, sender.clone()),
@@ -150,6 +153,7 @@ pub fn run_with(
         out,
         blocking_setting: None,
         progress,
+        adapt_hints: adapt_hints.unwrap_or(str::to_owned),
         server: &server,
         builder: Builder::for_server(jobs.clone()),
         watcher,
@@ -189,6 +193,7 @@ struct Session<'a> {
     /// The setting that prevented the last write. It is reported only once.
     blocking_setting: Option<&'static str>,
     progress: &'a dyn Progress,
+    adapt_hints: fn(&str) -> String,
     server: &'a Server,
     /// The builder, which caches results between builds so that an edit rebuilds only the affected parts.
     builder: Builder,
@@ -280,7 +285,7 @@ impl Session<'_> {
             Err(error) => {
                 self.progress.rest();
                 self.progress.note(&format!("error: {error}\n{}", self.status_after_failure()));
-                self.server.fail(vec![Problem::of_error(error)]);
+                self.server.fail(vec![Problem::of_error(error).adapt_hints(self.adapt_hints)]);
             }
         }
         matches!(built, Ok(Some(_)))
@@ -322,7 +327,7 @@ impl Session<'_> {
             self.server.fail(
                 crate::base::diagnostic::grouping::once_a_kind(faults)
                     .iter()
-                    .map(Problem::of_diagnostic)
+                    .map(|fault| Problem::of_diagnostic(fault).adapt_hints(self.adapt_hints))
                     .collect(),
             );
             return Ok(None);
