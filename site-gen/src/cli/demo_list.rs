@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use demos::figure;
-use demos::pack::provider::{Manifest, NodeManifest, OptionManifest, OptionValues, Request, validate};
+use demos::pack::provider::{Manifest, NodeManifest, OptionManifest, OptionValues, early_actions};
 use serde_json::{Value, json};
 use site_gen::Error;
 use site_gen::diagnostic::nearest;
@@ -96,15 +96,14 @@ fn steps(demo: &Manifest) -> String {
 /// Returns a built-in demo's actions under each value of each choice, such as the type of a CRDT.
 fn actions_by_choice(demo: &Manifest) -> Vec<(String, String)> {
     let Some(entry) = demos::demos::find(&demo.id) else { return Vec::new() };
-    let mut request = Request::new(&demo.id);
-    request.lists_nodes = true;
+    let mut settings = figure::Settings::default();
 
     let mut lists = Vec::new();
     for option in &demo.options {
         let OptionValues::Choice(values) = &option.values else { continue };
         for value in values {
-            request.settings.options = vec![(option.name.clone(), figure::Value::Text(value.clone()))];
-            let nodes = validate(entry, &request).nodes;
+            settings.options = vec![(option.name.clone(), figure::Value::Text(value.clone()))];
+            let nodes = early_actions(entry, &settings);
             lists.push((format!("{} = \"{value}\"", option.name), actions(&nodes)));
         }
     }

@@ -266,6 +266,15 @@ pub fn validate(entry: DemoEntry, request: &Request) -> Validation {
     validation
 }
 
+/// Lists each node's opening actions and the requests that they enable, such as removing an item that was added.
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub fn early_actions(entry: DemoEntry, settings: &Settings) -> Vec<NodeManifest> {
+    let Some(figure) = entry.run() else { return Vec::new() };
+    let nodes = player::Player::early_actions(figure, settings).into_iter();
+    nodes.map(|(name, actions)| NodeManifest { name, actions }).collect()
+}
+
 /// Opens a minimal script, and returns the options whose values aren't their declared defaults.
 fn script_defaults(entry: DemoEntry) -> Option<Vec<(String, Value)>> {
     let mut values: Vec<(String, Value)> = match entry {

@@ -28,6 +28,34 @@ pub(crate) fn opening_actions(
 }
 
 impl Player {
+    /// Like [`opening_actions`], but adds the requests that a node offers once it has received its opening requests.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn early_actions(
+        figure: &'static dyn Figure,
+        settings: &Settings,
+    ) -> Vec<(String, Vec<String>)> {
+        let Ok(mut player) = Self::new(figure, "", starting_settings(figure, settings.clone()), None) else {
+            return Vec::new();
+        };
+        player.start_script();
+
+        let is_request = |action: &NodeAction| matches!(action.group, Group::Request(_));
+        let mut nodes = Vec::from_iter(player.nodes().map(|id| (id, player.choices(id))));
+        for (id, labels) in &mut nodes {
+            let mut known = Vec::new();
+            for action in player.node_actions(*id).into_iter().filter(is_request) {
+                player.execute(action.command, "");
+                known.push(action.label);
+            }
+            for action in player.node_actions(*id).into_iter().filter(is_request) {
+                if !known.contains(&action.label) {
+                    labels.push(action.label);
+                }
+            }
+        }
+        nodes.into_iter().map(|(id, labels)| (player.name_of(id), labels)).collect()
+    }
+
     /// Plays a script from the start of free play.
     pub(in crate::player) fn interpret(&mut self, script: &str) -> Result<Example, SettingsError> {
         let mut parsed = Vec::new();
