@@ -43,7 +43,7 @@ pub(super) fn adapt_hints(message: &str) -> String {
         {
             // `cargo site-gen serve` would compile the demos again, with optimizations.
             let alias = match command.strip_prefix("serve") {
-                Some(flags) => format!("book{}", flags.trim_start_matches(" --open")),
+                Some(flags) => format!("book{}", flags.replace(" --open", "")),
                 None => format!("site-gen {command}"),
             };
             adapted += &format!("{before}`cargo {alias}{}`", missing_arguments(command));

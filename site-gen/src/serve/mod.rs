@@ -267,7 +267,7 @@ impl Session<'_> {
         let start = Instant::now();
         if batch.paths.iter().any(|path| is_demo_source(path)) {
             self.progress.note(
-                "recompiling the demos because their source code changed; restart `site-gen serve` to \
+                "recompiling the demos because their source code changed; restart the server to \
                  update their static previews too",
             );
         }
