@@ -59,7 +59,7 @@
     }
   };
 
-  /** @typedef {{ text: string, occurrence: number, top: number }} Anchor A block of text, and its position in the window. */
+  /** @typedef {{ text: string, occurrence: number, index: number, top: number }} Anchor A block of text, and its position in the window. */
 
   const notices = () => document.querySelectorAll(".site-gen-delay");
   const textBlocks = () =>
@@ -75,12 +75,13 @@
     const block = textBlocks().find((block) => block.getBoundingClientRect().bottom > 0);
     if (!block || scrollY === 0) return undefined;
     const text = block.textContent;
-    return { text, occurrence: blocksWith(text).indexOf(block), top: block.getBoundingClientRect().top };
+    return { text, occurrence: blocksWith(text).indexOf(block), index: textBlocks().indexOf(block), top: block.getBoundingClientRect().top };
   };
 
   /** @param {Anchor | undefined} anchor */
   const scrollToAnchor = (anchor) => {
-    const block = anchor && blocksWith(anchor.text)[anchor.occurrence];
+    // If the author has just edited this block, only its index identifies it.
+    const block = anchor && (blocksWith(anchor.text)[anchor.occurrence] ?? textBlocks()[anchor.index]);
     if (block) scrollBy({ top: block.getBoundingClientRect().top - anchor.top, behavior: "instant" });
   };
 
@@ -88,6 +89,8 @@
   const keepPlace = () => {
     const open = Array.from(document.querySelectorAll("details"), (details) => details.open);
     const anchor = notices().length > 0 ? findAnchor() : undefined;
+    // The browser's own saved position includes the notices, which the new page doesn't have yet.
+    if (anchor) history.scrollRestoration = "manual";
     sessionStorage.setItem(place, JSON.stringify({ top: scrollY, left: scrollX, anchor, open, bookmarks: examples().map(bookmarkOf) }));
   };
 
@@ -103,6 +106,7 @@
     const scroll = () => {
       scrollTo({ top, left, behavior: "instant" });
       scrollToAnchor(anchor);
+      if (anchor && document.readyState === "complete") history.scrollRestoration = "auto";
     };
     scroll();
     // Scroll again after images and fonts have loaded, and after the browser has restored its own saved position.
