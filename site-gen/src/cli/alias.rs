@@ -34,6 +34,7 @@ pub(super) fn adapt_hints(message: &str) -> String {
         return message.to_owned();
     }
 
+    let is_serving = std::env::args_os().nth(1).is_some_and(|subcommand| subcommand == "serve");
     let mut adapted = String::new();
     for line in message.split_inclusive('\n') {
         let mut rest = line;
@@ -47,8 +48,9 @@ pub(super) fn adapt_hints(message: &str) -> String {
                 None => format!("site-gen {command}"),
             };
             adapted += &format!("{before}`cargo {alias}{}`", missing_arguments(command));
-            // `cargo book` sets this variable itself, and only for its own run.
-            rest = after.trim_start_matches(" without `SITE_GEN_FAST_DEMOS`");
+            // `cargo book` sets this variable for its own run. In any other command, the user has set it.
+            rest =
+                if is_serving { after.trim_start_matches(" without `SITE_GEN_FAST_DEMOS`") } else { after };
         }
         adapted += rest;
     }

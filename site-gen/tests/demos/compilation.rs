@@ -217,3 +217,13 @@ fn a_build_announces_the_wait_and_reports_its_steps_in_order() {
         rest = rest.split_once(step).expect(&messages).1;
     }
 }
+
+#[test]
+fn a_fast_build_under_the_alias_names_the_variable_to_unset() {
+    let checkout = checkout();
+    let mut build = command(&checkout, Path::new(PROGRAM), Some("1"));
+    build.env("SITE_GEN_CARGO_ALIAS", "1").args(["build", "--demos", "built-in"]);
+
+    let messages = String::from_utf8(build.output().unwrap().stderr).unwrap();
+    assert!(messages.contains("`cargo site-gen build` without `SITE_GEN_FAST_DEMOS`"), "{messages}");
+}
