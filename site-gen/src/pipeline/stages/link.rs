@@ -57,6 +57,8 @@ struct Deferred {
     non_pages: Vec<Diagnostic>,
     /// A warning if the project's sidebar names none of the pages.
     unread_sidebar: Option<Diagnostic>,
+    /// A note if readers' progress was stored under the title of a page that is now withheld.
+    lost_progress: Option<Diagnostic>,
     assembly: Vec<Diagnostic>,
     other_configs: Vec<OtherConfig>,
 }
@@ -87,7 +89,7 @@ impl Linker {
         *config = completed;
         self.deferred.unread_sidebar = unread_sidebar;
 
-        problems.content.extend(config.keep_progress_key(with_nested_pages, documents, theme));
+        self.deferred.lost_progress = config.keep_progress_key(with_nested_pages, documents, theme);
         problems.elsewhere.extend(config.resolve_progress_key(theme));
     }
 
@@ -176,6 +178,7 @@ impl Linker {
         problems.add_omitted(mem::take(&mut self.deferred.active_content), site, config, &folders.content);
         problems.add_assembly(mem::take(&mut self.deferred.assembly), site, config);
         problems.content.append(&mut self.deferred.non_pages);
+        problems.content.extend(self.deferred.lost_progress.take());
 
         problems.elsewhere.extend(self.deferred.unread_sidebar.take());
         problems.elsewhere.extend(site.missing_entries(&config.contents));
