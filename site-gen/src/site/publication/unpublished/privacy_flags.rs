@@ -70,8 +70,10 @@ impl Config {
         }
 
         let notes = inputs.files.iter().filter_map(|(written, file)| {
-            let values = front_matter_values(&file.text)?;
-            let (key, _) = values.iter().find(|(key, value)| is_privacy_flag(key, value))?;
+            let values = front_matter_values(&file.text).unwrap_or_default();
+            let flag = values.into_iter().find(|(key, value)| is_privacy_flag(key, value));
+            let key = flag.map(|(key, _)| key).or_else(|| flags_below_comments(&file.text).pop())?;
+
             // An include in a comment is read, but has no includer.
             let (source, _) = selection.includers.iter().find(|(source, pages)| {
                 pages.contains(&page.path)
