@@ -47,5 +47,7 @@ pub(super) fn literal_pattern(path: &str) -> String {
 /// Describes the setting that withholds a file or folder.
 pub(super) fn remedy(path: &str) -> String {
     let pattern = toml::Value::from(literal_pattern(path));
-    format!("list it at the top of `site.toml`, as in `withhold.private = [{pattern}]`")
+    format!(
+        "list it at the top of `site.toml`, as in `withhold.private = [{pattern}]`; if that list exists, add to it"
+    )
 }
