@@ -22,6 +22,8 @@ const ELSEWHERE: &str = "if it is published on another site, add its URL to `[ex
 const OUTSIDE_IMAGE: &str = "copy it into the content folder; or, if it is elsewhere in the repository and not hidden, \
     name a folder above it in `site.toml`, as in `include_root = \"..\"`";
 
+const WITHHELD: &str = "run `site-gen files` to see why, or remove this link";
+
 const RENAMED: &str = "if the page was renamed, update this link and add the old URL to the page's `aliases`";
 
 /// The well-known URL schemes that browsers or other programs on a reader's machine can open, separated by spaces.
@@ -185,9 +187,7 @@ fn outside(document: &Document, link: &Link) -> Diagnostic {
 
 fn withheld(document: &Document, link: &Link) -> Diagnostic {
     let message = format!("link to `{}` points to a page that is withheld", link.destination);
-    document
-        .warning("dead-link", link.span.clone(), message)
-        .hint("run `site-gen files` to see why, or remove this link")
+    document.warning("dead-link", link.span.clone(), message).hint(WITHHELD)
 }
 
 fn draft(document: &Document, link: &Link) -> Diagnostic {
@@ -266,6 +266,10 @@ fn dead_link_diagnostic(
     if site.absence(path) == Some(Absence::Reported) {
         return warning(&format!("is broken: `{path}` is not published"))
             .hint("another diagnostic says why; `site-gen check --format json` lists them all");
+    }
+
+    if site.has_withheld_file(path) {
+        return warning("points to a file that is withheld").hint(WITHHELD).one_of("links to withheld files");
     }
 
     let is_page = SourcePath::new(path).is_markdown() && !link.is_image;

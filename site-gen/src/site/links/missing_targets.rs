@@ -218,6 +218,12 @@ impl Site {
         folders.find(|folder| !has_markdown(folder)).unwrap_or(&path).to_owned()
     }
 
+    /// Whether a source file exists at `path`, but a rule withholds it.
+    pub(crate) fn has_withheld_file(&self, path: &str) -> bool {
+        let verdict = self.selection.verdicts.get(&SourcePath::new(path));
+        matches!(verdict, Some(Verdict::Withheld(_) | Verdict::Ignored(_)))
+    }
+
     /// Whether a link to the unpublished file at `path` gets only a note.
     pub(crate) fn tolerates_links_to(&self, path: &str) -> bool {
         self.beside.get(path) == Some(&Absence::Tolerated)
