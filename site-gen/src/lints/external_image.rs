@@ -9,7 +9,7 @@ use crate::Diagnostic;
 use crate::base::diagnostic::ALLOW_IMAGES;
 use crate::base::files::media::MediaKind;
 use crate::base::web::allow_list::{AllowList, Blocked, Resource};
-use crate::markdown::{Document, Piece, Value};
+use crate::markdown::{Document, Link, Piece, Value};
 use crate::site::{Site, Target};
 
 /// Substrings that identify the URLs of badges and buttons.
@@ -42,6 +42,17 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         let Some(document) = &page.document else { continue };
         let roles = LazyCell::new(|| roles(document));
         for (number, (link, target)) in document.links.iter().zip(&page.targets).enumerate() {
+            if let Some(blocked) = blocked_redirect(site, link, target) {
+                let message = format!(
+                    "`{}` is redirected to another host, so it is not loaded; to allow it, {}",
+                    link.destination,
+                    blocked.remedy()
+                );
+                let problem = document.warning("blocked-resource", link.span.clone(), message);
+                let hint = (*for_all_images).clone().filter(|_| blocked.is_image());
+                found.push(Diagnostic { hint, ..problem.one_of(blocked.cause()).note() });
+            }
+
             let Target::Blocked(_) = target else { continue };
             let resource = MediaKind::of(&link.destination).resource();
             let blocked = AllowList::default().blocked(resource, &link.destination, false);
@@ -91,14 +102,27 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     found
 }
 
-/// Describes the one line of `site.toml` that allows the images of all pages, and keeps the hosts that are listed.
-fn remedy_for_all_images(site: &Site) -> Option<String> {
-    let blocked = site.pages.iter().flat_map(|page| &page.targets).filter_map(|target| match target {
-        Target::Blocked(url) if MediaKind::of(url).resource() == Resource::Images => {
-            site.allow.blocked(Resource::Images, url, false)
+/// Returns the blocked request if an image or media file is on an allowed host that redirects to one that is not allowed.
+fn blocked_redirect(site: &Site, link: &Link, target: &Target) -> Option<Blocked> {
+    match target {
+        Target::External(url) if link.is_image => {
+            site.allow.blocked_redirect(MediaKind::of(url).resource(), url, site.trusts_raw_html)
         }
         _ => None,
+    }
+}
+
+/// Describes the one line of `site.toml` that allows the images of all pages, and keeps the hosts that are listed.
+fn remedy_for_all_images(site: &Site) -> Option<String> {
+    let links = site
+        .pages
+        .iter()
+        .flat_map(|page| page.document.iter().flat_map(|document| &document.links).zip(&page.targets));
+    let requests = links.filter_map(|(link, target)| match target {
+        Target::Blocked(url) => site.allow.blocked(MediaKind::of(url).resource(), url, false),
+        _ => blocked_redirect(site, link, target),
     });
+    let blocked = requests.filter(Blocked::is_image);
     let origins =
         blocked.flat_map(Blocked::into_origins).chain(site.allow.origins(Resource::Images).cloned());
     let entries = BTreeSet::from_iter(origins.map(|origin| format!("\"{}\"", origin.entry())));

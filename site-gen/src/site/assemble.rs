@@ -46,6 +46,7 @@ impl Site {
             files: files.into_iter().map(|(path, bytes)| (path.as_str().to_owned(), bytes.into())).collect(),
             selection,
             allow: config.allow.clone(),
+            trusts_raw_html: config.trust_raw_html,
             has_tool: config.project.has_tool(),
             routes: project.links.routes.clone(),
             rejects_dead_links: project.links.rejects_dead_links,

@@ -103,6 +103,8 @@ pub struct Site {
     pub(crate) exercises: exercises::Published,
     /// The other hosts that pages may load from.
     pub(crate) allow: crate::base::web::allow_list::AllowList,
+    /// The `trust_raw_html` setting, which also allows images and media from any HTTPS host.
+    pub(crate) trusts_raw_html: bool,
     /// The site's own grammars.
     pub(crate) syntaxes: config::syntaxes::Syntaxes,
     /// The format of page URLs.

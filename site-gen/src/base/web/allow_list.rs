@@ -235,6 +235,17 @@ impl AllowList {
         })
     }
 
+    /// Like [`AllowList::blocked`], but checks the host to which `url` is known to redirect.
+    pub(crate) fn blocked_redirect(
+        &self,
+        resource: Resource,
+        url: &str,
+        trusts_raw_html: bool,
+    ) -> Option<Blocked> {
+        let target = Origin::of(url)?.redirect(url)?;
+        self.blocked(resource, &target.to_string(), trusts_raw_html)
+    }
+
     /// Adds the allowed origins to a Content Security Policy whose `default-src` is `'self'`.
     pub(crate) fn widen(&self, policy: &str) -> String {
         let mut directives: Vec<String> = policy.split("; ").map(str::to_owned).collect();
@@ -258,6 +269,10 @@ pub(crate) struct Blocked {
 }
 
 impl Blocked {
+    pub(crate) fn is_image(&self) -> bool {
+        self.resource == Resource::Images
+    }
+
     /// Returns the origins that must be allowed for the resource to load.
     pub(crate) fn into_origins(self) -> impl Iterator<Item = Origin> {
         std::iter::once(self.origin).chain(self.redirect)
