@@ -97,7 +97,7 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
                     return Judgement { right: None, because: "Nothing has happened yet.".to_owned() };
                 };
                 let Some(shift) = replacement else {
-                    return Judgement::answer(8, "No replacement started while node 1 was unreachable.");
+                    return Judgement::answer(8, "No replacement started while node 1 was NotReady.");
                 };
                 let after = shift.from.saturating_sub(cut.at.0);
                 let index = (1..=7).filter(|minutes| after >= minutes * 60_000).count();
