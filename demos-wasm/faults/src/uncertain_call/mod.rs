@@ -212,7 +212,8 @@ fn people(buyers: impl Iterator<Item = Buyer>) -> String {
     match &names[..] {
         [] => "none".to_owned(),
         [one] => one.clone(),
-        [rest @ .., last] if names.len() <= NAMED_CUSTOMERS_MAX => format!("{} and {last}", rest.join(", ")),
+        [first, second] => format!("{first} and {second}"),
+        [rest @ .., last] if names.len() <= NAMED_CUSTOMERS_MAX => format!("{}, and {last}", rest.join(", ")),
         more => format!("{} customers", more.len()),
     }
 }

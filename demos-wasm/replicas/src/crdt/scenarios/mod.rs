@@ -90,7 +90,8 @@ fn cart(kind: Kind, value: &Value) -> Option<String> {
         _ if kind.is_register() => None,
         [] => Some("an empty cart".to_owned()),
         [only] => Some(format!("a cart with {only}")),
-        [rest @ .., last] => Some(format!("a cart with {} and {last}", rest.join(", "))),
+        [first, second] => Some(format!("a cart with {first} and {second}")),
+        [rest @ .., last] => Some(format!("a cart with {}, and {last}", rest.join(", "))),
     }
 }
 
