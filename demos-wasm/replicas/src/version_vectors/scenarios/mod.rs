@@ -242,7 +242,7 @@ const FORGETFUL_QUESTION: QuestionOf<VersionVectors> = Question {
 
 const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
     questions: &[ANCESTOR_QUESTION],
-    answer: "Neither device had seen the other’s write, and the vectors show that without any timestamps. Both servers keep the two versions until a device merges them.",
+    answer: "The vectors show that the two writes were concurrent, without relying on any timestamps. Both servers keep the two versions until a device merges them.",
     now_try: "On the phone, select Read, and then Merge once the cart arrives. How many versions remain?",
     options: &[Options::mechanism.named("dotted")],
     opening: has_opened,
