@@ -81,6 +81,16 @@ test('a double tap acts once, and ignored presses do not prolong the wait', asyn
   assert.equal(await figure.locator('.ending > .answer').count(), 1);
 });
 
+test('steady clicking reaches the challenge, although the browser counts it as one series', async (context) => {
+  const { figure } = await lesson(context, 'lock-2', { width: 1366, height: 650 });
+  const main = figure.locator('.bar > .main');
+  for (let detail = 1; detail <= 14; detail++) {
+    await main.dispatchEvent('click', { detail });
+    await main.evaluate(() => window.pass(450));
+  }
+  assert.equal(await main.textContent(), 'Pause');
+});
+
 test('the verdict of a comparison shows all of the second outcome in a tall window', async (context) => {
   const { figure } = await lesson(context, 'lock-3', { width: 1440, height: 780 });
   await figure.locator('.bar > .main').dispatchEvent('keydown', { key: 'ArrowRight' });

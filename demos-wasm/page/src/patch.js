@@ -305,8 +305,8 @@ function demoWish(event) {
     // The click at the end of a drag is none. A press of a key has no `detail`.
     if (isField || (event.detail && (demoDropped || (demoIsSheet && demoPulled?.far)))) return "";
     // The second click of two isn't meant for what the first has put under the pointer.
-    // The player itself times repeated presses of Continue and Skip.
-    const isHurrying = [command, demoClicked].every((name) => /^(play|next-note)$/.test(name));
+    // The player itself times repeated presses of Continue and Skip, and of the Try it that follows them.
+    const isHurrying = /^(play|next-note) (play|next-note|try-it)$/.test(`${demoClicked} ${command}`);
     if (event.detail > 1 && command !== demoClicked && !isHurrying) return "";
     demoClicked = command;
     return control?.matches("[data-at]") ? `${command} ${demoPlace(event, control)}` : command;
