@@ -113,13 +113,18 @@ impl<H: Host> LiveDemo<H> {
 
     /// Executes a control's command, unless it is the second half of a double tap on the main button.
     fn press(&mut self, command: &str, value: &str) {
-        if !self.moves_on(command) {
-            self.double_tap_left = 0;
-        } else if self.double_tap_left > 0 {
+        let moves_on = self.moves_on(command);
+        // Try it can open free play, whose main button is Pause.
+        let is_main_button = moves_on || command == "play" && self.widget.phase() == Some("free");
+        if is_main_button && self.double_tap_left > 0 {
             return;
-        } else {
+        }
+
+        if moves_on {
             self.double_tap_left = DOUBLE_TAP_TIME;
             self.request_frame();
+        } else {
+            self.double_tap_left = 0;
         }
 
         let request = self.widget.handle(command, value);
