@@ -53,9 +53,14 @@ fn counts(now: &NowOf<'_, Kubernetes>) -> String {
     format!("Desired pods: {}; running: {}.", objects(now).wanted, running(now.world).len())
 }
 
-/// Returns the time since the controller last received a heartbeat from the first node.
-fn silence(now: &NowOf<'_, Kubernetes>) -> Tick {
-    Tick(now.progress.now.0.saturating_sub(now.world.node(CONTROLLER).process.machine(FIRST).heard_at))
+/// Formats milliseconds so that a line can't break between a number and its unit.
+fn duration(milliseconds: u64) -> String {
+    Tick(milliseconds).to_string().replace(" m", "\u{a0}m").replace(" s", "\u{a0}s")
+}
+
+/// Formats the time since the controller last received a heartbeat from the first node.
+fn silence(now: &NowOf<'_, Kubernetes>) -> String {
+    duration(now.progress.now.0.saturating_sub(now.world.node(CONTROLLER).process.machine(FIRST).heard_at))
 }
 
 /// Returns whether the first node's pods have been evicted and all resulting messages have arrived.
@@ -105,7 +110,7 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
                     index,
                     format!(
                         "It took {}. Node 1 never learned of the eviction. {}",
-                        Tick(after),
+                        duration(after),
                         placement(now)
                     ),
                 )
@@ -143,7 +148,7 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
                 let next = match now.world.node(CONTROLLER).process.rules.toleration {
                     0 => "With a toleration of 0 s, the pod is evicted immediately.".to_owned(),
                     toleration => format!(
-                        "The controller waits another {} s before it evicts the pod.",
+                        "The controller waits another {}\u{a0}s before it evicts the pod.",
                         toleration / 1_000
                     ),
                 };
