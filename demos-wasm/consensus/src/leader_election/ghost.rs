@@ -71,9 +71,10 @@ pub(super) fn describe_leaders(believers: &[NodeId]) -> String {
     match believers {
         [] => "No server acts as leader".to_owned(),
         [one] => format!("{one} acts as leader"),
+        [first, second] => format!("{first} and {second} act as leaders"),
         [rest @ .., last] => {
             let rest: Vec<String> = rest.iter().map(NodeId::to_string).collect();
-            format!("{} and {last} act as leaders", rest.join(", "))
+            format!("{}, and {last} act as leaders", rest.join(", "))
         }
     }
 }

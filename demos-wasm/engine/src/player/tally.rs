@@ -5,6 +5,7 @@ use std::fmt;
 
 use super::share::actions_in;
 use crate::lesson::Solution;
+use crate::names::listed;
 use crate::run::DemoRun;
 use crate::sim::{Intervention, TimedIntervention, uses_cuts};
 
@@ -82,11 +83,7 @@ impl fmt::Display for Tally {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let kinds = KINDS.into_iter().zip(self.0).filter(|(_, count)| *count > 0);
         let parts: Vec<String> = kinds.map(|((one, more), count)| counted(count, one, more)).collect();
-        match &parts[..] {
-            [] => Ok(()),
-            [one] => formatter.write_str(one),
-            [rest @ .., last] => write!(formatter, "{} and {last}", rest.join(", ")),
-        }
+        formatter.write_str(&listed(parts, "and"))
     }
 }
 

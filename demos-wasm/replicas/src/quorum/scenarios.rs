@@ -73,7 +73,8 @@ fn bens_read(now: &NowOf<'_, Quorum>) -> (&'static str, String) {
 
 fn list(nodes: impl Iterator<Item = NodeId>) -> String {
     match &nodes.map(|id| id.to_string()).collect::<Vec<_>>()[..] {
-        [rest @ .., last] if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
+        [first, second] => format!("{first} and {second}"),
+        [rest @ .., last] if !rest.is_empty() => format!("{}, and {last}", rest.join(", ")),
         names => names.concat(),
     }
 }

@@ -474,7 +474,8 @@ pub fn told(orders: &[Order]) -> String {
     match &numbers[..] {
         [] => "no orders".to_owned(),
         [one] => format!("order {one}"),
-        [rest @ .., last] => format!("orders {} and {last}", rest.join(", ")),
+        [first, second] => format!("orders {first} and {second}"),
+        [rest @ .., last] => format!("orders {}, and {last}", rest.join(", ")),
     }
 }
 
