@@ -202,7 +202,7 @@ impl<'a> Cluster<'a> {
         }
 
         let is_replaced = self.active().any(|server| server.is_leader() && server.term() > holder.term());
-        if holder.is_leader() && !is_replaced {
+        if holder.is_leader() && self.world.is_up(holder.id) && !is_replaced {
             return self.commit_wait(holder, index);
         }
 
