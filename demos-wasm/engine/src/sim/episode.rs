@@ -4,7 +4,7 @@ use super::history::listed;
 use super::{Intervention, NodeId, Tick, TimerId};
 
 /// The number of places before the one that is kept for the wait and the outcome.
-const LEADING_PLACES: usize = 3;
+pub(crate) const LEADING_PLACES: usize = 3;
 
 /// Marks the request of an episode that has resumed.
 const EARLIER: &str = "Earlier: ";
@@ -38,7 +38,7 @@ pub struct Beat {
     pub(super) is_status: bool,
     pub(super) is_essential: bool,
     significance: u8,
-    participant: Option<NodeId>,
+    pub(super) participant: Option<NodeId>,
     needs_place: bool,
 }
 
@@ -337,7 +337,7 @@ impl Episode {
     }
 
     /// Adds a node to those that `words` are about, and returns the words with all of their names.
-    fn name_participants(&mut self, node: NodeId, words: &str) -> String {
+    pub(super) fn name_participants(&mut self, node: NodeId, words: &str) -> String {
         let participant = (node, words.to_owned());
         if let Err(index) = self.participants.binary_search(&participant) {
             self.participants.insert(index, participant);

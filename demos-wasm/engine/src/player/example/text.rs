@@ -49,12 +49,12 @@ fn write_step(step: &Step, violations: &[Violation], time: Tick, run: &DemoRun, 
 
     // An essential beat that no episode has shown follows the previous one.
     let mut place = 0;
-    for words in run.essential_beats(step.start..step.end.position) {
-        if let Some(index) = phrases.iter().position(|phrase| phrase == words) {
+    for words in run.essential_beats(step.start..step.end.position, run.has_manual_elections()) {
+        if let Some(index) = phrases.iter().position(|phrase| *phrase == words) {
             place = index;
         } else {
             place += 1;
-            phrases.insert(place, words.clone());
+            phrases.insert(place, words);
         }
     }
 

@@ -6,8 +6,8 @@ use crate::player::Player;
 use crate::player::example::Step;
 use crate::put;
 use crate::scene::duration;
-use crate::sim::episode::{BeatKind, Deadline};
-use crate::sim::{Beat, Episode};
+use crate::sim::episode::{BeatKind, Deadline, LEADING_PLACES};
+use crate::sim::{Beat, Episode, Intervention};
 use crate::view::{Flag, Html};
 
 impl Player {
@@ -75,7 +75,7 @@ pub(in crate::player) fn step_panel(player: &Player, step: &Step, html: &mut Htm
 
     put!(html, "<div class=\"episode\" data-key=\"episode\" aria-hidden=\"{}\">", player.panels.lab);
     beat(player, "beat", &format!("step {}", step.start), &title, html);
-    if let Some(episode) = player.episode() {
+    if let Some(episode) = step_episode(player, step) {
         let mut shown = step.new_beats(episode, &player.run).to_vec();
 
         // The next step would replace an outcome that is still waiting for its turn, so it takes the place of the progress.
@@ -89,12 +89,37 @@ pub(in crate::player) fn step_panel(player: &Player, step: &Step, html: &mut Htm
             shown.push(outcome.clone());
         }
 
+        if player.run.has_manual_elections() {
+            let room = LEADING_PLACES - usize::from(episode.wait.is_some());
+            add_refusals(player, step, room, &mut shown);
+        }
+
         beats(player, episode, &shown, html);
         if let Some(it) = &episode.wait {
             wait(player, it, html);
         }
     }
     put!(html, "</div>");
+}
+
+/// The episode to show during a step. An earlier request that is still waiting doesn't replace a manual election.
+fn step_episode<'a>(player: &'a Player, step: &Step) -> Option<&'a Episode> {
+    let current = player.episode()?;
+    if !(current.is_resumed() && current.is_open() && player.run.has_manual_elections()) {
+        return Some(current);
+    }
+
+    let own = player.run.visible_episodes().find(|episode| episode.start() >= step.start);
+    own.filter(|episode| matches!(episode.action(), Some(Intervention::Hurry(..)))).or(Some(current))
+}
+
+/// Adds the step's refused votes that the episode doesn't show, until there are `room` beats.
+fn add_refusals(player: &Player, step: &Step, room: usize, shown: &mut Vec<Beat>) {
+    for words in player.run.essential_beats(step.start..player.position(), true) {
+        if shown.len() < room && shown.iter().all(|beat| beat.words() != words) {
+            shown.push(Beat::new(words));
+        }
+    }
 }
 
 fn beats(player: &Player, episode: &Episode, beats: &[Beat], html: &mut Html) {

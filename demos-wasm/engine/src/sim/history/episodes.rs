@@ -42,9 +42,21 @@ where
         self.episodes_before(self.position).filter(|episode| !episode.is_superseded())
     }
 
-    /// The words of the [essential](Beat::essential) beats of some steps, in order.
-    pub(crate) fn essential_beats(&self, steps: Range<usize>) -> impl Iterator<Item = &String> {
-        self.essential_beats.iter().filter(move |(step, _)| steps.contains(step)).map(|(_, words)| words)
+    /// The words of the [essential](Beat::essential) beats of some steps, in order. Beats that
+    /// [name](Beat::naming) nodes can be included, as one phrase for each wording.
+    pub(crate) fn essential_beats(&self, steps: Range<usize>, includes_named: bool) -> Vec<String> {
+        let mut names = Episode::new(steps.start, None, 0);
+        let mut phrases: Vec<(&str, String)> = Vec::new();
+        for (_, beat) in self.essential_beats.iter().filter(|(step, _)| steps.contains(step)) {
+            let words = beat.words();
+            if includes_named && let Some(node) = beat.participant {
+                phrases.retain(|(pattern, _)| *pattern != words);
+                phrases.push((words, names.name_participants(node, words)));
+            } else if beat.is_essential {
+                phrases.push((words, words.to_owned()));
+            }
+        }
+        phrases.into_iter().map(|(_, phrase)| phrase).collect()
     }
 
     /// The time from which the latest episode is shown, in microseconds. It is in the future while the reader is given
@@ -68,8 +80,8 @@ where
         let step = self.position;
         let now = self.now().0 * 1_000;
         let mut beats = self.beats_of_step(action.is_some());
-        for beat in beats.iter().filter(|beat| beat.is_essential) {
-            self.essential_beats.push((step, beat.words().to_owned()));
+        for beat in beats.iter().filter(|beat| beat.is_essential || beat.participant.is_some()) {
+            self.essential_beats.push((step, beat.clone()));
         }
 
         let latest = self.episodes.last().map(|(_, episode)| episode);

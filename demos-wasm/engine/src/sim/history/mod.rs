@@ -16,7 +16,7 @@ pub(crate) use sentence::listed;
 
 use super::cluster::{Cluster, Progress};
 use super::command::CommandId;
-use super::episode::Episode;
+use super::episode::{Beat, Episode};
 use super::fact::Fact;
 use super::input::Input;
 use super::intervention::Intervention;
@@ -120,8 +120,8 @@ pub struct History<C: ?Sized> {
     facts: Vec<Fact>,
     /// Each step that changed the latest episode, and that episode afterward.
     episodes: Vec<(usize, Episode)>,
-    /// The step and the words of each essential beat.
-    essential_beats: Vec<(usize, String)>,
+    /// Each beat that is essential or names a node, with its step.
+    essential_beats: Vec<(usize, Beat)>,
     /// The interventions of the reader and of the scenario.
     all_interventions: Vec<TimedIntervention>,
     checkpoint_every: usize,
