@@ -147,6 +147,13 @@ fn spans(last: u32, wanted: &[u32], limit: usize) -> Vec<Span> {
     spans
 }
 
+/// Formats a span as `4` or `1–3`.
+fn span_label(span: &Span) -> String {
+    let first = span.start();
+    let last = span.end();
+    if first == last { first.to_string() } else { format!("{first}–{last}") }
+}
+
 /// Chooses the columns. Violations and the places where logs diverge come before the latest entries.
 fn columns(cluster: &Cluster<'_>, limit: usize) -> Vec<Span> {
     let mut wanted: Vec<u32> = cluster.violations().map(|(_, index)| index.0).collect();
@@ -363,12 +370,28 @@ impl<'a> Table<'a> {
         Part::row([labels]).align(Align::End, Align::Center)
     }
 
+    /// Whether a column's heading shows its indexes. A folded column of terms does if they fit.
+    fn is_numbered(&self, span: &Span) -> bool {
+        let fits = || self.drawing.size_of(&Token::note(span_label(span)).bold()).0 <= self.entry_size().0;
+        span.start() == span.end() || self.content == Content::Term && fits()
+    }
+
+    /// Lists the indexes of the columns of terms whose heading is an ellipsis.
+    fn fold_note(&self) -> Option<Token> {
+        let ranges = Vec::from_iter(self.spans.iter().filter(|span| !self.is_numbered(span)).map(span_label));
+        if self.content != Content::Term || ranges.is_empty() {
+            return None;
+        }
+        Some(Token::note(format!("“…” = entries {}", ranges.join(", "))))
+    }
+
     /// The column for a span of indexes. Its heading is red if the logs conflict in it, even if it is folded.
     fn entries(&self, span: &Span) -> Part {
         let index = if span.start() == span.end() { Some(*span.start()) } else { None };
         let has_conflict = span.clone().any(|index| is_conflict(self.cluster, index));
         let ellipsis = if has_conflict || self.content == Content::Term { "…" } else { "" };
-        let heading = Token::note(index.map_or(ellipsis.to_owned(), |index| index.to_string()));
+        let heading =
+            Token::note(if self.is_numbered(span) { span_label(span) } else { ellipsis.to_owned() });
         let heading = if has_conflict { heading.bold().color(Color::Red) } else { heading };
 
         let column = self.column(heading, self.slot_width, &|server| {
@@ -502,8 +525,10 @@ impl<'a> Table<'a> {
 
         // The styles that don't fit on their line move to the first one.
         let overflow = logs::take_overflow(self.drawing, &mut styles, width);
-        let symbols = deletion(cluster)
+        let symbols = self
+            .fold_note()
             .into_iter()
+            .chain(deletion(cluster))
             .chain(meanings.into_iter().map(Token::note))
             .chain(overflow)
             .collect();
