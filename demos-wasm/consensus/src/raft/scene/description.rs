@@ -1,7 +1,7 @@
 //! Describes the drawing for screen readers.
 
 use super::tally::Tally;
-use super::{Cluster, Event, View, members, ring, tokens};
+use super::{Cluster, View, members, ring, slots, tokens};
 use crate::raft::ghost::invariants::describe_violation;
 use crate::raft::node::log::count;
 use crate::raft::node::server::Server;
@@ -43,11 +43,8 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
         drawing.describe(format!("The {} is {voters}, with a majority of {size}", title.trim_start()));
     }
 
-    for logged in cluster.recent() {
-        if let Event::Deleted(_, entry) = logged.event {
-            drawing.describe(format!("{} deleted {entry}", logged.node));
-            break;
-        }
+    if let Some(deletion) = slots::deletion(cluster) {
+        drawing.describe(deletion);
     }
     if let Some(change) = members::rejected_change(cluster) {
         drawing.describe(format!("The leader rejected {change}"));

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use super::election::Election;
 use super::headline::Headline;
 use super::logs::{self, cell};
-use super::{Cluster, Event, Focus, majorities, ring, terms, tokens, units};
+use super::{Cluster, Event, Focus, majorities, ring, set, terms, tokens, units};
 use crate::raft::node::log::{Entry, LogIndex, Payload, Term, count};
 use crate::raft::node::server::Server;
 use crate::raft::requests::X;
@@ -528,7 +528,7 @@ impl<'a> Table<'a> {
         let symbols = self
             .fold_note()
             .into_iter()
-            .chain(deletion(cluster))
+            .chain(deletion(cluster).map(|text| Token::note(text).bold().color(Color::Red)))
             .chain(meanings.into_iter().map(Token::note))
             .chain(overflow)
             .collect();
@@ -538,17 +538,24 @@ impl<'a> Table<'a> {
     }
 }
 
-/// Says which entries a follower has recently deleted.
-fn deletion(cluster: &Cluster<'_>) -> Option<Token> {
-    let mut deleted = cluster.recent().filter_map(|logged| match logged.event {
-        Event::Deleted(_, label) => Some((logged.node, label)),
-        _ => None,
-    });
-    let (id, label) = deleted.next()?;
+/// Says which followers have recently deleted entries.
+pub(super) fn deletion(cluster: &Cluster<'_>) -> Option<String> {
+    let mut deleted = Vec::new();
+    for logged in cluster.recent() {
+        if let Event::Deleted(_, label) = logged.event {
+            deleted.push((logged.node, label));
+        }
+    }
+    let (_, latest) = *deleted.first()?;
+    let servers = set(deleted.iter().map(|(node, _)| *node));
 
-    let what = match deleted.filter(|(node, _)| *node == id).count() {
-        0 => label.clone(),
-        more => count(more + 1),
+    let is_one_each = deleted.len() == servers.iter().count();
+    let what = if is_one_each && deleted.iter().all(|(_, label)| *label == latest) {
+        latest.clone()
+    } else if servers.count() == 1 {
+        count(deleted.len())
+    } else {
+        "entries".to_owned()
     };
-    Some(Token::note(format!("{id} deleted {what}")).bold().color(Color::Red))
+    Some(format!("{servers} deleted {what}"))
 }
