@@ -365,6 +365,65 @@ for (const size of [{ width: 390, height: 664 }, { width: 1366, height: 650 }]) 
   });
 }
 
+/** Runs in the page. Makes the leader in the solution to Build Raft's last stage print a read, and answer it at once. */
+function plantStaleRead(editor) {
+  editor.value = editor.value.replace('function onRequest(state, command, out) {', `$&
+    console.log("request", command);
+    const reply = { type: "reply", seq: command.seq, value: state.data[command.key] ?? null };
+    if (command.op === "get" && state.role === "leader") return out.send(command.client, reply);`);
+  editor.dispatchEvent(new Event('input'));
+}
+
+/** Runs in the page. Whether both ends of an element's first line are in the window, and uncovered. */
+function isFirstLineInView(element) {
+  const { left, right, top } = element.getBoundingClientRect();
+  return [left + 4, right - 4].every((x) => element.contains(document.elementFromPoint(x, top + 12)));
+}
+
+for (const size of [{ width: 1366, height: 650 }, { width: 390, height: 664 }].slice(0, isSample ? 1 : 2)) {
+  test(`a stale read in Build Raft can be debugged at ${size.width} by ${size.height}`, async (context) => {
+    const page = await openWindow(context, size);
+    await page.goto(pathToFileURL(join(book, 'build-raft/read/index.html')).href);
+    await page.locator('[data-action=solution]').dispatchEvent('click');
+    await page.locator('.exercise textarea').evaluate(plantStaleRead);
+    await page.click('[data-action=check]');
+    await page.locator('.exercise-conflict').waitFor({ timeout: 180_000 });
+    await page.evaluate(settle);
+
+    await context.test('printed text is in view', async () => {
+      assert.ok(await page.locator('.exercise-logs dd').evaluate(isFirstLineInView));
+    });
+
+    await context.test('the stage bar shows the current stage', async () => {
+      const bar = await page.locator('.exercise-series').boundingBox();
+      const stage = await page.locator('.exercise-series [aria-current]').boundingBox();
+      assert.ok(stage.x + stage.width <= bar.x + bar.width + 1);
+    });
+
+    await context.test('the panels of six nodes are inside the scene', async () => {
+      await page.click('[data-action=cluster]');
+      const figure = page.locator('.exercise-stage figure[data-live]');
+      await expectFit(figure, 'the failure');
+      const clipped = await figure.locator('.picture > svg').evaluate((scene) => {
+        const { top, bottom } = scene.getBoundingClientRect();
+        const isOutside = (box) => box.height > 0 && (box.top < top - 1 || box.bottom > bottom + 1);
+        return [...scene.querySelectorAll('text')].filter((text) => isOutside(text.getBoundingClientRect())).map((text) => text.textContent);
+      });
+      assert.deepEqual(clipped, []);
+    });
+  });
+}
+
+test('on a phone, only the run that takes input has a hint about input', async (context) => {
+  const page = await openWindow(context, WINDOWS[0]);
+  const figure = await places['a comparison in the playground'](page);
+  assert.ok(await figure.locator('.tools > .hint').isVisible());
+
+  await figure.locator('[data-do="side:2"]').click();
+  await figure.locator('[data-compare=second]').waitFor();
+  assert.ok(await figure.locator('.tools > .hint').isHidden());
+});
+
 test('on a phone, the label of a Paxos majority stays in its column, out of the way of messages', async (context) => {
   const page = await openWindow(context, WINDOWS[0]);
   await page.goto(`${pathToFileURL(join(book, 'playground/paxos/index.html'))}#demo:paxos:seed=0;scenario=two-values`);
