@@ -59,9 +59,16 @@ fn count<T>(items: &[T]) -> i64 {
 fn compact(moment: &Moment<'_, Exercise>, ids: &[NodeId]) -> Drawing {
     let (first, second) = ids.split_at((ids.len() / 2).max(1).min(ids.len()));
     let drawing = moment.drawing();
+
+    // In a wide drawing, a column of full panels needs additional height even without its buttons.
+    let column_height = |group: &[NodeId]| group.iter().map(|id| panel_height(&drawing, *id)).sum::<i64>();
+    let panel_room = (column_height(first).max(column_height(second)) - COLUMN_HEIGHT).max(0);
     let first_room = room_for_buttons(&drawing, first);
     let second_room = room_for_buttons(&drawing, second);
-    let mut drawing = drawing.with_room_for_buttons(first_room.max(second_room), first_room + second_room);
+    let height = drawing.bounds().height;
+    let mut drawing = drawing
+        .with_height(height + panel_room, height)
+        .with_room_for_buttons(first_room.max(second_room) - panel_room, first_room + second_room);
 
     let panels = |group: &[NodeId]| {
         let width = panel_width(&drawing, group);
@@ -92,20 +99,32 @@ fn panel_width(drawing: &Drawing, group: &[NodeId]) -> i64 {
     drawing.pick(208, (ROW_WIDTH / count(group).max(1) - GAP).min(240))
 }
 
-/// The additional height that the buttons of a group need. It depends only on the initial states, so it is constant during a run.
+/// The additional height that a group needs with its buttons. It depends only on the initial states, so it is constant during a run.
 fn room_for_buttons(drawing: &Drawing, group: &[NodeId]) -> i64 {
-    let height = |rows: usize| i64::try_from(rows).unwrap_or(0) * (row_height(drawing) + 2) + 12;
-    let panel_height = |id: &NodeId| height(fields(*id, &model().node(*id).state).len().min(ROWS_MAX + 1));
+    let bare_height = |id: &NodeId| panel_height(drawing, *id);
     let height_with_buttons =
-        |id: &NodeId| panel_height(id) + Buttons::new(drawing, *id, panel_width(drawing, group)).height();
+        |id: &NodeId| bare_height(id) + Buttons::new(drawing, *id, panel_width(drawing, group)).height();
     let tallest = |height: &dyn Fn(&NodeId) -> i64| group.iter().map(height).max().unwrap_or(0);
 
     // A narrow drawing has room for full panels. Buttons can use what is left of it, unless the reader's code can add fields.
     let has_show = |id: &NodeId| model().node(*id).functions.iter().any(|name| name == "show");
-    let available = if group.iter().all(has_show) { height(ROWS_MAX + 1) } else { tallest(&panel_height) };
+    let available = if group.iter().all(has_show) {
+        height_of_rows(drawing, ROWS_MAX + 1)
+    } else {
+        tallest(&bare_height)
+    };
     let wide_excess = group.iter().map(height_with_buttons).sum::<i64>() - COLUMN_HEIGHT;
     let narrow_excess = tallest(&height_with_buttons) - available;
     drawing.pick(wide_excess, narrow_excess).max(0)
+}
+
+/// The height of a node's panel in its initial state.
+fn panel_height(drawing: &Drawing, id: NodeId) -> i64 {
+    height_of_rows(drawing, fields(id, &model().node(id).state).len().min(ROWS_MAX + 1))
+}
+
+fn height_of_rows(drawing: &Drawing, rows: usize) -> i64 {
+    i64::try_from(rows).unwrap_or(0) * (row_height(drawing) + 2) + 12
 }
 
 fn row_height(drawing: &Drawing) -> i64 {
