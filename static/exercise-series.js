@@ -30,10 +30,12 @@ class SeriesStage {
     this.banner.hidden = true;
     this.bar = section.querySelector(".exercise-series");
     if (this.bar?.firstElementChild?.matches("ol")) this.bar.prepend(create("strong", "", this.bar.ariaLabel ?? ""));
+    // The bar narrows when a status, such as “Saved”, appears beside it.
+    if (this.bar) new ResizeObserver(() => this.#revealCurrent()).observe(this.bar);
   }
 
   /** Scrolls the stage bar to this stage. */
-  revealCurrent() {
+  #revealCurrent() {
     const current = this.bar?.querySelector("[aria-current]")?.getBoundingClientRect();
     if (!this.bar || !current) return;
     const { left, width } = this.bar.getBoundingClientRect();
