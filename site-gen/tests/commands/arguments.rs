@@ -5,9 +5,9 @@ use std::path::Path;
 
 use super::{run_in, stdout};
 use crate::support::Project;
-use crate::support::built::assert_contains;
 use crate::support::program::{exit_code, output_of, run};
 use crate::support::samples::site_with_readme;
+use crate::support::site_in_memory::assert_contains;
 
 #[test]
 fn a_folder_argument_builds_the_same_site_as_running_in_that_folder() {

@@ -5,10 +5,10 @@ use std::fs;
 use site_gen::Severity;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::generated::{only, place};
 use crate::support::program::{exit_code, json_lines, output_of, run, run_cached};
 use crate::support::samples::{WITH_WARNING, sandbox, site_with_readme};
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
 
 const WITH_ERROR: &str = "# Home\n\n```demo\nid = \"no-such-demo\"\n```\n";
 

@@ -1,9 +1,9 @@
 //! Tests the aliases `cargo book` and `cargo site-gen`, whose hints must work in the clone.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::program::program;
 use crate::support::server::{self, Served};
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
 
 /// Runs the program as the aliases do, and returns what it printed.
 fn run_alias(clone: &Project, line: &str) -> String {

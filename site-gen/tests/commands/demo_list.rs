@@ -1,9 +1,9 @@
 //! Tests `site-gen demos`, which lists the built-in demos.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::program::{exit_code, json_lines, output_of, run};
 use crate::support::samples::site_with_readme;
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
 
 #[test]
 fn the_block_that_is_printed_for_a_demo_builds() {

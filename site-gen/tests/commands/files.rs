@@ -3,9 +3,9 @@
 use serde_json::json;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::migrated::{HUGO, assert_reported, records, report};
 use crate::support::program::{build_cached_strictly, run, run_cached};
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
 
 fn project() -> Project {
     Project::of(&[

@@ -2,9 +2,9 @@
 
 use super::{WORKFLOW, hosted_repository, run_in, stdout};
 use crate::support::Project;
-use crate::support::built::assert_contains;
 use crate::support::layouts::build;
 use crate::support::program::{program, run};
+use crate::support::site_in_memory::assert_contains;
 
 #[test]
 fn the_file_that_the_starter_suggests_gets_a_card() {

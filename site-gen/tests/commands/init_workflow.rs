@@ -4,7 +4,7 @@ use std::fs;
 
 use super::{WORKFLOW, hosted_repository, run_in, stdout};
 use crate::support::Project;
-use crate::support::built::assert_contains;
+use crate::support::site_in_memory::assert_contains;
 
 #[test]
 fn the_workflow_reads_submodules_and_uploads_hidden_files() {

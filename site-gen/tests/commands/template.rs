@@ -4,7 +4,7 @@ use std::fs;
 use std::process::Command;
 
 use crate::support::Project;
-use crate::support::built::assert_contains;
+use crate::support::site_in_memory::assert_contains;
 
 /// Runs `site-gen template`, and returns its exit code and output.
 fn template(project: &Project, arguments: &[&str]) -> (i32, String) {

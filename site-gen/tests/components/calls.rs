@@ -3,7 +3,7 @@
 use site_gen::{BuildOptions, Severity, Silent};
 
 use crate::support::Project;
-use crate::support::built::{Built, assert_contains, built, line, native};
+use crate::support::site_in_memory::{Built, assert_contains, built, line, native};
 
 const SINCE: (&str, &str) =
     ("templates/components/since.html", "<span class=\"since\">New in {{ version }}</span>\n");

@@ -3,8 +3,8 @@
 use site_gen::Severity;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, line, plain_site};
 use crate::support::generated::{article, assert_shows, files_with, reported, site};
+use crate::support::site_in_memory::{assert_contains, line, plain_site};
 
 const LABEL: (&str, &str) = ("label.html", "<b>{{ text | default(value=\"\") }}{{ body }}</b>");
 

@@ -1,10 +1,10 @@
 //! Tests where reader progress is offered, and that edits do not change the key under which it is saved.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, built};
 use crate::support::minimal_theme::{INDEX, page, project};
 use crate::support::program::run;
-use crate::support::written::Written;
+use crate::support::site_in_memory::{assert_contains, assert_lacks, built};
+use crate::support::site_on_disk::Written;
 
 fn home_text(site: &Project, start: &str, end: char) -> String {
     site.built().text("index.html").split_once(start).unwrap().1.split(end).next().unwrap().to_owned()

@@ -2,7 +2,7 @@
 
 use site_gen::Severity;
 
-use crate::support::built::{assert_contains, line, native};
+use crate::support::site_in_memory::{assert_contains, line, native};
 
 fn question(prompt: &str, answer: &str) -> String {
     format!("{prompt}\n\n<details>\n<summary>Answer</summary>\n\n{answer}\n\n</details>\n\n")

@@ -2,9 +2,9 @@
 
 use site_gen::Severity;
 
-use crate::support::built::{Built, assert_contains, native};
 use crate::support::generated::{only, place};
 use crate::support::samples::sandbox;
+use crate::support::site_in_memory::{Built, assert_contains, native};
 
 const SENTENCE: &str = "Check each rope and coil it before the tide turns.\n";
 

@@ -1,10 +1,10 @@
 //! Tests the `demo` fence: its figure, settings, and diagnostics.
 
 use crate::support::Project;
-use crate::support::built::native;
 use crate::support::generated::place;
 use crate::support::migrated::{assert_reported, report};
 use crate::support::samples::sandbox;
+use crate::support::site_in_memory::native;
 
 #[test]
 fn a_demo_setting_that_is_not_toml_gets_one_error_with_the_corrected_line() {

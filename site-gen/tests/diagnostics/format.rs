@@ -5,9 +5,9 @@ use std::fs;
 use serde_json::Value;
 
 use crate::support::Project;
-use crate::support::built::assert_contains;
 use crate::support::program::{exit_code, json_lines, output_of, run};
 use crate::support::samples::{WITH_WARNING, site_with_readme};
+use crate::support::site_in_memory::assert_contains;
 
 #[test]
 fn the_printed_diagnostics_add_up_to_the_summary() {

@@ -2,7 +2,7 @@
 //! `tests/hosts/vercel-rules.mjs` compares more of Vercel's patterns with Vercel's own compiler.
 
 use crate::support::protected::{NATIVE, assert_confined};
-use crate::support::written::{build, build_strictly};
+use crate::support::site_on_disk::{build, build_strictly};
 
 const AZURE: &str = "static/staticwebapp.config.json";
 

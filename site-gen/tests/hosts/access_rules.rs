@@ -3,7 +3,7 @@
 use crate::support::Project;
 use crate::support::program::program;
 use crate::support::protected::{NATIVE, assert_confined};
-use crate::support::written::{DOCUSAURUS_CLASSIC, Written, build, build_strictly};
+use crate::support::site_on_disk::{DOCUSAURUS_CLASSIC, Written, build, build_strictly};
 
 const MIGRATED: [(&str, &str); 3] =
     [DOCUSAURUS_CLASSIC, ("docs/index.md", "# Home\n\nzzpublic"), ("docs/staff/pay.md", "# Pay\n\nzzsecret")];

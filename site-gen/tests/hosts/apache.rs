@@ -1,10 +1,10 @@
 //! Tests that `.htaccess` files are read as Apache 2.4 reads them.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::program::{build_cached_strictly, run_cached};
 use crate::support::protected::{NATIVE, assert_confined};
-use crate::support::written::{build, build_strictly};
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
+use crate::support::site_on_disk::{build, build_strictly};
 
 const ROOT: &str = "static/.htaccess";
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::support::built::{assert_contains, built};
 use crate::support::samples::{PIXEL_SVG, guide};
+use crate::support::site_in_memory::{assert_contains, built};
 use crate::support::{Project, repository_file};
 
 #[test]

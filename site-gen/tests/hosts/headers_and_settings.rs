@@ -3,7 +3,7 @@
 use crate::support::Project;
 use crate::support::program::program;
 use crate::support::samples::HOME;
-use crate::support::written::{Written, build, build_strictly};
+use crate::support::site_on_disk::{Written, build, build_strictly};
 
 #[test]
 fn settings_that_remove_the_trailing_slash_need_absolute_links() {

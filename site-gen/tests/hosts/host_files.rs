@@ -3,8 +3,8 @@
 use site_gen::Severity;
 
 use crate::support::Project;
-use crate::support::built::Built;
-use crate::support::written::{DOCUSAURUS_CLASSIC, build};
+use crate::support::site_in_memory::Built;
+use crate::support::site_on_disk::{DOCUSAURUS_CLASSIC, build};
 
 const BASE: &str = "base_url = \"https://example.org/\"\n";
 

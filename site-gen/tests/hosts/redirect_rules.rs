@@ -1,6 +1,6 @@
 //! Tests the host's redirects against the URLs of a migrated site.
 
-use crate::support::written::{DOCUSAURUS_CLASSIC, build, build_strictly};
+use crate::support::site_on_disk::{DOCUSAURUS_CLASSIC, build, build_strictly};
 
 const SITE: [(&str, &str); 5] = [
     DOCUSAURUS_CLASSIC,

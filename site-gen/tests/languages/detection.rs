@@ -3,11 +3,11 @@
 use site_gen::Severity;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, built, line};
 use crate::support::generated::files_with;
 use crate::support::minimal_theme::{PAGE, SITE_TOML, page, project, rules};
 use crate::support::program::run;
 use crate::support::samples::{HOME_PAGE, translated_manual};
+use crate::support::site_in_memory::{assert_contains, assert_lacks, built, line};
 
 #[test]
 fn a_folder_is_a_language_by_its_pairs_or_its_letters() {

@@ -6,7 +6,7 @@ use site_gen::source::Theme;
 use site_gen::words::Words;
 
 use super::placeholders;
-use crate::support::built::{assert_contains, assert_lacks};
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
 use crate::support::{Project, fixture_files};
 
 /// Returns the name and strings of each built-in translation file.

@@ -8,7 +8,7 @@ use site_gen::words::{Tables, say};
 
 use super::placeholders;
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
 
 /// The keys of the Ukrainian translation file in the last release, one per line.
 const RELEASED_KEYS: &str = include_str!("released_keys.txt");

@@ -1,7 +1,7 @@
 //! Tests links and URLs in a translated site.
 
-use crate::support::built::{assert_contains, built};
 use crate::support::minimal_theme::{page, project, rules, shown_diagnostics};
+use crate::support::site_in_memory::{assert_contains, built};
 
 #[test]
 fn a_translation_links_to_its_other_languages_but_otherwise_stays_in_its_own() {

@@ -3,11 +3,11 @@
 use site_gen::Generated;
 
 use crate::support::Project;
-use crate::support::built::{Built, assert_contains, assert_lacks, line};
 use crate::support::layouts::{REFERENCE, build, sidebar};
 use crate::support::migrated::{VITEPRESS, assert_not_reported, assert_reported, built, part};
 use crate::support::minimal_theme::{PAGE, navigation, page, project, shown_diagnostics};
 use crate::support::samples::translated_manual;
+use crate::support::site_in_memory::{Built, assert_contains, assert_lacks, line};
 
 const GERMAN: &str = "# Inhalt\n\n# Grundlagen\n\n- [Pflege](care.md)\n- [Aufbau](setup.md)\n";
 

@@ -1,12 +1,12 @@
 //! Tests translated, untranslated, outdated, and right-to-left pages.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, built};
 use crate::support::generated::file_text;
 use crate::support::layouts::{between, build, sidebar};
 use crate::support::minimal_theme::{INDEX, page, project, rules};
 use crate::support::navigation_theme::generated;
 use crate::support::samples::translated_manual;
+use crate::support::site_in_memory::{assert_contains, assert_lacks, built};
 
 #[test]
 fn a_sites_own_texts_are_translated_and_share_its_progress() {

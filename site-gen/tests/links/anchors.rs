@@ -1,11 +1,11 @@
 //! Tests the ids of headings, and links to them.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, home_article, plain_page};
 use crate::support::generated::{only, place};
 use crate::support::migrated::{HUGO, MKDOCS, VITEPRESS};
 use crate::support::minimal_theme::{MKDOCS_PAGE, VITEPRESS_PAGE, check, check_in, page, project, rules};
 use crate::support::samples::sandbox;
+use crate::support::site_in_memory::{assert_contains, home_article, plain_page};
 
 #[test]
 fn a_heading_keeps_its_earlier_anchor() {

@@ -1,10 +1,10 @@
 //! Tests how dead links are reported, grouped, and allowed.
 
-use crate::support::built::{assert_contains, assert_lacks, native};
 use crate::support::minimal_theme::{
     DOCUSAURUS_PAGE, HUGO_PAGE, SITE_TOML, check_in, check_messages, configured, page, project, rules,
     shown_diagnostics,
 };
+use crate::support::site_in_memory::{assert_contains, assert_lacks, native};
 
 #[cfg(unix)]
 #[test]

@@ -1,11 +1,11 @@
 //! Tests links that leave the site, and the `[external]` table.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::generated::file_text;
 use crate::support::navigation_theme::generated;
 use crate::support::program::{run, suggested};
-use crate::support::written::build_files;
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
+use crate::support::site_on_disk::build_files;
 
 #[test]
 fn a_linked_folder_is_told_an_external_key_that_covers_no_page() {

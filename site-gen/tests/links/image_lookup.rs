@@ -2,8 +2,8 @@
 
 use site_gen::Severity;
 
-use crate::support::built::{built, native};
 use crate::support::minimal_theme::{check_messages, page, project, rules, shown_diagnostics};
+use crate::support::site_in_memory::{built, native};
 
 #[test]
 fn an_outside_image_may_have_any_name() {

@@ -1,11 +1,11 @@
 //! Tests how a link finds its page or file in a native site.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, built, native};
 use crate::support::generated::file_text;
 use crate::support::navigation_theme::{TRACK, generated};
 use crate::support::program::build_cached_strictly;
-use crate::support::written::build_files;
+use crate::support::site_in_memory::{assert_contains, built, native};
+use crate::support::site_on_disk::build_files;
 
 #[test]
 fn every_form_of_destination_works_in_a_page_a_summary_and_an_image() {

@@ -1,12 +1,12 @@
 //! Tests images and badges from other hosts.
 
 use crate::support::Project;
-use crate::support::built::assert_contains;
 use crate::support::generated::place;
 use crate::support::migrated::{MKDOCS, assert_reported, built};
 use crate::support::minimal_theme::{check, project};
 use crate::support::program::{run, suggested};
 use crate::support::samples::sandbox;
+use crate::support::site_in_memory::assert_contains;
 
 #[test]
 fn an_allowed_github_image_loads_from_its_raw_url_and_links_keep_theirs() {

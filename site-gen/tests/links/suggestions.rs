@@ -1,11 +1,11 @@
 //! Tests the corrections that are suggested for dead links.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, built, line, native};
 use crate::support::generated::only;
 use crate::support::minimal_theme::{messages_and_hints, project, shown_diagnostics};
 use crate::support::program::run;
 use crate::support::samples::sandbox;
+use crate::support::site_in_memory::{assert_contains, assert_lacks, built, line, native};
 
 #[test]
 fn text_that_names_a_file_gets_a_note_with_the_corrected_link() {

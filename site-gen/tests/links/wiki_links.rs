@@ -1,7 +1,7 @@
 //! Links such as `[[Page]]`, which `wiki_links` enables.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, line, native};
+use crate::support::site_in_memory::{assert_contains, assert_lacks, line, native};
 
 fn wiki(text: &str, files: &[(&str, &str)]) -> Project {
     let home = format!("# Harbor\n\n{text}\n");

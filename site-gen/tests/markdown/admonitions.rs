@@ -3,12 +3,12 @@
 use site_gen::Severity;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_literal, home_article, native, plain_page};
 use crate::support::generated::reported;
 use crate::support::migrated::{MKDOCS, assert_in_order, built};
 use crate::support::minimal_theme::{
     MDBOOK_PAGE, MDX_PAGE, MKDOCS_PAGE, VITEPRESS_PAGE, check, check_in, page, project, shown_diagnostics,
 };
+use crate::support::site_in_memory::{assert_contains, assert_literal, home_article, native, plain_page};
 
 #[test]
 fn an_unknown_callout_is_a_note_only_with_wiki_links() {

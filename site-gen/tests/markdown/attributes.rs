@@ -3,8 +3,8 @@
 use site_gen::{Generated, Severity};
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, home_article, line, plain_page};
 use crate::support::generated::{assert_shows, files_with, reported};
+use crate::support::site_in_memory::{assert_contains, home_article, line, plain_page};
 
 fn vitepress(page: &str) -> Generated {
     Project::of(&[(".vitepress/config.mts", "export default {}"), ("index.md", page)]).generate()

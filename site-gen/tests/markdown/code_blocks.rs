@@ -2,11 +2,11 @@
 
 use super::{attributes, block, home_html};
 use crate::support::Project;
-use crate::support::built::{Built, assert_contains, assert_lacks};
 use crate::support::code_samples::with_keys_component;
 use crate::support::generated::assert_shows;
 use crate::support::minimal_theme::check;
 use crate::support::samples::mdbook;
+use crate::support::site_in_memory::{Built, assert_contains, assert_lacks};
 
 #[test]
 fn line_numbers_follow_the_fence_and_then_the_site() {

@@ -1,11 +1,11 @@
 //! Tests that all Markdown passes agree on where code starts and ends.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, home_article, line, plain_page};
 use crate::support::code_samples::{
     DOCUSAURUS_CONFIG, FALSE_FENCES, MKDOCS_CONFIG, VITEPRESS_CONFIG, assert_withheld, with_keys_component,
 };
 use crate::support::minimal_theme::{MKDOCS_PAGE, check, check_in, configured, rules};
+use crate::support::site_in_memory::{assert_contains, assert_lacks, home_article, line, plain_page};
 
 #[test]
 fn extensions_work_after_a_false_fence() {

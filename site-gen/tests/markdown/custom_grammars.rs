@@ -3,7 +3,7 @@
 use site_gen::{BuildOptions, Builder, Severity, Silent};
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, line, native};
+use crate::support::site_in_memory::{assert_contains, line, native};
 
 const CONFIG: &str = "syntaxes = ['knots.sublime-syntax']";
 

@@ -1,10 +1,10 @@
 //! Tests TeX formulas: their delimiters, commands, and macros.
 
 use crate::support::Project;
-use crate::support::built::{
+use crate::support::minimal_theme::{INDEX, MKDOCS_PAGE, check, check_in, configured, page, project, rules};
+use crate::support::site_in_memory::{
     assert_contains, assert_lacks, assert_literal, home_article, line, native, plain_page, plain_site,
 };
-use crate::support::minimal_theme::{INDEX, MKDOCS_PAGE, check, check_in, configured, page, project, rules};
 
 #[test]
 fn dollar_signs_do_not_split_markup() {

@@ -1,9 +1,9 @@
 //! Tests the content and levels of headings, and a page's outline.
 
-use crate::support::built::{assert_contains, built, native};
 use crate::support::generated::{only, place};
 use crate::support::minimal_theme::{check, page, project};
 use crate::support::samples::sandbox;
+use crate::support::site_in_memory::{assert_contains, built, native};
 
 #[test]
 fn an_inline_outline_lists_the_requested_levels() {

@@ -3,8 +3,8 @@
 use site_gen::Severity;
 
 use super::block;
-use crate::support::built::{assert_contains, native};
 use crate::support::page::{PLAIN, Page, build, html_of};
+use crate::support::site_in_memory::{assert_contains, native};
 
 #[test]
 fn a_real_language_without_a_grammar_is_not_reported_but_a_typo_is() {

@@ -1,10 +1,10 @@
 //! Tests the size, alignment, captions, and alternative text of images.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, native};
 use crate::support::generated::{only, place};
 use crate::support::page::{HUGO_CONFIG, MKDOCS_CONFIG, PLAIN, Page};
 use crate::support::samples::sandbox;
+use crate::support::site_in_memory::{assert_contains, native};
 
 /// The header of a GIF of 300 by 100 pixels.
 const GIF: &[u8] = b"GIF89a\x2c\x01\x64\x00\0\0\0\0\0\0";

@@ -3,12 +3,12 @@
 use site_gen::Severity;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, built, line, native};
 use crate::support::generated::{assert_shows, files_with, reported};
 use crate::support::migrated::{HUGO, home};
 use crate::support::minimal_theme::{check, page, project, rules, shown_diagnostics};
 use crate::support::page::{PLAIN, Page};
 use crate::support::samples::mdbook;
+use crate::support::site_in_memory::{assert_contains, built, line, native};
 
 const LOG: (&str, &str) = (
     "log.md",

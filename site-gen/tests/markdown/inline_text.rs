@@ -1,10 +1,10 @@
 //! Tests inline text: punctuation, line breaks, emoji, bare URLs, abbreviations, definitions, and footnotes.
 
-use crate::support::built::{
-    assert_contains, assert_lacks, assert_literal, built, home_article, native, plain_page,
-};
 use crate::support::migrated::home;
 use crate::support::minimal_theme::{MKDOCS_PAGE, check, check_in};
+use crate::support::site_in_memory::{
+    assert_contains, assert_lacks, assert_literal, built, home_article, native, plain_page,
+};
 
 #[test]
 fn a_line_break_between_ideographs_adds_no_space_next_to_markup() {

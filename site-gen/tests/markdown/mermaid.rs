@@ -4,12 +4,11 @@ use std::path::Path;
 
 use site_gen::Severity;
 
-#[cfg(feature = "mermaid")]
-use crate::support::built::{assert_contains, native};
 use crate::support::generated::{only, place};
 use crate::support::minimal_theme::{MKDOCS_PAGE, check_in};
 use crate::support::page::{PLAIN, Page};
 use crate::support::samples::sandbox;
+use crate::support::site_in_memory::{assert_contains, native};
 
 /// The width of the default theme's text column, in CSS pixels.
 const COLUMN: f64 = 656.0;
@@ -502,7 +501,6 @@ fn static_members_are_underlined_and_abstract_ones_italic() {
     page("classDiagram\nclass A {\nnew()$\nvote()*\n}").has(&["\"underline\">new()<", "\"italic\">vote()<"]);
 }
 
-#[cfg(feature = "mermaid")]
 #[test]
 fn a_note_fits_its_box_and_a_label_has_its_own_direction() {
     let diagram =

@@ -13,6 +13,7 @@ mod highlighting;
 mod images;
 mod includes;
 mod inline_text;
+#[cfg(feature = "mermaid")]
 mod mermaid;
 mod no_silent_loss;
 mod raw_html;
@@ -21,7 +22,7 @@ mod tables;
 mod tabs;
 mod video_and_audio;
 
-use crate::support::built::native;
+use crate::support::site_in_memory::native;
 
 fn home_html(config: &str, markdown: &str) -> String {
     native(config, markdown, &[]).text("index.html").to_owned()

@@ -1,8 +1,8 @@
 //! Tests how tables and their cells are parsed.
 
-use crate::support::built::{assert_contains, home_article, plain_page};
 use crate::support::minimal_theme::{INDEX, check, page, project};
 use crate::support::page::{MKDOCS_CONFIG, PLAIN, Page};
+use crate::support::site_in_memory::{assert_contains, home_article, plain_page};
 
 const TABLE: &str = "| Type | Meaning |\n|---|---|\n| `int | None` | optional |\n";
 

@@ -1,8 +1,8 @@
 //! Tests tab groups: their titles, selection, and linking.
 
 use super::{attributes, home_html};
-use crate::support::built::{assert_contains, built, native};
 use crate::support::minimal_theme::{HUGO_PAGE, check, check_in};
+use crate::support::site_in_memory::{assert_contains, built, native};
 
 /// Builds a one-page site, and returns the labels of the tabs that are initially selected.
 fn selected_tabs(name: &str, page: &str) -> Vec<String> {

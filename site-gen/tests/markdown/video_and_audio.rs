@@ -1,7 +1,7 @@
 //! Tests video and audio players.
 
-use crate::support::built::{assert_contains, assert_lacks, native};
 use crate::support::minimal_theme::check;
+use crate::support::site_in_memory::{assert_contains, assert_lacks, native};
 
 #[test]
 fn image_syntax_plays_video_and_audio_and_links_to_documents() {

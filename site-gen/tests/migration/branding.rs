@@ -1,8 +1,8 @@
 //! Tests the logos, colors, menus, and style sheets in another generator's configuration.
 
 use crate::support::Project;
-use crate::support::built::{Built, assert_contains, assert_lacks, line};
 use crate::support::samples::SVG;
+use crate::support::site_in_memory::{Built, assert_contains, assert_lacks, line};
 
 const MKDOCS: &str = "site_name: Ferries
 theme:

@@ -1,6 +1,5 @@
 //! Tests the components, imports, and expressions of MDX and Vue.
 
-use crate::support::built::assert_contains;
 use crate::support::generated::file_text;
 use crate::support::migrated::{DOCUSAURUS, HUGO, STARLIGHT, docusaurus, home};
 use crate::support::minimal_theme::{
@@ -8,6 +7,7 @@ use crate::support::minimal_theme::{
 };
 use crate::support::navigation_theme::generated;
 use crate::support::page::{PLAIN, Page};
+use crate::support::site_in_memory::assert_contains;
 
 #[test]
 fn the_content_of_a_vue_component_is_shown() {

@@ -1,11 +1,11 @@
 //! Tests Hugo's shortcodes.
 
 use crate::support::Project;
-use crate::support::built::assert_contains;
 use crate::support::generated::{article, assert_shows};
 use crate::support::migrated::{HUGO, assert_not_reported, assert_reported, home};
 use crate::support::minimal_theme::{HUGO_PAGE, check, check_in, page, project, rules};
 use crate::support::page::{HUGO_CONFIG, Page};
+use crate::support::site_in_memory::assert_contains;
 
 #[test]
 fn a_shortcode_in_a_list_item_keeps_a_body_that_is_not_indented() {

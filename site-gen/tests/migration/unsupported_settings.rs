@@ -4,7 +4,7 @@ use crate::support::migrated::{
     BOOK, DOCUSAURUS, HOME, STARLIGHT, VITEPRESS, assert_not_reported, assert_reported, built, docusaurus,
     part,
 };
-use crate::support::written::build_files_with;
+use crate::support::site_on_disk::build_files_with;
 
 #[test]
 fn hugos_parameters_menu_names_and_host_files_are_accounted_for() {

@@ -1,12 +1,12 @@
 //! Tests variables in pages, Liquid tags, and MkDocs macros.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, line, plain_page};
 use crate::support::migrated::{assert_reported, home, records};
 use crate::support::minimal_theme::{
     HUGO_PAGE, MKDOCS_PAGE, VITEPRESS_PAGE, check, check_in, configured, heading, page, project, rules,
 };
-use crate::support::written::build_files;
+use crate::support::site_in_memory::{assert_contains, line, plain_page};
+use crate::support::site_on_disk::build_files;
 
 const STATEMENTS: &str = "extra: {release: 7, key: !ENV [KEY, zzhidden]}\nplugins:\n- macros:\n    include_dir: parts\n    \
     j2_block_start_string: '((%'\n    j2_block_end_string: '%))'\n";

@@ -1,13 +1,13 @@
 //! Tests the lists of pages and module cards on a folder's index.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, native};
 use crate::support::generated::file_text;
 use crate::support::layouts::between;
 use crate::support::migrated::{DOCUSAURUS, HOME, assert_in_order, built, docusaurus, part, sidebar};
 use crate::support::minimal_theme::{page, project, rules};
 use crate::support::navigation_theme::{TRACK, generated};
 use crate::support::samples::with_parts;
+use crate::support::site_in_memory::{assert_contains, assert_lacks, native};
 
 /// Builds a track with modules 1.1 and 1.10 whose index page contains `table`, and returns the body of that index page.
 fn index_with(table: &str) -> String {

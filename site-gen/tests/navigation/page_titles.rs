@@ -1,11 +1,11 @@
 //! Tests where a page's title comes from.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, native, plain_site};
 use crate::support::generated::file_text;
 use crate::support::minimal_theme::{MKDOCS_PAGE, PAGE, check_in, heading, page, project};
 use crate::support::navigation_theme::generated;
 use crate::support::program::build_cached_strictly;
+use crate::support::site_in_memory::{assert_contains, native, plain_site};
 
 #[test]
 fn only_a_numbered_module_title_is_split_and_every_title_keeps_its_markup() {

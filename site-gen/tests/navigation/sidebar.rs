@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::generated::file_text;
 use crate::support::layouts::{REFERENCE, between, build, sidebar};
 use crate::support::navigation_theme::{TRACK, generated, navigation_of};
 use crate::support::program::run_cached;
 use crate::support::samples::with_parts;
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
 
 /// The settings that select each kind of sidebar.
 const SIDEBARS: [&str; 3] = ["", REFERENCE, "navigation.tabs = true"];

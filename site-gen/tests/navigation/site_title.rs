@@ -1,9 +1,9 @@
 //! Tests how a site's title is inferred.
 
 use crate::support::Project;
-use crate::support::built::assert_contains;
 use crate::support::minimal_theme::{INDEX, page, project, rules};
 use crate::support::program::{build_cached_strictly, run_cached};
+use crate::support::site_in_memory::assert_contains;
 
 #[test]
 fn notes_without_a_home_page_are_named_after_their_folder_and_keep_their_progress() {

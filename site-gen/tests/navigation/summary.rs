@@ -3,11 +3,11 @@
 use site_gen::Severity;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, built, line, native};
 use crate::support::generated::file_text;
 use crate::support::layouts::{build, sidebar};
 use crate::support::minimal_theme::{navigation, project, rules};
 use crate::support::navigation_theme::{generated, navigation_of};
+use crate::support::site_in_memory::{assert_contains, assert_lacks, built, line, native};
 
 #[test]
 fn a_heading_below_a_link_is_a_part() {

@@ -6,9 +6,9 @@ use std::process::Command;
 use site_gen::{BuildOptions, Error, Silent, build};
 
 use crate::support::Project;
-use crate::support::built::assert_contains;
 use crate::support::program::{exit_code, output_of, run};
 use crate::support::samples::{sandbox, site_with_readme};
+use crate::support::site_in_memory::assert_contains;
 
 const RELEASED_MARKER: &str = "This folder is made by site-gen, which replaces it as a whole.\n";
 

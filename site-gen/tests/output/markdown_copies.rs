@@ -1,10 +1,10 @@
 //! Tests that a page's Markdown copy has the text of its includes, but none of the text that they hide.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, line};
 use crate::support::migrated::{DOCUSAURUS, HUGO, VITEPRESS, built, check_passages, docusaurus};
 use crate::support::minimal_theme::project;
-use crate::support::written::{DOCUSAURUS_CLASSIC, Written, build};
+use crate::support::site_in_memory::{assert_contains, assert_lacks, line};
+use crate::support::site_on_disk::{DOCUSAURUS_CLASSIC, Written, build};
 
 /// Builds a native site with this page and other files, and returns the page's copy.
 #[track_caller]

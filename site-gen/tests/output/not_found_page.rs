@@ -2,7 +2,7 @@
 
 use crate::support::generated::file_text;
 use crate::support::navigation_theme::generated;
-use crate::support::written::build_files_with;
+use crate::support::site_on_disk::build_files_with;
 
 #[test]
 fn an_own_404_page_is_shown_at_any_depth_and_never_names_the_site() {

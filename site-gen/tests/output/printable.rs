@@ -1,9 +1,9 @@
 //! The printable page that `one_page` adds to a site.
 
 use crate::support::Project;
-use crate::support::built::{Built, assert_contains, assert_lacks};
 use crate::support::generated::file_text;
 use crate::support::navigation_theme::generated;
+use crate::support::site_in_memory::{Built, assert_contains, assert_lacks};
 
 const ALL: &str = "all/index.html";
 

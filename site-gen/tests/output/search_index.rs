@@ -1,11 +1,11 @@
 //! Tests which pages the search index lists, and its URL. `tests/sites/search.rs` checks the results of searches.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, native};
 use crate::support::migrated::{HUGO, MKDOCS, STARLIGHT, VITEPRESS};
 use crate::support::navigation_theme::generated;
 use crate::support::samples::HOME;
-use crate::support::written::{build, build_strictly};
+use crate::support::site_in_memory::{assert_contains, native};
+use crate::support::site_on_disk::{build, build_strictly};
 
 #[test]
 fn a_page_can_opt_out_of_search() {

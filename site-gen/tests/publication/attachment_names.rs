@@ -4,7 +4,7 @@ use proptest::prelude::RngExt as _;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 
 use crate::support::Project;
-use crate::support::written::{Written, build};
+use crate::support::site_on_disk::{Written, build};
 
 const DRAFT: &str = "---\ndraft: true\n---\n";
 

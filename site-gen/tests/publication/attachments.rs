@@ -1,10 +1,10 @@
 //! Tests the snippets, images and downloads that only drafts and protected pages use.
 
 use crate::support::Project;
-use crate::support::built::native;
 use crate::support::protected::{NATIVE, assert_confined};
 use crate::support::samples::STAFF;
-use crate::support::written::{Written, assert_shows_only, build, build_strictly};
+use crate::support::site_in_memory::native;
+use crate::support::site_on_disk::{Written, assert_shows_only, build, build_strictly};
 
 const RULE: (&str, &str) = ("static/staff/.htaccess", "Require valid-user");
 

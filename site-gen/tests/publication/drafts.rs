@@ -3,10 +3,10 @@
 use site_gen::{BuildOptions, Silent};
 
 use crate::support::Project;
-use crate::support::built::Built;
 use crate::support::migrated::{DOCUSAURUS, docusaurus};
 use crate::support::navigation_theme::generated;
-use crate::support::written::{
+use crate::support::site_in_memory::Built;
+use crate::support::site_on_disk::{
     Written, assert_shows_only, build, build_files, build_files_with, build_strictly,
 };
 

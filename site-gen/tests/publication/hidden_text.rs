@@ -4,7 +4,7 @@ use crate::support::Project;
 use crate::support::migrated::{HUGO, MKDOCS, STARLIGHT, VITEPRESS, assert_reported, check_passages};
 use crate::support::minimal_theme::{HUGO_PAGE, MDX_PAGE, VITEPRESS_PAGE, check_in};
 use crate::support::samples::{STAFF, STARLIGHT_SITE};
-use crate::support::written::{DOCUSAURUS_CLASSIC, assert_shows_only, build, build_strictly};
+use crate::support::site_on_disk::{DOCUSAURUS_CLASSIC, assert_shows_only, build, build_strictly};
 
 const HUGO_SITE: (&str, &str) = ("hugo.toml", "baseURL = 'https://example.org/'");
 

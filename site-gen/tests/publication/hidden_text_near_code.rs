@@ -1,11 +1,11 @@
 //! Tests that stray backticks, quotes, and typos in tags do not expose hidden text.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::code_samples::{
     DOCUSAURUS_CONFIG, FALSE_FENCES, MKDOCS_CONFIG, VITEPRESS_CONFIG, assert_withheld, assert_withheld_in,
     with_keys_component,
 };
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
 
 /// Texts with a closing fence that CommonMark doesn't accept, although another generator may.
 const MISPLACED_FENCES: [&str; 2] =

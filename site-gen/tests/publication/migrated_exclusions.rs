@@ -6,7 +6,7 @@ use crate::support::migrated::{
 };
 use crate::support::minimal_theme::{has_page, page, project, rules};
 use crate::support::samples::STARLIGHT_SITE;
-use crate::support::written::{assert_shows_only, build, build_files};
+use crate::support::site_on_disk::{assert_shows_only, build, build_files};
 
 #[test]
 fn exclusions_follow_the_rules_of_their_tool() {

@@ -1,10 +1,10 @@
 //! Tests `private: true`, `publish: false` and `published: false`.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, native};
 use crate::support::migrated::{assert_reported, check_withheld};
 use crate::support::program::{run, suggested};
-use crate::support::written::{Written, build, build_strictly};
+use crate::support::site_in_memory::{assert_contains, assert_lacks, native};
+use crate::support::site_on_disk::{Written, build, build_strictly};
 
 const HOME: (&str, &str) = ("content/index.md", "# Home\n\n[Diary](diary.md)");
 

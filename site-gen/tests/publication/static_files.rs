@@ -3,11 +3,11 @@
 use site_gen::{BuildOptions, Silent, build};
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, built, native};
 use crate::support::migrated::{HUGO, VITEPRESS, assert_reported, check_withheld, records};
 use crate::support::minimal_theme::{has_page, project, rules, shown_diagnostics};
 use crate::support::program::run;
 use crate::support::samples::sandbox;
+use crate::support::site_in_memory::{assert_contains, assert_lacks, built, native};
 
 #[test]
 fn a_badge_with_a_logo_is_published() {

@@ -1,9 +1,9 @@
 //! Tests the `withhold` setting, and the backup files that are always withheld.
 
 use crate::support::Project;
-use crate::support::built::assert_contains;
 use crate::support::migrated::{HUGO, assert_reported, check_withheld, report};
 use crate::support::program::run;
+use crate::support::site_in_memory::assert_contains;
 
 #[test]
 fn only_a_mistake_in_withhold_prevents_listing_the_files() {

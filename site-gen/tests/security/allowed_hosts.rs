@@ -4,7 +4,7 @@ use site_gen::Severity;
 use site_gen::render::CONTENT_SECURITY_POLICY;
 
 use crate::support::Project;
-use crate::support::built::{Built, assert_contains, assert_lacks, line};
+use crate::support::site_in_memory::{Built, assert_contains, assert_lacks, line};
 
 const PAGE: &str = r#"# Guide
 

@@ -6,7 +6,6 @@ use site_gen::Severity::Error;
 use site_gen::{BuildOptions, Silent, generate};
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::migrated::{
     DOCUSAURUS, MKDOCS, STARLIGHT, VITEPRESS, assert_reported, check_withheld, docusaurus, report,
 };
@@ -14,6 +13,7 @@ use crate::support::minimal_theme::{
     DOCUSAURUS_PAGE, configured, has_page, page, project, rules, severities, shown_diagnostics,
 };
 use crate::support::program::{build_cached_strictly, run};
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
 
 const STRAY: [&str; 3] = ["content/plan.md", "content/customers.csv", "notes/index.md"];
 

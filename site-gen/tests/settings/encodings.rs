@@ -1,6 +1,6 @@
 //! Tests the text encodings and line endings of source files.
 
-use crate::support::written::build_files;
+use crate::support::site_on_disk::build_files;
 
 #[test]
 fn every_text_file_may_have_a_bom_utf16_or_any_line_ending() {

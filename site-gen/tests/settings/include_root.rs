@@ -1,8 +1,8 @@
 //! Tests that `include_root` lets a site read from its repository, and no further.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::program::run;
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
 
 /// Returns a repository whose site, in `docs/`, has this configuration and home page.
 fn repository(config: &str, page: &str) -> Project {

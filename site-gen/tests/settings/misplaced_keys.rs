@@ -3,8 +3,8 @@
 use site_gen::config::Config;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, line};
 use crate::support::program::run;
+use crate::support::site_in_memory::{assert_contains, line};
 
 /// What may follow a key on its line. Each key accepts at least one of these.
 const VALUES: [&str; 14] = [

@@ -1,9 +1,9 @@
 //! Tests builds that don't apply a configuration for their pages.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::program::{program, run};
-use crate::support::written::Written;
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
+use crate::support::site_on_disk::Written;
 
 const WITHHOLDING: &str = "withhold.private = ['/week/exam.md']";
 

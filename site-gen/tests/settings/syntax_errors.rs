@@ -1,8 +1,8 @@
 //! Tests configuration files that cannot be parsed.
 
-use crate::support::built::built;
 use crate::support::samples::HOME_PAGE;
-use crate::support::written::build_files;
+use crate::support::site_in_memory::built;
+use crate::support::site_on_disk::build_files;
 
 #[test]
 fn a_lookalike_character_is_named_once_at_its_column() {

@@ -1,7 +1,7 @@
 //! Text that resembles code, and assertions that it exposes no hidden text.
 
 use super::Project;
-use super::built::Built;
+use super::site_in_memory::Built;
 
 /// Samples in which backticks don't open or close a code block, although they seem to.
 pub(crate) const FALSE_FENCES: [&str; 7] = [

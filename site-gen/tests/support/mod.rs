@@ -1,7 +1,6 @@
 //! Helpers that the tests of several subjects share. The package `whole-site-tests` includes `exercises`, `project`,
 //! and `widgets` too.
 
-pub(crate) mod built;
 pub(crate) mod code_samples;
 pub mod exercises;
 pub(crate) mod generated;
@@ -15,10 +14,11 @@ mod project;
 pub(crate) mod protected;
 pub(crate) mod samples;
 pub(crate) mod server;
+pub(crate) mod site_in_memory;
+pub(crate) mod site_on_disk;
 #[cfg(unix)]
 pub(crate) mod toolchain;
 pub mod widgets;
-pub(crate) mod written;
 
 use std::collections::BTreeMap;
 use std::path::Path;

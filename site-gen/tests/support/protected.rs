@@ -1,6 +1,6 @@
 //! A site with a protected folder, and an assertion that its text stays in that folder.
 
-use super::written::Written;
+use super::site_on_disk::Written;
 
 pub(crate) const NATIVE: [(&str, &str); 4] = [
     ("site.toml", "base_url = 'https://example.org/'\nnavigation.list_children = true"),

@@ -3,7 +3,7 @@
 use site_gen::Severity;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, line};
+use crate::support::site_in_memory::{assert_contains, assert_lacks, line};
 
 /// Builds a site with `accent = value`, and returns the resulting light and dark accent colors, separated by a comma.
 fn accents(value: &str) -> String {

@@ -3,9 +3,9 @@
 use site_gen::Severity;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, line};
 use crate::support::generated::reported;
 use crate::support::migrated::{DOCUSAURUS, HOME, assert_reported, built, docusaurus};
+use crate::support::site_in_memory::{assert_contains, line};
 
 #[test]
 fn an_announcement_is_text_with_a_checked_link() {

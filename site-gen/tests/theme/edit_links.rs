@@ -1,8 +1,8 @@
 //! Tests the link that edits a page's source.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::migrated::{DOCUSAURUS, HOME, VITEPRESS, assert_reported, built, docusaurus};
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
 
 #[test]
 fn an_edit_link_follows_a_pattern_or_the_page() {

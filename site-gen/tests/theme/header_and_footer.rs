@@ -3,11 +3,11 @@
 use site_gen::Severity;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, line};
 use crate::support::generated::file_text;
 use crate::support::layouts::REFERENCE;
 use crate::support::navigation_theme::generated;
 use crate::support::samples::{SVG, branded};
+use crate::support::site_in_memory::{assert_contains, assert_lacks, line};
 
 #[test]
 fn every_key_reaches_a_nested_page_with_relative_urls_and_escaped_text() {

@@ -1,7 +1,6 @@
 //! Tests the home page: which page it is, its hero, and its cards.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks};
 use crate::support::layouts::{REFERENCE, between, build};
 use crate::support::migrated::{
     BOOK, DOCUSAURUS, MKDOCS, assert_not_reported, assert_reported, built, docusaurus,
@@ -9,6 +8,7 @@ use crate::support::migrated::{
 use crate::support::minimal_theme::{check, page, project, rules, shown_diagnostics};
 use crate::support::program::run;
 use crate::support::samples::SVG;
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
 
 #[test]
 fn a_wiki_is_told_its_two_renames() {

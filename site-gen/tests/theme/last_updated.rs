@@ -4,7 +4,7 @@ use std::path::Path;
 use std::process::Command;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, line};
+use crate::support::site_in_memory::{assert_contains, assert_lacks, line};
 
 const ON: &str = "base_url = \"https://example.org/\"\nlast_updated = true\n";
 

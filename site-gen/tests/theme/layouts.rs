@@ -1,10 +1,10 @@
 //! Tests the choice between the book and reference layouts, and their settings.
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, line};
 use crate::support::layouts::{REFERENCE, build};
 use crate::support::migrated::{BOOK, HOME, MKDOCS, built};
 use crate::support::samples::with_parts;
+use crate::support::site_in_memory::{assert_contains, assert_lacks, line};
 
 #[test]
 fn a_site_that_does_not_opt_in_has_no_trace_of_the_frame() {

@@ -1,8 +1,8 @@
 //! Tests the notes about logos that are hard to see or cannot be displayed.
 
 use crate::support::Project;
-use crate::support::built::assert_contains;
 use crate::support::samples::SVG;
+use crate::support::site_in_memory::assert_contains;
 
 fn has_logo_note(setting: &str, name: &str, image: &[u8]) -> bool {
     let project =

@@ -3,8 +3,8 @@
 use std::path::Path;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, line};
 use crate::support::samples::{branded, sandbox};
+use crate::support::site_in_memory::{assert_contains, line};
 
 #[test]
 fn a_style_sheet_is_published_with_its_imports_and_images() {

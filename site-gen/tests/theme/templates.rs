@@ -5,12 +5,12 @@ use std::path::Path;
 use site_gen::Severity;
 
 use crate::support::Project;
-use crate::support::built::{assert_contains, assert_lacks, line};
 use crate::support::generated::{only, place};
 use crate::support::layouts::REFERENCE;
 use crate::support::minimal_theme::{project, rules};
 use crate::support::program::run;
 use crate::support::samples::{sandbox, with_parts};
+use crate::support::site_in_memory::{assert_contains, assert_lacks, line};
 
 #[test]
 fn a_base_template_that_ignores_the_frame_keeps_the_plain_sidebar_and_is_reported() {

@@ -5,7 +5,7 @@ use crate::support::migrated::{
     DOCUSAURUS, HUGO, STARLIGHT, VITEPRESS, assert_reported, check_redirects, docusaurus,
 };
 use crate::support::minimal_theme::{project, rules};
-use crate::support::written::build_files;
+use crate::support::site_on_disk::build_files;
 
 #[test]
 fn docusaurus_urls_follow_ids_slugs_routes_versions_and_languages() {

@@ -2,8 +2,8 @@
 
 use site_gen::Severity;
 
-use crate::support::built::{Built, assert_contains, line};
 use crate::support::samples::guide;
+use crate::support::site_in_memory::{Built, assert_contains, line};
 
 const BASE: &str = "base_url = \"https://example.org/port/\"\n";
 
