@@ -50,10 +50,6 @@ impl ScriptNode {
         Self { id, state, timers: Vec::new(), seed: None, last_call: None, has_failed: false }
     }
 
-    pub(crate) fn has_started(&self) -> bool {
-        self.seed.is_some()
-    }
-
     pub(crate) fn timer_name(&self, timer: TimerId) -> Option<&Rc<str>> {
         self.timers.get(usize::from(timer.0))?.as_ref()
     }

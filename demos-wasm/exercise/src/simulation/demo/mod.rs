@@ -51,9 +51,7 @@ impl Demo for Exercise {
     }
 
     fn requests(&self, world: &World<ScriptNode>, node: NodeId) -> Vec<(CommandId, String)> {
-        // Free play begins before the nodes start, and `onRequest` may rely on what `onStart` has set up.
-        let is_ready = world.is_up(node) && world.node(node).process.has_started();
-        let requests = if is_ready { &model().node(node).requests[..] } else { &[] };
+        let requests = if world.is_up(node) { &model().node(node).requests[..] } else { &[] };
         requests.iter().filter_map(|name| Some((command_id(name)?, capital(name.clone())))).collect()
     }
 
