@@ -68,7 +68,7 @@ fn there_is_a_run_for_each_rule_and_none_for_rules_that_are_gone() {
     let expected: BTreeSet<PathBuf> = rules().map(|(figure, rule)| golden(figure, rule)).collect();
     let is_visible = |path: &PathBuf| !path.file_name().unwrap().to_string_lossy().starts_with('.');
     let folders = std::fs::read_dir(golden_folder()).unwrap().map(|folder| folder.unwrap().path());
-    let files = folders.filter(is_visible).flat_map(|folder| std::fs::read_dir(folder).unwrap());
+    let files = folders.filter(|path| path.is_dir()).flat_map(|folder| std::fs::read_dir(folder).unwrap());
     assert_eq!(files.map(|file| file.unwrap().path()).filter(is_visible).collect::<BTreeSet<_>>(), expected);
 }
 
