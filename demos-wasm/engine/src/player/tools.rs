@@ -94,7 +94,8 @@ impl FaultTool {
         (intervention, self.info().label)
     }
 
-    /// The fault tool that causes an intervention, if there is one.
+    /// The fault tool that the menu must offer if a mission's solution has this intervention. Some interventions, such as
+    /// repairing a single link, add no tool.
     pub(super) fn causing(intervention: Intervention) -> Option<Self> {
         match intervention {
             Intervention::Crash(_) | Intervention::Restart(_) => Some(Self::Crash),

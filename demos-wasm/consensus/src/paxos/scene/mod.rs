@@ -519,9 +519,8 @@ impl<'a> Picture<'a> {
         let members = self.outlined_promisers(history);
         let tone = color(history.wanted);
 
-        // Only two ballots in a wide drawing leave room for the “in both” label of `connect_vote_to_promise`.
-        let lacks_room_between_ballots = self.drawing.pick(self.ballots.len() > 2, true);
-        let labels_shared_acceptor = self.is_latest(history) && lacks_room_between_ballots;
+        // `connect_vote_to_promise` normally writes “in both” between the ballots. This label is its fallback.
+        let labels_shared_acceptor = self.is_latest(history) && !self.has_room_between_ballots();
         let shared =
             if labels_shared_acceptor { members.iter().find(|id| self.is_in_both(**id)) } else { None };
         let label = shared.map_or("majority".to_owned(), |id| format!("{id}\nin both"));
@@ -532,6 +531,11 @@ impl<'a> Picture<'a> {
             let label = self.decision_label(history, (words, tone));
             self.outline(history, Phase::Accept, &members, label, tone);
         }
+    }
+
+    /// Whether a label fits between the ballots' columns. It doesn't on a phone, or with a third ballot.
+    fn has_room_between_ballots(&self) -> bool {
+        self.drawing.pick(self.ballots.len() <= 2, false)
     }
 
     /// Draws an arrow from a proposed value down to the ballot's column of votes.
@@ -644,9 +648,7 @@ impl<'a> Picture<'a> {
         let to = mark(later, Phase::Promise, id);
         self.drawing.connect(from, to, Line::connector().color(color(value)).thick().arrow());
 
-        // A phone or a third ballot leaves no room between the columns, so the label of the later majority says this instead.
-        let has_room_between_ballots = self.drawing.pick(self.ballots.len() == 2, false);
-        if self.is_in_both(id) && !self.is_dense && has_room_between_ballots {
+        if self.is_in_both(id) && !self.is_dense && self.has_room_between_ballots() {
             let between = self.area(earlier, Phase::Accept, id).union(self.area(later, Phase::Promise, id));
             self.drawing.label(
                 Token::note("in both\nmajorities").color(Color::Ink),

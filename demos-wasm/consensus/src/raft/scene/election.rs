@@ -157,7 +157,8 @@ impl<'a> Election<'a> {
         })
     }
 
-    /// A heart for each recent round of heartbeats, and a dashed one for each interval without one.
+    /// A heart for each recent round of heartbeats, and dashed hearts for the missed rounds that
+    /// [`Self::heartbeat_summary`] counts.
     pub(super) fn heartbeats(&self) -> Part {
         let (title, sent, missed) = self.heartbeat_summary();
 

@@ -117,17 +117,22 @@ fn disjoint_quorums(cluster: &Cluster<'_>) -> Option<[Group; 2]> {
         color,
     };
 
-    // Find a way to split the servers so that each of the two has had a quorum on its own side.
+    // The violation records only the two servers, which may have changed their configurations since. So try each pair.
     let all = set(cluster.world.servers());
-    for first in history(one) {
-        for second in history(other) {
-            // `Servers` is a bit set, so counting down visits every subset.
-            for side in (0..=all.0).rev().map(Servers) {
-                let rest = all.except(side);
-                if side.has(one) && !side.has(other) && first.decides(side) && second.decides(rest) {
+    for ones_configuration in history(one) {
+        for others_configuration in history(other) {
+            // Look for a split that gives each server a quorum. `Servers` is a bit set, so counting visits every subset.
+            for ones_side in (0..=all.0).rev().map(Servers) {
+                let others_side = all.except(ones_side);
+                let are_separated = ones_side.has(one) && !ones_side.has(other);
+
+                if are_separated
+                    && ones_configuration.decides(ones_side)
+                    && others_configuration.decides(others_side)
+                {
                     return Some([
-                        group(one, first, side, Color::Gold),
-                        group(other, second, rest, Color::Purple),
+                        group(one, ones_configuration, ones_side, Color::Gold),
+                        group(other, others_configuration, others_side, Color::Purple),
                     ]);
                 }
             }
