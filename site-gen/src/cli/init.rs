@@ -140,7 +140,9 @@ fn ignores_output(folder: &Path) -> bool {
 }
 
 fn files<'a>(folder: &'a Dir<'a>) -> Vec<&'a File<'a>> {
-    folder.files().chain(folder.dirs().flat_map(files)).collect()
+    // The Finder adds this file to a checkout's folders. The starter's other hidden files are needed.
+    let own = folder.files().filter(|file| !file.path().ends_with(".DS_Store"));
+    own.chain(folder.dirs().flat_map(files)).collect()
 }
 
 fn save(path: &Path, contents: &[u8]) -> Result<(), Error> {
