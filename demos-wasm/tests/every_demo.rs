@@ -108,7 +108,8 @@ fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
 #[test]
 fn a_run_that_would_freeze_the_page_cannot_be_shared_or_restored() {
     let actions = |step: usize, count: usize| format!("do={step}.9.h{}", ",h".repeat(count - 1));
-    for figure in selected().filter_map(|entry| entry.run()) {
+    let stride = if cfg!(slow_tests) { 1 } else { 8 };
+    for figure in selected().filter_map(|entry| entry.run()).step_by(stride) {
         let mut player = in_lab(Player::new(figure, "f", Settings::default(), None).unwrap());
         let here = player.fragment();
         for state in [

@@ -59,8 +59,10 @@ fn every_narrow_drawing_fits_a_phone() {
             figure.missions().iter().map(|it| format!("scenario={}", it.id)).collect();
         for scenario in figure.scenarios() {
             let own = format!("scenario={}", scenario.id);
-            let varied = main_option_settings(figure).into_iter().map(|it| format!("{own};{it}"));
-            cases.extend(varied.filter(|it| figure.validate(&parse_settings(it)).is_ok()));
+            if cfg!(slow_tests) {
+                let varied = main_option_settings(figure).into_iter().map(|it| format!("{own};{it}"));
+                cases.extend(varied.filter(|it| figure.validate(&parse_settings(it)).is_ok()));
+            }
             cases.push(own);
         }
 

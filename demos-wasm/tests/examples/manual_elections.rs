@@ -45,7 +45,8 @@ fn assert_drawn(player: &Player, labels: &str) {
 /// Compares the servers at each note, on several seeds.
 #[track_caller]
 fn assert_notes(demo: &str, options: &str, text: &str, expected: &[&str]) {
-    for seed in 1..=4 {
+    let last_seed = if cfg!(slow_tests) { 4 } else { 1 };
+    for seed in 1..=last_seed {
         let options = format!("elections=manual;seed={seed};{options}");
         let mut player = Script { demo, options: &options, text }.at_end();
         for state in expected.iter().rev() {

@@ -51,7 +51,8 @@ fn a_link_from_another_version_just_plays_if_its_fingerprint_matches() {
 
 #[test]
 fn a_link_from_another_version_is_replayed_with_a_notice_otherwise() {
-    for figure in figures() {
+    let stride = if cfg!(slow_tests) { 1 } else { 8 };
+    for figure in figures().step_by(stride) {
         let link = shared(figure);
         let events = &link.split_once(";fp=").unwrap().1[..8];
         let other_states = format!("{events}00000000");

@@ -6,6 +6,7 @@ use demos_engine::explore::{Fault, Hint, RandomSearch, RunLength, find_stall};
 use demos_engine::figure::{Settings, Value};
 use demos_engine::run::DemoRun;
 use demos_engine::sim::{Action, Intervention, NodeId};
+use demos_testing::sample;
 
 const ALGORITHMS: [&str; 3] = ["bully", "ring", "lease"];
 
@@ -45,7 +46,7 @@ fn broken(run: &DemoRun) -> Vec<String> {
 #[test]
 fn while_the_assumptions_hold_there_is_one_leader_despite_crashes() {
     for (algorithm, nodes) in ALGORITHMS.into_iter().flat_map(|algorithm| [(algorithm, 3), (algorithm, 5)]) {
-        for seed in 0..cases(200, 200) {
+        for seed in 0..sample(cases(200, 200)) {
             let mut run = open(algorithm, nodes, seed);
             let mut random = demos_engine::sim::Rng::new(seed);
             let count = run.roster().len() as u64;
@@ -168,7 +169,7 @@ fn failed_elections_are_counted_past_255() {
 fn every_algorithm_settles_on_one_leader_once_faults_stop() {
     let figure = registered("leader-election");
     for (algorithm, nodes) in ALGORITHMS.into_iter().flat_map(|algorithm| [(algorithm, 3), (algorithm, 5)]) {
-        for seed in 0..25 {
+        for seed in 0..sample(25) {
             let stall = find_stall(figure, &settings(algorithm, nodes, seed), RunLength::Short);
             assert_eq!(stall.map(|stall| stall.evidence), None, "{algorithm}, {nodes} servers, seed {seed}");
         }

@@ -5,6 +5,7 @@ use super::node::{Ballot, Command, Message, Node, Rules};
 use crate::registered;
 use demos_engine::conformance::cases;
 use demos_engine::sim::{Action, NodeId, World};
+use demos_testing::sample;
 
 const ALL: Rules = Rules { adopt: true, promise: true, durable: true, backoff: true };
 const S1: NodeId = NodeId(0);
@@ -143,7 +144,7 @@ fn the_last_scene_of_a_guided_run_shows_why_the_value_was_chosen() {
 
 #[test]
 fn the_majorities_overlap_in_server_2_with_every_seed() {
-    for seed in 0..50 {
+    for seed in 0..sample(50) {
         let settings = demos_engine::player::parse_settings(&format!("seed={seed};scenario=overlap"));
         let run = demos_engine::player::pace::guided(registered("paxos"), &settings).unwrap();
         assert!(run.describe().contains("Server 2 is in both majorities"), "seed {seed}: {}", run.describe());

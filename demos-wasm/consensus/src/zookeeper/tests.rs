@@ -13,6 +13,7 @@ use demos_engine::lesson::Choice;
 use demos_engine::sim::{Action, Event, Intervention, NodeId, Process, World};
 use demos_parts::store::LeaseId;
 use demos_testing::harness::{Harness, assert_final_scene};
+use demos_testing::sample;
 
 #[test]
 #[cfg_attr(not(slow_tests), ignore = "slow")]
@@ -82,7 +83,7 @@ fn queued(options: &[(&'static str, i64)], seed: u64) -> (Harness<ZooKeeper>, No
 
 #[test]
 fn a_partitioned_holder_gives_up_the_lock_after_two_thirds_of_the_session_timeout() {
-    for seed in 0..20 {
+    for seed in 0..sample(20) {
         let (mut run, holder) = queued(&[Options::tills.is(3)], seed);
         run.isolate(holder);
         run.wait(534);

@@ -145,8 +145,10 @@ fn input_that_would_be_lost_is_refused_with_its_position() {
     }
 }
 
+const CASES: u32 = if cfg!(slow_tests) { 2_000 } else { 200 };
+
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: CASES, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn any_input_is_read_or_refused_at_a_line_that_exists(

@@ -10,6 +10,7 @@ use demos_engine::lesson::MissionStatus;
 use demos_engine::player::parse_settings;
 use demos_engine::run::DemoRun;
 use demos_engine::sim::{Action, Groups, Intervention, NodeId, World};
+use demos_testing::sample;
 use demos_testing::walk::{broken, walk};
 
 /// Plays a guided run to its conclusion, and returns it with the invariants that it violated.
@@ -25,7 +26,7 @@ fn guided(scenario: &str, options: &str, seed: u64) -> (DemoRun, Vec<&'static st
 #[test]
 fn a_partition_violates_exactly_one_guarantee() {
     for (servers, seed) in
-        ["three", "five"].into_iter().flat_map(|servers| (0..20).map(move |seed| (servers, seed)))
+        ["three", "five"].into_iter().flat_map(|servers| (0..sample(20)).map(move |seed| (servers, seed)))
     {
         for (alone, guarantee) in
             [("waits", "Availability"), ("refuses", "Availability"), ("answers", "Linearizability")]
@@ -135,7 +136,7 @@ fn liveness_is_unmet_on_the_minority_side_until_the_partition_heals() {
 #[test]
 fn every_configuration_responds_after_faults() {
     for options in ["servers=one", "servers=three", "servers=five", "alone=answers", "majority=false"] {
-        for seed in 0..20 {
+        for seed in 0..sample(20) {
             let settings = parse_settings(&format!("seed={seed};{options}"));
             let stall = find_stall(registered("cap"), &settings, RunLength::Short);
             assert_eq!(stall.map(|stall| stall.evidence), None, "{options} {seed}");

@@ -9,6 +9,7 @@ use demos_engine::run::DemoRun;
 use demos_engine::scene::Arrangement;
 use demos_engine::sim::{CommandId, Intervention, NodeId, Record};
 use demos_engine::view::Html;
+use demos_testing::sample;
 
 const SHOP: NodeId = NodeId(0);
 const PAYMENT: NodeId = NodeId(1);
@@ -43,7 +44,7 @@ fn alarms(run: &DemoRun) -> (usize, u64) {
 #[test]
 fn on_a_fast_network_all_peers_suspect_exactly_the_crashed_server() {
     for (detector, seed) in
-        DETECTORS.into_iter().flat_map(|detector| (0..50).map(move |seed| (detector, seed)))
+        DETECTORS.into_iter().flat_map(|detector| (0..sample(50)).map(move |seed| (detector, seed)))
     {
         let mut run = open(detector, 0, 300, seed);
         play_until(&mut run, 2_000);

@@ -16,6 +16,7 @@ use demos_engine::sim::{
 };
 use demos_engine::view::Html;
 use demos_testing::harness::{Harness, assert_final_scene};
+use demos_testing::sample;
 
 const RULES: Rules =
     Rules { is_named: false, toleration: 300_000, version: true, proof: true, compare: true };
@@ -103,7 +104,7 @@ fn a_controller_without_heartbeats_evicts_nothing_until_all_machines_had_time_to
 
 #[test]
 fn the_pod_count_converges_despite_missed_events() {
-    for seed in 0..50 {
+    for seed in 0..sample(50) {
         let mut run = open(if seed % 2 == 0 { "deployment" } else { "statefulset" }, 300, seed);
         let mut random = Rng::new(seed);
         let mut wanted = 1;

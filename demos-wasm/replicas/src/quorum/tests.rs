@@ -10,6 +10,7 @@ use demos_engine::lesson::Choice;
 use demos_engine::player::{Player, pace, parse_settings};
 use demos_engine::run::DemoRun;
 use demos_engine::sim::{Action, Groups, Intervention, NodeId, Rng, TimerId, World};
+use demos_testing::sample;
 use demos_testing::walk::{broken, walk};
 
 const RULES: Rules = Rules { read: 2, write: 2, repair_first: false, strict: true };
@@ -104,7 +105,7 @@ fn a_server_that_overlooks_a_difference_at_any_level_breaks_convergence() {
 
 #[test]
 fn the_guided_run_ends_with_the_path_down_to_the_difference() {
-    for seed in 0..30 {
+    for seed in 0..sample(30) {
         let settings = parse_settings(&format!("seed={seed};scenario=one-in-a-thousand;trees=instead"));
         let mut player = Player::new(registered("quorum"), "f", settings, None).unwrap();
         for _ in 0..500 {

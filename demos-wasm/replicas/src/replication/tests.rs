@@ -11,6 +11,7 @@ use demos_engine::player::{Player, parse_settings};
 use demos_engine::run::DemoRun;
 use demos_engine::sim::{Groups, Intervention, NodeId};
 use demos_testing::harness::assert_final_scene;
+use demos_testing::sample;
 use demos_testing::walk::{broken, walk};
 
 /// Plays a guided run to its end and returns the invariants that it violated.
@@ -24,7 +25,7 @@ fn guided(scenario: &str, options: &str, seed: u64) -> Vec<&'static str> {
 
 #[test]
 fn only_a_leader_that_acknowledges_alone_loses_acknowledged_orders() {
-    for seed in 0..20 {
+    for seed in 0..sample(20) {
         assert_eq!(guided("leader-dies", "way=asynchronous", seed), ["Durability"], "{seed}");
         for mode in ["semi-synchronous", "synchronous", "leaderless"] {
             assert_eq!(guided("leader-dies", &format!("way={mode}"), seed), [""; 0], "{mode} {seed}");
@@ -34,7 +35,7 @@ fn only_a_leader_that_acknowledges_alone_loses_acknowledged_orders() {
 
 #[test]
 fn a_second_copy_helps_if_the_new_leader_looks_for_it() {
-    for seed in 0..20 {
+    for seed in 0..sample(20) {
         assert_eq!(guided("one-more", "", seed), [""; 0], "{seed}");
         assert_eq!(guided("one-more", "latest=false", seed), ["Durability"], "{seed}");
     }
@@ -44,7 +45,7 @@ fn a_second_copy_helps_if_the_new_leader_looks_for_it() {
 fn overlapping_quorums_lose_nothing_under_random_faults() {
     for (mode, seed) in ["semi-synchronous", "synchronous"]
         .into_iter()
-        .flat_map(|mode| (0..cases(300, 300)).map(move |seed| (mode, seed)))
+        .flat_map(|mode| (0..sample(cases(300, 300))).map(move |seed| (mode, seed)))
     {
         let settings = format!("scenario=one-crash;way={mode};latest=true");
         assert!(
@@ -154,7 +155,7 @@ fn liveness_is_unmet_while_a_synchronous_replica_is_down() {
 #[test]
 fn every_mode_makes_progress_after_faults() {
     for mode in ["asynchronous", "semi-synchronous", "synchronous", "several-leaders", "leaderless"] {
-        for seed in 0..20 {
+        for seed in 0..sample(20) {
             let settings = parse_settings(&format!("seed={seed};way={mode}"));
             let stall = find_stall(registered("replication"), &settings, RunLength::Short);
             assert_eq!(stall.map(|stall| stall.evidence), None, "{mode} {seed}");

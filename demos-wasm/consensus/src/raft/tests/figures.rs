@@ -8,6 +8,7 @@ use demos_engine::figure::{Demo, Entry as Registered, Figure, OptionKind, Settin
 use demos_engine::run::DemoRun;
 use demos_engine::sim::{Intervention, NodeId, Tick};
 use demos_engine::view::Html;
+use demos_testing::sample;
 use demos_testing::text_snapshots::{Folds, compare};
 
 fn play(scenario: &str, seed: u64, options: &[(&str, Value)]) -> DemoRun {
@@ -136,7 +137,7 @@ fn the_guided_run_of_a_rule_breaks_what_the_rule_protects_when_it_is_off() {
         (membership, "two-changes", "membership-rule", "Quorum overlap"),
     ];
     for (figure, scenario, rule, property) in cases {
-        for seed in 0..30 {
+        for seed in 0..sample(30) {
             let broken = broken_without(figure, scenario, rule, seed);
             assert_eq!(broken.first(), Some(&property), "{scenario}, seed {seed}");
         }

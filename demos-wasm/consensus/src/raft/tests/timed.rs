@@ -8,6 +8,7 @@ use crate::raft::node::server::Server;
 use crate::raft::node::{Command, Member};
 use demos_engine::conformance::cases;
 use demos_engine::sim::{Action, Change, MessageId, NodeId, TimerId};
+use demos_testing::sample;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum ScheduledEvent {
@@ -181,7 +182,7 @@ fn leases_hold_however_late_messages_are() {
 
 #[test]
 fn leases_hold_while_drift_is_within_the_bound() {
-    for seed in 0..cases(120, 1_000) {
+    for seed in 0..sample(cases(120, 1_000)) {
         assert_eq!(run(Rules::ALL, seed), None, "seed {seed}");
     }
 }

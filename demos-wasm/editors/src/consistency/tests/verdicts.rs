@@ -9,6 +9,7 @@ use super::super::search::Search;
 use super::{by_brute_force, is_legal};
 use demos_engine::conformance::depth;
 use demos_engine::sim::Rng;
+use demos_testing::sample;
 
 /// An empty history with the maximum numbers of clients and items.
 fn empty() -> History {
@@ -157,7 +158,7 @@ fn a_stronger_model_never_holds_where_a_weaker_fails_in_100_000_histories() {
 #[test]
 fn random_histories_of_seven_calls_equal_brute_force_too() {
     let mut generator = Rng::new(2);
-    for _ in 0..depth(150, 1_000) {
+    for _ in 0..sample(depth(150, 1_000)) {
         let history = random(&mut generator, 7, 2);
         for model in Model::ALL {
             assert_eq!(holds(&history, model), by_brute_force(&history, model), "{model:?}: {history}");

@@ -9,6 +9,7 @@ use demos_engine::player::Player;
 use demos_engine::run::DemoRun;
 use demos_engine::sim::{CommandId, EventKind, Intervention, MessageId, NodeId, Tick};
 use demos_engine::view::Html;
+use demos_testing::sample;
 use demos_testing::text_snapshots::{Folds, compare, compare_notes, single_option_variants};
 
 const FIGURE: &Entry<Crdt> = &Entry::NEW;
@@ -65,7 +66,7 @@ fn every_guided_run_shows_all_notes_and_violates_only_its_own_law_with_three_hun
     ];
     assert_eq!(FIGURE.scenarios().len(), expected.len());
     for (scenario, last, law) in expected {
-        for seed in 0..cases(300, 300) {
+        for seed in 0..sample(cases(300, 300)) {
             let run = guided(scenario, Vec::new(), seed);
             let notes = notes(&run);
             assert!(notes.len() >= 3, "{notes:?}");
@@ -79,7 +80,7 @@ fn every_guided_run_shows_all_notes_and_violates_only_its_own_law_with_three_hun
 fn duplicates_count_once_with_every_type_and_replication_mode() {
     for kind in names("type") {
         for replication in names("replication") {
-            for seed in 0..10 {
+            for seed in 0..sample(10) {
                 let run =
                     guided("duplicates", vec![text("type", kind), text("replication", replication)], seed);
                 let arrivals =
@@ -97,7 +98,7 @@ fn duplicates_count_once_with_every_type_and_replication_mode() {
 
 #[test]
 fn a_removal_wins_in_a_two_phase_set_and_a_register_of_many_values_forgets_nothing() {
-    for seed in 0..50 {
+    for seed in 0..sample(50) {
         let run = guided("add-and-remove", vec![text("type", "2p-set")], seed);
         assert!(notes(&run).last().unwrap().starts_with("All replicas read an empty cart. "), "seed {seed}");
         let run = guided("skewed-clock", vec![text("type", "mv-register")], seed);
@@ -136,7 +137,8 @@ fn tally(run: &DemoRun) -> Vec<u32> {
 #[test]
 fn of_a_set_that_has_six_elements_deltas_are_shorter_than_states_with_every_seed() {
     let whole = ["g-set", "2p-set", "lww-set", "or-set"].map(|kind| {
-        for (seed, replicas) in (0..cases(200, 200)).map(|seed| (seed, 2 + i64::try_from(seed % 4).unwrap()))
+        for (seed, replicas) in
+            (0..sample(cases(200, 200))).map(|seed| (seed, 2 + i64::try_from(seed % 4).unwrap()))
         {
             let options = vec![text("type", kind), ("replicas".to_owned(), Value::Integer(replicas))];
             let run = guided("bytes", options, seed);
@@ -154,7 +156,7 @@ fn of_a_set_that_has_six_elements_deltas_are_shorter_than_states_with_every_seed
 
 #[test]
 fn idle_replicas_send_states_but_no_deltas_and_a_lost_acknowledgment_costs_a_delta() {
-    for seed in 0..50 {
+    for seed in 0..sample(50) {
         for (replication, goes_on) in [("state", true), ("delta", false)] {
             let mut run = guided("bytes", vec![text("replication", replication)], seed);
             let before = tally(&run);
@@ -215,7 +217,7 @@ fn a_scenario_accepts_only_the_types_that_it_describes() {
 fn every_note_is_also_shown_with_two_replicas() {
     for (scenario, count) in [("duplicates", 3), ("add-and-remove", 3), ("skewed-clock", 3), ("bytes", 3)] {
         for (replication, folded) in [("state", 0), ("delta", 0), ("operation", 1)] {
-            for seed in 0..20 {
+            for seed in 0..sample(20) {
                 let options =
                     vec![text("replication", replication), ("replicas".to_owned(), Value::Integer(2))];
                 let run = guided(scenario, options, seed);
@@ -293,7 +295,7 @@ fn with_a_rule_disabled_the_page_names_a_law_and_shows_the_smallest_history() {
 
 #[test]
 fn merging_by_sum_violates_idempotence_and_gives_a_wrong_total() {
-    for seed in 0..50 {
+    for seed in 0..sample(50) {
         let options = vec![("max".to_owned(), Value::Flag(false))];
         let mut run = FIGURE.open(&settings("duplicates", options, seed)).unwrap();
         run.seek(60);

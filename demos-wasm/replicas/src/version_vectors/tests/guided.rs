@@ -9,6 +9,7 @@ use demos_engine::figure::{Demo, Entry, Figure, Settings, Value};
 use demos_engine::player::{Player, parse_settings};
 use demos_engine::run::DemoRun;
 use demos_engine::sim::{Intervention, NodeId};
+use demos_testing::sample;
 use demos_testing::text_snapshots::{Folds, compare, compare_notes, single_option_variants};
 
 /// The mechanisms to test, each with its limit on vector entries (0 for no limit).
@@ -39,7 +40,7 @@ fn s1(run: &DemoRun) -> String {
 }
 
 /// Checks how a guided run ends with each mechanism: S1's versions and the violated invariants. The result must be the
-/// same for 40 seeds.
+/// same for every seed.
 fn check(scenario: &str, expected: &str) {
     let mut ends = BTreeSet::new();
     for (mechanism, entries) in MECHANISMS {
@@ -48,7 +49,7 @@ fn check(scenario: &str, expected: &str) {
             ("entries".to_owned(), Value::Integer(entries)),
             ("clients".to_owned(), Value::Integer(3)),
         ];
-        for seed in 0..40 {
+        for seed in 0..sample(40) {
             let run = guided(scenario, options.clone(), seed);
             let mut end = format!("{mechanism}{}: {}", if entries == 1 { ", pruned" } else { "" }, s1(&run));
             for verdict in run.verdicts().iter().filter(|verdict| verdict.broken.is_some()) {
@@ -233,7 +234,7 @@ fn every_embedded_guided_run_completes_its_narration_with_three_hundred_seeds() 
         Some("No lost updates"),
     ];
     for (scenario, law) in VersionVectors::scenarios().iter().zip(expected) {
-        for seed in 0..cases(300, 300) {
+        for seed in 0..sample(cases(300, 300)) {
             let run = guided(scenario.id, Vec::new(), seed);
             assert_eq!(broken(&run), law, "{}, seed {seed}", scenario.id);
             let notes = run.records().iter().filter(|record| record.note.is_some()).count();
