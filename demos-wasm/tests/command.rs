@@ -147,6 +147,7 @@ fn svg_draws_the_requested_cluster_and_step() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn hunt_without_the_commit_rule_finds_figure_8_and_a_link_that_plays_it() {
     let output = demo(&["hunt", "raft-election", "--off", "commit-rule"]);
     assert_eq!(output.status.code(), Some(1), "{}", stdout_text(&output));
@@ -188,6 +189,7 @@ fn hunt_all_tries_what_every_demo_plays_and_nothing_breaks() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn check_counts_all_states_of_a_model_or_says_how_far_it_got() {
     let output = demo(&["check", "raft-election", "--states", "20000"]);
     assert_eq!(output.status.code(), Some(0), "{}", stdout_text(&output));

@@ -22,6 +22,7 @@ fn picture(trial: &Trial, arrangement: Arrangement) -> String {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn scattered_servers_get_walls_that_cross_every_cut_link() {
     for group in ["1+3", "2+4", "3+5", "3+7", "1+3+5", "2+4+6", "1+2+5", "3+4+7"] {
         for time in [1, 1_500] {

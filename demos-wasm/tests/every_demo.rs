@@ -60,6 +60,7 @@ fn another_seed_gives_another_trace() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_static_preview_has_visual_and_accessible_content() {
     for (figure, settings) in runs() {
         let static_preview = preview(DemoEntry::Run(figure), &settings, None, None, None).unwrap();
@@ -334,6 +335,7 @@ fn acting_in_the_past_forgets_the_future_and_nothing_else() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn time_passes_only_while_playing_and_pauses_where_something_is_explained() {
     for (figure, settings) in runs() {
         let mut player = in_lab(Player::new(figure, "f", settings.clone(), None).unwrap());
@@ -604,6 +606,7 @@ fn clock_and_link_faults_are_labeled_in_the_scene_and_timeline() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_counterexample_uses_the_current_setup_if_the_rule_matters_there() {
     let figure = demos::demos::find_run("crdt").unwrap();
     for (kind, rule, found) in [

@@ -19,6 +19,7 @@ fn pictures(demo: &str, settings: &str, actions: &str) -> [String; 2] {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_lock_demo_shows_one_finished_write_at_most_and_only_briefly() {
     let mut counts = Vec::new();
     let mut trial = Trial::new(find_run("lock").expect("a demo"), "", 0).expect("valid settings");
@@ -32,6 +33,7 @@ fn the_lock_demo_shows_one_finished_write_at_most_and_only_briefly() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn paxos_keeps_the_chosen_value_while_an_isolated_proposer_retries() {
     for picture in pictures("paxos", "", "request:1:a,play:20000,isolate:3,request:3:b,play:60000") {
         let round = |text: &str| text.split('<').next()?.parse::<u32>().ok();
@@ -103,6 +105,7 @@ fn the_actions_for_a_message_close_when_it_arrives() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn crowded_scenes_pass_the_picture_check() {
     for (demo, settings, actions) in [
         (

@@ -155,6 +155,7 @@ fn random_intervention(generator: &mut Rng, run: &DemoRun) -> Intervention {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn interventions_of_every_kind_replay_to_the_same_state() {
     let mut kinds: Vec<Discriminant<Intervention>> = Vec::new();
     for seed in 0..40 {
@@ -321,6 +322,7 @@ fn replay_replaces_interventions_as_far_as_they_are_possible() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn replay_reuses_a_common_prefix_and_does_not_seek_unordered_interventions() {
     let mut run = open(4);
     let mut scout = open(4);

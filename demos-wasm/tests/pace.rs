@@ -64,6 +64,7 @@ fn the_beats_cover_the_run_without_a_gap_and_pause_at_every_stop() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_message_that_is_seen_flies_long_enough_to_be_followed() {
     let mut followed = 0;
     for (name, run) in guided() {
@@ -95,6 +96,7 @@ fn a_message_that_is_seen_flies_long_enough_to_be_followed() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn normal_operation_is_seen_before_anything_is_held_or_explained() {
     let mut early = Vec::new();
     for (name, run) in guided() {
@@ -108,6 +110,7 @@ fn normal_operation_is_seen_before_anything_is_held_or_explained() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn important_events_are_held_and_idle_stretches_are_short() {
     let mut idle_periods = Vec::new();
     for (name, run) in guided() {
@@ -132,6 +135,7 @@ fn important_events_are_held_and_idle_stretches_are_short() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_subject_of_the_question_begins_soon_after_the_prediction() {
     let mut late = Vec::new();
     for (name, run) in guided() {

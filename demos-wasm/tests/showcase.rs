@@ -42,6 +42,7 @@ fn the_vote_is_slow_enough_to_follow_and_the_wait_for_it_is_short() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_crash_is_answered_promptly_even_if_the_vote_splits() {
     let mut has_split = false;
     for hesitation in 0..13 {
@@ -108,6 +109,7 @@ fn the_text_matches_the_cluster_whatever_the_reader_does() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn an_idle_showcase_starts_over_instead_of_ending() {
     let mut player = home();
     player.handle("select:5", "");

@@ -235,6 +235,7 @@ fn an_option_can_be_compared_with_any_value_and_undo_removes_the_comparison() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn undo_takes_back_what_was_done_to_both_runs_first() {
     let mut player = raft(Settings { seed: 7, ..Settings::default() });
     player.handle("crash:1", "");

@@ -64,6 +64,7 @@ fn a_routine_step_changes_only_the_marks() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_pages_of_a_long_run_are_bounded_and_reach_its_start() {
     let mut player = lab("raft-election", "", &["goto:1500", "routine"]);
     assert!(steps(&player).contains(&1499));

@@ -33,6 +33,7 @@ fn registered(id: &str) -> &'static dyn Figure {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn scenes_match_their_scripts() {
     demos_testing::scripts::check(DEMOS);
 }

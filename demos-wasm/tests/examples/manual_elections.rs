@@ -372,6 +372,7 @@ fn a_refusal_is_narrated_whatever_becomes_of_its_episode() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_picture_gives_the_indexes_of_a_folded_column() {
     for (writes, indexes) in [(14, "1–3"), (22, "“…” = entries 1–11")] {
         let text =

@@ -116,6 +116,7 @@ fn a_saved_comparison_is_printed_with_both_runs() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn editors_that_agree_show_the_same_text_in_the_static_picture() {
     for (ending, is_cut) in
         [("", false), ("and a very long list of other things to buy on the way home", true)]

@@ -7,6 +7,7 @@ use demos::sim::NodeId;
 use super::*;
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn next_and_back_visit_every_note_even_past_a_violation() {
     let idle = script("vector-clocks", "> One\n> Two\nwait 90 s\n> Three\nAnn: Send to Ben\n> Four\n> Five");
     for example in [MINORITY_LEADER, ADD_WINS, INTERLEAVING, idle] {

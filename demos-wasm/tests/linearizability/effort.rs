@@ -34,6 +34,7 @@ fn efforts(shape: Shape, seeds: std::ops::Range<u64>) -> [usize; 3] {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_thousand_operations_of_twenty_clients_take_few_configurations() {
     // Test histories with almost no repeated values first, then histories with a few recurring values, which are harder
     // to check.

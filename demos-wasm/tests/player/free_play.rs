@@ -68,6 +68,7 @@ fn free_play_says_how_to_restart_a_crashed_node() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_comparison_in_free_play_plays_no_cues_on_either_side() {
     let mut player = free_play("raft-log");
     player.handle("vary:reads", "lease");
@@ -180,6 +181,7 @@ fn a_request_that_changes_only_the_ghost_state_is_applied() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn taking_over_at_any_time_shows_the_messages() {
     for frames in 0..60 {
         let mut player = election();

@@ -13,6 +13,7 @@ fn the_lab_has_one_play_button_and_one_slider() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn several_violations_are_one_statement() {
     let mut seen = 0;
     for figure in selected().filter_map(|entry| entry.run()) {

@@ -72,6 +72,7 @@ fn has_every_message(name: &str, imported: &Imported) {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn ten_logs_of_real_threads_are_drawn_in_the_order_of_their_clocks() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/shiviz");
     for name in program::RUNS {

@@ -210,6 +210,7 @@ fn a_resumed_leader_is_shown_with_its_pause_and_its_expired_lease() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn labels_fit_with_every_algorithm_and_size() {
     for (algorithm, nodes) in ALGORITHMS.into_iter().flat_map(|name| [(name, 3), (name, 4), (name, 5)]) {
         for scenario in ["cut-off", "frozen-holder"] {

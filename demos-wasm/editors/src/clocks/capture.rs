@@ -168,6 +168,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg_attr(not(slow_tests), ignore = "slow")]
     fn an_event_is_found_whole_wherever_a_look_ahead_ends() {
         let event = format!("{}\na {{\"a\":1}}\n", "works ".repeat(100));
         for before in (0..2 * AHEAD).step_by(397) {

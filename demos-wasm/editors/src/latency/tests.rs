@@ -81,6 +81,7 @@ fn as_many_pages_are_slow_as_the_formula_says() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn pages_that_are_slow_together_are_as_few_as_slow_calls() {
     let page = Page { is_together: true, ..PLAIN };
     let seen = slow(&page.load(1, 100_000));
@@ -130,6 +131,7 @@ fn the_same_seed_loads_the_same_pages_on_every_target() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn hedging_helps_each_page_while_servers_have_spare_capacity() {
     let idle = Page { busy_percent: 10, ..PLAIN };
     let twice = Page { hedge_after: Some(20_000), ..idle };
@@ -232,6 +234,7 @@ fn an_unmoved_slider_is_not_an_answer() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_verdict_stays_whatever_is_set_afterwards() {
     for (mark, verdict, later) in [(63, "Correct.", "correct"), (1, "Not quite.", "off")] {
         let mut demo = widget("one-in-a-hundred");

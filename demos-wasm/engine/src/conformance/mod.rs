@@ -87,26 +87,26 @@ macro_rules! conformance {
             $(#[$slow])? invariants_hold_when_old_messages_arrive_again
             $(#[$slow])? disabling_a_rule_breaks_an_invariant
             $(#[$slow])? progress_resumes_after_faults
-            guided_runs_finish_and_pause_at_every_note
+            $(#[$slow])? guided_runs_finish_and_pause_at_every_note
             $(#[$slow])? conclusions_are_omitted_when_options_change
             free_play_keeps_its_controls_and_respects_pause
-            mission_solutions_complete_their_missions
+            $(#[$slow])? mission_solutions_complete_their_missions
             $(#[$slow])? missions_are_not_completed_by_waiting
-            mission_solutions_need_no_lab
+            $(#[$slow])? mission_solutions_need_no_lab
             $(#[$slow])? impossible_missions_have_no_counterexample
             previews_are_inert
-            previews_show_every_node
+            $(#[$slow])? previews_show_every_node
             every_node_can_be_selected
             $(#[$slow])? labels_fit_during_guided_runs
-            labels_fit_under_random_faults
+            $(#[$slow])? labels_fit_under_random_faults
             $(#[$slow])? pictures_match_the_simulation
             $(#[$slow])? messages_are_visible_long_enough
             $(#[$slow])? beats_can_be_read
             $(#[$slow])? actors_and_buttons_stay_in_place
             $(#[$slow])? clients_can_send_again_after_repairs
-            scenes_depend_only_on_the_past
+            $(#[$slow])? scenes_depend_only_on_the_past
             editor_links_restore_the_document
-            editor_exports_can_be_imported
+            $(#[$slow])? editor_exports_can_be_imported
             editor_keys_and_parts_match_the_layout
         );
     };

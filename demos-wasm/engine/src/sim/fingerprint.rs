@@ -75,6 +75,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg_attr(not(slow_tests), ignore = "slow")]
     fn a_million_adjacent_values_have_distinct_fingerprints() {
         let mut seen: Vec<u64> =
             (0..1_000_u32).flat_map(|a| (0..1_000_u32).map(move |b| Fingerprint::of(&(a, b)))).collect();

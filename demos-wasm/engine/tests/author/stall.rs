@@ -91,6 +91,7 @@ impl Demo for Greeter {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_stall_is_reported_with_its_property_its_bound_and_a_link_that_reproduces_it() {
     let answer = hunt(GREETER, &Settings::default(), "", 500).unwrap();
     assert_eq!(answer.code, 1, "{}", answer.text);

@@ -56,6 +56,7 @@ fn on_a_fast_network_all_peers_suspect_exactly_the_crashed_server() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_longer_timeout_has_fewer_false_alarms_and_notices_later() {
     let mut last = (usize::MAX, 0);
     for timeout in [200, 400, 600] {
@@ -205,6 +206,7 @@ fn every_detector_recovers_once_faults_stop_unless_suspicions_are_permanent() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_scene_reveals_the_cause_only_after_the_curtain_opens() {
     let cuts = [Intervention::Cut(PAYMENT, SHOP), Intervention::Cut(PAYMENT, NodeId(2))];
     let causes: [(&[Intervention], &str); 3] = [

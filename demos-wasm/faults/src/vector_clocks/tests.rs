@@ -192,6 +192,7 @@ fn only_the_lanes_in_a_selected_events_past_and_future_are_shaded() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_narration_keeps_up_with_quick_actions() {
     const ACTIONS: [&str; 3] = ["request:1:send-S2", "request:3:send-S1", "request:2:event"];
 

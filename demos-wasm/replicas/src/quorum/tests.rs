@@ -128,6 +128,7 @@ fn the_guided_run_ends_with_the_path_down_to_the_difference() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_question_about_hashes_shows_a_tree_from_its_opening_until_after_its_verdict() {
     let settings = parse_settings("scenario=one-in-a-thousand");
     let mut player = Player::new(registered("quorum"), "f", settings, None).unwrap();

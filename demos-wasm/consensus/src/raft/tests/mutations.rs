@@ -131,6 +131,7 @@ fn without_a_round_of_heartbeats_a_read_is_stale() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn without_sessions_a_retry_is_applied_twice_and_seen() {
     let weights = Weights { operate: 60, other_timer: 100, ..CALM };
     let search =

@@ -126,6 +126,7 @@ fn a_million_walks_break_nothing() {
 
 /// Checks that walks make progress, because an idle walk would be trivially safe.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn walks_elect_commit_change_read_and_install() {
     let mut leaders = 0;
     let mut committed = 0;

@@ -615,6 +615,7 @@ fn a_log_of_2_000_events_is_drawn_by_viewport_and_a_larger_one_is_rejected() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_tap_among_2_000_events_writes_as_little_as_among_400() {
     let written = |events: usize| {
         let mut sheet = sheet("order");
@@ -632,6 +633,7 @@ fn a_tap_among_2_000_events_writes_as_little_as_among_400() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_focused_event_is_drawn_even_outside_the_viewport() {
     let mut sheet = sheet("order");
     draw(&mut *sheet, &token_ring_log(2_000));
@@ -645,6 +647,7 @@ fn the_focused_event_is_drawn_even_outside_the_viewport() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn no_link_is_offered_for_a_drawing_that_is_too_large() {
     let mut sheet = sheet("order");
     says(&*sheet, "share", "#demo:clocks:seed=0;scenario=order;d=");

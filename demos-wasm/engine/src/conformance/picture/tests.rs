@@ -170,6 +170,7 @@ fn every_fault_of_a_scene_is_reported_with_a_way_to_reproduce_it() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_scene_without_containers_is_not_failed() {
     assert!(!survey(figure::<FAULTY_BY_HAND>(), 0..1).unwrap().is_empty());
     assert_eq!(pictures_match_the_simulation(&[DemoEntry::Run(figure::<FAULTY_BY_HAND>())]), Ok(()));

@@ -370,6 +370,7 @@ fn one_pause_shows_that_a_duplicate_has_no_effect() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_scene_fits_with_every_type_and_every_replication() {
     for (kind, replication) in
         names("type").iter().flat_map(|kind| names("replication").iter().map(move |how| (kind, how)))
@@ -474,6 +475,7 @@ fn its_text_matches_the_snapshot() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn four_replicas_fit_on_a_phone_in_every_guided_run() {
     for scenario in FIGURE.scenarios() {
         let options = vec![("replicas".to_owned(), Value::Integer(4))];

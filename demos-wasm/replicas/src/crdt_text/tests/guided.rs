@@ -217,6 +217,7 @@ fn the_tail_of_a_j_does_not_reach_under_the_text_before_it() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_mission_about_art_needs_concurrent_edits_but_allows_a_corrected_typo() {
     use demos_engine::conformance::free_play::Trial;
     use demos_engine::lesson::MissionStatus;

@@ -28,6 +28,7 @@ fn tile_y(picture: &str, prefix: &str) -> i64 {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_fork_and_a_tombstone_stay_visible_after_many_edits() {
     let mut trial = Trial::new(crate::registered("crdt-text"), "", 0).unwrap();
     edit(&mut trial, 1, "Buy ");
@@ -49,6 +50,7 @@ fn a_fork_and_a_tombstone_stay_visible_after_many_edits() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn scattered_edits_fit_and_the_latest_tombstone_is_drawn() {
     for settings in ["", "non-interleaving=false"] {
         let mut trial = Trial::new(crate::registered("crdt-text"), settings, 0).unwrap();
@@ -71,6 +73,7 @@ fn scattered_edits_fit_and_the_latest_tombstone_is_drawn() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_folded_tree_shows_excerpts_of_its_text() {
     let mut trial = Trial::new(crate::registered("crdt-text"), "", 0).unwrap();
     let mut text = String::new();

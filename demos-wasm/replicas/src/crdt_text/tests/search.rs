@@ -24,6 +24,7 @@ fn check(fugue: bool, asks: u8) -> (Phase, u64, Option<Counterexample>) {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_state_within_the_bounds_keeps_the_laws_with_fugue() {
     let (phase, states, _) = check(true, 3);
     assert_eq!(phase, Phase::Nothing);

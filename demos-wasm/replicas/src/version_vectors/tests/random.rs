@@ -333,6 +333,7 @@ fn a_shared_vector_can_leave_replicas_permanently_diverged() {
 
 /// Anti-entropy requires that the result not depend on the order or number of merges.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn joining_is_commutative_associative_and_idempotent() {
     for mechanism in [Mechanism::PER_CLIENT, Mechanism::Dotted] {
         let mut compared = 0;
