@@ -1,4 +1,4 @@
-//! Tests `site-gen build` and `site-gen check`, with and without `--strict`.
+//! Tests `site-gen build` and `site-gen check`.
 
 use std::fs;
 
@@ -6,9 +6,9 @@ use site_gen::Severity;
 
 use crate::support::Project;
 use crate::support::generated::{only, place};
-use crate::support::program::{exit_code, json_lines, output_of, run, run_cached};
-use crate::support::samples::{WITH_WARNING, sandbox, site_with_readme};
-use crate::support::site_in_memory::{assert_contains, assert_lacks};
+use crate::support::program::{exit_code, json_lines, output_of, run};
+use crate::support::samples::{sandbox, site_with_readme};
+use crate::support::site_in_memory::assert_contains;
 
 const WITH_ERROR: &str = "# Home\n\n```demo\nid = \"no-such-demo\"\n```\n";
 
@@ -18,13 +18,6 @@ fn a_tree_without_configuration_builds_into_dist() {
     let output = output_of(site.path(), &["build", "--demos", "none"]);
     assert_eq!(exit_code(&output), 0, "{}", String::from_utf8_lossy(&output.stderr));
     assert!(site.join("dist/index.html").exists());
-}
-
-#[test]
-fn strict_makes_warnings_fail_and_writes_nothing() {
-    let site = site_with_readme(WITH_WARNING);
-    assert_eq!(exit_code(&output_of(site.path(), &["build", "--demos", "none", "--strict"])), 1);
-    assert!(!site.join("dist").exists());
 }
 
 #[test]
@@ -65,13 +58,6 @@ fn check_lists_the_place_of_every_warning() {
         }
     }
     assert_contains(&run(&site, "build --demos none", 0), &["`site-gen check` lists them all"]);
-}
-
-#[test]
-fn a_failure_that_only_strict_causes_names_the_flag() {
-    let site = Project::of(&[("README.md", "# Orchard\n\n[Gone](gone.md)\n")]);
-    assert_contains(&run_cached(&site, "build --demos none --strict", 1), &["nothing written; `--strict`"]);
-    assert_lacks(&run_cached(&site, "build --demos none", 0), &["--strict"]);
 }
 
 #[test]

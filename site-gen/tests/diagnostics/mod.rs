@@ -3,3 +3,4 @@
 mod format;
 mod grouping;
 mod severity;
+mod strict;
