@@ -1,12 +1,24 @@
 //! Packs that earlier releases compiled, with ABI 1. `browser/` checks how they look and play.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
+use std::sync::{Arc, Mutex};
 
-use site_gen::{BuildOptions, DemoMode, Silent};
+use site_gen::{BuildOptions, DemoMode, Generated, Silent};
 use whole_site_tests::{Project, repository};
 
 use crate::{fixture, fixture_path, generate, options, text};
+
+/// Returns the site with a release's packs, which is built only once.
+fn site_of(release: &'static str) -> Arc<Generated> {
+    static SITES: Mutex<BTreeMap<&str, Arc<Generated>>> = Mutex::new(BTreeMap::new());
+
+    // The site uses no built-in demo, so nothing is compiled.
+    let options = BuildOptions { demos: DemoMode::BuiltIn, ..options(&fixture_path(release).join("packs")) };
+    let build = || Arc::new(site_gen::generate(&options, &Silent).unwrap());
+    Arc::clone(SITES.lock().unwrap().entry(release).or_insert_with(build))
+}
 
 #[test]
 fn every_pack_builds_into_a_site_and_is_published() {
@@ -29,9 +41,7 @@ fn every_pack_builds_into_a_site_and_is_published() {
         ("66a2af1e", "cuts", "drawing", "two-phase-commit", crash),
     ] {
         let folder = fixture_path(release).join("packs");
-        // The site uses no built-in demo, so nothing is compiled.
-        let options = BuildOptions { demos: DemoMode::BuiltIn, ..options(&folder) };
-        let built = site_gen::generate(&options, &Silent).unwrap();
+        let built = site_of(release);
         assert_eq!(built.report.diagnostics, []);
         for page in [format!("{pack}/index.html"), format!("embed/{demo}/index.html")] {
             assert!(
@@ -125,7 +135,7 @@ fn free_play_links_replay_in_the_released_pack_and_in_the_books_current_one() {
 }
 
 /// The text of each published sheet whose URL starts with `prefix`.
-fn sheets<'a>(site: &'a site_gen::Generated, prefix: &str) -> Vec<(&'a str, &'a str)> {
+fn sheets<'a>(site: &'a Generated, prefix: &str) -> Vec<(&'a str, &'a str)> {
     let urls = site.output.files.keys().filter(|url| url.starts_with(prefix) && url.ends_with(".css"));
     urls.map(|url| (url.as_str(), text(site, url))).collect()
 }
@@ -138,9 +148,7 @@ fn only_the_pages_with_an_earlier_pack_load_its_frozen_sheet() {
         ("bbd4cd05", "containers", ".player:where([data-revision=\"2\"]){"),
         ("87423787", "buttons", ".player:where([data-revision=\"3\"]){"),
     ] {
-        let options =
-            BuildOptions { demos: DemoMode::BuiltIn, ..options(&fixture_path(release).join("packs")) };
-        let site = site_gen::generate(&options, &Silent).unwrap();
+        let site = site_of(release);
         let [(url, css)] = sheets(&site, "assets/frozen/")[..] else { panic!("{pack} needs one sheet") };
         assert!(css.contains(rule) && !css.contains(".player{"), "{url} is not scoped");
         assert!(text(&site, &format!("{pack}/index.html")).contains(&format!("href=\"../{url}\"")));

@@ -218,6 +218,7 @@ fn an_output_folder_keeps_its_demos_until_the_new_ones_are_compiled() {
 fn a_build_compiles_all_modules_together_and_the_server_keeps_its_interpreter() {
     let profiles = ["wasm", "simulator", "interpreter"];
     let site = site(&profiles);
+    site.write("content/index.md", "# Home\n\n```demo\nid = \"raft-election\"\n```\n");
     add_exercise(&site);
     append(&site, "content/index.md", "```demo\nid = \"crdt\"\n```");
     let build = program_with_scripts(&site, "build").spawn().unwrap();

@@ -46,7 +46,8 @@ pub(crate) fn checkout() -> Project {
     let checkout = Project::of(&[]);
     for (name, text) in [
         ("site.toml", "title = \"Test\"\nemit_demos = \"used\"\n"),
-        ("content/index.md", "# Home\n\n```demo\nid = \"raft-election\"\n```\n"),
+        // An editor has no runs to simulate, so its pages are quick to build.
+        ("content/index.md", "# Home\n\n```demo\nid = \"clocks\"\n```\n"),
         ("demos-wasm/Cargo.toml", ""),
         ("demos-wasm/page/Cargo.toml", include_str!("../../../demos-wasm/page/Cargo.toml")),
         ("demos-wasm/page/src/patch.js", ""),
