@@ -3,6 +3,8 @@
 //! A line of `links.txt` is a link. For a simulated demo it ends with a checksum of the event times that the release
 //! played for that link.
 
+use std::collections::BTreeSet;
+
 use demos::figure::{self, Settings};
 use demos::shell::{self, Widget};
 use demos::view::Html;
@@ -15,6 +17,12 @@ fn open(link: &str) -> Box<dyn Widget> {
     let mut widget = shell::open(figure::find(id).unwrap(), id, Settings::default(), None).unwrap();
     assert!(widget.restore(link), "{link} is refused");
     widget
+}
+
+/// Keeps the first link of each demo, or every link if the slow tests are enabled.
+fn sample<'a>(links: impl Iterator<Item = &'a str>) -> impl Iterator<Item = &'a str> {
+    let mut seen = BTreeSet::new();
+    links.filter(move |&link| seen.insert(link.split(':').nth(1)) || cfg!(slow_tests))
 }
 
 /// Whether any region of the demo shows a notice.
@@ -45,7 +53,7 @@ fn is_free_play(link: &str) -> bool {
 fn a_released_link_plays_the_same_run_or_shows_a_notice() {
     for release in RELEASES {
         let lines = fixture(&format!("{release}/links.txt"));
-        for (link, recorded) in lines.lines().filter_map(|line| line.split_once(' ')) {
+        for (link, recorded) in sample(lines.lines()).filter_map(|line| line.split_once(' ')) {
             let widget = open(link);
             let is_current = field(link, "v") == field(&widget.fragment(), "v");
             if shows_notice(&*widget) {
@@ -62,7 +70,7 @@ fn a_released_link_plays_the_same_run_or_shows_a_notice() {
 fn a_link_from_free_play_opens_in_free_play_with_its_actions_and_position() {
     let lines = all_releases("links.txt");
     let links = lines.lines().filter_map(|line| Some(line.split_once(' ')?.0));
-    for link in links.filter(|link| is_free_play(link)) {
+    for link in sample(links.filter(|link| is_free_play(link))) {
         let widget = open(link);
         let current = widget.fragment();
         // The test above allows a notice only if the demo has a new version.
@@ -90,7 +98,7 @@ fn a_released_link_opens_the_same_drawing() {
 /// The book's pages link to guided runs, missions and free play by name, without a version.
 #[test]
 fn the_run_links_of_the_released_book_open_what_they_name() {
-    for link in all_releases("book-links.txt").lines() {
+    for link in sample(all_releases("book-links.txt").lines()) {
         // This demo is in the book's pack, whose runs are listed on its playground page.
         if link.starts_with("demo:two-phase-commit:") {
             let page = text(book(), "playground/two-phase-commit/index.html");

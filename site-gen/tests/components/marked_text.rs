@@ -145,7 +145,8 @@ fn indented(prefix: &str, text: &str) -> String {
 }
 
 fn seeds() -> Range<u64> {
-    let chosen = std::env::var("FUZZ").unwrap_or_else(|_| "300".to_owned());
+    let count = if cfg!(slow_tests) { "300" } else { "30" };
+    let chosen = std::env::var("FUZZ").unwrap_or_else(|_| count.to_owned());
     let (start, end) = chosen.split_once("..").unwrap_or(("0", &chosen));
     start.parse().unwrap()..end.parse().unwrap()
 }

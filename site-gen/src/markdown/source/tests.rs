@@ -32,6 +32,9 @@ fn pick<'a>(rng: &mut Rng, items: &[&'a str]) -> &'a str {
     items[usize::try_from(rng.bits() >> 32).unwrap() % items.len()]
 }
 
+/// The number of pages that each generator returns.
+const PAGE_COUNT: usize = if cfg!(slow_tests) { 5_000 } else { 250 };
+
 /// Generates short pages from lines with these contents, in random containers.
 fn pages(contents: &[&str]) -> Vec<String> {
     const PREFIXES: [&str; 16] =
@@ -43,7 +46,7 @@ fn pages(contents: &[&str]) -> Vec<String> {
         // Unlike CommonMark, the parser accepts a tab before the marker that continues a quote.
         line.trim_end().replace("\t>", "    >") + &pick(&["\n", "\n", "\r\n", "\n\n"])
     };
-    (0..5_000).map(|number| (0..2 + number % 8).map(|_| line()).collect()).collect()
+    (0..PAGE_COUNT).map(|number| (0..2 + number % 8).map(|_| line()).collect()).collect()
 }
 
 #[track_caller]
@@ -98,7 +101,7 @@ fn inline_pages(pieces: &[&str]) -> Vec<String> {
         }
         page + "\n\n[b`c]: d\n"
     };
-    (0..5_000).map(|number| page(3 + number % 7)).collect()
+    (0..PAGE_COUNT).map(|number| page(3 + number % 7)).collect()
 }
 
 /// Whether no marker is in code if the parser shows it as text, in any of the parser's configurations.
