@@ -126,6 +126,7 @@ fn lines_with_places(text: &str) -> impl Iterator<Item = (Range<usize>, &str)> {
 
 /// Notes never fail a build, not even with `--strict`, so only this test catches an outdated saved run or a wrong reading time.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn check_reports_nothing_for_the_book_not_even_a_note() {
     let options = BuildOptions { demos: DemoMode::None, ..BuildOptions::new(repository().join("site.toml")) };
     let diagnostics = generate(&options, &Silent).unwrap().report.diagnostics;

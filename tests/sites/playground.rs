@@ -71,6 +71,7 @@ fn generated_and_written_navigations_link_to_the_overview() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_demo_page_links_to_every_guided_run_and_mission_and_each_link_opens() {
     let fences: Vec<_> = demos::figure::REGISTRY
         .iter()

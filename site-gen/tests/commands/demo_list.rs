@@ -49,6 +49,7 @@ fn the_registry_is_listed_for_people_and_for_programs() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_list_of_demos_gives_the_defaults_that_differ_in_a_script() {
     let site = site_with_readme("# Home\n");
     for (arguments, expected) in [
@@ -63,6 +64,7 @@ fn the_list_of_demos_gives_the_defaults_that_differ_in_a_script() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_list_of_demos_can_be_limited_to_one() {
     let site = site_with_readme("# Home\n");
     let listed = json_lines(&output_of(site.path(), &["demos", "raft-log", "--format", "json"]));

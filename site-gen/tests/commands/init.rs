@@ -33,6 +33,7 @@ fn the_starter_site_ignores_its_output_and_has_no_warnings() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn existing_pages_keep_their_text_and_their_navigation() {
     let page = "# Pruning\n\nCut above a bud.\n";
     for files in [

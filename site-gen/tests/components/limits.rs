@@ -17,6 +17,7 @@ fn calls_nest_32_levels_deep() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_file_has_at_most_20000_calls() {
     let site = site("", &"<Dot />\n".repeat(20_002), &[("dot.md", "")]);
     let problem = reported(&site, Severity::Error, "more than 20,000 calls");
@@ -53,6 +54,7 @@ fn range_counts_in_both_directions() {
 
 /// Work that is quadratic in the number of lines would keep this test from finishing.
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_template_may_output_many_lines() {
     let template = "<p>{% for i in range(end=100000) %}\nrye{% endfor %}\noats</p>";
     assert_shows(&site("", "<Sack />", &[("sack.html", template)]), "rye rye oats</p>");

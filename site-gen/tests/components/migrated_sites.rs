@@ -21,6 +21,7 @@ fn a_template_replaces_an_empty_component_but_never_reveals_a_hidden_body() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_component_that_becomes_a_link_names_its_template() {
     for (config, file) in [(CONFIG, "docs/index.md"), (STARLIGHT, "src/content/docs/index.mdx")] {
         for end in [" />", ">Watch</Lesson>"] {

@@ -22,6 +22,7 @@ const MISSPELLED_CALLS: [&str; 10] = [
 ];
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_misspelled_component_gets_a_warning_that_names_the_template() {
     for page in MISSPELLED_CALLS {
         for files in [

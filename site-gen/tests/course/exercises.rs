@@ -120,6 +120,7 @@ fn a_folder_among_the_content_is_not_published() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_mistake_in_the_folder_is_reported_once_at_its_line() {
     for (file, contents, line, message) in [
         ("exercise.toml", "title = 'A'\nhints = [\n", Some(2), "invalid TOML"),

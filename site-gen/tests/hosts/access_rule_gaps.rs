@@ -21,6 +21,7 @@ fn azure(settings: &str, route: &str) -> (&'static str, String) {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_rule_that_misses_a_url_of_its_pages_is_reported_with_a_fix_that_works() {
     let rule = |file: &'static str, text: &str| (file, text.to_owned());
     let toml = "[[redirects]]\nfrom = '/staff/*'\nto = '/login/'\nstatus = 302";
@@ -59,6 +60,7 @@ fn a_rule_that_misses_a_url_of_its_pages_is_reported_with_a_fix_that_works() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_url_that_the_host_redirects_or_another_rule_covers_is_not_reported() {
     for (file, text) in [
         vercel(r#""trailingSlash": true,"#, "/staff/(.*)"),
@@ -107,6 +109,7 @@ fn a_password_in_a_folder_without_pages_is_reported() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_password_that_github_pages_would_publish_is_reported() {
     let site = build(&NATIVE, &[PASSWORD, WORKFLOW]);
     site.assert_reports(&["warning[access-rule] static/_headers", "GitHub Pages", "password", WORKFLOW.0]);

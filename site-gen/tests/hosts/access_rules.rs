@@ -54,6 +54,7 @@ fn protected_text_stays_in_its_folder() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_page_that_would_move_out_of_its_rule_stops_the_build() {
     for rule in RULES {
         let site = with_rule(&MIGRATED, rule, "docs/staff");
@@ -91,6 +92,7 @@ fn the_owner_can_declare_a_rules_pages_public() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_rule_for_the_whole_site_or_for_no_page_changes_nothing() {
     for rule in [
         ("static/_headers", "/*\n  Basic-Auth: a:b\n"),
@@ -224,6 +226,7 @@ fn a_redirect_to_one_page_is_an_access_rule_only_if_it_is_forced() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_password_that_matches_no_page_is_reported() {
     for (path, severity) in [
         ("/admin/*", "note"),
@@ -247,6 +250,7 @@ fn the_error_for_a_version_names_its_url_and_a_rule_that_works() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_password_that_the_host_does_not_read_is_reported() {
     for file in [
         ("static/_headers", "/staff/*\n  BasicAuth: ann:zzword"),

@@ -15,6 +15,7 @@ const ASSETS: &str = "static/assets/.htaccess";
 const PASSWORD: &str = "AuthType Basic\nAuthUserFile /srv/passwords\nRequire valid-user\n";
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_way_to_refuse_a_folder_is_an_access_rule() {
     for rule in [
         (ROOT, "RewriteRule ^staff - [redirect=404]"),
@@ -36,6 +37,7 @@ fn every_way_to_refuse_a_folder_is_an_access_rule() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_way_to_exempt_assets_keeps_text_out_of_the_search_index() {
     for (root, assets) in [
         ("Deny from all", "Allow from all"),
@@ -56,6 +58,7 @@ fn every_way_to_exempt_assets_keeps_text_out_of_the_search_index() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn rules_that_refuse_no_page_are_not_access_rules() {
     for rule in [
         (STAFF, "Order deny,allow\nAllow from 10.0.0.0/8"),

@@ -43,6 +43,7 @@ fn the_command_for_netlify_does_not_run_the_projects_old_build() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_file_over_25_mib_gets_a_note() {
     let project = guide("");
     project.write("content/large.zip", vec![0; (25 << 20) + 1]);
@@ -52,6 +53,7 @@ fn a_file_over_25_mib_gets_a_note() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_large_file_in_another_generators_static_folder_gets_a_note() {
     let project = Project::of(&[("docusaurus.config.js", "export default {}"), ("docs/index.md", "# Home")]);
     project.write("static/film.mp4", vec![0; (25 << 20) + 1]);

@@ -18,6 +18,7 @@ fn settings_that_remove_the_trailing_slash_need_absolute_links() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_header_that_blocks_the_frame_of_exercises_is_reported() {
     let vercel = r#"{ "headers": [{ "source": "/(.*)", "headers": [{ "key": "X-Frame-Options", "value": "DENY" }] }] }"#;
     let project = Project::of(&HOME);

@@ -65,6 +65,7 @@ fn the_report_does_not_call_them_omitted() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_owner_can_refuse_them_all() {
     for layout in LAYOUTS.into_iter().chain([["site.toml", BASE, "content/index.md", "content"]]) {
         let project = project(layout);

@@ -124,6 +124,7 @@ fn check(files: &[(&str, &str)], originals: &[(&str, &str)]) -> Vec<String> {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn original_urls_that_end_in_html_do_not_loop() {
     let summary = "- [Home](README.md)\n- [Oars](oars.md)\n- [Sails](rig/sails.md)";
     let book = [
@@ -147,6 +148,7 @@ fn original_urls_that_end_in_html_do_not_loop() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_plain_redirect_that_would_loop_is_disabled() {
     let config = docusaurus("{}", "");
     for rule in ["/ /docs/ 302", "/ /docs 301", "/oars/ /docs/oars/ 301"] {

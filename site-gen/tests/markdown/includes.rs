@@ -130,6 +130,7 @@ fn included_files_can_include_others_and_have_their_own_diagnostics() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn cyclic_includes_terminate() {
     let lines: String =
         (1..60).map(|slashes| format!("{{{{#include .{}index.md}}}}\n", "/".repeat(slashes))).collect();

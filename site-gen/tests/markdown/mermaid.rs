@@ -143,6 +143,7 @@ fn a_git_graph_has_both_parents_of_a_merge_that_starts_a_branch() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_diagram_that_would_be_wrong_is_reported_at_its_line() {
     for (diagram, expected) in [
         ("gantt\nA :3d", "5: the first task needs a start date"),
@@ -293,6 +294,7 @@ fn a_git_graph_ignores_the_legacy_options_block() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_type_is_plain_reproducible_svg_in_the_themes_colors() {
     for diagram in EVERY_TYPE {
         let first = page(diagram);
@@ -447,6 +449,7 @@ fn a_title_becomes_the_caption() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_diagram_that_would_take_too_long_is_reported() {
     let chain = |kind: &str, length| {
         (0..length).fold(kind.to_owned(), |text, step| format!("{text}\na{step} --> a{}", step + 1))

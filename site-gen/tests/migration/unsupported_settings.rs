@@ -81,6 +81,7 @@ fn a_script_that_needs_attributes_is_not_sent_to_extra_js() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn an_unknown_setting_gets_one_note_with_its_line_in_every_generator() {
     let docusaurus = docusaurus("{\nnovel: 1 }", "\nthemeConfig: { other: true }");
     let starlight = "export default { integrations: [starlight({ title: 'A',\nnovel: 1 })],\nother: true }";

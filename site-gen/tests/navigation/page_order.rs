@@ -29,6 +29,7 @@ fn a_passing_link_does_not_reorder_numbered_pages() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_list_of_links_takes_precedence_over_sentences_and_numbers() {
     for list in [
         "1. First, [b](2-b.md)\n2. Then [a](1-a)",

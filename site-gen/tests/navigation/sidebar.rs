@@ -119,6 +119,7 @@ fn each_tab_has_its_own_sidebar() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_large_site_does_not_list_every_page_on_every_page() {
     let project = Project::with(REFERENCE, &[("content/small/last.md", "# Last\n")]);
     (0..310).for_each(|number| project.write(&format!("content/large/p{number}.md"), "Text.\n"));
@@ -188,6 +189,7 @@ fn the_current_page_is_marked_in_the_navigation_and_only_it() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_long_navigation_shows_the_path_to_the_page_and_its_siblings() {
     let names: Vec<String> = (0..320).map(|number| format!("content/p{number}.md")).collect();
     let mut summary = "- [Near](near.md)\n".to_owned();

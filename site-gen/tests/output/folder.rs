@@ -173,6 +173,7 @@ fn a_terminal_in_a_checkout_stays_in_it() {
 
 #[cfg(unix)]
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_manuals_recipe_publishes_from_two_clones_and_never_publishes_a_rejected_preview() {
     let manual = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/publishing.md")).unwrap();
     let blocks = manual.split("```sh\n").skip(1).map(|block| block.split("```").next().unwrap());

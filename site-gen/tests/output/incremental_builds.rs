@@ -231,6 +231,7 @@ fn an_unchanged_build_writes_nothing_and_repeats_its_report() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn whatever_happens_to_the_cache_the_site_is_the_same() {
     let site = site();
     build(&site);

@@ -21,6 +21,7 @@ fn assert_fails(wasm: &[u8], problem: &str) {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_panic_in_any_operation_is_reported_with_its_message() {
     for operation in ["manifest", "validate", "preview", "duration"] {
         let module = ring().on(operation, Behavior::Panic("src/lib.rs:7:5: no token"));
@@ -56,6 +57,7 @@ fn unbounded_recursion_is_reported() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_file_that_is_not_a_pack_is_refused() {
     assert_fails(b"version https://git-lfs.github.com/spec/v1", "is not a valid WebAssembly module");
     assert_fails(&ring().bytes()[..100], "is not a valid WebAssembly module");
@@ -73,6 +75,7 @@ fn another_abi_version_is_refused() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn an_invalid_response_is_reported() {
     for (behavior, problem) in [
         (Behavior::Return(-1), "sent an invalid response: it is outside the module's memory"),

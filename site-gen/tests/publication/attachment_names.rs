@@ -65,6 +65,7 @@ fn a_file_is_withheld_exactly_if_only_unpublished_pages_refer_to_it() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_bare_mention_publishes_only_by_the_whole_name_and_outside_other_sites_urls() {
     let files = [
         ("site.toml", "base_url = 'https://own.example/a/'"),

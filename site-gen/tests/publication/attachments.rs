@@ -64,6 +64,7 @@ fn a_file_inside_the_rule_or_with_a_public_use_is_not_reported() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_file_that_may_be_public_on_purpose_gets_only_a_note() {
     let (image, snippet) = (("content/plan.svg", "<svg/>"), ("content/plan.md", "Plan"));
     for (text, files) in [
@@ -139,6 +140,7 @@ fn a_link_in_the_settings_or_a_page_key_makes_an_included_file_a_page() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_commented_include_is_not_a_use() {
     for comment in [
         "<!--\n{{#include plan.md}}\n-->",

@@ -27,6 +27,7 @@ const MISTAKES: [(&str, &str); 4] = [
 ];
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_mistake_in_a_draft_is_a_note_until_its_text_is_published() {
     for (text, rule) in MISTAKES {
         let project = Project::of(&SITE);

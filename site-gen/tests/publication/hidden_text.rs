@@ -140,6 +140,7 @@ fn a_body_that_its_template_hides_is_withheld() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_body_that_its_template_shows_is_published() {
     for template in [
         "<div>{{ .Inner | markdownify }}</div>",

@@ -437,6 +437,7 @@ fn a_project_inside_a_repository_keeps_its_exclusions() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_setting_that_cannot_be_evaluated_stops_the_build_until_site_toml_settles_it() {
     let loader = ("src/content.config.ts", "export const collections = { docs: { loader: mine() } }");
     let french = ("i18n/fr/docusaurus-plugin-content-docs/current/a.md", "");

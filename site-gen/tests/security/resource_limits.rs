@@ -18,6 +18,7 @@ fn a_diagram_name_in_any_script_does_not_crash() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn thousands_of_problems_on_one_line_keep_no_copies_of_it() {
     let text = format!("# A\n\n{}{}\n", "a<b>".repeat(10_000), "</i>".repeat(10_000));
     let site = from_content(&[("README.md", &text)]);
@@ -70,6 +71,7 @@ fn output_grows_linearly_with_the_pages_of_a_folder() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_moved_folder_reports_every_dead_link_and_finds_its_pages_by_name() {
     let mut files: Vec<(String, String)> = vec![("README.md".to_owned(), "# A\n".to_owned())];
     for number in 0..300 {
@@ -85,6 +87,7 @@ fn a_moved_folder_reports_every_dead_link_and_finds_its_pages_by_name() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_formula_of_any_depth_does_not_crash() {
     for (start, end) in [("{", "}"), ("\\sqrt", ""), ("x^{", "}"), ("\\left(", "\\right)")] {
         for bytes in [9_900, 100_000] {
@@ -113,6 +116,7 @@ fn nesting_beyond_a_hundred_levels_is_text() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_frequently_used_import_keeps_the_output_small() {
     let long = "a".repeat(20_000);
     for (file, uses) in [
@@ -147,6 +151,7 @@ fn names_that_would_take_long_to_compare_get_no_guess() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_short_name_for_a_long_text_makes_no_huge_page() {
     let long = "a".repeat(1_000);
     for (tool, text) in [

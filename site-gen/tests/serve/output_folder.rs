@@ -237,6 +237,7 @@ fn ctrl_c_removes_the_hidden_folder() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_build_with_other_settings_is_left_alone_unless_it_has_drafts_or_out_is_given() {
     let book = book();
     let mut served = edited(&book);

@@ -65,6 +65,7 @@ fn the_configuration_names_the_source_folder() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn an_unknown_source_folder_stops_the_build_until_site_toml_names_it() {
     let docs = docusaurus("{ path: process.env.PAGES }", "");
     for (config, named) in [

@@ -30,6 +30,7 @@ fn a_lookalike_in_a_string_is_not_blamed() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_configuration_that_cannot_be_parsed_stops_the_build() {
     for (name, text, place) in [
         ("mkdocs.yml", "site_name: A\nnav:\n  - Zed: first: z.md\n", ":3:"),

@@ -114,6 +114,7 @@ fn a_current_package_needs_no_tools_and_a_stale_one_says_so() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn only_a_change_to_the_crate_its_path_dependencies_or_its_package_compiles_it_again() {
     let site = widget_site();
     for (file, count) in [

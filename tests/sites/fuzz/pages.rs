@@ -90,6 +90,7 @@ fn real_pages() -> Vec<String> {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn pages_of_any_kind_are_sound_html_that_runs_nothing_and_leads_somewhere() {
     let seeds = real_pages();
     fuzz_pages(12, |random| mutated(random, &seeds, AWKWARD));
@@ -113,6 +114,7 @@ fn fuzz_fences(label: &str) {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn damaged_mermaid_is_sound() {
     fuzz_fences("mermaid");
 }
@@ -123,6 +125,7 @@ fn damaged_box_drawings_are_sound() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn damaged_demos_and_code_are_sound() {
     fuzz_fences("demo");
     fuzz_fences("python");
@@ -138,6 +141,7 @@ fn damaged_front_matter_is_sound() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn damaged_formulas_and_components_are_sound() {
     let seeds = [
         r"\begin{align} \operatorname{rank of it} \text{some words} \href{https://x.example}{a} \frac{a}{b} \label{name} \end{align}",

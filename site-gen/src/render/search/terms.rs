@@ -172,6 +172,7 @@ mod tests {
 
     proptest! {
         #[test]
+        #[cfg_attr(not(slow_tests), ignore = "slow")]
         fn merged_segments_of_any_length_equal_a_single_segment(
             sections in vec(btree_map("[a-fя]{1,2}", 1..=15_u8, 0..3), 0..150),
             length in 1..90_usize,

@@ -289,6 +289,7 @@ fn separators_follow_the_pages_language() {
 }
 
 #[test]
+#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn no_sequence_of_answer_fragments_causes_a_panic() {
     let fragments = ["1", ",", "–", "(", "**", "İ", " Option 1"];
     for (first, second) in fragments.iter().flat_map(|first| fragments.map(|second| (first, second))) {
