@@ -19,10 +19,10 @@ fn open(link: &str) -> Box<dyn Widget> {
     widget
 }
 
-/// Keeps the first link of each demo, or every link if the slow tests are enabled.
+/// Keeps each demo's first link with actions and its first without, or every link if the slow tests are enabled.
 fn sample<'a>(links: impl Iterator<Item = &'a str>) -> impl Iterator<Item = &'a str> {
     let mut seen = BTreeSet::new();
-    links.filter(move |&link| seen.insert(link.split(':').nth(1)) || cfg!(slow_tests))
+    links.filter(move |&link| seen.insert((link.split(':').nth(1), link.contains("do="))) || cfg!(slow_tests))
 }
 
 /// Whether any region of the demo shows a notice.
@@ -98,7 +98,7 @@ fn a_released_link_opens_the_same_drawing() {
 /// The book's pages link to guided runs, missions and free play by name, without a version.
 #[test]
 fn the_run_links_of_the_released_book_open_what_they_name() {
-    for link in sample(all_releases("book-links.txt").lines()) {
+    for link in all_releases("book-links.txt").lines() {
         // This demo is in the book's pack, whose runs are listed on its playground page.
         if link.starts_with("demo:two-phase-commit:") {
             let page = text(book(), "playground/two-phase-commit/index.html");

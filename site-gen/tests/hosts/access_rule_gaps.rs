@@ -109,7 +109,6 @@ fn a_password_in_a_folder_without_pages_is_reported() {
 }
 
 #[test]
-#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_password_that_github_pages_would_publish_is_reported() {
     let site = build(&NATIVE, &[PASSWORD, WORKFLOW]);
     site.assert_reports(&["warning[access-rule] static/_headers", "GitHub Pages", "password", WORKFLOW.0]);

@@ -54,7 +54,6 @@ fn protected_text_stays_in_its_folder() {
 }
 
 #[test]
-#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_page_that_would_move_out_of_its_rule_stops_the_build() {
     for rule in RULES {
         let site = with_rule(&MIGRATED, rule, "docs/staff");

@@ -80,7 +80,6 @@ fn an_included_file_keeps_its_hidden_text() {
 }
 
 #[test]
-#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn an_include_with_text_that_the_page_omits_stays_a_directive() {
     let directive = "{{#include a.md}}";
     for (page, part) in [
@@ -119,7 +118,6 @@ fn markup_does_not_prevent_expansion() {
 }
 
 #[test]
-#[cfg_attr(not(slow_tests), ignore = "slow")]
 fn an_include_in_hidden_text_is_not_expanded() {
     for page in [
         "Text <!-- {{#include secret.md}} -->",
