@@ -1,9 +1,11 @@
 //! Tests how dead links are reported, grouped, and allowed.
 
+use crate::support::Project;
 use crate::support::minimal_theme::{
     DOCUSAURUS_PAGE, HUGO_PAGE, SITE_TOML, check_in, check_messages, configured, page, project, rules,
     shown_diagnostics,
 };
+use crate::support::program::run;
 use crate::support::site_in_memory::{assert_contains, assert_lacks, native};
 
 #[cfg(unix)]
@@ -28,6 +30,20 @@ fn a_missing_folder_is_one_cause_below_the_base_path() {
     let config = "site_url: https://example.org/base/\nnav:\n  - index.md\n  - api/c.md\n";
     let files = [("mkdocs.yml", config), ("docs/index.md", "[a](/base/api/a/) [b](/base/api/b/)")];
     check_messages(&files, &["3 dead links into `api/`); if `api/` is generated"]);
+}
+
+#[test]
+fn hints_explain_the_urls_of_jekyll_collections_and_static_files() {
+    let site = Project::of(&[
+        ("_config.yml", "collections: {labs: {output: true}}"),
+        ("site.toml", "trust_raw_html = true"),
+        ("index.md", "# Home\n\n[a](/labs/files/vimrc) [b](/labs/two/)"),
+        ("_labs/one.md", "---\ntitle: One\n---\nText"),
+        ("_labs/files/vimrc", "set number"),
+        ("static/clip.mp4", ""),
+    ]);
+    let hints = ["did you mean `/_labs/files/vimrc`?", "the key `labs/two`", "rename the folder"];
+    assert_contains(&run(&site, "check", 0), &hints);
 }
 
 #[test]
