@@ -89,6 +89,7 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
     if has_site_toml && explicit_content.is_none() {
         diagnostics.extend(generators.first().and_then(|first| unread_content(&site, &file, first.name)));
         diagnostics.extend(inferred_content(&site, &project, &file));
+        diagnostics.extend(renamed_static_files(&site, &project, &file));
     }
 
     let withhold = config
@@ -174,6 +175,20 @@ fn inferred_content(site: &Located<'_>, project: &Project, file: &str) -> Option
         folder => format!("the pages are read from `{folder}/`; to choose the folder, set `content`"),
     };
     Some(Diagnostic::warning("config", file, message).note())
+}
+
+/// Returns a note if Jekyll would copy `static/`, but `site.toml` makes it part of the theme. Only trusted HTML needs
+/// the note, because other links to those files are reported as dead.
+fn renamed_static_files(site: &Located<'_>, project: &Project, file: &str) -> Option<Diagnostic> {
+    let was_copied = project.pages.copies_all_files && site.content == site.root.path;
+    if !was_copied || project.layout.owns_static || !site.config.trust_raw_html || !site.root.has("static") {
+        return None;
+    }
+
+    let message =
+        "`static/` is part of the theme because it is next to this file, so `/static/…` URLs don't work";
+    let hint = "if pages use such URLs, rename the folder, for example to `media/`, and update them";
+    Some(Diagnostic::warning("lost-url", file, message).hint(hint).note())
 }
 
 /// Returns a note if `content/` has pages, but a generator's configuration selects another folder.

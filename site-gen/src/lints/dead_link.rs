@@ -77,6 +77,14 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                 .one_of(format!("links to `{}`", link.destination));
         }
 
+        // Jekyll omits the underscore of a collection's folder from its files' URLs, but `site-gen` keeps it.
+        let in_collection = format!("_{path}");
+        if site.has_copied_file(&in_collection) {
+            return dead_link_diagnostic(site, document, link, path, None, prefix)
+                .hint(format!("did you mean `/{}`?", relative_url("", &in_collection)))
+                .one_of("links that omit a leading underscore");
+        }
+
         // Don't suggest the current page just because its name is similar.
         let is_other = |file: &str| file != document.path.as_str() || path.ends_with(document.path.name());
         let nearest =
@@ -90,6 +98,10 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
 
         let may_be_generated = !link.is_image && nearest.is_none() && problem.cause.is_none();
         let problem = match missed.whole_folder(path).filter(|_| may_be_generated) {
+            // A key for a whole collection would also match the links to its published pages.
+            Some(folder) if site.folders.contains_key(&format!("_{folder}")) => problem.hint(format!(
+                "check whether `_{folder}/` has it as a draft; {ELSEWHERE}, with the key `{path}`"
+            )),
             Some(folder) => {
                 problem.hint(format!("if `{folder}/` is generated, generate it before building; {ELSEWHERE}"))
             }

@@ -218,6 +218,11 @@ impl Site {
         folders.find(|folder| !has_markdown(folder)).unwrap_or(&path).to_owned()
     }
 
+    /// Whether a source file exists at `path`, and is copied to the output.
+    pub(crate) fn has_copied_file(&self, path: &str) -> bool {
+        matches!(self.selection.verdicts.get(&SourcePath::new(path)), Some(Verdict::File))
+    }
+
     /// Whether a source file exists at `path`, but a rule withholds it.
     pub(crate) fn has_withheld_file(&self, path: &str) -> bool {
         let verdict = self.selection.verdicts.get(&SourcePath::new(path));
