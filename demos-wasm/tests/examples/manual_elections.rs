@@ -196,7 +196,7 @@ fn the_text_version_tells_what_an_election_did() {
             ["a leader was just active", "S2 has only 1 of 5 pre-votes"],
         ),
         ("", "S3: Isolate & S1: Client write\nheal & S2: Force timeout", ["S2 wins", "S3 catches up"]),
-        ("", STRANDED, ["All of term 1’s uncommitted entries are lost", "S1 discards 2 entries"]),
+        ("", STRANDED, ["Term 1’s remaining entries can never commit", "S1 discards 2 entries"]),
         (
             "",
             "S2: Isolate & S3: Isolate\nS2: Reconnect & S3: Reconnect",
@@ -308,10 +308,13 @@ fn a_lone_voter_needs_no_votes_and_sends_no_copies() {
 fn one_sentence_names_the_voters_that_refuse_for_a_reason() {
     const BEHIND: &str = "partition S4, S5\nS1: Client write\nheal & S4: Force timeout";
     const RIVALS: &str = "S1: Crash & cut S2, S5 & cut S3, S4\nS2: Force timeout & S3: Force timeout";
+    const STALE: &str = "S5: Isolate\nS1: Client write\nS2: Force timeout\nS3: Force timeout\nS3: Crash\n\
+                         heal & S5: Force timeout";
     let lost_reply = BEHIND.replace("heal", "heal & cut S2 -> S4");
 
     for (options, steps, sentence) in [
         ("", BEHIND, "S4 is denied a vote by S1, S2, and S3: S4’s log is behind"),
+        ("", STALE, "S5 is denied a vote by S1, S2, and S4: S5’s term and log are behind"),
         ("", &lost_reply, "S4 is denied a vote by S1, S2, and S3: S4’s log is behind"),
         (
             "",

@@ -37,7 +37,9 @@ pub(super) fn beat(
     // The first wording identifies the beat, and the second follows the voters' names.
     let candidate = step.from;
     let (reason, shown_reason) = if is_behind {
-        ("its log is behind".to_owned(), format!("{candidate}’s log is behind"))
+        // A voter checks the term first, so a stale term must be named even if the log is behind too.
+        let what = if term < voter.term() { "term and log are" } else { "log is" };
+        ("its log is behind".to_owned(), format!("{candidate}’s {what} behind"))
     } else if term < voter.term() {
         ("its term is stale".to_owned(), format!("{candidate}’s term is stale"))
     } else if let Some(rival) = voter.persistent.voted_for

@@ -196,7 +196,8 @@ impl<'a> Cluster<'a> {
             let previous = holder.log().get(index.previous());
             if previous.is_some_and(|entry| entry.term == term && !self.is_committed(index.previous(), entry))
             {
-                return Beat::outcome(format!("All of term {term}’s uncommitted entries are lost"));
+                return Beat::outcome(format!("All of term {term}’s uncommitted entries are lost"))
+                    .shown_as(format!("Term {term}’s remaining entries can never commit"));
             }
             return Beat::outcome(LOST);
         }
