@@ -159,7 +159,14 @@ class Runner {
   check(code) {
     this.tests.reset();
     return this.#perform(code, "Checking…", (session, signal) => {
-      const onProgress = (/** @type {CheckProgress} */ progress) => signal.aborted || this.#showProgress(progress);
+      // Updates arrive faster than a slow browser can draw them, so most are skipped. Drawing them all would delay the verdict.
+      let isReady = true;
+      const onProgress = (/** @type {CheckProgress} */ progress) => {
+        if (!isReady || signal.aborted) return;
+        isReady = false;
+        this.#showProgress(progress);
+        requestAnimationFrame(() => setTimeout(() => (isReady = true), 200));
+      };
       return session.check(code, { onProgress, signal });
     });
   }

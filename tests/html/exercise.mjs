@@ -105,6 +105,24 @@ onPage('an exercise runs, fails, shows its cluster, and replays from a link', ''
   await tab.waitForSelector('.exercise-timeline .is-selected');
 });
 
+onPage('a check shows no further progress until the browser has drawn a frame', '', async (tab) => {
+  // This runtime never finishes a check, and lets the test report its progress.
+  await tab.evaluate(() => {
+    const check = (code, { onProgress }) => new Promise(() => {
+      window.report = (tried) => {
+        onProgress({ phase: 'searching', tried, total: 9 });
+        return document.querySelector('.exercise-progress progress').value;
+      };
+    });
+    Object.defineProperty(window, 'exerciseRuntime', { value: { syntaxError() {}, open: async () => ({ check }) } });
+  });
+  await click(tab, 'check');
+  await tab.waitForFunction(() => 'report' in window);
+
+  assert.deepEqual(await tab.evaluate(() => [1, 2, 3].map(window.report)), [1, 1, 1]);
+  await tab.waitForFunction(() => window.report(4) === 4);
+});
+
 onPage('errors are text and lead to their line, and a check can be stopped', '', async (tab) => {
   assert.match(await press(tab, 'run', 'error', source('limits/tests/syntax-error')), /SyntaxError/);
   const markup = '<img src=x class=injected>';
