@@ -140,6 +140,24 @@ fn a_page_that_is_missing_for_a_moment_returns_at_the_same_position() {
 }
 
 #[test]
+fn a_waiting_demo_says_that_the_server_has_stopped() {
+    in_browser(|browser| async move {
+        let site = Project::of(&[
+            ("site.toml", "title = \"Test\"\n"),
+            ("content/index.md", "# Home\n\n```demo\nid = \"clocks\"\n```\n"),
+            ("demos-wasm/Cargo.toml", ""),
+        ]);
+        let server = site.serve();
+        browser.open(server.wait_for("serving on ").split(' ').next().unwrap()).await;
+        browser.until("document.querySelector('.site-gen-delay samp')").await;
+
+        drop(server);
+
+        browser.until("document.querySelector('.site-gen-delay').textContent.includes('has stopped')").await;
+    });
+}
+
+#[test]
 fn the_errors_of_a_first_build_mention_no_earlier_one() {
     in_browser(|browser| async move {
         let server =

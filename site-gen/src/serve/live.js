@@ -255,6 +255,10 @@
   });
   on("failed", ({ problems }) => show(problems));
   on("missed", reload);
+  // The browser reconnects by itself, and the server's state then replaces these notices.
+  source.addEventListener("error", () => {
+    for (const notice of notices()) notice.textContent = "The preview server has stopped. Start it again to finish compiling.";
+  });
   // Or the browser would keep the connection of a page that is on its way out.
   addEventListener("pagehide", () => source.close());
 
