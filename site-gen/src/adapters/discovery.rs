@@ -39,9 +39,7 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
     let files = Files::new(options.root());
     let root = Folder { path: options.root().to_owned(), files: &files };
     let has_site_toml = options.config.exists();
-    // `components` drops the `.` from `notes/.`, which would appear in every reported path.
-    let configured = config.content.as_ref().map(|name| PathBuf::from_iter(root.join(name).components()));
-    let explicit_content = options.content.clone().or(configured);
+    let explicit_content = options.content.clone().or_else(|| Some(root.join(config.content.as_ref()?)));
     // Unless `site.toml` comes with a named content folder or with `content/`, the pages are found as if it didn't
     // exist.
     let is_declared =

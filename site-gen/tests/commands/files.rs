@@ -4,8 +4,8 @@ use serde_json::json;
 
 use crate::support::Project;
 use crate::support::migrated::{HUGO, assert_reported, records, report};
-use crate::support::program::{build_cached_strictly, run, run_cached};
-use crate::support::site_in_memory::{assert_contains, assert_lacks};
+use crate::support::program::{build_cached_strictly, run_cached};
+use crate::support::site_in_memory::assert_lacks;
 
 fn project() -> Project {
     Project::of(&[
@@ -117,17 +117,5 @@ fn a_style_sheet_and_its_font_are_listed_with_their_urls() {
     for line in run_cached(&site, "files --format json", 0).lines() {
         let file: serde_json::Value = serde_json::from_str(line).unwrap();
         assert!(site.join("dist").join(file["url"].as_str().unwrap()).is_file(), "{line}");
-    }
-}
-
-#[test]
-fn a_dot_in_the_content_key_is_left_out_of_reported_paths() {
-    for (config, page) in
-        [("content = '.'", "../notes/raft.md"), ("content = './text'", "../notes/text/raft.md")]
-    {
-        let clone = Project::of(&[("../notes/site.toml", config), (page, "# Raft\n\n[Paxos](paxos.md)\n")]);
-        for command in ["check ../notes", "files ../notes"] {
-            assert_contains(&run(&clone, command, 0), &[page]);
-        }
     }
 }
