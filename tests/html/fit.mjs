@@ -328,7 +328,14 @@ const places = {
 for (const name of isSample ? ['cart'] : readdirSync(join(book, 'exercises')).filter((name) => !name.includes('.'))) {
   places[`exercises/${name}`] = (page) => openCluster(page, `exercises/${name}`);
 }
-if (options.pack) places['a new pack'] = async (page) => playFreely(await openFigure(page, resolve(options.pack, 'sample'), 'figure.demo'));
+if (options.pack) {
+  places['a new pack'] = async (page) => {
+    // It opens in free play. Like any player, it moves into the window when the reader first uses its bar.
+    const figure = await openFigure(page, resolve(options.pack, 'sample'), 'figure.demo');
+    await figure.locator('[data-phase=free] .bar > .main').click();
+    return figure;
+  };
+}
 
 // A phone in landscape is too low for the scene of an arbitrary exercise.
 const tallWindows = windows.filter(({ height }) => height >= 585);
