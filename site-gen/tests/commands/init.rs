@@ -1,4 +1,5 @@
-//! Tests the starter sites that `site-gen init` writes.
+//! Tests the starter sites that `site-gen init` writes. What it infers from existing pages is tested in
+//! `navigation/site_title.rs` and `course/progress.rs`.
 
 use super::{WORKFLOW, hosted_repository, run_in, stdout};
 use crate::support::Project;

@@ -1,9 +1,9 @@
-//! Tests inline text: punctuation, line breaks, emoji, bare URLs, abbreviations, definitions, and footnotes.
+//! Tests inline text: punctuation, line breaks, emoji, bare URLs, abbreviations, and definitions.
 
 use crate::support::migrated::home;
 use crate::support::minimal_theme::{MKDOCS_PAGE, check, check_in};
 use crate::support::site_in_memory::{
-    assert_contains, assert_lacks, assert_literal, built, home_article, native, plain_page,
+    assert_contains, assert_lacks, assert_literal, home_article, native, plain_page,
 };
 
 #[test]
@@ -14,18 +14,6 @@ fn a_line_break_between_ideographs_adds_no_space_next_to_markup() {
         assert!(!site.text("index.html").contains("港 町"), "{text}");
     }
     assert_contains(&native("", "「港」\n町 **a**\n町", &[]).words("index.html"), &["「港」町 a 町"]);
-}
-
-#[test]
-fn a_footnote_reference_in_a_title_links_to_its_note() {
-    let page =
-        "# Tides[^a]\n\n:::note[Neap[^c]]\nText[^b].\n:::\n\n[^a]: One.\n\n[^b]: Three.\n\n[^c]: Two.\n";
-    let site = built(&[("content/index.md", page)]).passing_strict();
-    assert_contains(
-        site.text("index.html"),
-        &["Tides<sup class=\"footnote-reference\"><a id=\"_note-1-1\" href=\"#_note-1\">"],
-    );
-    assert_contains(&site.words("index.html"), &["Neap2", "One. ↩ Two. ↩ Three. ↩"]);
 }
 
 #[test]

@@ -1,6 +1,9 @@
-//! Tests the sitemap, canonical URLs, and the generated `robots.txt`.
+//! Tests the sitemap, canonical URLs, and the generated `robots.txt`. See also
+//! `publication/unlisted_pages.rs`.
 
+use crate::support::Project;
 use crate::support::generated::file_text;
+use crate::support::migrated::{DOCUSAURUS, docusaurus};
 use crate::support::navigation_theme::generated;
 
 #[test]
@@ -25,6 +28,31 @@ fn a_published_site_names_its_urls_and_one_without_url_names_none() {
     for name in ["sitemap.xml", "robots.txt"] {
         assert!(!unpublished.output.files.contains_key(name), "{name}");
     }
+}
+
+#[test]
+fn noindex_is_kept_and_omits_the_page_from_the_sitemap() {
+    let tag = "<head>\n  <meta name=\"robots\" content=\"noindex, nofollow\" />\n</head>\n";
+    let example = format!("```html\n{tag}```\n");
+    let project = Project::of(&[
+        (DOCUSAURUS, &docusaurus("{}", "")),
+        ("site.toml", "base_url = 'https://example.org/'"),
+        ("docs/tagged.md", tag),
+        ("docs/headed.md", "---\nhead: [[meta, {name: robots, content: noindex}]]\n---\n"),
+        ("docs/shown.md", &example),
+    ]);
+    let check_page = |name: &str, is_noindex: bool| {
+        let html = project.text(&format!("{name}/index.html"));
+        assert_eq!(html.contains("<meta name=\"robots\" content=\"noindex\">"), is_noindex, "{name}");
+        assert_eq!(project.text("sitemap.xml").contains(name), !is_noindex, "{name}");
+    };
+    project.build(&[]);
+    for (name, is_noindex) in [("tagged", true), ("headed", true), ("shown", false)] {
+        check_page(name, is_noindex);
+    }
+    project.write(DOCUSAURUS, docusaurus("{}", "noIndex: true"));
+    project.build(&[]);
+    check_page("shown", true);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Tests pages that are published, but left out of the navigation or the sitemap.
 
 use crate::support::Project;
-use crate::support::migrated::{DOCUSAURUS, HOME, HUGO, built, docusaurus, part};
+use crate::support::migrated::{DOCUSAURUS, HOME, HUGO, built, part};
 use crate::support::minimal_theme::{PAGE, navigation, page};
 
 #[test]
@@ -42,31 +42,6 @@ fn an_unlisted_page_is_only_reached_by_its_url() {
                 && !project.text("a/index.html").contains("noindex")
         );
     }
-}
-
-#[test]
-fn noindex_is_kept_and_omits_the_page_from_the_sitemap() {
-    let tag = "<head>\n  <meta name=\"robots\" content=\"noindex, nofollow\" />\n</head>\n";
-    let example = format!("```html\n{tag}```\n");
-    let project = Project::of(&[
-        (DOCUSAURUS, &docusaurus("{}", "")),
-        ("site.toml", "base_url = 'https://example.org/'"),
-        ("docs/tagged.md", tag),
-        ("docs/headed.md", "---\nhead: [[meta, {name: robots, content: noindex}]]\n---\n"),
-        ("docs/shown.md", &example),
-    ]);
-    let check_page = |name: &str, is_noindex: bool| {
-        let html = project.text(&format!("{name}/index.html"));
-        assert_eq!(html.contains("<meta name=\"robots\" content=\"noindex\">"), is_noindex, "{name}");
-        assert_eq!(project.text("sitemap.xml").contains(name), !is_noindex, "{name}");
-    };
-    project.build(&[]);
-    for (name, is_noindex) in [("tagged", true), ("headed", true), ("shown", false)] {
-        check_page(name, is_noindex);
-    }
-    project.write(DOCUSAURUS, docusaurus("{}", "noIndex: true"));
-    project.build(&[]);
-    check_page("shown", true);
 }
 
 #[test]
