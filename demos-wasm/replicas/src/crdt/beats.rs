@@ -104,7 +104,8 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
     // A beat stays on screen, so it doesn't quote a value that a pending update will replace. The episode is about the
     // latest update, so a merge without that update says “earlier changes”.
     let has_latest = records.last().is_none_or(|record| merge.seen.contains(record.dot));
-    if !merge.is_duplicate && (!has_latest || meaning(kind, records, &merge.seen) != final_value) {
+    let is_final = has_latest && meaning(kind, records, &merge.seen) == final_value;
+    if !merge.is_duplicate && !is_final {
         let changes = if has_latest { "changes" } else { "earlier changes" };
         return Some(Beat::new(format!("{id} merges {changes} from {}", envelope.from)));
     }

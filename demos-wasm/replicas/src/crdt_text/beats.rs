@@ -73,6 +73,7 @@ fn action(operation: &Operation<Edit>, author: &Replica) -> String {
     } else if typed.is_empty() {
         format!("deletes {}", name(&deleted, QUOTE_MAX))
     } else {
+        // The two quotations share the length that a beat allows for one.
         format!("deletes {}, types {}", name(&deleted, QUOTE_MAX / 3), name(&typed, QUOTE_MAX / 2))
     }
 }

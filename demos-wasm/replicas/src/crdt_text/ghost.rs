@@ -154,8 +154,8 @@ impl GhostState {
         let contributes = |operation: &&Announced| {
             // A deletion contributes if its character is still hidden, and an insertion if it is still visible.
             let character = replica.document().character(operation.dot);
-            character
-                .is_some_and(|character| character.is_deleted == matches!(operation.edit, Edit::Delete(_)))
+            let is_deletion = matches!(operation.edit, Edit::Delete(_));
+            character.is_some_and(|character| character.is_deleted == is_deletion)
         };
         let edits: Vec<&Announced> = self.announced.iter().filter(contributes).collect();
 
@@ -167,6 +167,7 @@ impl GhostState {
 
         for (index, &later) in edits.iter().enumerate() {
             for &earlier in &edits[..index] {
+                // The edits are in the order in which they were made, so `earlier` can't have seen `later`.
                 let are_concurrent = !later.past.contains(earlier.dot);
                 if are_concurrent && affects(earlier, later) && affects(later, earlier) {
                     return true;

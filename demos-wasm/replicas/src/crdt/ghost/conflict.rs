@@ -44,9 +44,9 @@ impl Conflict {
 
         for winner in seen().filter(|record| has_won(record, merged)).filter(is_current) {
             let is_rival = |other: &&Record| {
-                overlap(other, winner)
-                    && other.request.update != winner.request.update
-                    && before.contains(other.dot) != before.contains(winner.dot)
+                let disagrees = overlap(other, winner) && other.request.update != winner.request.update;
+                // The replica had seen exactly one of the two, so the merge brought them together.
+                disagrees && before.contains(other.dot) != before.contains(winner.dot)
             };
             if let Some(rival) = seen().filter(is_rival).find(is_current) {
                 return Some(Self { winner: winner.clone(), rival: rival.clone() });

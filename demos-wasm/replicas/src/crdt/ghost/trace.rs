@@ -75,6 +75,7 @@ impl Merge {
         let conflict = if is_correct { Conflict::find(records, [known, seen], &after.value()) } else { None };
         let mut new_updates =
             records.iter().filter(|record| seen.contains(record.dot) && !known.contains(record.dot));
+        // A new update is concurrent with a known one if its author hadn't seen everything that this replica had.
         let significance = match conflict {
             Some(_) => Significance::Conflict,
             None if !is_correct => Significance::Wrong,
@@ -222,6 +223,7 @@ impl Trace {
             return;
         }
 
+        // The state is unchanged, so an effect that would raise a slot can't have exceeded the stored weight.
         let Some(update) = change.command else { return };
         let request = Request { update, clock: change.clock };
         let dot = Dot { replica, number: after.updates() };

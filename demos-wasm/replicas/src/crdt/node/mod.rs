@@ -230,7 +230,7 @@ impl Replica {
     /// et al. 2019, §IV).
     ///
     /// The receiver already has all earlier deltas, so the result is the same as sending the whole payload (the causal
-    /// delta-merging condition, definition 6).
+    /// delta-merging condition, definition 6). Returns `None` if it has acknowledged every delta.
     pub(super) fn interval(&self, other: NodeId) -> Option<Message> {
         let start = self.acknowledged[other.index()];
         if start >= self.next_delta {

@@ -140,13 +140,15 @@ impl Payload {
             self.put(slot, mine.map_or(theirs, |mine| rules.winner(mine, theirs)));
         }
 
-        // If the other replica has seen a dot but no longer has its entry, it has removed that entry.
-        let ignores_context = rules.lacks(Breach::NoContext);
-        let has = |dots: &[(Dot, Element)], dot: Dot| dots.iter().any(|(known, _)| *known == dot);
-        self.dots
-            .retain(|&(dot, _)| ignores_context || has(&other.dots, dot) || !other.context.contains(dot));
+        // If a replica has seen a dot but no longer has its entry, it has removed that entry.
+        let uses_context = !rules.lacks(Breach::NoContext);
+        let has = |payload: &Self, dot: Dot| payload.dots.iter().any(|(known, _)| *known == dot);
+        let has_removed =
+            |payload: &Self, dot: Dot| uses_context && !has(payload, dot) && payload.context.contains(dot);
+
+        self.dots.retain(|&(dot, _)| !has_removed(other, dot));
         for &(dot, element) in &other.dots {
-            if !has(&self.dots, dot) && (ignores_context || !self.context.contains(dot)) {
+            if !has(self, dot) && !has_removed(self, dot) {
                 self.hold(dot, element);
             }
         }

@@ -166,7 +166,7 @@ fn is_counter(now: &NowOf<'_, Crdt>) -> bool {
 fn one_update_each(now: &NowOf<'_, Crdt>) -> Vec<Intervention> {
     let updates = kind(now).updates(&ELEMENTS);
     // Every replica increments a counter. For a set or a register, the replicas take the elements in turn.
-    let choices = if updates.len() < ELEMENTS.len() { 1 } else { ELEMENTS.len() };
+    let choices = if is_counter(now) { 1 } else { ELEMENTS.len() };
     now.world.ids().map(|id| request(now, id, updates[id.index() % choices])).collect()
 }
 

@@ -45,8 +45,9 @@ pub(super) fn draw(
     let name = Token::text(name).bold().color(color);
     let title = |text: &str| Token::text(text).bold().color(if is_faulty { Color::Red } else { Color::Ink });
 
-    let card_width = if headline.is_some() { 140 } else { 96 };
-    let card_height = if headline.is_some() { 112 } else { area.height - drawing.pick(84, 46) };
+    let is_large = headline.is_some();
+    let card_width = if is_large { 140 } else { 96 };
+    let card_height = if is_large { 112 } else { area.height - drawing.pick(84, 46) };
     let card = Rect::new(0, 0, card_width, card_height);
 
     let has_pairs = renderer.has_stacks() && config.rules.kind == Kind::GCounter && config.replicas <= 3;
@@ -57,8 +58,10 @@ pub(super) fn draw(
             Part::row(pairs.collect::<Vec<_>>()).gap(drawing.pick(24, 16))
         }
         _ => {
-            let is_sum = (is_faulty && renderer.has_stacks()) || matches!(merge.input, Input::Operation(..));
-            equation(cards(drawing, renderer, card, merge, seen), is_sum, headline.is_some())
+            // The only faulty rule for stacks is the one that adds them.
+            let adds_stacks = is_faulty && renderer.has_stacks();
+            let is_sum = adds_stacks || matches!(merge.input, Input::Operation(..));
+            equation(cards(drawing, renderer, card, merge, seen), is_sum, is_large)
         }
     };
 

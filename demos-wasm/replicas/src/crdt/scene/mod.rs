@@ -358,6 +358,7 @@ fn significant_merge<'a>(moment: &View<'a>) -> Option<(&'a Merge, bool)> {
     let trace = &moment.ghost.trace;
     let action = moment.log.interventions().last()?;
     let precedes_action = |merge: &Merge| match merge.cause {
+        // `None` is less than any step, so a message whose arrival is unknown counts as earlier.
         Some(cause) => moment.message(cause).and_then(|transit| transit.ended_step) < Some(action.step),
         // A merge without a message is a local write that lost. It belongs to the last action only if that was a
         // request and no merge has followed.
@@ -409,7 +410,7 @@ fn is_past(moment: &View<'_>, merge: &Merge) -> bool {
     // A duplicate is routine, so it stays current until a later step has the focus.
     let cause = moment.messages().find(|transit| Some(transit.id) == merge.cause);
     let arrival = cause.and_then(|transit| transit.ended_step);
-    let is_current_duplicate = merge.is_duplicate && Some(step) <= arrival;
+    let is_current_duplicate = merge.is_duplicate && arrival.is_some_and(|arrival| step <= arrival);
 
     let can_merge = matches!(focus.happening, EventKind::Arrival(_) | EventKind::Request);
     let is_about_replica = can_merge && focus.node == Some(merge.replica);

@@ -394,6 +394,8 @@ impl<'a> Renderer<'a> {
             rows.truncate(rows_max);
             Token::column(rows).gap(0).color(color)
         };
+
+        // Each form keeps its first rows: the icon, the name if it is shown, and then the tags or the timestamp.
         let full = form(self.shows_names, false, 4);
         let dense = form(self.shows_names, true, 4);
         let unnamed = form(false, true, 3);

@@ -32,10 +32,13 @@ pub(crate) fn place(order: &[Element], new: &Element) -> usize {
     }
 
     // Otherwise, it is the last child on its side.
-    let Some(parent) = parent.and_then(|parent| find(order, parent)) else { return order.len() };
+    let Some(parent_index) = parent.and_then(|parent| find(order, parent)) else {
+        // The parent is the root, which has only right children.
+        return order.len();
+    };
     match side {
-        Side::Left => parent,
-        Side::Right => subtree_end(order, parent) + 1,
+        Side::Left => parent_index,
+        Side::Right => subtree_end(order, parent_index) + 1,
     }
 }
 

@@ -407,10 +407,12 @@ fn message(moment: &View<'_>, palette: Palette, transit: &Transit<'_, Message>) 
 /// Only the author's own edits count. They appear by its window as “3 unsynced”, above the latest of them.
 fn unsent_edits(drawing: &mut Drawing, moment: &View<'_>, palette: Palette, author: NodeId) {
     let is_unsent = |peer: NodeId, edit: &Operation<Edit>| {
-        let mut flights = moment.world.flights().iter().filter(|flight| flight.to == peer);
-        !moment.world.node(peer).process.applied().contains(edit.dot)
-            && !flights
-                .any(|flight| matches!(&flight.message, Message::Operation(sent) if sent.dot == edit.dot))
+        let is_applied = moment.world.node(peer).process.applied().contains(edit.dot);
+        let is_in_flight = || {
+            let mut flights = moment.world.flights().iter().filter(|flight| flight.to == peer);
+            flights.any(|flight| matches!(&flight.message, Message::Operation(sent) if sent.dot == edit.dot))
+        };
+        !is_applied && !is_in_flight()
     };
 
     let log = &moment.world.node(author).process.broadcast().log;

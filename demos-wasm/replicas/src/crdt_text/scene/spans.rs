@@ -90,6 +90,7 @@ impl SpanTree {
             elements.iter().any(|element| are_tied(algorithm, element, &elements[span.range.start]))
         };
         let tied = branches.iter().map(|index| &self.spans[*index]).filter(is_tied);
+        // A fork is identified by the span that its branches have as their parent.
         let latest_fork = tied.max_by_key(|span| span.priority.time).and_then(|span| span.parent);
 
         for index in branches {
@@ -109,7 +110,8 @@ impl SpanTree {
 
     /// The row of each span. An only right child continues its parent's row, and any other child is one row lower.
     pub(super) fn rows(&self) -> Vec<i64> {
-        let is_lower = |index: usize| self.spans[index].parent > Some(index) || self.has_sibling(index);
+        let is_left_child = |index: usize| self.spans[index].parent.is_some_and(|parent| index < parent);
+        let is_lower = |index: usize| is_left_child(index) || self.has_sibling(index);
         let drops: Vec<i64> = (0..self.spans.len()).map(is_lower).map(i64::from).collect();
         let row =
             |index: usize| drops[index] + self.ancestors(index).map(|ancestor| drops[ancestor]).sum::<i64>();

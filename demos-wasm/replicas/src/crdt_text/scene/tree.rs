@@ -55,8 +55,14 @@ pub(super) fn word(elements: &[Element], length_max: usize) -> Token {
     let letters =
         |part: &[Element]| part.iter().map(|element| glyph(element.inserted.letter)).collect::<String>();
     let text = if elements.len() > length_max {
-        let tail = elements.len() - (length_max - 1) / 2;
-        format!("{}…{}", letters(&elements[..length_max / 2]), letters(&elements[tail..]))
+        // The ellipsis takes one place. The head and the tail share the rest, and the head gets any odd one.
+        let head_length = length_max / 2;
+        let tail_length = (length_max - 1) / 2;
+        format!(
+            "{}…{}",
+            letters(&elements[..head_length]),
+            letters(&elements[elements.len() - tail_length..])
+        )
     } else {
         letters(elements)
     };
