@@ -136,6 +136,7 @@ pub(crate) fn single_attempt<D: Demo>(
 ) -> Option<Beat> {
     let start = moment.log.episode()?.start();
     let client = request(&moment.log).map(|(client, _)| client);
+    // The noun for a message, or `None` if the message is of another kind or doesn't involve the episode's client.
     let name = |from, to, message| noun(message).filter(|_| client.is_none_or(|id| id == from || id == to));
 
     for flight in moment.world.flights() {

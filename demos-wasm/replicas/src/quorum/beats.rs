@@ -39,12 +39,12 @@ pub(super) fn of(world: &World<Node>, change: &Change<Node>) -> Option<Beat> {
 
 /// The text for a client's step, which starts a request or handles a response in the read phase.
 fn client(id: NodeId, before: &Node, change: &Change<Node>) -> Option<String> {
-    if let Some(Command { order, change }) = change.command {
-        let is_writing =
+    if let Some(Command { order, change: new_address }) = change.command {
+        let was_writing =
             before.operation.as_ref().is_some_and(|operation| operation.command.change.is_some());
-        return Some(match change {
-            Some(address) if is_writing => format!("{id} abandons a write, and writes “{}”", address.word()),
-            None if is_writing => format!("{id} abandons a write, and reads instead"),
+        return Some(match new_address {
+            Some(address) if was_writing => format!("{id} abandons a write, and writes “{}”", address.word()),
+            None if was_writing => format!("{id} abandons a write, and reads instead"),
             Some(address) => format!("{id} writes “{}” to order {order}", address.word()),
             None => format!("{id} asks all 3 replicas for the address"),
         });

@@ -254,6 +254,7 @@ impl Node {
             return;
         };
 
+        // `entry` is `None` in the read phase, and holds the entry to write after it.
         let number = self.disk.asked;
         let message = |hint| match entry {
             None => Message::Get(number, *order),
@@ -286,7 +287,8 @@ impl Node {
         let Some(operation) = &mut self.operation else { return };
 
         operation.found.insert(from, entry);
-        if operation.found.len() != read || operation.is_answered || operation.entry.is_some() {
+        let completes_quorum = operation.is_reading() && operation.found.len() == read;
+        if !completes_quorum {
             let remark =
                 if operation.is_reading() { "and needs more responses" } else { "too late to count" };
             return explain!(routine, out, "receives {} from {from}, {remark}", entry.label());

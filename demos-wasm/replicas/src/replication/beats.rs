@@ -13,6 +13,7 @@ use demos_engine::sim::{Change, Intervention, NodeId, World};
 
 type View<'a> = Moment<'a, Replication>;
 
+/// The maximum number of orders that a beat names by their numbers.
 const NAMED_MAX: usize = 2;
 
 /// Names up to [`NAMED_MAX`] orders, and counts more.
@@ -99,7 +100,8 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
     let has_updates = |from, to| {
         let sender = world.node(from);
         let stored = world.node(to).disk.orders();
-        (sender.process.copies.is_some() || !sender.up)
+        let is_leader = sender.process.copies.is_some();
+        (is_leader || !sender.up)
             && sender.disk.orders().iter().any(|order| is_subject(order) && !stored.contains(order))
     };
     let copy_count = |order: Order| {
@@ -165,21 +167,30 @@ fn read_result(moment: &View<'_>, client: NodeId) -> Option<Beat> {
     let sent = latest(Kind::ReadSent)?;
     let returned = latest(Kind::ReadReturned).filter(|reply| reply.step > sent.step)?;
 
-    let orders = &returned.event.orders;
-    if let Some(missed) = sent.event.orders.iter().find(|order| !orders.contains(order)) {
+    // A read must return the client's own orders that were acknowledged before it began. `ReadSent` lists them.
+    let required = &sent.event.orders;
+    let seen = &returned.event.orders;
+    if let Some(missed) = required.iter().find(|order| !seen.contains(order)) {
         return Some(Beat::outcome(format!("{client}’s read is stale: it lacks order {}", missed.number)));
     }
 
-    // Reads use up numbers too, which leaves gaps that look like lost orders.
-    let shows_gap =
-        orders.len() <= NAMED_MAX && orders.iter().any(|order| order.number as usize > orders.len());
-    let is_complete = || {
-        let mut earlier = moment.messages().filter(|flight| flight.sent_step < returned.step);
-        !earlier.any(|flight| matches!(flight.message, Message::Order(order) if !orders.contains(order)))
+    // Reads use up numbers too, which leaves gaps that look like lost orders. A gap is visible only if `list` names
+    // the orders. Without a gap, n orders have the numbers 1 to n, so any higher number means that one was skipped.
+    let shows_numbers = seen.len() <= NAMED_MAX;
+    let has_gap = seen.iter().any(|order| order.number as usize > seen.len());
+    let sees_every_recent_order = || {
+        let mut earlier = moment.messages().filter(|transit| transit.sent_step < returned.step);
+        earlier.all(|transit| match transit.message {
+            Message::Order(order) => seen.contains(order),
+            _ => true,
+        })
     };
-    let text = format!("{client} sees {}", list(orders));
-    let remark = if shows_gap && is_complete() { "; none is missing" } else { "" };
-    Some(Beat::outcome(&*text).shown_as(text + remark))
+    let remark = if shows_numbers && has_gap && sees_every_recent_order() { "; none is missing" } else { "" };
+
+    // Published scripts depend on the beat's original text, so only the words that are shown get the remark.
+    let text = format!("{client} sees {}", list(seen));
+    let shown_text = format!("{text}{remark}");
+    Some(Beat::outcome(text).shown_as(shown_text))
 }
 
 /// The running replicas that act as leaders.
@@ -208,10 +219,8 @@ fn failover(rules: Rules, moment: &View<'_>, network: &Network<'_>, leaders: &[N
         // With three replicas, one peer makes a majority. It is needed only to fetch the latest log (`rules.latest`).
         let has_majority =
             world.servers().any(|peer| peer != id && network.obstacle_between(id, peer).is_none());
-        network.outage(id).is_none()
-            && node(id).copies.is_none()
-            && !is_led
-            && (has_majority || !rules.latest)
+        let is_running_follower = network.outage(id).is_none() && node(id).copies.is_none();
+        is_running_follower && !is_led && (has_majority || !rules.latest)
     };
 
     let is_collecting_logs = world.flights().iter().any(|flight| match flight.message {

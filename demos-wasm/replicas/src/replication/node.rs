@@ -217,11 +217,13 @@ impl Node {
     /// Acknowledges the orders that enough replicas have stored.
     fn acknowledge_orders(&mut self, out: &mut Effects<Self>) {
         let needed = self.rules.way.copies(out);
-        let Some(copies) = &self.copies else { return };
+        let Some(log_lengths) = &self.copies else { return };
+        let followers_storing = |index: usize| log_lengths.values().filter(|&&length| length > index).count();
 
+        // The acknowledged orders are a prefix of the log, so their count is also the index of the next one.
         let first = self.disk.confirmed;
         while let Some(&order) = self.disk.list.1.get(self.disk.confirmed)
-            && copies.values().filter(|&&count| count > self.disk.confirmed).count() >= needed
+            && followers_storing(self.disk.confirmed) >= needed
         {
             self.disk.confirmed += 1;
             out.persist(self.disk.clone());
@@ -301,6 +303,7 @@ impl Node {
         out: &mut Effects<Self>,
     ) {
         if epoch < self.disk.promised {
+            // The later epoch in the response makes the sender step down. It ignores the count.
             return out.send(from, Message::Stored(self.disk.promised, 0));
         }
 

@@ -59,7 +59,7 @@ impl Comparisons {
         let servers = [first.from, first.to];
         let mut owed = BTreeMap::new();
         for (&order, &entry) in servers.iter().flat_map(|id| &world.node(*id).disk.entries) {
-            if owed.get(&order) < Some(&entry) {
+            if owed.get(&order).is_none_or(|known: &Entry| *known < entry) {
                 owed.insert(order, entry);
             }
         }
@@ -110,10 +110,11 @@ impl Comparisons {
             return self.rounds.push(Round { message: next.id, ..round });
         }
 
+        // The receiver sent no reply, so the comparison has ended.
         for (order, entry) in &round.owed {
-            if let Some(behind) =
-                servers.iter().find(|id| world.node(**id).disk.entries.get(order) < Some(entry))
-            {
+            let is_behind =
+                |id: &NodeId| world.node(*id).disk.entries.get(order).is_none_or(|stored| stored < entry);
+            if let Some(behind) = servers.into_iter().find(is_behind) {
                 let violation =
                     format!("{behind} still lacks a write to order {order} after a complete comparison");
                 self.unequal.get_or_insert(violation);

@@ -179,7 +179,8 @@ impl<'a> Picture<'a> {
             let client = operation.end.node;
 
             // With sloppy quorums, the fallback node takes one of Ann's two slots.
-            let has_slot = is_latest || self.rules.strict || client != ANN || end.node != ANN;
+            let are_both_by_ann = client == ANN && end.node == ANN;
+            let has_slot = is_latest || self.rules.strict || !are_both_by_ann;
             // A read is compared with the operation before it, if the read is stale or that operation is recent.
             let is_compared = has_slot && !latest_is_write && (latest_is_stale || is_recent(&operation));
             let is_current = is_latest_current && (is_latest || is_compared) && self.is_intact(&operation);
@@ -469,9 +470,11 @@ impl<'a> Picture<'a> {
         self.drawing.outline(&members, color, padding);
 
         // Beside the fallback node, a line to the result would cross Ann's wires.
-        let is_joined = self.rules.strict || card.client() != ANN;
-        let areas =
-            members.iter().filter(|id| is_joined && **id != HELPER).filter_map(|id| self.drawing.area(*id));
+        if !self.rules.strict && card.client() == ANN {
+            return;
+        }
+
+        let areas = members.iter().filter(|id| **id != HELPER).filter_map(|id| self.drawing.area(*id));
         let distance = |to: i64, from: i64| (to - from).abs();
         let nearest = areas.min_by_key(|area| {
             distance(area.center().x, result.center().x) + distance(area.center().y, result.center().y)

@@ -462,7 +462,9 @@ impl<'a, 'b> View<'a, 'b> {
         drawing.describe(format!("{id}’s order {} is {state}", order.number));
 
         let card = card(drawing, order).scaled(drawing.pick(130, 100));
+        // The card shows the newest pending order, but the oldest decides between “waiting” and “retrying”.
         let Some((_, attempts)) = pending.first() else {
+            // Nothing is pending, so the card's order is the acknowledged one.
             return parts![actor, card_slot(Some(card.with_badge(Icon::CHECK, Color::Green)))];
         };
 
@@ -584,8 +586,9 @@ impl<'a, 'b> View<'a, 'b> {
         }
 
         let stale_read = self.events(Kind::ReadReturned).rfind(|read| {
-            self.latest(Kind::ReadReturned, read.node).is_some_and(|latest| latest.step == read.step)
-                && self.missed(read.node).is_some()
+            let is_latest_of_client =
+                self.latest(Kind::ReadReturned, read.node).is_some_and(|latest| latest.step == read.step);
+            is_latest_of_client && self.missed(read.node).is_some()
         });
         if let Some(read) = stale_read {
             return Some(read_headline("Stale read".to_owned(), Color::Red, read.node));

@@ -86,9 +86,9 @@ impl View<'_, '_> {
             });
 
         // A leaderless order needs responses from a majority, so no single response is the acknowledgment.
-        self.pending(to).is_empty()
-            && (is_current_read
-                || (self.way != Way::Leaderless && concerns_newest(Kind::Acknowledged, &self.missing)))
+        let acknowledges_newest =
+            || self.way != Way::Leaderless && concerns_newest(Kind::Acknowledged, &self.missing);
+        self.pending(to).is_empty() && (is_current_read || acknowledges_newest())
     }
 
     /// A message's token, or `None` for a log with nothing new and for its acknowledgment.

@@ -167,6 +167,7 @@ impl Graph<'_> {
                 tokens.among(all, version, card)
             });
 
+            // The compared versions are kept as siblings here, which is correct only if they are concurrent.
             let is_false_conflict = !self.are_concurrent();
             let note = if is_false_conflict {
                 Some(Token::note("dashed: replaced by a later version, but still kept"))
@@ -204,9 +205,10 @@ impl Graph<'_> {
         let ancestor = self.ancestor();
 
         let column = |side: usize| {
-            let caption = match self.version(side).filter(|_| side == 1 || self.are_concurrent()) {
-                Some(version) => self.edits(ancestor, version),
-                None => Token::note("before"),
+            let is_ancestor = side == 0 && !self.are_concurrent();
+            let caption = match self.version(side) {
+                Some(version) if !is_ancestor => self.edits(ancestor, version),
+                _ => Token::note("before"),
             };
 
             // Only the narration of single steps refers to a version by the name of its write.
@@ -276,6 +278,7 @@ impl Graph<'_> {
         let has_two_entries = self.tokens.actors.len() == 2;
         // Orders the parts from the outer edge of the card toward the other version.
         let mirrored = |mut parts: Vec<Token>| {
+            // There are at most two parts, so rotating by one reverses them on the right side.
             parts.rotate_left(side);
             Token::row(parts)
         };

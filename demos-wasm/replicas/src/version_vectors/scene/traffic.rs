@@ -19,6 +19,7 @@ pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &View<'_>
         transit.fate == Fate::Delivered
             && transit.ended_step.is_some_and(|step| moment.log.is_important(step))
     };
+    // Messages that have arrived are listed latest first, so `find` returns the latest delivery.
     let latest = moment.messages().find(is_important).map(|transit| transit.id);
     let has_lost_request =
         moment.messages().any(|transit| transit.fate == Fate::Lost && transit.from.is_client());
