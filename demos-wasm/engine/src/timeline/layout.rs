@@ -138,7 +138,8 @@ impl Layout {
             // A message that isn't delivered is a stub that points toward its receiver.
             let side = if message.to > message.from { 1 } else { -1 };
             let reach = (self.lane_gap / 2).min(32);
-            // The stubs on this side of the event fan out over the room before the next column.
+            // The stubs on this side of the event fan out over the room before the next column. Dividing that room by
+            // `siblings + 1/2` leaves half a spacing after the last stub.
             let room = self.times.get(plan.columns[message.sent] + 1).unwrap_or(&self.size.time) - from.time;
             let spacing = (room * 2 / (2 * siblings + 1)).max(STUB_SPACING);
             return Curve::bent(from, from.offset(spacing * (rank + 1), side * reach), 0);

@@ -114,8 +114,10 @@ impl<'a> Plan<'a> {
         let is_bold = !matches!(style, Style::Message | Style::Event);
 
         let mut block = Block::new(text, is_bold, width, lines);
-        // The Lab's timeline can be saved as an image, which has no tooltip with the full text.
-        if self.is_compact && block.lines.last().is_some_and(|(line, _)| line.ends_with('…')) {
+        // A compact timeline, which is the Lab's, can be saved as an image. That has no tooltip with the full text, so
+        // a truncated label gets more room.
+        let is_truncated = block.lines.last().is_some_and(|(line, _)| line.ends_with('…'));
+        if self.is_compact && is_truncated {
             block = Block::new(text, is_bold, 180, if style == Style::Network { 6 } else { 3 });
         }
         Label { block, style, color: None, anchor, is_optional: false }

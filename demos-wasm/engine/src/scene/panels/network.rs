@@ -114,7 +114,8 @@ impl Network {
         self.tiers.iter().flatten().filter_map(|card| card.node)
     }
 
-    /// Returns the pairs of nodes between which a link is drawn, sorted and without duplicates.
+    /// Returns the pairs of nodes between which a link is drawn, sorted and without duplicates. There are none if the
+    /// panel shows [only cards](Self::cards_only).
     fn pairs(&self, stage: &Stage<'_>) -> Vec<(NodeId, NodeId)> {
         let recent =
             stage.log.messages().take(RECENT_MESSAGES).map(|(_, flight, _)| (flight.from, flight.to));
@@ -182,7 +183,8 @@ impl Network {
 
             // A tier ends with a line for its captions, which messages can use too.
             let gap = if tier + 1 < self.tiers.len() { scaled(self.tier_gap) + 8 } else { 0 };
-            y += (gap.max(room_below) - LINE - 4).max(0);
+            let caption_height = LINE + 4;
+            y += (gap.max(room_below) - caption_height).max(0);
         }
 
         (y, arcs)

@@ -58,7 +58,8 @@ impl Drawing {
         let is_wide = self.pick(true, false);
         if is_wide && rows.len() <= COLUMNS_MAX {
             let (columns_height, column_cells) = self.in_columns(rows);
-            if rows.iter().all(|row| row.len() == 1) || height > HEIGHT_MAX.max(columns_height) {
+            let columns_fit_better = height > HEIGHT_MAX && columns_height < height;
+            if rows.iter().all(|row| row.len() == 1) || columns_fit_better {
                 height = columns_height;
                 cells = column_cells;
             }
@@ -157,7 +158,7 @@ impl Drawing {
                 let body_height = if card.id.is_client() {
                     person_height
                 } else {
-                    heights[0] - button_room(card) - self.text_height() - 2
+                    heights[0] - button_room(card) - self.fault_height()
                 };
                 let wire_y = height / 2 - 24;
                 tops[0] = (wire_y - body_height / 2).min(inner_height - heights[0]).max(0);
@@ -186,6 +187,11 @@ impl Drawing {
         self.pick(20, 17)
     }
 
+    /// The height of the line outside a server's box that stays free for a fault, such as “crashed”.
+    fn fault_height(&self) -> i64 {
+        self.text_height() + 2
+    }
+
     fn field_height(&self) -> i64 {
         self.pick(31, 25)
     }
@@ -211,7 +217,7 @@ impl Drawing {
 
     /// Draws a server as a box that holds its caption, timer and fields. A line on `side` stays free for a fault.
     fn draw_server_card(&mut self, card: &NodeCard, area: Rect, side: Side) {
-        let fault_height = self.text_height() + 2;
+        let fault_height = self.fault_height();
         let top = area.y + if side == Side::Above { fault_height } else { 0 };
         let body = Rect::new(area.x, top, area.width, area.height - fault_height);
         let actor = self.card_actor(card, Silhouette::Server, body.center(), body.width - 24).caption(side);
@@ -349,7 +355,9 @@ impl Drawing {
                 *label = lines.splitn(2, '\n').map(shorten).collect::<Vec<_>>().join("\n");
             }
 
-            let center = area.center().offset((2 * index + 1 - count) * width / 2, 0);
+            // The row is centered: three buttons are -2, 0 and 2 half widths from the middle.
+            let half_widths = 2 * index + 1 - count;
+            let center = area.center().offset(half_widths * width / 2, 0);
             self.put(button.compact().min_size(width, TARGET_SIZE), center);
         }
     }

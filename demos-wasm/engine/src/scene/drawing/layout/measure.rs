@@ -276,9 +276,10 @@ pub(crate) fn wrapped(token: &Token, width: i64, metrics: Metrics) -> Token {
 
     let mut lines: Vec<String> = Vec::new();
     for paragraph in metrics.named(text).lines() {
-        let first = lines.len();
+        let paragraph_start = lines.len();
         for word in paragraph.split(' ') {
-            if let Some(line) = lines[first..].last_mut() {
+            // A word may extend only a line of its own paragraph, so the first word always starts a new line.
+            if let Some(line) = lines[paragraph_start..].last_mut() {
                 let longer = format!("{line} {word}");
                 if metrics.width(&longer, token.is_bold, token.scale) <= width {
                     *line = longer;

@@ -98,6 +98,7 @@ impl Network {
 
     /// Labels the walls and the link faults, wherever there is room. Walls with the same label share it.
     pub(crate) fn paint_labels(&self, painter: &mut Painter<'_>) {
+        // The empty text counts as written, which skips the walls without a label.
         let mut written = vec![""];
         for wall in &self.walls {
             if !written.contains(&wall.label.as_str()) && painter.wall_label(wall) {
@@ -243,10 +244,12 @@ impl Planner<'_, '_> {
 /// Finds a detour for a path that works but meets a wall. If there is no short one, the wall gets a gap instead.
 fn avoid_walls(painter: &Painter<'_>, path: &Path, ends: Option<[End<'_>; 2]>, walls: &[Wall]) -> Path {
     let is_blocked = walls.iter().any(|wall| wall.crosses(path));
+    // A detour may add half of the path's length, plus a fixed allowance.
+    let is_short = |detour: &Path| detour.length() < path.length() * 3 / 2 + 40;
     if is_blocked
         && let Some(ends) = ends
         && let Some(detour) = find_path(ends, 0, &painter.obstacles, walls, painter.bounds)
-        && detour.length() < path.length() * 3 / 2 + 40
+        && is_short(&detour)
     {
         return detour;
     }

@@ -164,8 +164,10 @@ fn groups<'a>(drawing: &'a Drawing, stage: &Stage<'_>) -> Vec<Group<'a>> {
         for &actor in actors {
             let (joined, apart): (Vec<_>, Vec<_>) =
                 groups.into_iter().partition(|group| group.iter().any(|other| reaches(actor, other)));
+            let mut merged: Group<'a> = joined.concat();
+            merged.push(actor);
             groups = apart;
-            groups.push([joined.concat(), vec![actor]].concat());
+            groups.push(merged);
         }
         groups
     };
@@ -174,12 +176,15 @@ fn groups<'a>(drawing: &'a Drawing, stage: &Stage<'_>) -> Vec<Group<'a>> {
     let mut groups = components(&actors);
 
     let (clients, servers): (Group<'a>, Group<'a>) = actors.iter().partition(|actor| actor.node.is_client());
-    // Two servers form a cluster only if they talk to each other.
-    let is_pair = match servers[..] {
+    let servers_form_cluster = match servers[..] {
+        // Two servers count only if the demo draws a permanent wire between them, whether or not its link is cut.
         [a, b] => drawing.wires.iter().any(|wire| !wire.is_quiet && wire.joins(a.node, b.node)),
-        _ => false,
+        _ => servers.len() > 2,
     };
-    if groups.len() == 1 && (servers.len() > 2 || is_pair) {
+
+    // A single group may be connected only through its clients. To find out, group the servers without them. If the
+    // servers' own links connect them, the result is a single group again.
+    if groups.len() == 1 && servers_form_cluster {
         groups = components(&servers);
         // A client joins a group only if it reaches no other.
         for client in clients {
@@ -311,7 +316,8 @@ impl Plan<'_> {
             let high = far.iter().map(|actor| axis.across(actor.center) - axis.radius(actor)).min()?
                 - half_thickness;
 
-            // Between two large actors, the wall is nearly as long as they are.
+            // Between two large actors, the wall is nearly as long as they are. Swapping `cos` and `sin` measures an
+            // actor along the wall instead of across it.
             let extent = |group: &[&Actor]| {
                 group.iter().map(|actor| Axis { cos: axis.sin, sin: axis.cos }.radius(actor)).max()
             };
@@ -402,10 +408,10 @@ impl Plan<'_> {
             .flights
             .iter()
             .filter(|message| [message.from, message.to].contains(&actor.node));
+        let needs_closed_wall = self.is_switched_off(members) || actor.silhouette == Silhouette::Disc;
         if !link.is_visible
-            || self.is_switched_off(members)
-            || actor.silhouette == Silhouette::Disc
-            || !messages.all(|message| link.wire.joins(message.from, message.to))
+            || needs_closed_wall
+            || messages.any(|message| !link.wire.joins(message.from, message.to))
         {
             return None;
         }
@@ -541,7 +547,9 @@ fn around(hull: &[Point], padding: i64, bounds: Rect) -> Vec<Point> {
         // The arc sweeps between the normals of the corner's two edges. A slight bend needs only one point.
         let from = corner.beside(corner, before, -1_000);
         let to = corner.beside(after, corner, -1_000);
-        let shares: &[i64] = if from.distance(to) > 600 { &[0, 330, 670, 1_000] } else { &[500] };
+        // Both normals are 1,000 units long, so their tips are 600 apart at a bend of about 35 degrees.
+        let is_sharp = from.distance(to) > 600;
+        let shares: &[i64] = if is_sharp { &[0, 330, 670, 1_000] } else { &[500] };
         for &share in shares {
             let at = corner.step(from.towards(to, share), padding);
             let x = at.x.min(bounds.right()).max(bounds.x);

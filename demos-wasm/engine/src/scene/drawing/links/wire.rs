@@ -112,11 +112,16 @@ impl Drawing {
         }
 
         let is_linked = |a, b| !stage.is_blocked(a, b) || !stage.is_blocked(b, a);
+        // The actor in between may be `a` or `b` itself, which covers a link that still works in one direction.
+        let is_connected = |a: NodeId, b: NodeId| {
+            self.actors.iter().any(|actor| is_linked(a, actor.node) && is_linked(actor.node, b))
+        };
+
         let mut wires: Vec<Wire> = Vec::new();
         for action in stage.log.interventions {
             if let Intervention::Cut(a, b) = action.what
                 && stage.is_blocked(a, b)
-                && self.actors.iter().any(|actor| is_linked(a, actor.node) && is_linked(actor.node, b))
+                && is_connected(a, b)
                 && !self.wires.iter().chain(&wires).any(|wire| wire.joins(a, b))
             {
                 wires.push(Wire::new(a.min(b), a.max(b)).quiet(true));

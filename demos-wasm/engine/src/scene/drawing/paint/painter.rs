@@ -12,6 +12,10 @@ use crate::sim::NodeId;
 use crate::view::Html;
 use crate::view::geometry::Tenths;
 
+/// The distance from the center of a line of text down to its baseline, by which SVG positions it, as a percentage of
+/// the font size. This is about half the height of a capital letter.
+const BASELINE_DROP_PERCENT: i64 = 35;
+
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct TextStyle {
     pub(crate) font: i64,
@@ -61,7 +65,8 @@ impl Painter<'_> {
             && !self.occupied.iter().chain(&self.badges).any(|obstacle| obstacle.overlaps(rect))
     }
 
-    /// Writes one line of text, centered on `center`.
+    /// Writes one line of text, centered on `center`, and records its area. Node IDs in the text, such as `S1`, are
+    /// replaced by the nodes' display names.
     pub(crate) fn text(&mut self, text: &str, center: Point, style: TextStyle) {
         if text.is_empty() {
             return;
@@ -71,7 +76,7 @@ impl Painter<'_> {
         let width = text_width(&text, style.is_bold, style.font);
         let separator = if style.class.is_empty() { "" } else { " " };
         let weight = if style.is_bold { " bold" } else { "" };
-        let baseline = center.y + style.font * 35 / 100;
+        let baseline = center.y + style.font * BASELINE_DROP_PERCENT / 100;
 
         // `textLength` keeps the label inside its box in any font, even before the web font has loaded.
         put!(

@@ -36,7 +36,9 @@ impl GuidedSelection {
             Fate::InFlight(_) => true,
             Fate::Delivered => has_token && self.deliveries_left > 0,
             Fate::Lost => {
-                let is_current = ended_step > self.repaired && !self.working.contains(&link);
+                // `None` is less than any step, so without a repair, every loss passes this test.
+                let is_after_repair = ended_step > self.repaired;
+                let is_current = is_after_repair && !self.working.contains(&link);
                 has_token && is_current && self.losses_shown < LOSSES_MAX
             }
         };
