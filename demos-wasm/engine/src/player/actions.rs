@@ -91,7 +91,9 @@ impl Player {
             self.leave_example();
         }
 
-        if self.run.is_guided() || self.mode.is_recorded() && self.run.follows_script() {
+        let must_take_over = self.run.is_guided() || (self.mode.is_recorded() && self.run.follows_script());
+        if must_take_over {
+            // Check first, so that a refused intervention doesn't cancel the cues.
             if !self.run.can(at, intervention) {
                 return false;
             }

@@ -203,10 +203,13 @@ impl Comparison {
     /// Plays both runs ahead until they diverge or the look-ahead limit is reached.
     fn look_ahead(&mut self, first: &DemoRun) {
         // Ignore interventions that come well after a known difference, because they can't affect it.
-        let end = self.difference.as_ref().map_or(u64::MAX, |found| found.at.0 + 2 * TIME_TOLERANCE);
-        let before =
-            |run: &DemoRun| run.interventions().partition_point(|intervention| intervention.at.0 <= end);
-        if first.interventions()[..before(first)] != self.ahead.interventions()[..before(&self.ahead)] {
+        let time_limit = self.difference.as_ref().map_or(u64::MAX, |found| found.at.0 + 2 * TIME_TOLERANCE);
+        let relevant_count = |run: &DemoRun| {
+            run.interventions().partition_point(|intervention| intervention.at.0 <= time_limit)
+        };
+        let is_outdated = first.interventions()[..relevant_count(first)]
+            != self.ahead.interventions()[..relevant_count(&self.ahead)];
+        if is_outdated {
             self.ahead.replay(first.interventions().to_vec());
             self.examined = 0;
             self.agreed = opened_at(&self.ahead);
@@ -215,8 +218,8 @@ impl Comparison {
 
         // Round the limit to a multiple of `AHEAD`, so that opening a link to this position finds the same difference
         // as playing up to it.
-        let end = (first.position() / AHEAD + 2) * AHEAD;
-        while self.difference.is_none() && self.examined < end {
+        let step_limit = (first.position() / AHEAD + 2) * AHEAD;
+        while self.difference.is_none() && self.examined < step_limit {
             self.check_next_steps();
         }
     }
@@ -386,7 +389,8 @@ impl Player {
         }
 
         // If the reader has chosen only the option, don't scroll away before they choose its value.
-        if value.is_none() && !is_flag { PageRequest::None } else { PageRequest::Look }
+        let awaits_value = value.is_none() && !is_flag;
+        if awaits_value { PageRequest::None } else { PageRequest::Look }
     }
 
     /// Opens a second run in which an option has another value. Both runs move to the point where they diverge, except

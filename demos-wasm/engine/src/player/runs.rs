@@ -159,8 +159,9 @@ impl Player {
         self.synchronize();
     }
 
-    /// Restarts free play from the opening. If the scenario rejects the options, another scenario that accepts them is
-    /// used. Returns `false` if there is none.
+    /// Restarts free play from the opening. If the scenario in `settings` rejects the options, the first one that accepts
+    /// them is used instead. Superseded scenarios are never tried as a substitute. Returns `false`, and shows why
+    /// `settings` were rejected, if there is none.
     fn restart_free_play(&mut self, settings: Settings) -> bool {
         let superseded = self.figure.superseded_runs();
         let others = self.figure.scenarios().into_iter().filter(|other| !superseded.contains(&other.id));
@@ -328,7 +329,8 @@ impl Player {
         let actions = previous.run.interventions();
         let is_continued =
             previous.settings == self.settings && self.run.interventions().starts_with(actions);
-        if !is_continued && has_actions(&previous.run) || !previous.run.branches().is_empty() {
+        let would_lose_actions = !is_continued && has_actions(&previous.run);
+        if would_lose_actions || !previous.run.branches().is_empty() {
             self.earlier_runs.push(previous);
             if self.earlier_runs.len() > EARLIER_RUNS_MAX {
                 self.earlier_runs.remove(0);

@@ -51,9 +51,11 @@ pub(super) struct Rush {
 }
 
 impl Rush {
-    /// Converts elapsed real time to playing time at the normal pace.
+    /// Converts elapsed real time to playing time at the normal pace, and deducts that from the rest of the response.
     pub(super) fn scale(&mut self, elapsed: u64) -> u64 {
-        let scaled = (elapsed.saturating_mul(self.duration) / RESPONSE_MAX).min(self.left).max(elapsed);
+        let rushed = elapsed.saturating_mul(self.duration) / RESPONSE_MAX;
+        // The speedup ends with the response, and a short response is never slowed down.
+        let scaled = rushed.min(self.left).max(elapsed);
         self.left = self.left.saturating_sub(scaled);
         scaled
     }

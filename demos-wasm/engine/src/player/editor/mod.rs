@@ -255,9 +255,9 @@ impl EditorPlayer {
 
         // `judge` needs an answer even if the reader gave none. In that case, `is_right` is `None`.
         let chosen = self.choice.unwrap_or(0);
-        let right = self.paper.judge(chosen).right;
-        let answer = if let Some(Choice::Answer(answer)) = right { answer } else { chosen };
-        let is_right = self.choice.and(right).map(|right| right == Choice::Answer(chosen));
+        let correct_choice = self.paper.judge(chosen).right;
+        let answer = if let Some(Choice::Answer(answer)) = correct_choice { answer } else { chosen };
+        let is_right = self.choice.zip(correct_choice).map(|(own, correct)| correct == Choice::Answer(own));
         self.outcome = Some(Outcome { is_right, answer, because: self.paper.judge(answer).because });
     }
 
