@@ -78,7 +78,9 @@ impl Exhaustive {
         // If the run did anything but start its nodes, or has lost a message already, the root omits some runs.
         let has_started =
             run.records().iter().take(roster.len()).all(|record| record.happening == EventKind::Start);
-        if !has_started || run.cluster().flights().len() != probe.flights().len() {
+        // The probe bypasses the network, so it still has every message that the nodes sent.
+        let has_lost_message = run.cluster().flights().len() != probe.flights().len();
+        if !has_started || has_lost_message {
             search.add_limitation(Limitation::Startup);
         }
         search
@@ -124,6 +126,7 @@ impl Exhaustive {
         self.rebuild(self.next);
         // Take the state out of `path` while `visit` borrows `self`.
         let Some(parent) = self.path.pop() else { return 0 };
+        // During startup, each step starts one node, so the depth is also the position of the next node to start.
         let actions = match parent.cluster.roster().ids().nth(self.depth) {
             Some(node) if self.depth < self.starts => vec![Action::Start(node)],
             _ => self.bounds.choices(&*parent.cluster, parent.spent),
@@ -158,13 +161,14 @@ impl Exhaustive {
         if used_random {
             self.add_limitation(Limitation::RandomNumbers);
         }
-        if read_clock && self.depth >= self.starts {
+        let is_after_startup = self.depth >= self.starts;
+        if read_clock && is_after_startup {
             self.add_limitation(Limitation::Clock);
         }
 
         // A violation counts even if the state exceeds the bounds.
         let violation = cluster.violations().first();
-        if violation.is_none() && self.depth >= self.starts && !self.bounds.admits(&*cluster) {
+        if violation.is_none() && is_after_startup && !self.bounds.admits(&*cluster) {
             self.add_limitation(Limitation::InFlight(self.bounds.in_flight));
             return next_seed;
         }

@@ -176,13 +176,15 @@ impl RandomSchedule {
         let end = run.position() + if stale_copies.is_some() { 3 * EVENTS_MAX } else { EVENTS_MAX };
 
         let mut injector = FaultInjector::new(hint, seed);
-        // Speed up every server's clock but one, so that the remaining server's timeouts expire last.
+        // If the hint allows a clock rate above 100 percent, speed up every server's clock but one, so that the
+        // remaining server's timeouts expire last.
         let slow = injector.below(run.roster().servers.into());
         for node in NodeId::all(run.roster().servers) {
             if hint.clock_max > 100 && node.index() != slow {
                 injector.pending.push(Intervention::Rate(node, hint.clock_max));
             }
         }
+        // `pending` is a stack, so the opening is applied first, in its own order.
         injector.pending.extend(hint.opening.iter().rev());
 
         let delays = Delays::new(hint, seed, run);

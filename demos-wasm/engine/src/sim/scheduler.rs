@@ -663,7 +663,7 @@ impl Scheduler {
             ScheduledEvent::Flush(_) => false,
         };
         // A resumed node handles its overdue timers before its waiting messages, so that it never acts on a lease that expired during
-        // the pause.
+        // the pause. The lowest rank wins, and `false` sorts before `true`.
         let rank = |due: &Due| {
             let is_overdue_timer = due.at < self.now && matches!(due.event, ScheduledEvent::Ring(..));
             (!is_overdue_timer, due.at, due.order)

@@ -44,7 +44,9 @@ impl Search {
             };
             let can_matter = update.to == held || self.can_matter(update.to, held, at);
             // Placing it now is pointless unless its value can be observed, or it would overwrite another open write.
-            if !(wanted.has(update.to) || can_matter || later.iter().any(is_uncovered_write)) {
+            let is_worth_placing =
+                wanted.has(update.to) || can_matter || later.iter().any(is_uncovered_write);
+            if !is_worth_placing {
                 moves.pop();
             }
             if update.to != held {
@@ -177,8 +179,8 @@ impl Search {
                 KnownEffect::Found(value) | KnownEffect::Changed(Update { from: Some(value), .. }) => {
                     add(&mut wanted.values, value);
                 }
-                // This failed compare-and-swap is still unplaced, so the register holds the value that it expected. Any
-                // other value lets it take effect.
+                // `observe` places a failed compare-and-swap as soon as it can. This one is still unplaced, so the
+                // register holds the value that it expected. Any other value lets it take effect.
                 KnownEffect::Missed(_) => wanted.any = configuration.held.is_some(),
                 KnownEffect::Changed(Update { from: None, .. }) => {}
             }

@@ -167,9 +167,10 @@ where
     /// Records the episode if it has changed. One that has just ended first gets its reading time.
     fn save_episode(&mut self, episode: &mut Episode) {
         let longest = episode.beats.iter().map(|beat| beat.text.split(' ').count()).max();
+        let lacks_reading_time = episode.read_by == 0;
         if let Some(words) = longest
             && !episode.is_open()
-            && episode.read_by == 0
+            && lacks_reading_time
         {
             episode.read_by = episode.shown_from.max(self.now().0 * 1_000) + self.reading_time(words);
         }

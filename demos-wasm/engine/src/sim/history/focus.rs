@@ -21,8 +21,11 @@ impl Past<'_> {
         let skipped = if view.is_reading { self.unrelated_steps() } else { Vec::new() };
 
         let is_candidate = |(step, record): &(usize, &Record)| {
-            let matters = record.weight == Weight::Important || !is_guided && self.is_request(*step);
-            record.note.is_some() || matters && !record.sentence.is_empty() && !skipped.contains(step)
+            if record.note.is_some() {
+                return true;
+            }
+            let matters = record.weight == Weight::Important || (!is_guided && self.is_request(*step));
+            matters && !record.sentence.is_empty() && !skipped.contains(step)
         };
         let latest = self.records.iter().enumerate().rfind(is_candidate).map(|(step, _)| step);
 
@@ -34,10 +37,11 @@ impl Past<'_> {
     /// Whether the latest step has a sentence that matters outside a guided run.
     pub(super) fn is_latest_narrated(&self) -> bool {
         let Some((record, earlier)) = self.records.split_last() else { return false };
-        let mut facts = self.facts.iter().rev().take_while(|fact| fact.step == earlier.len());
+        let latest_step = earlier.len();
+        let mut facts = self.facts.iter().rev().take_while(|fact| fact.step == latest_step);
         !record.sentence.is_empty()
             && (record.weight == Weight::Important
-                || self.is_request(earlier.len())
+                || self.is_request(latest_step)
                 || facts.any(|fact| fact.is_narrated))
     }
 
@@ -51,7 +55,8 @@ impl Past<'_> {
         };
         let origin = std::iter::successors(Some(latest), cause).last().and_then(|record| record.node);
 
-        let mut sent = self.flights.iter().rev().take_while(|flight| flight.sent_by == earlier.len());
+        let latest_step = earlier.len();
+        let mut sent = self.flights.iter().rev().take_while(|flight| flight.sent_by == latest_step);
         origin.is_some_and(|origin| origin.is_client() && origin != node)
             && latest.violation.is_none()
             && latest.node != Some(node)
