@@ -69,7 +69,7 @@ fn parse_admin_command(text: &str) -> Option<Command> {
     if verb == "voters" {
         let mut voters = Servers::NONE;
         for digit in object.chars() {
-            // Only the digits 1 to 7 are valid.
+            // Only the digits 1 to 7 are valid: base 8 rejects 8 and 9, and the subtraction rejects 0.
             let number = u8::try_from(digit.to_digit(8)?).ok()?;
             voters = voters.with(NodeId(number.checked_sub(1)?));
         }

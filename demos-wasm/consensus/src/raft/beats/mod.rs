@@ -195,6 +195,7 @@ fn last_missing_voter(world: &World<Member>, client: &Client) -> Option<NodeId> 
 /// Lists the servers that acknowledged a retried write, if the leader needed every one of them. The retries leave no
 /// room in the episode for the beat of the commit.
 fn bare_majority(world: &World<Member>, leader: NodeId, client: &Client) -> Option<String> {
+    // A limit of two attempts would allow a retry only during the first.
     let is_first_attempt = client.requests.may_retry(2);
     if is_first_attempt {
         return None;

@@ -175,7 +175,7 @@ impl<'a> Cluster<'a> {
                 let voters = configuration.voters.count();
                 Beat::outcome(format!("The change is complete: a majority is {} of {voters}", voters / 2 + 1))
             }
-            // This may be shown after a later entry's commit.
+            // Indexes start at 1, so a greater length means that a later entry has committed too.
             _ if committed.len() > index.0 as usize => Beat::outcome(format!(
                 "The cluster committed {} before later entries",
                 name(server, index, &entry)
@@ -194,8 +194,9 @@ impl<'a> Cluster<'a> {
         // Terms never decrease along a log, so this entry can't be committed after one from a later term.
         if has_later_term_committed {
             let previous = holder.log().get(index.previous());
-            if previous.is_some_and(|entry| entry.term == term && !self.is_committed(index.previous(), entry))
-            {
+            let is_previous_lost_too = previous
+                .is_some_and(|entry| entry.term == term && !self.is_committed(index.previous(), entry));
+            if is_previous_lost_too {
                 return Beat::outcome(format!("All of term {term}’s uncommitted entries are lost"))
                     .shown_as(format!("Term {term}’s remaining entries can never commit"));
             }
@@ -260,12 +261,18 @@ impl<'a> Cluster<'a> {
             .or_else(|| self.leadership(leader))
     }
 
-    /// The status of a cluster without a working leader, if elections are manual.
+    /// The status of a cluster that the caller has found to have no healthy leader. `None` if elections are automatic,
+    /// or if an outdated leader has yet to step down.
     fn manual_status(&self) -> Option<Beat> {
-        // A leader that reaches a majority is about to see a later term.
-        if !self.has_manual_elections()
-            || self.active().any(|server| server.is_leader() && self.reaches_majority(server))
-        {
+        if !self.has_manual_elections() {
+            return None;
+        }
+
+        // The cluster has no healthy leader, so a leader whose links do reach a majority must be in an outdated term.
+        // It will step down without the reader's help, once it hears of the later term.
+        let has_outdated_leader =
+            self.active().any(|server| server.is_leader() && self.reaches_majority(server));
+        if has_outdated_leader {
             return None;
         }
 

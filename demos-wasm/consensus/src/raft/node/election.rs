@@ -171,7 +171,8 @@ impl Server {
     pub(super) fn should_ignore(&self, message: &Message) -> bool {
         let Message::RequestVote { term, is_transfer: false, .. } = *message else { return false };
         let is_current_term_ignored = term == self.term() && self.config.rules.promise_outlasts_term;
-        (term > self.term() || is_current_term_ignored) && self.config.is_sticky() && self.has_active_leader()
+        let is_term_ignored = term > self.term() || is_current_term_ignored;
+        is_term_ignored && self.config.is_sticky() && self.has_active_leader()
     }
 
     /// Returns whether the message is a pre-vote request that arrives while this server has an active leader. Such a

@@ -65,6 +65,7 @@ impl Server {
         out: &mut Out,
     ) {
         explain!(routine, out, "receives a {operation} from {client}");
+        // For a leader, `known_leader` is the target of a leadership transfer.
         if !self.is_leader() || self.known_leader().is_some() {
             self.explain_redirect(out);
             out.send(client, Message::Redirect { serial, leader: self.known_leader() });

@@ -61,6 +61,7 @@ impl Server {
 
     /// Becomes a follower of the sender and returns `true`, unless the message is from an earlier term.
     fn accept_leader(&mut self, from: NodeId, term: Term, out: &mut Out) -> bool {
+        // `handle_message` has already adopted a later term, so a different term is an earlier one.
         if term != self.term() {
             explain!(routine, out, "rejects the message from {from}: {}", self.stale_term_reason(term));
             return false;

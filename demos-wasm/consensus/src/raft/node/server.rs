@@ -276,7 +276,7 @@ impl Server {
             return;
         }
 
-        let is_transferring = self.known_leader().is_some();
+        let is_transferring = self.leader().is_some_and(|leader| leader.transferee.is_some());
         match command {
             _ if !self.is_leader() => self.redirect_to_leader(out),
             Command::Operate(_) if is_transferring => self.redirect_to_leader(out),

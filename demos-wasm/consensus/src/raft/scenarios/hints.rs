@@ -76,6 +76,7 @@ pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
         return if reach(now, links, old).len() >= majority(now) {
             format!("{old} is the only leader, so it has the latest value. Select it, then Isolate.")
         } else if up(now).count() <= majority(now) {
+            // The count includes `old`, and the others need a majority without it.
             "Too few servers are running to elect another leader. Restart a crashed server.".to_owned()
         } else if clients(now).iter().any(|&id| are_connected(links, id, old)) {
             format!("{old} is cut off from the other servers. {advance} until they elect a new leader.")

@@ -89,7 +89,7 @@ fn timed_out_first(cluster: &Cluster<'_>, candidate: &Server) -> Option<u64> {
         events.filter(|logged| *logged.event == Event::TimedOut(candidate.term())).collect();
     let earliest = timeouts.last()?;
 
-    let is_tied = matches!(timeouts[..], [.., second, first] if second.at == first.at);
+    let is_tied = matches!(timeouts[..], [.., runner_up, _] if runner_up.at == earliest.at);
     if earliest.node == candidate.id && !is_tied { Some(earliest.at.0) } else { None }
 }
 

@@ -36,7 +36,9 @@ pub(super) fn focus(cluster: &Cluster<'_>, messages: &[Sent<'_>]) -> Vec<Message
     for transit in in_order(in_flight.iter().filter(is_eligible), |transit| Reverse(entry_count(transit))) {
         let is_wanted = is_news(cluster, tally, transit) || (!has_news && transit.message.is_heartbeat());
         let direction = (transit.from, transit.to);
-        if is_wanted && chosen.iter().all(|other| other.is_delayed || (other.from, other.to) != direction) {
+        let is_direction_taken =
+            chosen.iter().any(|other| !other.is_delayed && (other.from, other.to) == direction);
+        if is_wanted && !is_direction_taken {
             chosen.push(transit);
         }
     }

@@ -143,7 +143,8 @@ fn outline_copies(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: &Tally<'_
     // The copies share one outline if all their rows are adjacent. Otherwise each gets its own, because outlines around
     // some neighbors would look like separate groups.
     let are_adjacent = members.windows(2).all(|pair| pair[0].0 + 1 == pair[1].0);
-    for run in members.chunk_by(|_, _| are_adjacent) {
+    let rows_per_outline = if are_adjacent { members.len().max(1) } else { 1 };
+    for run in members.chunks(rows_per_outline) {
         if let Some(from) = drawing.area(cell(run[0], first))
             && let Some(to) = drawing.area(cell(run[run.len() - 1], &last))
         {

@@ -68,8 +68,10 @@ fn is_change_current(cluster: &Cluster<'_>, server: &Server) -> bool {
     let voters = server.configuration.voters;
     let mut recent = cluster.events().take_while(|logged| cluster.is_recent(logged.at));
 
+    // Indexes start at 1, so the number of committed entries is also the last committed index.
+    let is_uncommitted = cluster.ghost.committed().len() < server.configuration_index.0 as usize;
     recent.any(|logged| matches!(logged.event, Event::Configured(_)))
-        || cluster.ghost.committed().len() < server.configuration_index.0 as usize
+        || is_uncommitted
         || cluster.running().any(|other| voters.has(other.id) && other.configuration.voters != voters)
 }
 

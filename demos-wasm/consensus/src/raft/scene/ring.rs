@@ -181,6 +181,7 @@ fn caption(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, shows_time
     // One line fits above or below the ring. A taller caption would lie beside the server, on its links.
     let node_count = cluster.world.nodes().len();
     // The bottom is halfway around the ring. In a wide drawing, both nodes next to that point count if none is on it.
+    // The distance is doubled, because that point is between two nodes if the count is odd.
     let is_at_bottom = (2 * server.id.index()).abs_diff(node_count) <= drawing.pick(1, 0);
     if lines.len() > 1 && (is_at_top || is_at_bottom) {
         lines = vec![Token::row(lines).gap(6)];
@@ -205,6 +206,7 @@ fn status(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server) -> Option<T
         "follower" if cluster.focus == Focus::Membership => configuration(cluster, server).map(word),
         "follower" if honors_lease(cluster, server) => Some(Token::note("won’t vote yet")),
         "follower" => None,
+        // In a split vote, every running server is a candidate.
         _ if cluster.is_split() => None,
         _ if server.holds_lease() => Some(lease(cluster, server)),
         "pre-candidate" => Some(word(drawing.pick("pre-candidate", "pre-vote"))),

@@ -130,14 +130,14 @@ impl Cluster<'_> {
 
         // The button restarts several servers at the same instant, which counts as one action.
         let is_restart = |what| matches!(what, Intervention::Restart(_));
-        let is_single_restart =
-            actions.next().is_none_or(|previous| previous.at < last.at || !is_restart(previous.what));
+        let is_group_restart =
+            actions.next().is_some_and(|previous| previous.at >= last.at && is_restart(previous.what));
         let was_leader = |id: NodeId| self.crashed.iter().any(|server| server.id == id && server.is_leader());
 
         let action = match last.what {
             Intervention::Crash(id) if was_leader(id) => format!("You crashed {id}, the leader."),
             Intervention::Crash(id) => format!("You crashed {id}."),
-            Intervention::Restart(id) if is_single_restart => format!("You restarted {id}."),
+            Intervention::Restart(id) if !is_group_restart => format!("You restarted {id}."),
             _ => "You restarted the servers.".to_owned(),
         };
         format!("{action} {}", self.outcome(last.step))

@@ -322,6 +322,7 @@ impl<'a> Table<'a> {
 
     /// The column of timers, the column of votes, and the gap before the logs. Together, they take twice `width`.
     fn election_columns(&self, election: &Election<'_>, width: i64) -> [Part; 3] {
+        // The tokens' scale is in percent, and grows with the height of a row.
         let scale = self.drawing.pick(self.slot_height * 3, (self.slot_height * 9 / 2).min(105));
         let (color, style) = election.votes_frame();
 
@@ -402,6 +403,7 @@ impl<'a> Table<'a> {
                 }
                 None => Part::space(),
             };
+            // A folded column and its cells are named after index 0, which no entry has.
             Part::stack([slot]).named(cell(server.id, index.unwrap_or(0)))
         });
         column.named(format!("index {}", index.unwrap_or(0)))

@@ -194,9 +194,10 @@ impl<'a> Tally<'a> {
     /// it, as in Figure 8 of the Raft paper, matters more than the votes that elected the leader.
     pub(super) fn headline(cluster: &Cluster<'a>) -> Option<Self> {
         let focal = Self::focal(cluster)?;
+        let is_from_own_term = false;
         if focal.kind == Kind::Votes
             && cluster.log.shows_manual_elections()
-            && let Some(copies) = Self::replication(cluster, focal.server, false)
+            && let Some(copies) = Self::replication(cluster, focal.server, is_from_own_term)
             && !copies.has_succeeded
             && focal.server.configuration.decides(copies.members)
         {
