@@ -19,6 +19,7 @@ pub(super) fn beat(step: &Step<'_, Node>) -> Option<Beat> {
 
     // A desk's step is a timeout, a command from the reader (nothing received), or the arrival of a reply.
     let beat = match (step.received, step.sent) {
+        // A timeout that changes `raise` without sending anything has abandoned a write.
         (_, None) if step.is_timeout && desk.raise != step.after.desk()?.raise => {
             Beat::outcome(format!("{id} gives up, unsure whether it wrote"))
         }
@@ -97,8 +98,10 @@ pub(super) fn status(moment: &Moment<'_, Etcd>) -> Option<Beat> {
     let (latest, _) = price(server.store.versions())?;
     let shown = price(&shop.heard).map(|(amount, _)| amount);
     let has_caught_up = shop.next > revision;
-    // Revision 0 means none: the watch has no start revision, and the shop isn't listing the keys.
-    let watches_from_now = shop.asked.0 == 0 && shop.next.0 > 0;
+    // Both fields use revision 0 for "none".
+    let has_start_revision = shop.asked.0 > 0;
+    let has_listed_keys = shop.next.0 > 0;
+    let watches_from_now = has_listed_keys && !has_start_revision;
 
     Some(match obstacle(moment, SHOP, STORE) {
         Some(_) if is_active(moment, STORE) => Beat::outcome("No events reach the shop for now"),

@@ -125,6 +125,7 @@ impl Node {
                 self.announce(out);
             }
 
+            // A server skips to the next arm if it has already asked the higher servers, or if there are none.
             Event::Start | Event::Command(()) | Event::Timeout(())
                 if self.role != Role::Asks && out.peers().any(|peer| peer > id) =>
             {

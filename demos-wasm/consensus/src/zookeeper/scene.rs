@@ -151,7 +151,10 @@ impl View<'_, '_> {
         let parent = if rules.predecessor {
             None
         } else {
-            let width = drawing.bounds().width * 9 / 10 - 12;
+            // Each watch is a vertical line from a znode to the bar, so the bar spans most of the drawing.
+            let width_percent = 90;
+            let side_margin = 6;
+            let width = drawing.bounds().width * width_percent / 100 - 2 * side_margin;
             let bar = Token::chip("the whole queue").style(Style::Outline).min_size(width, 0);
             Some(Part::from(bar).named("queue"))
         };
@@ -365,7 +368,11 @@ impl View<'_, '_> {
         let parts = label.into_iter().chain([badge]);
         let mark = drawing.pick(Token::column(parts.clone().rev()).gap(3), Token::column(parts).gap(0));
         let (width, height) = drawing.size_of(&mark);
-        let lift = drawing.pick(13 - height / 2, height / 2 + 2);
+
+        // The height of the mark's center above the arc.
+        let top_above_arc = 13;
+        let bottom_above_arc = 2;
+        let lift = drawing.pick(top_above_arc - height / 2, bottom_above_arc + height / 2);
 
         let center =
             if is_arc { midpoint.offset(0, -rise - lift) } else { midpoint.offset(width / 2 + 6, 0) };

@@ -148,11 +148,11 @@ impl<'a> Picture<'a> {
 
     /// Whether the shop shows an old price, and not only because a single event is on its way.
     fn is_stale(&self) -> bool {
-        let mut flights = self.moment.world.flights().iter();
-        !self.shop.heard.is_empty()
-            && euros(&self.shop.heard) != euros(self.server.store.versions())
-            && !flights
-                .any(|flight| matches!(&flight.message, Message::News(_, events, _) if events.len() == 1))
+        let is_single_event =
+            |message: &Message| matches!(message, Message::News(_, events, _) if events.len() == 1);
+        let shows_old_price =
+            !self.shop.heard.is_empty() && euros(&self.shop.heard) != euros(self.server.store.versions());
+        shows_old_price && !self.moment.world.flights().iter().any(|flight| is_single_event(&flight.message))
     }
 
     /// Whether a partition between etcd and the shop has recently healed.

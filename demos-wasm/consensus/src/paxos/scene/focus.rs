@@ -84,9 +84,9 @@ impl Focus {
         // A third ballot reduces `other` to its latest phase. If `other` caused a rejection, its promises must stay
         // visible, so there is room only until it reaches phase 2.
         let cites_higher_ballot = cited >= Some(subject);
-        let has_room =
-            !cites_higher_ballot || ballots[1..].iter().all(|history| history.proposed().is_none());
-        if has_room && let Some(highest) = highest {
+        let is_other_in_phase_2 = || ballots.get(1).is_some_and(|history| history.proposed().is_some());
+        let would_hide_promises = cites_higher_ballot && is_other_in_phase_2();
+        if !would_hide_promises && let Some(highest) = highest {
             ballots.push(History::of(log, highest));
         }
 

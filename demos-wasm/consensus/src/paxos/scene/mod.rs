@@ -616,7 +616,8 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// The acceptor and the value of the report that matters most to a ballot's proposer.
+    /// The acceptor and the value of the report that matters most to a ballot's proposer. `None` if there is no report,
+    /// or if the best one has the proposer's own value and isn't from the leftmost ballot.
     fn best_report(&self, history: &History) -> Option<(NodeId, Value)> {
         let leftmost = self.ballots[0].ballot;
         let reports = self.servers.iter().filter_map(|id| Some((*id, history.reported(*id)?)));
@@ -666,9 +667,9 @@ impl<'a> Picture<'a> {
         let Some((id, value)) = self.best_report(history) else { return };
         let Some(proposed) = history.proposed() else { return };
 
-        // Without the rule, a proposal can equal the reported value only by coincidence.
         let is_wide = self.drawing.pick(true, false);
         let is_proposed = proposed == value;
+        // Without `adopts`, a proposal equals the reported value only by coincidence, so no path should link the two.
         let is_drawn = if is_proposed { adopts } else { is_wide };
         if !is_drawn || !history.is_counted(id) {
             return;

@@ -96,6 +96,7 @@ fn entries(drawing: &mut Drawing, log: &EventLog<'_>) -> Vec<Entry> {
             continue;
         };
 
+        // Each write raises the zxid and the price by 1, so a gap between the zxids of two reads is a skipped price.
         if let Some(previous) = last_read
             && previous + 1 < zxid
         {
