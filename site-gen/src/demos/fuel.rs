@@ -67,11 +67,13 @@ pub(super) fn instrument(wasm: &[u8], limits: Limits) -> Result<Vec<u8>, BinaryR
             }
             Payload::CodeSectionStart { .. } => {}
             Payload::CodeSectionEntry(body) => {
-                let results = outline.results.get(code.len() as usize).copied().flatten();
-                let results = results.filter(|_| limits == Limits::FuelAndDepth);
-                code.raw(&rewrite(wasm, &body, results, counters)?);
-                // Write the section after its last function.
-                if code.len() as usize == outline.results.len() {
+                // Bodies arrive in order, and `code` has one entry for each earlier body.
+                let body_index = code.len() as usize;
+                let results = outline.results.get(body_index).copied().flatten();
+                code.raw(&rewrite(wasm, &body, results, limits, counters)?);
+
+                let is_last_body = body_index + 1 == outline.results.len();
+                if is_last_body {
                     module.section(&code);
                 }
             }
@@ -158,18 +160,21 @@ fn add_exports(module: &mut Module, (count, entries): (u32, &[u8]), counters: Co
 }
 
 /// Returns a function's body with accounting added. The original instructions are copied byte for byte. `results` is
-/// the function's result type, or `None` to count only fuel and not depth.
+/// the function's entry in [`Outline::results`]. Counting depth needs a block of that type, so a function without one
+/// counts only fuel.
 fn rewrite(
     wasm: &[u8],
     body: &FunctionBody<'_>,
     results: Option<BlockType>,
+    limits: Limits,
     counters: Counters,
 ) -> Result<Vec<u8>, BinaryReaderError> {
     let sites = sites(body)?;
     // Calls to a leaf function aren't counted, because only its loops can run for long and it adds only one stack
     // frame.
     let has_calls = sites.iter().any(|(_, site)| matches!(site, Site::Call | Site::TailCall));
-    let depth_block = results.filter(|_| has_calls);
+    let needs_depth = has_calls && limits == Limits::FuelAndDepth;
+    let depth_block = if needs_depth { results } else { None };
 
     let mut copied = body.get_operators_reader()?.original_position();
     let mut code = wasm[body.range().start..copied].to_vec();

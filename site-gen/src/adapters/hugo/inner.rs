@@ -16,13 +16,27 @@ enum Dot {
     Value(BodyVisibility),
 }
 
+/// The circumstances in which a part of a template runs. The scale is that of a body's visibility, which is ordered
+/// from `Never` to `Always`.
+type When = BodyVisibility;
+
+/// Combines two circumstances with “and”: the more restrictive one decides.
+fn both(left: When, right: When) -> When {
+    left.min(right)
+}
+
+/// Combines two circumstances with “or”: the less restrictive one decides.
+fn either(left: When, right: When) -> When {
+    left.max(right)
+}
+
 /// An `if`, `with` or `range` block whose `end` hasn't been reached yet.
 #[derive(Clone, Copy)]
 struct Block {
     /// The circumstances in which the current branch runs, such as always or only in a preview.
-    branch: BodyVisibility,
+    branch: When,
     /// The circumstances in which the block's remaining `else` branches are reached.
-    rest: BodyVisibility,
+    rest: When,
     dot: Dot,
     /// Whether the current branch outputs the body whenever it runs.
     shows_body: bool,
@@ -32,6 +46,7 @@ struct Block {
     is_last: bool,
 }
 
+/// The state outside all blocks. Its three flags are also the initial ones of a new block.
 const ROOT: Block = Block {
     branch: Always,
     rest: Always,
@@ -78,7 +93,7 @@ pub(super) fn visibility(template: &str, parameters: Parameters<'_>) -> BodyVisi
         let words = action.trim_end_matches('-').split(|c: char| c.is_whitespace() || "()|,".contains(c));
         let output = reader.action(&Vec::from_iter(words.filter(|word| !word.is_empty())));
         if !is_in_comment {
-            shown = shown.max(output);
+            shown = either(shown, output);
             if let Some(block) = reader.blocks.last_mut() {
                 // A branch that fails the build hides nothing in a site that builds.
                 block.shows_body |= output == block.branch || action.contains("errorf ");
@@ -121,42 +136,52 @@ impl<'a> Reader<'a> {
         Never
     }
 
-    /// Starts a branch of a conditional block. `runs` gives the circumstances in which the branch is reached, and
-    /// `words` is its condition, which is empty for a plain `else`.
-    fn open(&mut self, words: &[&'a str], runs: BodyVisibility) {
-        let mut block = Block { branch: runs, rest: runs, dot: self.block().dot, ..ROOT };
+    /// Pushes a block for a new branch, which the template gets to in the circumstances `reached`.
+    ///
+    /// `words` is the keyword and its arguments, as in `if .Inner`, and is empty for a plain `else`. A branch without a
+    /// condition (`else`, `define` or `block`) runs whenever it is reached.
+    fn open(&mut self, words: &[&'a str], reached: When) {
+        let mut block = Block { branch: reached, rest: reached, dot: self.block().dot, ..ROOT };
+
         if let [keyword @ ("if" | "with" | "range"), condition @ ..] = words {
-            let body = self.evaluate(condition);
-            // When this branch runs, and when the `else` branches after it are reached.
-            let (branch, rest) = match in_production(condition, self.parameters) {
-                Some(true) => (Always, PreviewOnly),
-                Some(false) => (PreviewOnly, Always),
-                // The condition depends on the build but can't be evaluated, so either branch may be for previews.
-                None if condition.iter().any(|word| is_about_build(word)) => (PreviewOnly, PreviewOnly),
-                // A test of the body itself, or of how the shortcode is written, is not treated as hiding it.
-                None if body == Always || is_about_usage(condition) => (Always, Always),
-                None => (Conditional, Conditional),
-            };
+            let contains_body = self.evaluate(condition);
+            let (holds, fails) = self.outcomes(condition, contains_body);
+            block.branch = both(reached, holds);
+            block.rest = both(reached, fails);
+
             // `with` and `range` rebind `.`.
-            let dot = if *keyword == "if" { block.dot } else { Dot::Value(body) };
-            block = Block { branch: runs.min(branch), rest: runs.min(rest), dot, ..ROOT };
+            if *keyword != "if" {
+                block.dot = Dot::Value(contains_body);
+            }
         }
 
         self.blocks.push(block);
+    }
+
+    /// Returns when a condition holds, and when it fails. `contains_body` says when its value contains the body.
+    fn outcomes(&self, condition: &[&str], contains_body: BodyVisibility) -> (When, When) {
+        match in_production(condition, self.parameters) {
+            Some(true) => (Always, PreviewOnly),
+            Some(false) => (PreviewOnly, Always),
+            // The condition depends on the build but can't be evaluated, so either branch may be for previews.
+            None if condition.iter().any(|word| is_about_build(word)) => (PreviewOnly, PreviewOnly),
+            // A test of the body itself, or of how the shortcode is written, is not treated as hiding it.
+            None if contains_body == Always || is_about_usage(condition) => (Always, Always),
+            None => (Conditional, Conditional),
+        }
     }
 
     /// Determines whether a pipeline's value contains the shortcode's body, and records the result for any variables
     /// that the pipeline assigns.
     fn evaluate(&mut self, words: &[&'a str]) -> BodyVisibility {
         let assignment = words.iter().position(|word| [":=", "="].contains(word));
-        // Visibilities are ordered from `Never` to `Always`, so `max` acts as “or”, and `min` as “and”.
         let (names, value) = words.split_at(assignment.unwrap_or(0));
-        let body =
-            value.iter().map(|word| self.body_in(word)).max().unwrap_or(Never).min(self.block().branch);
+        let in_any_word = value.iter().map(|word| self.body_in(word)).fold(Never, either);
+        let body = both(in_any_word, self.block().branch);
 
         for name in names.iter().copied() {
             let known = self.variables.entry(name).or_insert(Never);
-            *known = body.max(*known);
+            *known = either(body, *known);
         }
         body
     }
