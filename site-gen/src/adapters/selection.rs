@@ -164,14 +164,15 @@ impl Rules {
                 let Some(current) = verdicts.get_mut(&path) else { continue };
                 let restricts =
                     verdict.refusal().is_some() || verdict == Verdict::IfLinked && *current == Verdict::File;
+                let is_first_generator = rank == 0;
+                let replaces_current = is_first_generator || restricts && current.refusal().is_none();
                 match (current, verdict) {
-                    (current, verdict) if rank == 0 || restricts && current.refusal().is_none() => {
-                        *current = verdict
-                    }
+                    (current, verdict) if replaces_current => *current = verdict,
                     // An explicit refusal takes precedence over `Ignored`.
                     (current @ Verdict::Ignored(_), explicit @ (Verdict::Draft | Verdict::Withheld(_))) => {
                         *current = explicit
                     }
+                    // Both publish the page, so the more restrictive visibility applies.
                     (Verdict::Page(first), Verdict::Page(other)) => {
                         first.visibility = first.visibility.max(other.visibility)
                     }

@@ -69,6 +69,7 @@ impl Brackets {
         {
             return Some((text.len() - next.len(), dollars + "\n"));
         }
+        // The opening delimiter is as long as the closing one.
         Some((inside.len() + 2 * closing.len(), dollars))
     }
 }

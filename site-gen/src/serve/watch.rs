@@ -162,7 +162,8 @@ impl Watcher {
 
         // If events were lost, a new folder may be unwatched, so renew all watches. Renewing them on a very large tree
         // can itself overflow the event queue, so an overflow alone must not trigger a second renewal.
-        let renews_all = batch.has_lost_events && !(self.has_renewed_all && batch.paths.is_empty());
+        let may_be_own_overflow = self.has_renewed_all && batch.paths.is_empty();
+        let renews_all = batch.has_lost_events && !may_be_own_overflow;
         self.has_renewed_all = renews_all;
 
         // The operating system drops the watch on a removed folder even if a new folder takes its name, so that watch

@@ -201,6 +201,7 @@ impl Page<'_> {
                 needs_dash = false;
                 url.push(character);
             } else {
+                // Defer the dash to the next kept character, so that spaces collapse and trailing ones are dropped.
                 needs_dash |= character.is_whitespace() && !url.is_empty() && !url.ends_with('-');
             }
         }

@@ -58,7 +58,8 @@ struct Listing<'a> {
 }
 
 impl Reader<'_> {
-    /// Returns the title and the entries of a folder.
+    /// Returns the title and the entries of a folder. It has no entries if it sets `hide`, or if it is beyond
+    /// [`DEPTH_MAX`] or [`FOLDERS_MAX`].
     fn folder(&mut self, path: &str, depth: usize) -> (String, Vec<Value>) {
         self.folders += 1;
         let on_disk = self.site.content.join(path);
@@ -171,6 +172,7 @@ fn names(folder: &Path) -> Vec<String> {
         })
         .collect();
 
+    // `false` sorts first, so files precede folders, and the index precedes other files.
     found.sort();
     found.into_iter().map(|(.., name)| name).collect()
 }

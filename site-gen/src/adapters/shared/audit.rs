@@ -243,7 +243,9 @@ fn locate_in_locale(file: &ConfigFile, path: &str) -> Option<std::ops::Range<usi
     let is_own = file.path.file_stem().is_some_and(|stem| stem.eq_ignore_ascii_case(name))
         || file.text.contains(&format!("/{name}/")) && !file.text.contains("locales:");
     let (_, span) = locate(&file.text, rest);
-    (is_own && rest.rsplit('.').next() == file.text.get(span.clone())).then_some(span)
+    // If the key is missing, `locate` returns the span of one of its parents, or an empty one.
+    let is_found = rest.rsplit('.').next() == file.text.get(span.clone());
+    (is_own && is_found).then_some(span)
 }
 
 /// Returns one note that lists the unknown front matter keys of all `pages`, except those that `is_used` accepts.

@@ -77,6 +77,7 @@ fn quoted(rest: &mut &str, quote: char) -> String {
         // `\uXXXX` stands for a code point. After any other backslash, the next character is taken literally.
         let digits = characters.as_str().strip_prefix('u').and_then(|rest| rest.get(..4));
         let escaped = match digits.and_then(|digits| u32::from_str_radix(digits, 16).ok()) {
+            // `nth(4)` consumes the `u` and the four digits.
             Some(code_point) => characters.nth(4).and(char::from_u32(code_point)),
             None => characters.next(),
         };

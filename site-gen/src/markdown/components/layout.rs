@@ -301,6 +301,7 @@ fn on_one_line(text: &str) -> String {
         // The last tag in the line decides. Without one, the state is unchanged.
         let leaves_open = |start: &str, end: &str| match (line.rfind(start), line.rfind(end)) {
             (None, None) => None,
+            // A missing tag is `None`, which is less than any position.
             (last_start, last_end) => Some(last_start > last_end),
         };
         is_in_pre = leaves_open("<pre", "</pre").unwrap_or(is_in_pre);

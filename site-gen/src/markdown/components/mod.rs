@@ -203,6 +203,7 @@ impl Expansion<'_> {
             } else {
                 Placement::of(&page.text, &text[at..], is_in_row)
             };
+            // The more restrictive placement applies.
             let placement = own.max(parent.placement);
 
             let span = input.source_range(call.opening.clone());

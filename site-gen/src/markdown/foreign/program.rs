@@ -31,7 +31,8 @@ pub(in crate::markdown) fn program(text: &str) -> usize {
                 return at - 1;
             }
             // Record the first blank line, and stop looking for the closing bracket far beyond it.
-            if at > *first_blank.get_or_insert(at - 1) + MAX_TAG_BYTES {
+            let fallback_end = *first_blank.get_or_insert(at - 1);
+            if at > fallback_end + MAX_TAG_BYTES {
                 break;
             }
         }
@@ -54,7 +55,10 @@ pub(in crate::markdown) fn program(text: &str) -> usize {
     }
 }
 
-/// Returns the length in bytes of the braced expression at the start of `text`.
+/// Returns the length in bytes of the braced expression at the start of `text`, including both braces. Returns `None`
+/// if it isn't closed within [`EXPRESSION_MAX`] bytes, or is nested too deeply.
+///
+/// `text` must start with `{`.
 pub(in crate::markdown) fn braces(text: &str) -> Option<usize> {
     // A lone string literal may contain unbalanced braces.
     if let Some(quote) = text[1..].chars().next().filter(|first| matches!(first, '"' | '\''))

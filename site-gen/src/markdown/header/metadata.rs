@@ -205,7 +205,8 @@ fn table(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize
     // Reject a table that lists modules. It has similar columns, but it also links to the modules and numbers or
     // describes them.
     let known = fields.iter().filter(|field| is_known(&field.label)).count();
-    let labels_known = if rows.len() > 2 { known * 2 > fields.len() } else { known == fields.len() };
+    let are_most_known = known * 2 > fields.len();
+    let labels_known = if rows.len() > 2 { are_most_known } else { known == fields.len() };
     let lists_modules = fields.iter().any(|field| {
         let is_link = |(event, _): &Located| matches!(event, Event::Start(Tag::Link { .. }));
         field.label.to_lowercase().contains("module") && field.value.iter().any(is_link)

@@ -113,6 +113,7 @@ impl Walker<'_> {
             // again as Markdown.
             let indent = raw.text.len() - raw.text.trim_start().len();
             let escaped = format!("\\{}", &raw.text[indent..]);
+            // Converts an offset in `escaped`, which has a backslash in place of the indentation, to one in `raw`.
             let unescaped = |at: usize| at.saturating_sub(1) + indent;
             let tag = indent..raw.text[indent..].find('>').map_or(indent + 1, |end| indent + end + 1);
             self.unknown_tag(&raw.text[tag.clone()], raw.in_file(&tag));
@@ -122,7 +123,10 @@ impl Walker<'_> {
 
         self.html.holds_paragraphs =
             is_block && !tokens.iter().any(|(token, _)| *token == Token::Close("p".to_owned()));
-        self.html.holds_markdown &= !is_block;
+        if is_block {
+            // A declaration that text is Markdown lasts only until the next HTML block.
+            self.html.holds_markdown = false;
+        }
         for (token, range) in tokens {
             self.token(token, raw, range, is_block);
         }

@@ -26,6 +26,7 @@ pub(in crate::markdown) fn without_icons(text: &str) -> Option<String> {
         }
     }
 
+    // `at` advances only when an icon is removed.
     if at == 0 {
         return None;
     }

@@ -496,16 +496,18 @@ fn spare_ends(source: &str) -> Vec<(usize, usize)> {
         let content = line[prefix_length(line)..].trim_end();
         if content.starts_with(":::") && !code.contains(at) {
             let is_closing = content.bytes().all(|byte| byte == b':');
-            lines.push((at, usize::from(is_closing)));
+            lines.push((at, is_closing));
         }
         at += line.len();
     }
 
-    // Each count starts as 1 for a closing line and 0 for an opening line. Replace it with the total from the end.
+    // Count from the end of the file. Each opening line uses up one of the closing lines after it.
+    let mut counts = Vec::with_capacity(lines.len());
     let mut spare = 0usize;
-    for (_, count) in lines.iter_mut().rev() {
-        spare = if *count == 1 { spare + 1 } else { spare.saturating_sub(1) };
-        *count = spare;
+    for (offset, is_closing) in lines.into_iter().rev() {
+        spare = if is_closing { spare + 1 } else { spare.saturating_sub(1) };
+        counts.push((offset, spare));
     }
-    lines
+    counts.reverse();
+    counts
 }

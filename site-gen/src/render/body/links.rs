@@ -51,6 +51,9 @@ impl Writer<'_> {
     }
 
     /// Writes a file that is in image syntax as an image, a player or a link.
+    ///
+    /// A broken or blocked target counts as an image, whatever its extension. A broken one is then shown as its
+    /// alternative text, and a blocked one as a link, or as text inside another link.
     pub(super) fn image(&mut self, index: usize, alternative: &str, attributes: &str) {
         let kind = match self.sheet.page.targets.get(index) {
             Some(Target::File(path)) => MediaKind::of(path),

@@ -225,7 +225,8 @@ fn fault(source: &Source<'_>, prepared: &Prepared, error: &RenderError) -> Fault
     }
 }
 
-/// Locates and explains the errors in a Gantt chart's dates, which `merman` reports without a position.
+/// Locates and explains the errors in a Gantt chart's dates, which `merman` reports without a position. Returns `None`
+/// for any other error.
 fn gantt_fault(source: &Source<'_>, reason: &str) -> Option<Fault> {
     if let Some(date) = reason.strip_prefix("Invalid date:") {
         let message = format!("`{date}` is not a date in the chart's `dateFormat`");
@@ -244,7 +245,8 @@ fn gantt_fault(source: &Source<'_>, reason: &str) -> Option<Fault> {
     let first_has_start = source.line_where(|line| is_task(line) && line.contains("after ")) == first_line;
 
     // `task1` is the ID that Mermaid generates for the first task without one.
-    Some(if (id == "task1" || own_line == first_line) && !first_has_start {
+    let is_first_task = id == "task1" || own_line == first_line;
+    Some(if is_first_task && !first_has_start {
         Fault { at: first_line, message: "the first task needs a start date".to_owned() }
     } else {
         Fault { at: own_line, message: "the dates of this task depend on each other".to_owned() }

@@ -260,7 +260,9 @@ impl<'a> Resolver<'a> {
         } else {
             link.scope.len()
         };
-        if self.contents.has(&path) && self.ranks.get(&path).is_none_or(|first| *first >= rank) {
+        let earlier_link_wins =
+            self.contents.has(&path) && self.ranks.get(&path).is_none_or(|earlier| *earlier >= rank);
+        if earlier_link_wins {
             return String::new();
         }
 

@@ -66,6 +66,7 @@ impl Site {
             let linked = BTreeSet::from_iter(page.linked_pages().chain([index]));
             entries.is_subset(&linked).then_some((linked.len(), page.file()))
         });
+        // If several pages qualify, choose the one that links to the most pages.
         let (_, file) = outlines.max()?;
         let message = "this page looks like the site's index, but the home page is a generated list";
         Some(note(

@@ -86,6 +86,7 @@ impl Choices {
 
         let lists = || {
             let lists = prompt.iter().filter_map(|block| Self::of_list(pieces, block));
+            // Among equal keys, `max_by_key` returns the last.
             lists.max_by_key(|list| list.style != Style::Bulleted)
         };
         let mut choices = Self::of_lines(pieces, &prompt).or_else(lists)?;
@@ -159,7 +160,10 @@ impl Choices {
         for run in runs::paragraphs(pieces, prompt) {
             let earlier = ranges.len();
             for line in run.lines(pieces) {
-                if lettered(&text(&pieces[line.clone()])).is_some_and(|(at, _)| at == ranges.len()) {
+                let next_position = ranges.len();
+                let has_next_letter =
+                    lettered(&text(&pieces[line.clone()])).is_some_and(|(at, _)| at == next_position);
+                if has_next_letter {
                     ranges.push(line);
                 } else if let Some(wrapped) = ranges[earlier..].last_mut() {
                     wrapped.end = line.end;
@@ -287,7 +291,8 @@ impl Choices {
         matches.iter().any(|at| !named.choices.contains(at))
     }
 
-    /// Returns the choice whose text an answer repeats, or the choices whose texts it lists.
+    /// Returns the choice whose text an answer repeats, or the choices whose texts it lists. As a last resort, only
+    /// the first clauses are compared. It is an error if no choice matches, or if several match the same text.
     fn by_text(&self, value: &str) -> Result<Selection, Ungraded> {
         let line = value.split([BOLD_EDGE, '\n']).next().unwrap_or_default();
         let sentence = line.split(". ").next().unwrap_or_default();

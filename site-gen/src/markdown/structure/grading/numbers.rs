@@ -194,6 +194,9 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads `± 3` or `± 5%`. A percentage is relative, unless the answer is a percentage too.
+    ///
+    /// Returns the lowest and highest accepted values, so `63 ± 3` gives `(60, 66)`. Returns `None` if no tolerance
+    /// follows, or if an absolute one has a different unit than the answer. May advance even if it fails.
     fn tolerance(&mut self, answer: Quantity<'_>) -> Option<(f64, f64)> {
         if !self.text.skip(PLUS_OR_MINUS) {
             return None;
@@ -346,10 +349,10 @@ impl<'a> Reader<'a> {
         }
 
         // After the bold part, only a single word is a unit.
-        let is_outside = self.text.0[..self.text.0.len() - text.len()].contains(BOLD_EDGE);
-        if end == 0
-            || is_outside && (text[..end].contains(' ') || Cursor(text).clause().trim() != &text[..end])
-        {
+        let skipped = &self.text.0[..self.text.0.len() - text.len()];
+        let is_after_bold = skipped.contains(BOLD_EDGE);
+        let has_more_words = || text[..end].contains(' ') || Cursor(text).clause().trim() != &text[..end];
+        if end == 0 || is_after_bold && has_more_words() {
             return "";
         }
 

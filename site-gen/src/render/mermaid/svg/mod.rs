@@ -202,7 +202,9 @@ impl Converter<'_> {
         let top = line.length("y1");
         let earlier_shapes = self.drawing.shapes.len();
         let stretch = (bottom(&self.drawing) + SECTION_GAP - top) / (line.length("y2") - top).max(1.0);
-        self.element(line, Matrix([1.0, 0.0, 0.0, stretch, 0.0, top - stretch * top]));
+        // Scale vertically, and translate so that the top of the axis stays in place.
+        let stretched = Matrix([1.0, 0.0, 0.0, stretch, 0.0, top - stretch * top]);
+        self.element(line, stretched);
         self.drawing.shapes.rotate_left(earlier_shapes);
     }
 

@@ -166,7 +166,8 @@ impl<'a> Parser<'a> {
         let block = self.authorization.entry(section.map(|(start, _)| *start));
         let block = block.or_insert(Block { offset, scope: Vec::new(), directives: Vec::new() });
 
-        // If one directive depends on the URL in an unknown way, so does the whole block.
+        // If one directive depends on the URL in an unknown way, so does the whole block. A block's directives share
+        // their sections' conditions, so such a directive has the longest scope: it adds `Condition::Unknown`.
         if scope.len() > block.scope.len() {
             block.scope = scope;
         }
