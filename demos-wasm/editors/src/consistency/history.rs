@@ -155,11 +155,13 @@ impl History {
         };
 
         let value = operation.value.unwrap_or_default();
+        let reads_a_value = !operation.is_write && operation.value.is_some();
+        // Every item starts as nil, so a write of nil isn't distinct either.
         if operation.is_write && (operation.value.is_none() || earlier.iter().any(repeats)) {
             Some(format!(
                 "{value} is written to {key} twice, and the demo needs a distinct value for each write"
             ))
-        } else if !operation.is_write && operation.value.is_some() && self.seen(operation).is_none() {
+        } else if reads_a_value && self.seen(operation).is_none() {
             Some(format!("a read of {key} returns {value}, which no client wrote"))
         } else if earlier.iter().any(overlaps) {
             Some(format!("client {client} has two operations in progress at once"))

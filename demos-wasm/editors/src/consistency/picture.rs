@@ -250,6 +250,7 @@ impl HistoryDocument {
 
         put!(html, "</g><g class=\"register\">");
         // Buffer the registers, so that they are drawn on top of the arrows that cross them.
+        // The arrows go directly to `html`.
         let mut registers = Html::new();
         for (row, item) in self.registers().into_iter().enumerate() {
             self.register(item, self.register_y(row), &mut registers, html);

@@ -131,7 +131,9 @@ impl<'a> Events<'a> {
                     );
                 }
                 Some(at) => {
-                    let scanner = Scanner { input: &input[..next - 1], offset: offset + at, is_json: false };
+                    // The scanner stops at the end of the line, but its offsets refer to the whole input.
+                    let line_end = offset + line.len();
+                    let scanner = Scanner { input: &input[..line_end], offset: offset + at, is_json: false };
                     is_in_error = self.add_line(line, offset, scanner)?;
                 }
                 None if line.trim().is_empty() || line.trim_start().starts_with(';') => {}
@@ -196,8 +198,9 @@ fn process_column(line: &str) -> Option<usize> {
             && matches!(word, ":invoke" | ":ok" | ":fail" | ":info" | ":mismatch")
         {
             // Without a log prefix, a process can have any name. But `:type :ok` is part of a map.
-            let is_name = at == 0 && process != ":type" && !line.starts_with('{');
-            if is_name || is_integer(process) || process == ":nemesis" {
+            let is_in_map = process == ":type" || line.starts_with('{');
+            let is_unprefixed_name = at == 0 && !is_in_map;
+            if is_unprefixed_name || is_integer(process) || process == ":nemesis" {
                 return Some(at);
             }
         }

@@ -210,11 +210,11 @@ impl LatencyDocument {
         // on. If hedging increases latency, sample the page load at the 99th percentile instead, which shows the
         // overload.
         let p99 = percentile(&self.pages, 99);
-        let sample = match self.unhedged {
-            Some(unhedged) if unhedged < p99 => self.pages.iter().position(|page| page.time == p99),
-            _ => unhedged_pages.as_ref().unwrap_or(&self.pages).iter().position(|page| page.is_slow),
+        let sample_index = match self.unhedged {
+            Some(unhedged_p99) if unhedged_p99 < p99 => self.pages.iter().position(|load| load.time == p99),
+            _ => unhedged_pages.as_ref().unwrap_or(&self.pages).iter().position(|load| load.is_slow),
         };
-        self.sample = page.trace(self.now.seed, sample.unwrap_or(0) as u64);
+        self.sample = page.trace(self.now.seed, sample_index.unwrap_or(0) as u64);
         self.fall = None;
     }
 
