@@ -80,6 +80,7 @@ impl Call {
         let perform = || {
             let state = state.clone();
             let values = values.to_owned();
+            // The result is a placeholder until the call has been evaluated.
             let mut call = Self { node, handler, seed, state, values, result: Err(CodeError::default()) };
 
             let response = call.evaluate("step");

@@ -72,7 +72,8 @@ impl Timed {
             }
             None => {
                 let has_settled = |next| self.probe.as_mut().is_some_and(|probe| probe.succeeds(run, next));
-                if next.is_none_or(has_settled) || !run.advance() {
+                let is_over = next.is_none_or(has_settled);
+                if is_over || !run.advance() {
                     return false;
                 }
                 true

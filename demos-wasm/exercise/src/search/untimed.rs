@@ -181,7 +181,10 @@ impl Walk {
         }
 
         let timer_weight = timers.iter().map(|(_, weight)| weight).sum::<u64>().min(TIMER_WEIGHT_MAX);
-        if deliverable.is_empty() || self.dice.within(1, DELIVERY_WEIGHT + timer_weight) > DELIVERY_WEIGHT {
+        // The odds of a timer against a delivery are `timer_weight` to `DELIVERY_WEIGHT`.
+        let fires_timer =
+            deliverable.is_empty() || self.dice.within(1, DELIVERY_WEIGHT + timer_weight) > DELIVERY_WEIGHT;
+        if fires_timer {
             return self.dice.weighted(&timers).is_some_and(|timer| run.act(timer));
         }
 
@@ -236,6 +239,7 @@ impl Walk {
             return run.act(Intervention::Drop(message));
         }
         if faults.duplication && self.dice.percent(duplication) {
+            // Messages are numbered as they are sent, so the copy will get this ID.
             let copy = MessageId(run.world().messages_sent());
             if run.act(Intervention::Duplicate(message)) && self.dice.percent(70) {
                 self.delay(copy);

@@ -102,6 +102,7 @@ impl ScriptNode {
         let (handler, values) = match event {
             Event::Start => {
                 if model().has_random_init {
+                    // The first call sets the seed, and `recover` keeps it.
                     let is_restart = self.seed.is_some();
                     self.call("init", &format!("[{is_restart}]"), out)?;
                 }

@@ -66,9 +66,12 @@ fn compact(moment: &Moment<'_, Exercise>, ids: &[NodeId]) -> Drawing {
     let first_room = room_for_buttons(&drawing, first);
     let second_room = room_for_buttons(&drawing, second);
     let height = drawing.bounds().height;
+    // Columns are side by side, so the taller one decides, and its room includes `panel_room`. Rows add up.
+    let wide_button_room = first_room.max(second_room) - panel_room;
+    let narrow_button_room = first_room + second_room;
     let mut drawing = drawing
         .with_height(height + panel_room, height)
-        .with_room_for_buttons(first_room.max(second_room) - panel_room, first_room + second_room);
+        .with_room_for_buttons(wide_button_room, narrow_button_room);
 
     let panels = |group: &[NodeId]| {
         let width = panel_width(&drawing, group);
@@ -199,8 +202,9 @@ fn panel(
     let before = change.map(|(_, state)| fields(id, state));
     let fields = fields(id, &moment.world.node(id).process.state);
 
-    // A panel in a table has a fixed height, so the note about further fields takes the place of one.
-    let count = if fields.len() > ROWS_MAX && title.is_some() { ROWS_MAX - 1 } else { ROWS_MAX };
+    // Only a panel in a table has a title. Its height is fixed, so the note about further fields replaces one field.
+    let is_in_table = title.is_some();
+    let count = if fields.len() > ROWS_MAX && is_in_table { ROWS_MAX - 1 } else { ROWS_MAX };
     let row_width = width - drawing.pick(16, 12);
 
     let mut rows: Vec<Part> = Vec::new();
