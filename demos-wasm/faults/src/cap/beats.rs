@@ -84,7 +84,7 @@ pub(super) fn status(demo: &Cap, moment: &Moment<'_, Cap>) -> Option<Beat> {
             .messages()
             .filter(|transit| transit.message.client(transit.from, transit.to) == request.client);
         let ended_step = request.ended.or_else(|| messages.find_map(|transit| transit.ended_step));
-        ended_step >= Some(episode.start())
+        ended_step.is_some_and(|step| step >= episode.start())
     };
     let Some(request) = latest.filter(is_recent).max_by_key(|request| request.ended) else {
         return Some(Beat::outcome(availability(demo, moment)));

@@ -233,7 +233,8 @@ impl Node {
     /// Records the version that a server returned, and completes the read phase once a majority has responded.
     fn count_found(&mut self, from: NodeId, version: Version, out: &mut Effects<Self>) {
         let Some(pending) = &mut self.pending else { return };
-        let is_new = pending.version.is_none() && pending.found.insert(from, version).is_none();
+        let is_in_read_phase = pending.version.is_none();
+        let is_new = is_in_read_phase && pending.found.insert(from, version).is_none();
         if !is_new || pending.found.len() != out.majority() {
             return;
         }

@@ -184,7 +184,8 @@ impl Node {
         peer.last_silence = Some(silence);
         // Skip intervals caused by an outage or a local pause, because they would distort the estimate of the normal
         // heartbeat interval.
-        if silence < timeout && self.resumed_at != Some(clock) {
+        let has_just_resumed = self.resumed_at == Some(clock);
+        if silence < timeout && !has_just_resumed {
             peer.silences.push_back(silence);
         }
         if peer.silences.len() > WINDOW {

@@ -168,10 +168,13 @@ impl Truth {
         let state = |pod: &Pod| (pod.machine, pod.is_running, pod.is_ending);
         let old = before.pods.get(&name).map(state);
         let new = after.pods.get(&name).map(state);
-        if before.version(name) != read && old != new {
+        let is_based_on_stale_read = before.version(name) != read;
+        if is_based_on_stale_read && old != new {
             self.lost.get_or_insert((envelope.from, name));
         }
-        if old.is_none() && new.is_some() && before.live().len() >= before.wanted {
+
+        let is_created = old.is_none() && new.is_some();
+        if is_created && before.live().len() >= before.wanted {
             self.unwanted.get_or_insert(name);
         }
     }

@@ -284,6 +284,7 @@ fn exact_vector(now: &Now<'_>) -> MissionStatus {
 
 /// Checks whether any event has decreased an entry of its clock, and otherwise gives a hint.
 fn forgotten_entry(now: &Now<'_>) -> MissionStatus {
+    // The entry-wise maximum differs from the new timestamp only if some entry was larger before.
     let has_decreased = |event: &&Event| event.before.maximum(event.timestamp) != event.timestamp;
     if let Some(event) = now.ghost.events.iter().find(has_decreased) {
         let because = format!(

@@ -40,7 +40,8 @@ pub(super) fn draw(demo: &Cap, moment: &Moment<'_, Cap>) -> Scene {
     // A wire between servers is quiet unless it works and starts at a server that a client uses.
     for a in moment.world.servers() {
         for b in moment.world.servers().filter(|b| a < *b) {
-            drawing.wire(Wire::new(a, b).quiet(!homes.contains(&a) || !moment.log.is_connected(a, b)));
+            let is_prominent = homes.contains(&a) && moment.log.is_connected(a, b);
+            drawing.wire(Wire::new(a, b).quiet(!is_prominent));
         }
     }
 

@@ -111,6 +111,7 @@ fn label_suspicion(drawing: &mut Drawing, bar: Rect, color: Color, timeout_label
 
     // `Drawing::label` leaves this gap below its anchor.
     let gap = 3;
+    // If the timeout has no label, an empty one just below the start of the bar takes its place.
     let timeout_label = timeout_label.unwrap_or(Rect::new(bar.x, bar.bottom() + gap, 0, 0));
     let x = (bar.x + 14).max(timeout_label.right() + 8);
     let anchor = Rect::new(x, bar.y, width, timeout_label.y - gap - bar.y);

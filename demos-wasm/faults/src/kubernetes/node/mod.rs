@@ -319,8 +319,10 @@ impl Node {
     /// Replaces the cache with a newer snapshot and acts on it. Snapshots older than the revision known before a
     /// restart are ignored, because a machine could otherwise restart a pod that now runs elsewhere.
     fn update_cache(&mut self, objects: Objects, out: &mut Effects<Self>) {
-        let is_same = objects.revision == self.objects.revision;
-        if objects.revision < self.objects.revision || is_same && self.has_read {
+        let is_outdated = objects.revision < self.objects.revision;
+        // A restart keeps the revision but empties the cache, so the same revision is then needed again.
+        let is_cached = objects.revision == self.objects.revision && self.has_read;
+        if is_outdated || is_cached {
             return;
         }
 

@@ -60,6 +60,8 @@ fn label(
     let id = change.node?;
     let before = &change.before.as_ref()?.objects;
     let after = &world.node(id).process.objects;
+    let is_message_to_machine = id != API && id != CONTROLLER && change.envelope.is_some();
+    let changes_running_pods = is_message_to_machine && before.on(id) != after.on(id);
     match (id, change.command) {
         (API, Some(Command::Force)) => Some((API, "force-delete".to_owned())),
         (API, Some(_)) => Some((API, format!("wants {}", after.wanted))),
@@ -68,7 +70,7 @@ fn label(
             if is_from_controller { controller_update(before, after) } else { None }
         }
         // Of the other steps, only a message that changes which pods a machine runs is listed.
-        _ if id == CONTROLLER || change.envelope.is_none() || before.on(id) == after.on(id) => None,
+        _ if !changes_running_pods => None,
         _ if after.on(id).len() < before.on(id).len() => Some((id, "pod stops".to_owned())),
         // The start of the first pod gets an empty label, because it happens before the scenario opens.
         _ if truth.shifts.len() <= 1 && after.revision == 1 => Some((id, String::new())),
@@ -80,7 +82,7 @@ fn label(
 fn controller_update(before: &Objects, after: &Objects) -> Option<(NodeId, String)> {
     let deleted = before.live().into_iter().find(|(name, pod)| !after.on(pod.machine).contains(name));
     let text = match deleted {
-        Some((_, pod)) if after.unreachable.contains(&pod.machine) => "evicted",
+        Some((_, pod)) if after.unreachable.contains(&pod.machine) => "Terminating",
         Some(_) => "deleted",
         None if after.unreachable.len() > before.unreachable.len() => "NotReady",
         None if after.live().len() > before.live().len().max(after.wanted) => "extra pod",

@@ -136,7 +136,8 @@ fn fitted(
     contents: &dyn Fn(Option<i64>, usize) -> Part,
 ) -> Part {
     // Try ever smaller hexagons, and then ever shorter lists.
-    let hexagons = [100, 85, 70].into_iter().filter_map(|percent| Some((Some(scale? * percent / 100), rows)));
+    let scales = scale.into_iter().flat_map(|largest| [100, 85, 70].map(|percent| largest * percent / 100));
+    let hexagons = scales.map(|scale| (Some(scale), rows));
     let lists = (3..=rows).rev().map(|rows| (None, rows));
     let forms = hexagons.chain(lists);
 
@@ -318,6 +319,7 @@ fn remark(drawing: &Drawing, moment: &View<'_>) -> Option<Token> {
     // A StatefulSet reuses a pod's name, so it can't replace a pod that is still terminating.
     let is_blocked = is_stateful_set
         && objects.pods.values().any(|pod| pod.is_ending && objects.unreachable.contains(&pod.machine));
+    // The names are sorted, so without a gap they are 1, 2, 3 and so on.
     let has_gap = objects.pods.keys().zip(1..).any(|(name, number)| name.0 != number);
 
     match objects.unreachable.iter().collect::<Vec<_>>()[..] {
@@ -406,6 +408,7 @@ fn style(moment: &View<'_>, transit: &Transit<'_, Message>, scale: i64) -> Messa
             MessageStyle::reply(Token::icon(Icon::HEART).scaled(120).message_label("heartbeat"))
         }
         Message::News(update) if transit.to == CONTROLLER => {
+            // Revision 1 is the initial state, which differs from an empty cache although nothing was scaled.
             let is_rescaled = update.wanted != cache.wanted && update.revision > cache.revision.max(1);
             if is_rescaled {
                 command(&format!("wants {}", update.wanted))

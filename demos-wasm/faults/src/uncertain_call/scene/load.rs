@@ -128,7 +128,8 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
     for column in first_column..=now / COLUMN {
         let orders = count(moment, Stage::Ordered, column);
         let from = x(column * COLUMN);
-        let stack = (0..orders + count(moment, Stage::Retried, column)).take(STACK_MAX);
+        let retries = count(moment, Stage::Retried, column);
+        let stack = (0..orders + retries).take(STACK_MAX);
         for (level, index) in (1..).zip(stack) {
             let (color, style) =
                 if index < orders { (Color::Gold, Style::Solid) } else { (Color::Purple, Style::Outline) };
@@ -146,8 +147,9 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
         drawing.put(result.scaled(drawing.pick(90, 70)), (from + column_width / 2, base + 16));
     }
 
-    // The capacity is rounded down to half a block.
-    let capacity_y = base - block_height * i64::try_from(2 * COLUMN / PROCESSING_TIME).unwrap_or(0) / 2;
+    // The capacity is the number of requests that Payment can process in one column, rounded down to half a block.
+    let capacity_in_half_blocks = i64::try_from(2 * COLUMN / PROCESSING_TIME).unwrap_or(0);
+    let capacity_y = base - block_height * capacity_in_half_blocks / 2;
     let axis_y = base + 32;
     drawing.line(Line::new((left, capacity_y), (right, capacity_y)).color(Color::Ink));
     drawing.line(Line::new((left, axis_y), (right, axis_y)).arrow());

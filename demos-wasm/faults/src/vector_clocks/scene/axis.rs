@@ -111,7 +111,9 @@ impl Axis {
             let shifted = Slot { center: slot.center + shift * slot.half_length / 4, ..slot };
             let (start, end) = self.crossing(&shifted).unwrap_or_default();
             let middle_cards = self.slots.iter().rev().filter(|card| card.process == BEN);
-            if middle_cards.take_while(|card| card.end() > start).all(|card| card.start() >= end) {
+            // The latest cards come first, so stop at one that ends before the crossing. The others must start after it.
+            let is_clear = middle_cards.take_while(|card| card.end() > start).all(|card| card.start() >= end);
+            if is_clear {
                 return shifted;
             }
         }
@@ -167,6 +169,7 @@ impl Axis {
         let inset_max = slot.half_length.min(source.half_length) - CORNER_MARGIN;
         let inset_along =
             ((slot.center - source.center) * inset_across / (to_lane - from_lane)).min(inset_max);
+        // The arrow must not start after its detour, or it would point back in time.
         let start = (source.center + inset_along).min(slot.detour.unwrap_or(i64::MAX));
 
         let mut points = vec![(start, from_lane + inset_across)];

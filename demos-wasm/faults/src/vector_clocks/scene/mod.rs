@@ -521,11 +521,13 @@ impl Diagram<'_> {
         let Kind::Receive(send) = ghost.events[receive].kind else { return };
 
         let is_current = receive + 1 == ghost.events.len() && !worksheet::is_past(self.moment);
+        // An event leads to itself, and to every event that it happened before.
+        let leads_to = |cause: usize, effect: usize| ghost.past(effect)[cause];
         let is_emphasized = match (self.selected, self.comparison.map(|comparison| comparison.events)) {
             // The message is in the past or in the future of the selected event.
-            (Some(selected), _) => ghost.past(selected)[receive] || ghost.past(send)[selected],
-            // The message is on a causal path between the compared events.
-            (None, Some([a, b])) => ghost.past(send)[a.min(b)] && ghost.past(a.max(b))[receive],
+            (Some(selected), _) => leads_to(receive, selected) || leads_to(selected, send),
+            // The message is on a causal path from the earlier of the compared events to the later one.
+            (None, Some([a, b])) => leads_to(a.min(b), send) && leads_to(receive, a.max(b)),
             (None, None) => is_current,
         };
 
