@@ -130,7 +130,6 @@ fn links_and_images_lead_from_the_page_to_the_named_file() {
     ] {
         assert!(html.contains(expected), "{expected} is missing in {html}");
     }
-    assert!(html.starts_with("../../index.html ../index.html |"), "{html}");
 }
 
 #[test]

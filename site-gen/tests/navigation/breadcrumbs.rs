@@ -1,6 +1,14 @@
 //! Tests breadcrumbs.
 
+use crate::support::generated::file_text;
 use crate::support::minimal_theme::{PAGE, page, project};
+use crate::support::navigation_theme::{TRACK, generated};
+
+#[test]
+fn breadcrumbs_follow_the_folders_without_a_summary() {
+    let html = file_text(&generated(TRACK), "track/module-1.2-two/index.html");
+    assert!(html.starts_with("../../index.html ../index.html |"), "{html}");
+}
 
 #[test]
 fn breadcrumbs_follow_the_navigation_that_the_author_wrote() {
