@@ -369,9 +369,9 @@ impl View<'_, '_> {
         let mark = drawing.pick(Token::column(parts.clone().rev()).gap(3), Token::column(parts).gap(0));
         let (width, height) = drawing.size_of(&mark);
 
-        // The height of the mark's center above the arc.
         let top_above_arc = 13;
         let bottom_above_arc = 2;
+        // The height of the mark's center above the arc.
         let lift = drawing.pick(top_above_arc - height / 2, bottom_above_arc + height / 2);
 
         let center =

@@ -159,9 +159,9 @@ impl Player {
         self.synchronize();
     }
 
-    /// Restarts free play from the opening. If the scenario in `settings` rejects the options, the first one that accepts
-    /// them is used instead. Superseded scenarios are never tried as a substitute. Returns `false`, and shows why
-    /// `settings` were rejected, if there is none.
+    /// Restarts free play from the opening. If the scenario in `settings` rejects the options, uses the first
+    /// scenario that accepts them and isn't superseded. If there is none, shows why `settings` were rejected and
+    /// returns `false`.
     fn restart_free_play(&mut self, settings: Settings) -> bool {
         let superseded = self.figure.superseded_runs();
         let others = self.figure.scenarios().into_iter().filter(|other| !superseded.contains(&other.id));

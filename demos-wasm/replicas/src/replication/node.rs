@@ -303,7 +303,7 @@ impl Node {
         out: &mut Effects<Self>,
     ) {
         if epoch < self.disk.promised {
-            // The later epoch in the response makes the sender step down. It ignores the count.
+            // The later epoch in the response makes the old leader step down, so the count doesn't matter.
             return out.send(from, Message::Stored(self.disk.promised, 0));
         }
 

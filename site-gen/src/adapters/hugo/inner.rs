@@ -136,7 +136,7 @@ impl<'a> Reader<'a> {
         Never
     }
 
-    /// Pushes a block for a new branch, which the template gets to in the circumstances `reached`.
+    /// Pushes a block for a new branch. `reached` gives the circumstances in which the branch is reached.
     ///
     /// `words` is the keyword and its arguments, as in `if .Inner`, and is empty for a plain `else`. A branch without a
     /// condition (`else`, `define` or `block`) runs whenever it is reached.

@@ -19,7 +19,7 @@ pub(super) fn are_in_cells(cluster: &Cluster<'_>) -> bool {
 }
 
 /// Whether the logs need marks: some entry is from a term after the first, and not every entry shows its own term.
-/// Entries that have been compacted into a snapshot never do.
+/// An entry that has been compacted into a snapshot never shows its term.
 pub(super) fn are_marked(cluster: &Cluster<'_>) -> bool {
     let has_snapshot = cluster.servers().any(|server| server.log().snapshot().is_some());
     (has_snapshot || !are_in_cells(cluster))

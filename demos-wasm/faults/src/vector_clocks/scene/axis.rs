@@ -111,7 +111,8 @@ impl Axis {
             let shifted = Slot { center: slot.center + shift * slot.half_length / 4, ..slot };
             let (start, end) = self.crossing(&shifted).unwrap_or_default();
             let middle_cards = self.slots.iter().rev().filter(|card| card.process == BEN);
-            // The latest cards come first, so stop at one that ends before the crossing. The others must start after it.
+            // The latest cards come first, so stop at one that ends before the crossing. All later cards
+            // must start after the crossing.
             let is_clear = middle_cards.take_while(|card| card.end() > start).all(|card| card.start() >= end);
             if is_clear {
                 return shifted;

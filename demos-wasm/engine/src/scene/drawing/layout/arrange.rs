@@ -311,7 +311,7 @@ fn ring_points(count: i64, degrees: i64, shape: Size) -> Vec<Size> {
     }
 
     // Equal angles would crowd the ends of a flat ellipse, so divide its perimeter instead.
-    // Only ratios of lengths matter. Dividing by 500 measures an ellipse 40 times the size, which limits rounding errors.
+    // Only ratios of lengths matter. Dividing by 500 measures the ellipse at 40 times its size, with less rounding.
     let on_ellipse = |(x, y): Size| Point { x: x * shape.0.max(1) / 500, y: y * shape.1.max(1) / 500 };
     let mut perimeter: i64 = 0;
     let mut arc_lengths = vec![perimeter];

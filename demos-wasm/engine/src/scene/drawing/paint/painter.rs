@@ -12,8 +12,8 @@ use crate::sim::NodeId;
 use crate::view::Html;
 use crate::view::geometry::Tenths;
 
-/// The distance from the center of a line of text down to its baseline, by which SVG positions it, as a percentage of
-/// the font size. This is about half the height of a capital letter.
+/// The distance from the center of a line of text down to its baseline, as a percentage of the font size. This is about
+/// half the height of a capital letter. SVG positions text by its baseline.
 const BASELINE_DROP_PERCENT: i64 = 35;
 
 #[derive(Debug, Clone, Copy)]
