@@ -330,11 +330,11 @@ fn the_final_scene_shows_cause_and_outcome() {
             "pod 1 Terminating on node 1",
             "pod 1 (still running)",
             "pod 3 (gets traffic)",
-            "partition, NotReady, evicted, pod starts",
+            "partition, NotReady, Terminating, pod starts",
             "2 running",
         ],
     );
-    assert_final_scene::<Kubernetes>("only-one", &["evicted, force-delete, pod starts", "od 0 twice"]);
+    assert_final_scene::<Kubernetes>("only-one", &["Terminating, force-delete, pod starts", "od 0 twice"]);
     assert_final_scene::<Kubernetes>("unheard", &["crash, wants 2, event lost, restart, pod starts"]);
     assert_final_scene::<Kubernetes>("too-late", &["wants 2, wants 1, extra pod", "pod stops"]);
 }
