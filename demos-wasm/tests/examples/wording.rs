@@ -40,6 +40,9 @@ fn a_gap_in_the_order_numbers_is_explained_unless_an_order_is_missing() {
 
     let incomplete = "partition Ben\nBen: Place an order & Ben: Crash\nAnn: Place an order\nAnn: Read orders";
     assert_says("replication", "", incomplete, "Ann sees order 2.");
+
+    let lost_long_ago = incomplete.replace("Ann: Place", "wait 10 s\nAnn: Place");
+    assert_says("replication", "", &lost_long_ago, "Ann sees order 2.");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use super::{ANN, BEN, READ_ORDERS, Replication};
 use crate::waiting::{self, Network, TIMER, wait_for};
 use demos_engine::figure::Moment;
 use demos_engine::prelude::Beat;
-use demos_engine::sim::{Change, Intervention, NodeId, World};
+use demos_engine::sim::{Change, EventKind, Intervention, NodeId, World};
 
 type View<'a> = Moment<'a, Replication>;
 
@@ -178,19 +178,23 @@ fn read_result(moment: &View<'_>, client: NodeId) -> Option<Beat> {
     // the orders. Without a gap, n orders have the numbers 1 to n, so any higher number means that one was skipped.
     let shows_numbers = seen.len() <= NAMED_MAX;
     let has_gap = seen.iter().any(|order| order.number as usize > seen.len());
-    let sees_every_recent_order = || {
-        let mut earlier = moment.messages().filter(|transit| transit.sent_step < returned.step);
-        earlier.all(|transit| match transit.message {
-            Message::Order(order) => seen.contains(order),
-            _ => true,
-        })
-    };
-    let remark = if shows_numbers && has_gap && sees_every_recent_order() { "; none is missing" } else { "" };
+    let sees_every_order = || seen.len() == orders_placed_before(moment, returned.step);
+    let remark = if shows_numbers && has_gap && sees_every_order() { "; none is missing" } else { "" };
 
     // Published scripts depend on the beat's original text, so only the words that are shown get the remark.
     let text = format!("{client} sees {}", list(seen));
     let shown_text = format!("{text}{remark}");
     Some(Beat::outcome(text).shown_as(shown_text))
+}
+
+/// The number of orders that both clients have placed, including lost ones. Every request is an order or a read.
+fn orders_placed_before(moment: &View<'_>, step: usize) -> usize {
+    let records = moment.log.records().iter().take(step);
+    let requests = records.filter(|record| record.happening == EventKind::Request).count();
+
+    let events = moment.log.events::<Event>();
+    let reads = events.filter(|logged| logged.event.kind == Kind::ReadSent && logged.step < step).count();
+    requests.saturating_sub(reads)
 }
 
 /// The running replicas that act as leaders.
