@@ -221,42 +221,8 @@ impl Server {
                     out.send(from, Message::Price(price, revision));
                 }
             }
-            Message::Set(price, read) => {
-                let condition = Condition::Changed(PRICE.to_owned(), read);
-                let conditions = if rules.compare { &[condition][..] } else { &[] };
-                let write = Write::Put(PRICE.to_owned(), price.to_string(), None);
-                let has_succeeded = self.store.transact(conditions, &[write]) == Ok(true);
-
-                if has_succeeded {
-                    explain!(
-                        out,
-                        "sets the price to €{price} at revision {}, as {from} requested",
-                        self.store.revision()
-                    );
-                    out.persist(self.disk());
-                } else {
-                    explain!(
-                        out,
-                        "rejects the transaction from {from}: the price has changed since revision {read}"
-                    );
-                }
-                out.send(from, Message::Answer(has_succeeded, read));
-            }
-            Message::Open => {
-                let lease = self.leases.get(&from).copied().unwrap_or_else(|| self.store.grant());
-                let is_new = self.leases.insert(from, lease).is_none();
-                let attached_lease = if rules.attach { Some(lease) } else { None };
-
-                if is_new && self.store.put(&key_of(from), "yes", attached_lease).is_ok() {
-                    explain!(
-                        out,
-                        "grants {from} a lease and creates the key that marks the client as online"
-                    );
-                    out.persist(self.disk());
-                    out.set_timer(Timer::lease_of(from), LEASE..=LEASE);
-                }
-                out.send(from, Message::Opened(lease));
-            }
+            Message::Set(price, read) => self.set_price(rules, from, price, read, out),
+            Message::Open => self.register(rules, from, out),
             Message::Alive(lease) if self.store.has_lease(lease) => {
                 out.set_timer(Timer::lease_of(from), LEASE..=LEASE);
             }
@@ -274,6 +240,41 @@ impl Server {
             }
             _ => {}
         }
+    }
+
+    /// Writes the price, and replies whether that succeeded. With the `compare` rule, the write fails if the price has
+    /// changed since revision `read`.
+    fn set_price(&mut self, rules: Rules, from: NodeId, price: u32, read: Revision, out: &mut Effects<Node>) {
+        let condition = Condition::Changed(PRICE.to_owned(), read);
+        let conditions = if rules.compare { &[condition][..] } else { &[] };
+        let write = Write::Put(PRICE.to_owned(), price.to_string(), None);
+        let has_succeeded = self.store.transact(conditions, &[write]) == Ok(true);
+
+        if has_succeeded {
+            explain!(
+                out,
+                "sets the price to €{price} at revision {}, as {from} requested",
+                self.store.revision()
+            );
+            out.persist(self.disk());
+        } else {
+            explain!(out, "rejects the transaction from {from}: the price has changed since revision {read}");
+        }
+        out.send(from, Message::Answer(has_succeeded, read));
+    }
+
+    /// Replies with a client's lease. A client without one is granted a lease, and gets the key that marks it as online.
+    fn register(&mut self, rules: Rules, from: NodeId, out: &mut Effects<Node>) {
+        let lease = self.leases.get(&from).copied().unwrap_or_else(|| self.store.grant());
+        let is_new = self.leases.insert(from, lease).is_none();
+        let attached_lease = if rules.attach { Some(lease) } else { None };
+
+        if is_new && self.store.put(&key_of(from), "yes", attached_lease).is_ok() {
+            explain!(out, "grants {from} a lease and creates the key that marks the client as online");
+            out.persist(self.disk());
+            out.set_timer(Timer::lease_of(from), LEASE..=LEASE);
+        }
+        out.send(from, Message::Opened(lease));
     }
 
     /// Responds to the shop's pending watch with any changes since the requested revision, or with an error if that

@@ -159,8 +159,10 @@ impl Node {
                 self.follow(None, out);
             }
             Event::Receive { message: Message::Halt, .. } => self.follow(None, out),
-            // Follow a higher server, unless the known leader is higher still. `None` is less than any `Some`.
-            Event::Receive { from, message: Message::Leads } if from > id && Some(from) >= self.leader => {
+            // Follow a higher server, unless the known leader is higher still.
+            Event::Receive { from, message: Message::Leads }
+                if from > id && self.leader.is_none_or(|leader| from >= leader) =>
+            {
                 self.follow(Some(from), out);
             }
             Event::Receive { .. } => {}

@@ -398,7 +398,9 @@ impl Till {
     fn handle_message(&mut self, rules: Rules, message: Message, out: &mut Effects<Node>) {
         match message {
             // A session that isn't newer than `latest` comes from a delayed or duplicated response.
-            Message::Connected(session) if self.session.is_none() && Some(session) > self.latest => {
+            Message::Connected(session)
+                if self.session.is_none() && self.latest.is_none_or(|latest| session > latest) =>
+            {
                 self.session = Some(session);
                 self.latest = Some(session);
                 out.persist(Disk::Till(self.latest));

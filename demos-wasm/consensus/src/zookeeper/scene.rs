@@ -357,7 +357,6 @@ impl View<'_, '_> {
         has_label: bool,
     ) {
         let is_arc = !matches!(shape, WatchShape::Straight);
-        let rise = shape.rise(drawing);
         let color = drawing.color_of(id);
         let badge = Token::badge(if has_fired { BELL } else { Icon::EYE }).color(color);
         let badge = badge.scaled(if has_fired && is_arc { 125 } else { 95 });
@@ -365,17 +364,20 @@ impl View<'_, '_> {
         let label = if has_label { Some(Token::text(text)) } else { None };
 
         // In a wide drawing, the badge sits on the arc, above its label. In a narrow one, both are above the arc.
-        let parts = label.into_iter().chain([badge]);
-        let mark = drawing.pick(Token::column(parts.clone().rev()).gap(3), Token::column(parts).gap(0));
+        let badge_over_label = Token::column([badge.clone()].into_iter().chain(label.clone())).gap(3);
+        let label_over_badge = Token::column(label.into_iter().chain([badge])).gap(0);
+        let mark = drawing.pick(badge_over_label, label_over_badge);
         let (width, height) = drawing.size_of(&mark);
 
-        let top_above_arc = 13;
-        let bottom_above_arc = 2;
-        // The height of the mark's center above the arc.
-        let lift = drawing.pick(top_above_arc - height / 2, bottom_above_arc + height / 2);
-
-        let center =
-            if is_arc { midpoint.offset(0, -rise - lift) } else { midpoint.offset(width / 2 + 6, 0) };
+        let center = if is_arc {
+            let apex_y = midpoint.y - shape.rise(drawing);
+            let wide_mark_top = apex_y - 13;
+            let narrow_mark_bottom = apex_y - 2;
+            let y = drawing.pick(wide_mark_top + height / 2, narrow_mark_bottom - height / 2);
+            Point { y, ..midpoint }
+        } else {
+            midpoint.offset(width / 2 + 6, 0)
+        };
         drawing.hold(SERVER, mark.color(color).key(format!("watch {id} {has_fired}")), center);
     }
 

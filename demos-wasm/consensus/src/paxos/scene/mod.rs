@@ -573,7 +573,8 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// Outlines the cells of `members` in one column, and puts the label inside if it fits.
+    /// Outlines the cells of `members` in one column, and labels them below one member's response. If that place is
+    /// taken, [`Drawing::label`] tries others, which may be outside the outline, or omits the label.
     fn outline(&mut self, history: &History, phase: Phase, members: &[NodeId], label: Token, tone: Color) {
         let inset = if self.is_dense { self.drawing.pick(5, 3) } else { self.drawing.pick(16, 3) };
         let cells: Vec<Rect> =
@@ -581,15 +582,25 @@ impl<'a> Picture<'a> {
         self.drawing.enclose(cells, tone);
 
         if let Some(id) = self.labeled_member(members) {
-            // Between close lanes, the full margin would push the label out of the outline, into the path of messages.
-            let above = self.response(history, phase, id);
-            let below = self.response(history, phase, NodeId(id.0 + 1));
-            let (_, label_height) = self.drawing.size_of(&label);
-            let spare = below.y - above.bottom() - label_height;
-            let max_margin = 8;
-            let margin = (spare / 2 - LABEL_DISTANCE).clamp(1 - LABEL_DISTANCE, max_margin);
-            self.drawing.label(label, above.grown(margin), Side::Below);
+            self.label_below_response(history, phase, id, label);
         }
+    }
+
+    /// Adds a label below an acceptor's response, with a gap that shrinks if the next lane's response is close.
+    fn label_below_response(&mut self, history: &History, phase: Phase, id: NodeId, label: Token) {
+        let response = self.response(history, phase, id);
+        let next_response = self.response(history, phase, NodeId(id.0 + 1));
+        let (_, label_height) = self.drawing.size_of(&label);
+        let spare_height = next_response.y - response.bottom() - label_height;
+
+        // Between close lanes, the largest gap would push the label out of the outline, into the path of messages.
+        let min_gap = 1;
+        let max_gap = 11;
+        let gap = (spare_height / 2).clamp(min_gap, max_gap);
+
+        // `Drawing::label` keeps a fixed distance from its anchor, so grow or shrink the anchor by the difference.
+        let anchor = response.grown(gap - LABEL_DISTANCE);
+        self.drawing.label(label, anchor, Side::Below);
     }
 
     fn area(&self, history: &History, phase: Phase, id: NodeId) -> Rect {

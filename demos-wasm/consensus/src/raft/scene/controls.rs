@@ -37,22 +37,22 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
         Some(Part::row(parts![name, Part::row(buttons).gap(BUTTON_GAP)]).gap(BUTTON_GAP))
     };
 
-    let mut clients: Vec<NodeId> = cluster.world.ids().filter(|id| id.is_client()).collect();
+    let clients: Vec<NodeId> = cluster.world.ids().filter(|id| id.is_client()).collect();
     let is_crowded = clients.len() > 1 || cluster.world.nodes().len() > CORNER_NODES_MAX;
-    let mut corner = match clients.pop() {
-        None => {
+    let is_narrow = drawing.pick(false, true);
+    let (corner, clients_below) = match clients[..] {
+        [] => {
             let leader = latest_leader(cluster);
-            Vec::from_iter(button(leader, WRITE, &format!("Write\nto {leader}")))
+            (Vec::from_iter(button(leader, WRITE, &format!("Write\nto {leader}"))), Vec::new())
         }
-        Some(id) if clients.is_empty() => request_buttons(id),
-        Some(id) => Vec::from_iter(named_row(id)),
+        [only] => (request_buttons(only), Vec::new()),
+        [first, last] if is_narrow => {
+            let left = named_row(last);
+            let right = named_row(first).map(|row| row.align(Align::End, Align::Center).grow(1));
+            (Vec::from_iter(left.into_iter().chain(right)), Vec::new())
+        }
+        [ref others @ .., last] => (Vec::from_iter(named_row(last)), others.to_vec()),
     };
-
-    // `clients` now holds only those whose buttons have no place yet.
-    let shares_top_row = drawing.pick(false, clients.len() == 1);
-    if shares_top_row && let Some(row) = clients.pop().and_then(named_row) {
-        corner.push(row.align(Align::End, Align::Center).grow(1));
-    }
 
     // Leave room beside the ring for the buttons of `draw_changes`. The corner is empty if the reader has no buttons.
     let side_margin = if cluster.focus == Focus::Membership && !corner.is_empty() {
@@ -62,7 +62,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
     };
 
     let corner = Part::row(corner).gap(BUTTON_GAP);
-    let below = Part::row(clients.into_iter().rev().filter_map(named_row))
+    let below = Part::row(clients_below.into_iter().rev().filter_map(named_row))
         .gap(BUTTON_GAP)
         .align(Align::Start, Align::Center);
     let (_, corner_height) = drawing.size_within(area.width, &corner);

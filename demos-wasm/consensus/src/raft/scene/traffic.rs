@@ -43,19 +43,7 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
     let chip = |text, color| Token::chip(text).color(color);
 
     match *transit.message {
-        Message::AppendEntries(ref sent) => match entries(cluster, transit.from, sent, is_narrow) {
-            Some(token) if is_futile(cluster, transit) => {
-                MessageStyle::routine().color(color).with_guided_token(token)
-            }
-            Some(_) if is_resent(cluster, transit.sent_step) => resent(cluster, transit, sent).color(color),
-            Some(token) => MessageStyle::payload(token),
-            None => {
-                let is_subject = cluster.view == View::Votes || guided::is_confirming(cluster, transit.from);
-                let heart = Token::icon(Icon::HEART).color(Color::Teal).message_label("heartbeat");
-                let guided_token = if is_subject { Some(heart) } else { None };
-                MessageStyle::routine().color(color).with_guided_token(guided_token)
-            }
-        },
+        Message::AppendEntries(ref sent) => append_entries_style(cluster, transit, sent, color, is_narrow),
 
         Message::Appended { agreement: Agreement::Matches(_), .. }
             if cluster
@@ -102,14 +90,37 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
         }
         Message::Response { outcome, .. } => {
             // A delivered response is red if the client's status is, as after a stale read.
-            let color = match ring::latest_request(cluster, transit.to) {
+            let outcome_color = match ring::latest_request(cluster, transit.to) {
                 Some((.., Color::Red)) if transit.fate == Fate::Delivered => Color::Red,
                 _ if matches!(outcome, Outcome::Mismatch | Outcome::Failed) => Color::Ink,
                 _ => Color::Green,
             };
-            MessageStyle::payload(chip(outcome_label(outcome), color))
+            MessageStyle::payload(chip(outcome_label(outcome), outcome_color))
         }
         Message::Redirect { .. } => refusal("not leader"),
+    }
+}
+
+/// How an `AppendEntries` request is drawn. `color` is that of its term.
+fn append_entries_style(
+    cluster: &Cluster<'_>,
+    transit: &Sent<'_>,
+    sent: &Entries,
+    color: Color,
+    is_narrow: bool,
+) -> MessageStyle {
+    match entries(cluster, transit.from, sent, is_narrow) {
+        Some(token) if is_futile(cluster, transit) => {
+            MessageStyle::routine().color(color).with_guided_token(token)
+        }
+        Some(_) if is_resent(cluster, transit.sent_step) => resent(cluster, transit, sent).color(color),
+        Some(token) => MessageStyle::payload(token),
+        None => {
+            let is_subject = cluster.view == View::Votes || guided::is_confirming(cluster, transit.from);
+            let heart = Token::icon(Icon::HEART).color(Color::Teal).message_label("heartbeat");
+            let guided_token = if is_subject { Some(heart) } else { None };
+            MessageStyle::routine().color(color).with_guided_token(guided_token)
+        }
     }
 }
 
