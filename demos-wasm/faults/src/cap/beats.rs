@@ -72,21 +72,18 @@ pub(super) fn status(demo: &Cap, moment: &Moment<'_, Cap>) -> Option<Beat> {
     let requests = Request::all(&moment.log);
     let clients =
         [ANN, BEN].into_iter().filter(|id| episode.topic().is_none_or(|topic| topic == u64::from(id.0)));
-    let latest = clients.filter_map(|id| requests.iter().rfind(|request| request.client == id));
-    if let Some(wait) = latest.clone().find_map(|request| wait(demo, moment, request)) {
-        return Some(wait);
+    let latest_requests: Vec<&Request> =
+        clients.filter_map(|id| requests.iter().rfind(|request| request.client == id)).collect();
+    if let Some(beat) = latest_requests.iter().find_map(|request| wait(demo, moment, request)) {
+        return Some(beat);
     }
 
-    // A request belongs to the episode if it has ended since the episode began. Without a reply, the end of one of
-    // its client's messages counts instead.
-    let is_recent = |request: &&Request| {
-        let mut messages = moment
-            .messages()
-            .filter(|transit| transit.message.client(transit.from, transit.to) == request.client);
-        let ended_step = request.ended.or_else(|| messages.find_map(|transit| transit.ended_step));
-        ended_step.is_some_and(|step| step >= episode.start())
-    };
-    let Some(request) = latest.filter(is_recent).max_by_key(|request| request.ended) else {
+    // A request belongs to the episode if it has ended since the episode began.
+    let recent_requests: Vec<&Request> = latest_requests
+        .into_iter()
+        .filter(|request| end_step(moment, request).is_some_and(|step| step >= episode.start()))
+        .collect();
+    let Some(request) = last_to_end(&recent_requests) else {
         return Some(Beat::outcome(availability(demo, moment)));
     };
 
@@ -103,6 +100,26 @@ pub(super) fn status(demo: &Cap, moment: &Moment<'_, Cap>) -> Option<Beat> {
             None => format!("{client} gets no reply, and doesn’t retry"),
         },
     }))
+}
+
+/// The step at which a request ended. If it has no such step, the end of one of its client's messages counts instead.
+fn end_step(moment: &Moment<'_, Cap>, request: &Request) -> Option<usize> {
+    if request.ended.is_some() {
+        return request.ended;
+    }
+    moment
+        .messages()
+        .filter(|transit| transit.message.client(transit.from, transit.to) == request.client)
+        .find_map(|transit| transit.ended_step)
+}
+
+/// The request that ended last, or the last in the list if none has ended.
+fn last_to_end<'a>(requests: &[&'a Request]) -> Option<&'a Request> {
+    let ended = requests.iter().filter_map(|&request| Some((request.ended?, request)));
+    match ended.max_by_key(|&(step, _)| step) {
+        Some((_, request)) => Some(request),
+        None => requests.last().copied(),
+    }
 }
 
 /// What a request is waiting for, unless it has ended, it was lost, or its client has crashed.

@@ -154,7 +154,8 @@ impl View<'_, '_> {
     fn request_card(&self, drawing: &mut Drawing, id: NodeId) -> Vec<Part> {
         let Some(request) = self.latest(id).next() else { return Vec::new() };
         let is_stale = request.is_stale(&self.requests);
-        let is_lost = is_lost(self.moment.world, id, beside(id, self.servers));
+        let gets_no_reply =
+            request.response.is_none() && is_lost(self.moment.world, id, beside(id, self.servers));
 
         let violation = if is_stale {
             Some("stale")
@@ -164,9 +165,11 @@ impl View<'_, '_> {
             None
         };
 
-        let mut result = match request.response {
-            None if is_lost => Token::chip("no reply").color(Color::Red).style(Style::Dashed),
-            None => Token::icon(Icon::CLOCK).scaled(drawing.pick(170, 150)),
+        let clock = Token::icon(Icon::CLOCK).scaled(drawing.pick(170, 150));
+        let result = match request.response {
+            None if gets_no_reply => Token::chip("no reply").color(Color::Red).style(Style::Dashed),
+            None if violation.is_some() => clock.color(Color::Red),
+            None => clock,
             Some(Answer::Price(price)) if is_stale => {
                 self.price(price).scaled(140).with_badge(Icon::CROSS, Color::Red)
             }
@@ -174,20 +177,13 @@ impl View<'_, '_> {
             Some(Answer::Done) => Token::chip("OK").color(Color::Green).scaled(115),
             Some(Answer::Refused) => Token::chip("error").color(Color::Red).scaled(115),
         };
-        if violation.is_some() && request.response.is_none() {
-            result = result.color(Color::Red);
-        }
 
         // A client's initial read has the number 0, which isn't shown.
         let number = if request.number > 0 { format!("{}. ", request.number) } else { String::new() };
         let title = Token::text(format!("{number}{}", request_label(request.ask))).bold();
         let token = Token::column([title, result.highlighted(violation.is_some())]).gap(drawing.pick(10, 6));
 
-        let outcome = if request.response.is_none() && is_lost {
-            "no reply".to_owned()
-        } else {
-            result_label(request.response)
-        };
+        let outcome = if gets_no_reply { "no reply".to_owned() } else { result_label(request.response) };
         drawing.describe(format!("{id}’s {}: {outcome}", request_label(request.ask)));
 
         let mut parts = vec![Part::from(token.faded(self.is_background(request)).key("request")).held_by(id)];

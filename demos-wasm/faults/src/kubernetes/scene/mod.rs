@@ -417,14 +417,14 @@ fn style(moment: &View<'_>, transit: &Transit<'_, Message>, scale: i64) -> Messa
             }
         }
         Message::News(update) => {
-            let mut pods = update.pods.iter().filter(|(_, pod)| pod.machine == transit.to);
+            let pods: Vec<_> = update.pods.iter().filter(|(_, pod)| pod.machine == transit.to).collect();
             let is_removed = cache.on(transit.to).iter().any(|name| !update.on(transit.to).contains(name));
-            let is_terminating = pods.clone().any(|(_, pod)| pod.is_ending);
+            let is_terminating = pods.iter().any(|(_, pod)| pod.is_ending);
             if is_terminating || (is_removed && update.revision > cache.revision) {
                 return command("stop");
             }
 
-            match pods.find(|(_, pod)| !pod.is_running) {
+            match pods.into_iter().find(|(_, pod)| !pod.is_running) {
                 Some((name, _)) => pod_command(*name, transit.to, "start"),
                 None => minor(Icon::DOCUMENT, "update"),
             }

@@ -87,6 +87,30 @@ fn count(moment: &View<'_>, stage: Stage, column: u64) -> usize {
     recent.filter(|(at, _, reached)| at / COLUMN == column && *reached == stage).count()
 }
 
+/// The position and the scale of the chart's stacks.
+#[derive(Clone, Copy)]
+struct Grid {
+    /// The number of the leftmost column, counted from the start of the simulation.
+    first_column: u64,
+    left: i64,
+    /// The y coordinate of the bottom of the stacks.
+    base: i64,
+    column_width: i64,
+    block_height: i64,
+}
+
+impl Grid {
+    /// The x coordinate of a time in milliseconds. Times before the first column are at the left edge.
+    fn x(self, at: u64) -> i64 {
+        let elapsed = at.saturating_sub(self.first_column * COLUMN);
+        self.left + i64::try_from(elapsed * self.column_width.unsigned_abs() / COLUMN).unwrap_or(0)
+    }
+
+    fn right(self) -> i64 {
+        self.left + self.column_width * i64::try_from(COLUMNS).unwrap_or(0)
+    }
+}
+
 /// Draws the load over time. Each column is a stack with one block per order or retry, above a badge that shows whether
 /// most of the orders that ended in that time succeeded.
 fn chart(drawing: &mut Drawing, moment: &View<'_>) {
@@ -99,36 +123,43 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
     // The results and the time axis are below the stacks, and a label is above them.
     let base = area.bottom() - 42;
     let block_height = (area.height - 64) / i64::try_from(STACK_MAX).unwrap_or(1);
-    let right = left + column_width * i64::try_from(COLUMNS).unwrap_or(0);
-    let x = |at: u64| {
-        let elapsed = at.saturating_sub(first_column * COLUMN);
-        left + i64::try_from(elapsed * column_width.unsigned_abs() / COLUMN).unwrap_or(0)
-    };
-    let top = base - block_height * i64::try_from(STACK_MAX).unwrap_or(0);
+    let grid = Grid { first_column, left, base, column_width, block_height };
 
-    // Hatch each outage, and label the latest one.
-    let outages = moment.log.outages(PAYMENT);
-    for (index, outage) in outages.iter().rev().enumerate() {
-        let from = x(outage.from.0);
-        let to = x(outage.to.map_or(now, |to| to.0));
-        // Skip an outage that has scrolled out of the chart or is too short to have a width.
-        if to <= from {
-            continue;
-        }
+    hatch_outages(drawing, moment, grid);
+    for column in first_column..=now / COLUMN {
+        draw_column(drawing, moment, grid, column);
+    }
 
-        drawing.region(Rect::new(from, top, to - from, base - top), Color::Gray, Style::Hatched);
-        if index == 0 {
-            let label = if outage.kind == OutageKind::Paused { "Payment paused" } else { "Payment down" };
-            let label_x = ((from + to) / 2).min(right - 56);
-            drawing.put(Token::note(label), (label_x, top - 11));
+    /// Hatches each outage of the payment service, and labels the latest one.
+    fn hatch_outages(drawing: &mut Drawing, moment: &View<'_>, grid: Grid) {
+        let now = moment.log.now();
+        let top = grid.base - grid.block_height * i64::try_from(STACK_MAX).unwrap_or(0);
+
+        let outages = moment.log.outages(PAYMENT);
+        for (index, outage) in outages.iter().rev().enumerate() {
+            let from = grid.x(outage.from.0);
+            let to = grid.x(outage.to.map_or(now, |to| to.0));
+            // Skip an outage that has scrolled out of the chart or is too short to have a width.
+            if to <= from {
+                continue;
+            }
+
+            drawing.region(Rect::new(from, top, to - from, grid.base - top), Color::Gray, Style::Hatched);
+            if index == 0 {
+                let label = if outage.kind == OutageKind::Paused { "Payment paused" } else { "Payment down" };
+                let label_x = ((from + to) / 2).min(grid.right() - 56);
+                drawing.put(Token::note(label), (label_x, top - 11));
+            }
         }
     }
 
-    // Stack each column's retries on top of its orders.
-    for column in first_column..=now / COLUMN {
+    /// Stacks a column's retries on top of its orders. If any orders ended in that time, adds a badge for their result.
+    fn draw_column(drawing: &mut Drawing, moment: &View<'_>, grid: Grid, column: u64) {
+        let Grid { base, column_width, block_height, .. } = grid;
+        let from = grid.x(column * COLUMN);
         let orders = count(moment, Stage::Ordered, column);
-        let from = x(column * COLUMN);
         let retries = count(moment, Stage::Retried, column);
+
         let stack = (0..orders + retries).take(STACK_MAX);
         for (level, index) in (1..).zip(stack) {
             let (color, style) =
@@ -140,7 +171,7 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
         }
 
         let result = match (count(moment, Stage::Confirmed, column), count(moment, Stage::Failed, column)) {
-            (0, 0) => continue,
+            (0, 0) => return,
             (confirmed, failed) if confirmed > failed => Token::badge(Icon::CHECK).color(Color::Green),
             _ => Token::badge(Icon::CROSS).color(Color::Red),
         };
@@ -151,6 +182,7 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
     let capacity_in_half_blocks = i64::try_from(2 * COLUMN / PROCESSING_TIME).unwrap_or(0);
     let capacity_y = base - block_height * capacity_in_half_blocks / 2;
     let axis_y = base + 32;
+    let right = grid.right();
     drawing.line(Line::new((left, capacity_y), (right, capacity_y)).color(Color::Ink));
     drawing.line(Line::new((left, axis_y), (right, axis_y)).arrow());
 

@@ -127,14 +127,14 @@ impl Diagram<'_> {
             let size = (columns * column_width, BUTTON_HEIGHT);
             Some(moment.button(id, request, label)?.quiet_button(size))
         };
-        let buttons = |id| {
+        let button_group = |id| {
             let sends = others(id).filter_map(|to| button(id, send(to), &format!("To\n{to}"), 1));
             let rows = button(id, WORK, "Event", 2).map(|event| [event, Part::row(sends).gap(0)]);
             Part::column(rows.into_iter().flatten()).gap(0)
         };
 
         let people = Part::cross_flow(EVERYONE.map(person)).evenly().gap(0).padding(0, drawing.pick(0, 6));
-        let buttons = Part::cross_flow(EVERYONE.map(buttons)).evenly().gap(0);
+        let buttons = Part::cross_flow(EVERYONE.map(button_group)).evenly().gap(0);
         let lanes = Part::flow([people, Part::space().named("lanes").grow(1), buttons]).gap(0).grow(1);
         let notes = Part::space().named("notes").min_size((0, drawing.pick(20, 16)));
         let diagram = Part::column([lanes, notes]).gap(0).grow(1);
