@@ -574,6 +574,14 @@ impl Scheduler {
         if let Action::Fire(node, timer) = action {
             self.unschedule(ScheduledEvent::Ring(node, timer));
         }
+        self.reschedule_timers(&*cluster, &report);
+        self.reschedule_flush(&report);
+
+        Some(Step { action: Some(action), report, ..Step::default() })
+    }
+
+    /// Updates the schedule with the timers that a step canceled or set.
+    fn reschedule_timers(&mut self, cluster: &(impl Cluster + ?Sized), report: &Report) {
         for &(node, timer) in &report.cancelled {
             self.unschedule(ScheduledEvent::Ring(node, timer));
         }
@@ -587,16 +595,16 @@ impl Scheduler {
                 self.plan(Tick(self.now.0 + delay), ScheduledEvent::Ring(*node, *timer));
             }
         }
+    }
 
-        // A write postpones the automatic flush, and a sync makes it unnecessary.
+    /// Postpones a node's automatic flush after a write, and cancels it after a sync.
+    fn reschedule_flush(&mut self, report: &Report) {
         if let (Some(node), Disk::Written | Disk::Synced) = (report.node, report.disk) {
             self.unschedule(ScheduledEvent::Flush(node));
             if report.disk == Disk::Written {
                 self.plan(Tick(self.now.0 + FLUSH_AFTER), ScheduledEvent::Flush(node));
             }
         }
-
-        Some(Step { action: Some(action), report, ..Step::default() })
     }
 
     /// Passes a newly sent message to its link, which drops it or schedules its arrival, possibly twice.

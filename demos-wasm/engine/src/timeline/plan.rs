@@ -225,36 +225,55 @@ fn periods<'a>(timeline: &'a Timeline, columns: &[usize]) -> Vec<Period<'a>> {
 }
 
 /// A wire for each message, except that similar undelivered messages on the same side of an event share one stub.
-fn wires(Timeline { steps, messages, .. }: &Timeline) -> Vec<Wire<'_>> {
-    let mut wires: Vec<Wire> = Vec::new();
-    // For each step, the stubs toward the earlier and the later lanes.
-    let mut stubs: Vec<[Vec<usize>; 2]> = vec![Default::default(); steps.len()];
+fn wires(timeline: &Timeline) -> Vec<Wire<'_>> {
+    let stubs = stubs_by_step(timeline);
 
-    for message in messages {
-        let mut wire = Wire { message, recipients: vec![message.to], rank: 0, siblings: 0 };
-        if !matches!(message.fate, Fate::Delivered(_)) {
-            let side = &mut stubs[message.sent][usize::from(message.to > message.from)];
-            let is_similar = |&&index: &&usize| {
-                let other = wires[index].message;
-                (other.from, other.fate, &other.label, other.is_copy)
-                    == (message.from, message.fate, &message.label, message.is_copy)
-            };
-            if let Some(&index) = side.iter().find(is_similar) {
-                let recipients = &mut wires[index].recipients;
-                if let Err(place) = recipients.binary_search(&message.to) {
-                    recipients.insert(place, message.to);
-                }
-                continue;
-            }
+    let mut wires = Vec::new();
+    for message in &timeline.messages {
+        let on_side: Vec<&Stub<'_>> =
+            stubs[message.sent].iter().filter(|stub| are_on_same_side(stub.first, message)).collect();
+        let siblings = signed(on_side.len());
 
-            wire.rank = signed(side.len());
-            side.push(wires.len());
+        // Of the messages that share a stub, only the first adds a wire.
+        if matches!(message.fate, Fate::Delivered(_)) {
+            wires.push(Wire { message, recipients: vec![message.to], rank: 0, siblings });
+        } else if let Some(rank) = on_side.iter().position(|stub| std::ptr::eq(stub.first, message)) {
+            let recipients = on_side[rank].recipients.clone();
+            wires.push(Wire { message, recipients, rank: signed(rank), siblings });
         }
-        wires.push(wire);
-    }
-
-    for Wire { message, siblings, .. } in &mut wires {
-        *siblings = signed(stubs[message.sent][usize::from(message.to > message.from)].len());
     }
     wires
+}
+
+/// Similar undelivered messages that one step sent to the same side.
+#[derive(Clone)]
+struct Stub<'a> {
+    first: &'a Message,
+    /// The recipients' lanes, sorted and without duplicates.
+    recipients: Vec<usize>,
+}
+
+/// Groups the undelivered messages of each step into stubs, in the order of their first messages.
+fn stubs_by_step(timeline: &Timeline) -> Vec<Vec<Stub<'_>>> {
+    let mut stubs: Vec<Vec<Stub<'_>>> = vec![Vec::new(); timeline.steps.len()];
+    for message in timeline.messages.iter().filter(|message| !matches!(message.fate, Fate::Delivered(_))) {
+        let step_stubs = &mut stubs[message.sent];
+        let Some(stub) = step_stubs.iter_mut().find(|stub| can_share_stub(stub.first, message)) else {
+            step_stubs.push(Stub { first: message, recipients: vec![message.to] });
+            continue;
+        };
+        if let Err(place) = stub.recipients.binary_search(&message.to) {
+            stub.recipients.insert(place, message.to);
+        }
+    }
+    stubs
+}
+
+fn can_share_stub(a: &Message, b: &Message) -> bool {
+    are_on_same_side(a, b) && (a.from, a.fate, &a.label, a.is_copy) == (b.from, b.fate, &b.label, b.is_copy)
+}
+
+/// Whether both messages go to a later lane than their sender's, or neither does.
+fn are_on_same_side(a: &Message, b: &Message) -> bool {
+    (a.to > a.from) == (b.to > b.from)
 }

@@ -10,6 +10,8 @@ use crate::sim::{Beat, Cluster, Episode, Intervention, Scheduler, Weight};
 const WORD_TIME: u64 = 200_000;
 /// An outcome stays for the time of this many words, or longer if the beats are whole sentences.
 const WORDS_MIN: usize = 20;
+/// The value of an episode's `read_by` until the episode is saved with an outcome.
+const NO_READING_TIME: u64 = 0;
 /// The common nouns that serve as names of nodes, and need an article inside a sentence.
 const ROLES: [&str; 6] = ["leader", "follower", "admin", "shop", "controller", "API server"];
 
@@ -167,7 +169,7 @@ where
     /// Records the episode if it has changed. One that has just ended first gets its reading time.
     fn save_episode(&mut self, episode: &mut Episode) {
         let longest = episode.beats.iter().map(|beat| beat.text.split(' ').count()).max();
-        let lacks_reading_time = episode.read_by == 0;
+        let lacks_reading_time = episode.read_by == NO_READING_TIME;
         if let Some(words) = longest
             && !episode.is_open()
             && lacks_reading_time
@@ -229,43 +231,51 @@ where
         (self.now().0 - self.records[episode.latest_beat].at.0) * 1_000 < self.reading_time(0)
     }
 
-    /// Opens the episode of an action. If the demo words the action, its beat is removed from `beats`.
+    /// Opens the episode of an action, or reopens the one that the action completes. A new episode may take its first
+    /// beat out of `beats`: see [`Self::opening_beat`].
     fn open_episode(&self, action: Intervention, beats: &mut Vec<Beat>) -> Episode {
-        use Intervention::{Deliver, Hurry, Mend, Request, TakeOver};
         let step = self.position;
         let now = self.now().0 * 1_000;
 
-        // An online switch restores the links and then fires the timers, which is one action to the reader.
-        let reconnection = self.episode(now).filter(|episode| {
-            matches!((episode.action(), action), (Some(Mend(..)), Hurry(..))) && episode.shown_from == now
-        });
-
-        let mut episode = Episode::new(step, Some(action), now);
-        match (reconnection, action) {
-            (Some(earlier), _) => {
-                // Reopen the episode of the repair.
-                episode = earlier.clone();
-                episode.beats.pop_if(|last| last.kind == BeatKind::Outcome);
-                episode.read_by = 0;
-            }
-            // An episode without beats isn't shown, so this clears the narration.
-            (_, TakeOver) => return episode,
-            (_, Request(..) | Hurry(..) | Deliver(_)) if !beats.is_empty() => {
-                episode.add(beats.remove(0), step)
-            }
-            _ => {
-                let mut text = self.cluster().in_words(action_text(action, &self.records[step].sentence));
-                if matches!(action, Intervention::Partition(_)) {
-                    text = with_articles(&text);
-                }
-                episode.add(Beat::new(text), step);
-            }
+        // An episode without beats isn't shown, so this clears the narration when the reader takes control.
+        if matches!(action, Intervention::TakeOver) {
+            return Episode::new(step, Some(action), now);
         }
+
+        let mut episode = if let Some(reconnection) = self.reconnection_completed_by(action, now) {
+            reopened(reconnection)
+        } else {
+            let mut opened = Episode::new(step, Some(action), now);
+            opened.add(self.opening_beat(action, beats), step);
+            opened
+        };
 
         // A request with the same topic takes the place of the earlier one.
         let unfinished = self.episodes.last().and_then(|(_, latest)| latest.unfinished(now));
         episode.interrupted = unfinished.filter(|earlier| earlier.topic() != episode.topic());
         episode
+    }
+
+    /// The episode of a link that was restored at time `now`, in microseconds, if `action` fires a timer. Switching a
+    /// device back online restores its links and then fires timers, which is one action to the reader.
+    fn reconnection_completed_by(&self, action: Intervention, now: u64) -> Option<&Episode> {
+        let shown = self.episode(now)?;
+        let has_just_restored_link =
+            matches!(shown.action(), Some(Intervention::Mend(..))) && shown.shown_from == now;
+        let fires_timer = matches!(action, Intervention::Hurry(..));
+        (has_just_restored_link && fires_timer).then_some(shown)
+    }
+
+    /// The first beat of an action's episode. For a request, a fired timer, or a delivery, it is removed from the front
+    /// of the demo's `beats`, if there are any. Otherwise, it is written from the action and its step's sentence.
+    fn opening_beat(&self, action: Intervention, beats: &mut Vec<Beat>) -> Beat {
+        use Intervention::{Deliver, Hurry, Partition, Request};
+        if matches!(action, Request(..) | Hurry(..) | Deliver(_)) && !beats.is_empty() {
+            return beats.remove(0);
+        }
+
+        let text = self.cluster().in_words(action_text(action, &self.records[self.position].sentence));
+        Beat::new(if matches!(action, Partition(_)) { with_articles(&text) } else { text })
     }
 
     /// Adds a beat to an open episode, by the rules of [`Beat::topic`]. A beat on another topic is dropped, unless it
@@ -369,6 +379,14 @@ where
         let timeout = request.due?;
         Some(Beat::waiting(self.cluster().in_words(format!("{client} has no reply yet"))).until(timeout))
     }
+}
+
+/// A copy of an episode without its outcome, or the time for reading that outcome.
+fn reopened(episode: &Episode) -> Episode {
+    let mut copy = episode.clone();
+    copy.beats.pop_if(|last| last.kind == BeatKind::Outcome);
+    copy.read_by = NO_READING_TIME;
+    copy
 }
 
 /// Puts “the” before each of the [`ROLES`] in a phrase that ends with a list of names: “cuts off leader and Ann”

@@ -346,9 +346,8 @@ impl Painter<'_> {
         }
     }
 
-    /// Marks an actor as crashed, paused, or hidden, with a badge that is normally on its top right corner. A hidden
-    /// actor that isn't round is hatched instead, with the badge in its center.
-    fn fault(&mut self, actor: &Actor, outage: &str, is_hidden: bool) {
+    /// The center and the size of an actor's fault badge, which is normally on its top right corner.
+    fn fault_badge_placement(&self, actor: &Actor) -> (Point, i64) {
         let body = actor.body();
         let is_small = actor.placement == Placement::Grid;
         // A round silhouette doesn't reach the corner of `body`, so the badge moves further in as the body grows.
@@ -376,6 +375,13 @@ impl Painter<'_> {
             }
         }
 
+        (corner, size)
+    }
+
+    /// Marks an actor as crashed, paused, or hidden, with a badge. A hidden actor that isn't round is also hatched, and
+    /// has the badge in its center.
+    fn fault(&mut self, actor: &Actor, outage: &str, is_hidden: bool) {
+        let (corner, size) = self.fault_badge_placement(actor);
         match outage {
             "crashed" => self.badge(Icon::CROSS, Color::Ink, corner, size),
             "paused" => self.badge(Icon::PAUSE, Color::Ink, corner, size),
@@ -383,7 +389,7 @@ impl Painter<'_> {
                 self.badge(Icon::QUESTION, Color::Ink, corner, size)
             }
             _ if is_hidden => {
-                let inside = actor.silhouette.inside(body, actor.has_name_inside, self.metrics);
+                let inside = actor.silhouette.inside(actor.body(), actor.has_name_inside, self.metrics);
                 self.styled_rect(crate::scene::drawing::Style::Hatched, Color::Gray, inside, 4);
                 self.badge(Icon::QUESTION, Color::Ink, inside.center(), size * 3 / 2);
             }

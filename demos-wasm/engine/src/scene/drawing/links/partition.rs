@@ -316,17 +316,17 @@ impl Plan<'_> {
             let high = far.iter().map(|actor| axis.across(actor.center) - axis.radius(actor)).min()?
                 - half_thickness;
 
-            // Between two large actors, the wall is nearly as long as they are. Swapping `cos` and `sin` measures an
-            // actor along the wall instead of across it.
-            let extent = |group: &[&Actor]| {
-                group.iter().map(|actor| Axis { cos: axis.sin, sin: axis.cos }.radius(actor)).max()
-            };
-            let long_overhang = (extent(near).min(extent(far))? * 85 / 100).max(metrics.pick(48, 34));
-
             let gap = high - low;
             if gap < 4 {
                 continue;
             }
+
+            // Between two large actors, the wall is nearly as long as they are. Swapping `cos` and `sin` measures an
+            // actor along the wall instead of across it.
+            let along_wall = Axis { cos: axis.sin, sin: axis.cos };
+            let extent = |group: &[&Actor]| group.iter().map(|actor| along_wall.radius(actor)).max();
+            let smaller_extent = extent(near)?.min(extent(far)?);
+            let long_overhang = (smaller_extent * 85 / 100).max(metrics.pick(48, 34));
 
             // `share` is the position in the gap, in thousandths. `overhang` extends the wall beyond `lines`.
             for share in [500, 300, 700, 100, 900] {
