@@ -3,6 +3,7 @@
 use super::demo::Crdt;
 use super::ghost::conflict::Conflict;
 use super::ghost::meaning::meaning;
+use super::ghost::trace::Merge;
 use super::ghost::{GhostState, value_is_meant};
 use super::node::context::{Context, Dot};
 use super::node::kind::{Breach, Kind, Replication, Rules, Update};
@@ -76,23 +77,7 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
     let all = all_updates(ghost);
     let final_value = meaning(kind, records, &all);
     if let Some(conflict) = &merge.conflict {
-        let beat = Beat::new(if conflict.is_final(&final_value) {
-            conflict.describe(kind, &final_value)
-        } else {
-            format!("{id} has {} until another update arrives", format_value(kind, &merge.after))
-        });
-
-        // Without the rule that settles the conflict, `final_value` doesn't predict what the devices will have.
-        // `shown_as` replaces the words but keeps the beat's place, on which published scripts depend.
-        return Some(match conflict.missing_rule(rules, replication) {
-            Some(rule) if conflict.is_final(&final_value) => {
-                beat.shown_as(format!("The updates conflict, with no {rule} to decide"))
-            }
-            Some(rule) => {
-                beat.shown_as(format!("With no {rule}, {id} has {}", format_value(kind, &merge.after)))
-            }
-            None => beat,
-        });
+        return Some(conflict_beat(rules, replication, merge, conflict, &final_value));
     }
 
     // While a replica has yet to resolve a conflict, omit plain merges to leave room for it in the episode.
@@ -121,6 +106,33 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
     };
     let adverb = if is_unchanged { "still" } else { "now" };
     Some(Beat::new(format!("{id} {verb} and {adverb} has {}", format_value(kind, &merge.after))))
+}
+
+/// The beat for a merge with a conflict. `final_value` is what every replica should have once it has seen all updates.
+fn conflict_beat(
+    rules: Rules,
+    replication: Replication,
+    merge: &Merge,
+    conflict: &Conflict,
+    final_value: &Value,
+) -> Beat {
+    let id = merge.replica;
+    let kind = rules.kind;
+    let is_final = conflict.is_final(final_value);
+    let beat = Beat::new(if is_final {
+        conflict.describe(kind, final_value)
+    } else {
+        format!("{id} has {} until another update arrives", format_value(kind, &merge.after))
+    });
+    let Some(rule) = conflict.missing_rule(rules, replication) else { return beat };
+
+    // Without the rule that settles the conflict, `final_value` doesn't predict what the devices will have.
+    // `shown_as` replaces the words but keeps the beat's place, on which published scripts depend.
+    beat.shown_as(if is_final {
+        format!("The updates conflict, with no {rule} to decide")
+    } else {
+        format!("With no {rule}, {id} has {}", format_value(kind, &merge.after))
+    })
 }
 
 fn all_updates(ghost: &GhostState) -> Context {

@@ -128,28 +128,26 @@ fn pair(
     let stack_scale = drawing.pick(88, 92).min(card.height + 10);
     let stack_width = card.width * 3 / 8;
     let stack = |state: &Payload, is_kept: bool| {
-        let stack = renderer.stack(state, state, of);
-        let stack = if is_kept && had.max(got) > 0 {
-            stack.framed().style(Style::Soft).with_badge(Icon::CHECK, Color::Green)
+        let hearts = renderer.stack(state, state, of);
+        let marked = if is_kept && had.max(got) > 0 {
+            hearts.framed().style(Style::Soft).with_badge(Icon::CHECK, Color::Green)
         } else {
-            stack.faded(true)
+            hearts.faded(true)
         };
-        Token::row([stack.scaled(stack_scale)]).min_size(stack_width, 0)
+        Token::row([marked.scaled(stack_scale)]).min_size(stack_width, 0)
     };
 
+    let keeps_own = had >= got;
     let sign = Token::icon(signs::horizontal(Some(had.cmp(&got)))).color(Color::Ink).scaled(70);
-    let sign = Token::column([Token::text(" "), sign, Token::text(words::initial(id)).bold()]).gap(2);
-    let stacks = Token::row([stack(&merge.before, had >= got), sign, stack(received, got > had)]).gap(0);
+    let middle = Token::column([Token::text(" "), sign, Token::text(words::initial(id)).bold()]).gap(2);
+    let stacks = Token::row([stack(&merge.before, keeps_own), middle, stack(received, !keeps_own)]).gap(0);
+    let frame = stacks.framed().color(color).min_size(card.width, card.height);
 
     let label =
         |text, is_kept| if is_kept { Token::text(text).bold().color(Color::Ink) } else { Token::note(text) };
-    let labels = [
-        label("had", had >= got),
-        label(if merge.is_duplicate { "duplicate" } else { "received" }, got > had),
-    ];
-
-    let stacks = stacks.framed().color(color).min_size(card.width, card.height);
-    Token::column([stacks, Token::row(labels).gap(drawing.pick(28, 12))]).gap(3)
+    let input_text = if merge.is_duplicate { "duplicate" } else { "received" };
+    let labels = [label("had", keeps_own), label(input_text, !keeps_own)];
+    Token::column([frame, Token::row(labels).gap(drawing.pick(28, 12))]).gap(3)
 }
 
 /// A card with the first of `contents` that fits, and a label below it.

@@ -283,9 +283,11 @@ fn message(
     transit: &Transit<'_, Message>,
 ) -> MessageStyle {
     let is_news = moment.ghost.trace.is_news(transit.id);
-    let copies = moment.world.flights().iter().filter(|flight| {
-        (flight.from, flight.to, &flight.message) == (transit.from, transit.to, transit.message)
-    });
+    let copies_in_flight = || {
+        moment.world.flights().iter().filter(|flight| {
+            (flight.from, flight.to, &flight.message) == (transit.from, transit.to, transit.message)
+        })
+    };
 
     // An offline device's state would otherwise be shown as lost in every round.
     let is_lost_at_once = matches!(transit.message, Message::State(_))
@@ -298,7 +300,7 @@ fn message(
         _ if !is_news || is_lost_at_once => MessageStyle::routine(),
         message => {
             let token = payload(drawing, renderer, transit);
-            MessageStyle::payload(match copies.clone().count() {
+            MessageStyle::payload(match copies_in_flight().count() {
                 // On a phone, the label has no room between the wires.
                 count @ 2.. if drawing.pick(true, false) => token.message_label(format!("{count} copies")),
                 _ if renderer.config.rules.kind == Kind::GSet => {
@@ -313,7 +315,7 @@ fn message(
     // the panel shows a merge, only while it still has news. A delivered message stays if it caused that merge.
     match transit.fate {
         Fate::InFlight(_) => {
-            let oldest_copy = copies.min_by_key(|flight| flight.id);
+            let oldest_copy = copies_in_flight().min_by_key(|flight| flight.id);
             let is_in_focus = oldest_copy.is_some_and(|flight| {
                 flight.id == transit.id && (merge.is_none() || has_news(moment.world, flight))
             });

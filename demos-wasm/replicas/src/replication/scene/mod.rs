@@ -611,19 +611,7 @@ impl<'a, 'b> View<'a, 'b> {
             return Some(read_headline(format!("{} read {orders}", read.node), Color::Ink, read.node));
         }
 
-        // A single pending order has stalled if it was retried, or if it needs a replica that is unreachable.
-        let pending = [ANN, BEN].map(|id| self.pending(id)).concat();
-        let is_unreachable = |id| {
-            !world.is_up(id)
-                || self
-                    .leaders
-                    .iter()
-                    .any(|leader| !self.moment.log.is_connected(*leader, id) && *leader != id)
-        };
-        let is_blocked = self.way == Way::Synchronous && world.servers().any(is_unreachable);
-        if let [(order, attempts)] = pending[..]
-            && (attempts > 1 || is_blocked)
-        {
+        if let Some(order) = self.stalled_order() {
             let copies = holders(world, order).count();
             return Some(headline(format!("#{}: {copies} of 3 copies", order.number), Color::Ink));
         }
@@ -632,5 +620,20 @@ impl<'a, 'b> View<'a, 'b> {
             return Some(headline("Nothing lost".to_owned(), Color::Green));
         }
         None
+    }
+
+    /// The only pending order, if it was retried or if synchronous replication needs a replica that is unreachable.
+    fn stalled_order(&self) -> Option<Order> {
+        let pending = [ANN, BEN].map(|id| self.pending(id)).concat();
+        let [(order, attempts)] = pending[..] else { return None };
+
+        let world = self.moment.world;
+        let log = &self.moment.log;
+        let is_unreachable = |id| {
+            !world.is_up(id)
+                || self.leaders.iter().any(|leader| !log.is_connected(*leader, id) && *leader != id)
+        };
+        let is_blocked = self.way == Way::Synchronous && world.servers().any(is_unreachable);
+        (attempts > 1 || is_blocked).then_some(order)
     }
 }

@@ -270,53 +270,72 @@ impl Graph<'_> {
         self.vector_height / i64::try_from(self.tokens.actors.len()).unwrap_or(1)
     }
 
-    /// A version as a large card, with its cart at the outer edge and its vector's entries facing the other version. An
-    /// entry is solid if it counts a write that the other version lacks. The card is dashed while its write is in
-    /// flight, red if it was lost, and faded once it is replaced or merged.
+    /// A version as a large card, with its cart at the outer edge and its vector's entries facing the other version.
     fn card(&self, drawing: &Drawing, side: usize) -> Token {
+        let cart_scale = drawing.pick(180, 110);
+        let cart_width = drawing.pick(116, 46);
+        let card_width = drawing.pick(296, 152);
+        let card_height = self.vector_height + drawing.pick(16, 12);
+
         let version = self.version(side);
-        let has_two_entries = self.tokens.actors.len() == 2;
-        // Orders the parts from the outer edge of the card toward the other version.
-        let mirrored = |mut parts: Vec<Token>| {
-            // There are at most two parts, so rotating by one reverses them on the right side.
-            parts.rotate_left(side);
-            Token::row(parts)
-        };
+        let cart = self.tokens.large_cart(&cart_of(version), cart_scale).min_size(cart_width, 0);
+        let contents = inward_row(side, Some(cart), self.vector(drawing, side));
 
-        let entry = |(entry, counter): (usize, &Counter)| {
-            let leads = self.leads(side, entry);
-            // Only a server's entry without a dot is short enough to be enlarged or labeled.
-            let is_short = !counter.actor.is_client() && counter.dot.is_none();
-            let scale = if has_two_entries && is_short { drawing.pick(155, 135) } else { 94 };
-            let is_ahead = leads && !self.leads(1 - side, entry);
-            let has_label = drawing.pick(is_ahead && is_short, false);
+        let writer_color = version.map_or(Color::Gray, |version| color(version.write.client));
+        let card = contents.framed().min_size(card_width, card_height).color(writer_color);
+        let key = version.map_or("origin".to_owned(), |version| format!("version {}", version.write));
+        self.with_outcome(card, side).key(key)
+    }
 
-            let label = has_label.then(|| Token::text("ahead").bold());
-            let chip = counter.styled(true, if leads { Style::Solid } else { Style::Outline }).scaled(scale);
-            let parts = label.into_iter().chain([chip]).collect();
-            mirrored(parts).gap(8).color(color(counter.actor)).min_size(0, self.entry_height())
-        };
-
-        let cart = self.tokens.large_cart(&cart_of(version), drawing.pick(180, 110));
-        let mut parts = vec![cart.min_size(drawing.pick(116, 46), 0)];
-        if !self.counters[side].is_empty() {
-            let entries = Token::column(self.counters[side].iter().enumerate().map(entry)).gap(0);
-            let inward = if side == 0 { Align::End } else { Align::Start };
-            parts.push(entries.align_parts(inward).min_size(drawing.pick(144, 80), 0));
+    /// Makes a card dashed while its write is in flight, red if it was lost, and faded once it is replaced or merged.
+    fn with_outcome(&self, card: Token, side: usize) -> Token {
+        if self.version(side).is_some_and(|version| self.pending.contains(version)) {
+            return card.style(Style::Dashed);
         }
 
-        let card = mirrored(parts)
-            .framed()
-            .min_size(drawing.pick(296, 152), self.vector_height + drawing.pick(16, 12));
-        let card = card.color(version.map_or(Color::Gray, |version| color(version.write.client)));
-
-        let card = match (self.comparison.outcome, side) {
-            _ if version.is_some_and(|version| self.pending.contains(version)) => card.style(Style::Dashed),
+        match (self.comparison.outcome, side) {
             (Outcome::Lost, 0) => card.color(Color::Red).with_badge(Icon::CROSS, Color::Red),
             (Outcome::Replaced, 0) | (Outcome::Merged(_), _) => card.faded(true),
             _ => card,
-        };
-        card.key(version.map_or("origin".to_owned(), |version| format!("version {}", version.write)))
+        }
+    }
+
+    /// The entries of one side's vector as a column, or `None` if it has no entries.
+    fn vector(&self, drawing: &Drawing, side: usize) -> Option<Token> {
+        if self.counters[side].is_empty() {
+            return None;
+        }
+
+        let rows = (0..self.counters[side].len()).map(|entry| self.entry_row(drawing, side, entry));
+        let inward = if side == 0 { Align::End } else { Align::Start };
+        let width = drawing.pick(144, 80);
+        Some(Token::column(rows).gap(0).align_parts(inward).min_size(width, 0))
+    }
+
+    /// One entry of a vector, as a chip that is solid if the entry counts a write that the other version lacks.
+    fn entry_row(&self, drawing: &Drawing, side: usize, entry: usize) -> Token {
+        let normal_scale = 94;
+        let enlarged_scale = drawing.pick(155, 135);
+
+        let counter = &self.counters[side][entry];
+        // Only a server's entry without a dot is short enough to be enlarged or labeled.
+        let is_short = !counter.actor.is_client() && counter.dot.is_none();
+        let scale = if is_short && self.tokens.actors.len() == 2 { enlarged_scale } else { normal_scale };
+        let style = if self.leads(side, entry) { Style::Solid } else { Style::Outline };
+        let chip = counter.styled(true, style).scaled(scale);
+
+        let label = if is_short { self.ahead_label(drawing, side, entry) } else { None };
+        inward_row(side, label, Some(chip))
+            .gap(8)
+            .color(color(counter.actor))
+            .min_size(0, self.entry_height())
+    }
+
+    /// The label of an entry that leads on this side only. A narrow drawing has no labels.
+    fn ahead_label(&self, drawing: &Drawing, side: usize, entry: usize) -> Option<Token> {
+        let is_wide = drawing.pick(true, false);
+        let is_ahead = self.leads(side, entry) && !self.leads(1 - side, entry);
+        (is_wide && is_ahead).then(|| Token::text("ahead").bold())
     }
 
     fn sign(&self, entry: usize) -> &'static str {
@@ -540,6 +559,12 @@ impl Graph<'_> {
         let room = Rect::new(0, 0, drawing.pick(560, 266), 60);
         Part::from(drawing.first_fit(room, boxes)).named("result")
     }
+}
+
+/// A row for one side of a comparison, in which `inner` is nearer to the other side than `outer` is.
+fn inward_row(side: usize, outer: Option<Token>, inner: Option<Token>) -> Token {
+    let left_to_right = if side == 0 { [outer, inner] } else { [inner, outer] };
+    Token::row(left_to_right.into_iter().flatten())
 }
 
 /// Explains the first dot among `counters`. For example, dot 3 with a count of 1 at actor X gives “X:3 saw X:1, but not
