@@ -20,6 +20,18 @@ use crate::base::files::images::OUTSIDE;
 use crate::base::files::path::SourcePath;
 use crate::markdown::Document;
 
+/// Converts the `widget` code blocks of all documents, and then their `exercise` code blocks.
+fn with_widgets_and_exercises(
+    mut documents: Vec<Arc<Document>>,
+    config: &Config,
+    problems: &mut Vec<Diagnostic>,
+) -> Vec<Arc<Document>> {
+    let widgets: Vec<&str> = config.widgets.keys().map(String::as_str).collect();
+    documents = documents.into_iter().map(|page| page.with_widgets(&widgets, problems)).collect();
+    let exercises = config.enabled_exercises();
+    documents.into_iter().map(|page| page.with_exercises(&exercises, problems)).collect()
+}
+
 impl Site {
     /// Builds a site that publishes all of `documents` and `files`, and resolves the links. Returns the site and its
     /// diagnostics.
@@ -55,29 +67,19 @@ impl Site {
             ..Self::default()
         };
 
-        // Collect the hidden text before the drafts are removed, so that its private images are never found by name.
+        // `resolve_links` uses the hidden text to keep private images from being found by name. That text includes the
+        // drafts, so it must be collected before they are removed.
         let hidden = if config.wiki_links {
             super::hidden_texts(&documents, &BTreeMap::new(), config)
         } else {
             Vec::new()
         };
-        let mut problems = site.take_drafts(&mut documents, config);
-        documents.retain(|document| !site.selection.withholds_snippet(&document.path));
-        site.beside = missing_targets::beside(&site.selection, config);
 
-        let widgets: Vec<&str> = config.widgets.keys().map(String::as_str).collect();
-        documents = documents.into_iter().map(|page| page.with_widgets(&widgets, &mut problems)).collect();
-        let exercises = config.enabled_exercises();
-        documents =
-            documents.into_iter().map(|page| page.with_exercises(&exercises, &mut problems)).collect();
+        let mut problems = Vec::new();
+        site.drop_drafts_and_withheld_snippets(&mut documents, config, &mut problems);
+        documents = with_widgets_and_exercises(documents, config, &mut problems);
         problems.extend(site.take_not_found_page(&mut documents, config));
-
-        // Save the summaries before the navigation takes them, then keep those that it uses.
-        site.summaries =
-            documents.iter().filter(|page| page.path.name().starts_with("SUMMARY.")).cloned().collect();
-        let mut navigations = Navigations::take(&mut documents, config, |path| site.selection.allows(path));
-        site.summaries.retain(|summary| navigations.all().any(|contents| contents.is_from(&summary.path)));
-        problems.append(&mut navigations.notes);
+        let mut navigations = site.take_navigations(&mut documents, config, &mut problems);
 
         // Drop the withheld documents. Any that remain at this point were kept only because they define the navigation.
         documents.retain(|document| site.selection.allows(&document.path));
@@ -88,6 +90,7 @@ impl Site {
         if project.pages.public_folder {
             site.publish_public_folder();
         }
+        // Record the pages that cannot be converted, so that links to them get no additional diagnostics.
         site.mark_unconverted();
 
         if navigations.need_lookup(&documents) {
@@ -99,35 +102,86 @@ impl Site {
         problems.extend(site.add_pages(documents, &navigations, config));
         let redirects = site.resolve_links(config, hidden, &mut problems);
 
-        // Compare the navigation with the pages that exist.
-        for contents in navigations.all() {
-            problems.extend(site.missing_summary_entries(contents, config));
-        }
-        if project.pages.summary_defines_pages {
-            if config.unlisted_chapters {
-                problems.extend(site.unlisted_chapters(&navigations.main));
-            }
-        } else {
-            site.omitted_by_summary = navigations.omitted(&site);
-        }
-        if project.pages.public_folder {
-            site.finish_public_folder();
-        }
-
-        // Now that the links are known, settle which files and URLs are published.
-        problems.extend(site.unread_pages());
-        site.drop_unlinked_files(|selection, path| {
-            path.starts_with(OUTSIDE) || selection.verdict(path) == Some(&Verdict::IfLinked)
-        });
-        problems.extend(site.resolve_url_conflicts(project, redirects));
-        if project.pages.summary_defines_pages {
-            site.start_at_first_chapter(&navigations.main);
-        }
-        if config.url_prefix().is_some() {
-            site.copy_shadowed_pages();
-        }
+        site.compare_navigations_with_pages(&navigations, config, &mut problems);
+        site.settle_files_and_urls(&navigations.main, redirects, config, &mut problems);
         super::links::allow_comments::keep_allowed_links(&mut site, config);
         (site, problems)
+    }
+
+    /// Removes the drafts from `documents`, and the snippets that only unpublished pages include. Then records why each
+    /// known but unpublished URL is missing.
+    fn drop_drafts_and_withheld_snippets(
+        &mut self,
+        documents: &mut Vec<Arc<Document>>,
+        config: &Config,
+        problems: &mut Vec<Diagnostic>,
+    ) {
+        problems.extend(self.take_drafts(documents, config));
+        documents.retain(|document| !self.selection.withholds_snippet(&document.path));
+        // This reads the drafts' verdicts, which `take_drafts` has just added to the selection.
+        self.beside = missing_targets::beside(&self.selection, config);
+    }
+
+    /// Chooses the navigations, and removes the documents that only define them.
+    fn take_navigations(
+        &mut self,
+        documents: &mut Vec<Arc<Document>>,
+        config: &Config,
+        problems: &mut Vec<Diagnostic>,
+    ) -> Navigations {
+        // Save the summaries before the navigation takes them, then keep those that it uses.
+        self.summaries =
+            documents.iter().filter(|page| page.path.name().starts_with("SUMMARY.")).cloned().collect();
+        let mut navigations = Navigations::take(documents, config, |path| self.selection.allows(path));
+        self.summaries.retain(|summary| navigations.all().any(|contents| contents.is_from(&summary.path)));
+        problems.append(&mut navigations.notes);
+        navigations
+    }
+
+    /// Reports the summaries' entries that have no page. Pages that a summary omits are recorded, unless the summary
+    /// defines the site's pages. In that case, they are reported if `unlisted_chapters` is set.
+    fn compare_navigations_with_pages(
+        &mut self,
+        navigations: &Navigations,
+        config: &Config,
+        problems: &mut Vec<Diagnostic>,
+    ) {
+        for contents in navigations.all() {
+            problems.extend(self.missing_summary_entries(contents, config));
+        }
+
+        if !config.project.pages.summary_defines_pages {
+            self.omitted_by_summary = navigations.omitted(self);
+        } else if config.unlisted_chapters {
+            problems.extend(self.unlisted_chapters(&navigations.main));
+        }
+    }
+
+    /// Decides which files and URLs are published. The links must already be resolved, because some files are published
+    /// only if a page links to them. `redirects` is the result of [`Self::resolve_links`].
+    fn settle_files_and_urls(
+        &mut self,
+        main_navigation: &Contents,
+        redirects: Vec<(String, PageIndex)>,
+        config: &Config,
+        problems: &mut Vec<Diagnostic>,
+    ) {
+        let project = &config.project;
+        if project.pages.public_folder {
+            self.finish_public_folder();
+        }
+        problems.extend(self.unread_pages());
+        self.drop_unlinked_files(|selection, path| {
+            path.starts_with(OUTSIDE) || selection.verdict(path) == Some(&Verdict::IfLinked)
+        });
+
+        problems.extend(self.resolve_url_conflicts(project, redirects));
+        if project.pages.summary_defines_pages {
+            self.start_at_first_chapter(main_navigation);
+        }
+        if config.url_prefix().is_some() {
+            self.copy_shadowed_pages();
+        }
     }
 
     /// Creates the pages, the folders and the navigation.

@@ -40,6 +40,23 @@ struct Added<'a> {
     is_open: Option<bool>,
 }
 
+impl Added<'_> {
+    fn into_listed(self) -> Listed {
+        Listed {
+            page: self.page,
+            name: self.name.to_owned(),
+            address: None,
+            section: None,
+            depth: self.indent,
+            is_added: true,
+            is_bare: false,
+            role: Role::Chapter,
+            style: EntryStyle { is_open: self.is_open, ..EntryStyle::default() },
+            translations: Translations::new(),
+        }
+    }
+}
+
 impl Contents {
     /// Returns the navigation entries of each language, keyed by the language's root folder. A language without listed
     /// pages uses the default language's navigation.
@@ -132,72 +149,78 @@ impl Contents {
     }
 
     /// Expands an entry into the entries to show. Their `depth` fields still hold indentation, not nesting levels.
-    fn shown(
-        &self,
-        site: &Site,
-        Entry { is_folder, path, name, translations, indent, style, role, future_url, .. }: &Entry,
-    ) -> Vec<Listed> {
-        let added = |Added { page, name, indent: depth, is_open }: Added<'_>| Listed {
-            page,
-            name: name.to_owned(),
-            address: None,
-            section: None,
-            depth,
-            is_added: true,
-            is_bare: false,
-            role: Role::Chapter,
-            style: EntryStyle { is_open, ..EntryStyle::default() },
-            translations: Translations::new(),
-        };
-        let is_new = |index: &PageIndex| !self.has(site.pages[*index].file());
-
-        // A folder entry expands to its index and unlisted pages, all at the entry's own level.
-        if *is_folder {
-            let index = site.folders.get(path).map(|folder| folder.index);
-            let index = index.filter(|index| site.pages[*index].document.is_some()).filter(is_new);
-            let index_entry = Added { page: index, name: "", indent: *indent, is_open: None };
-            return [index_entry].into_iter().chain(self.unlisted(site, path, *indent)).map(added).collect();
+    fn shown(&self, site: &Site, entry: &Entry) -> Vec<Listed> {
+        if entry.is_folder {
+            return self.folder_in_place(site, entry);
         }
 
-        // A path with a trailing slash, such as `api/` in MkDocs, expands to the folder's index and pages.
-        if let Some((path, folder)) = path.strip_suffix('/').and_then(|path| site.folders.get_key_value(path))
+        // A folder's path with a trailing slash, such as `api/` in MkDocs.
+        if let Some(folder_path) = entry.path.strip_suffix('/')
+            && let Some(folder) = site.folders.get(folder_path)
         {
-            let name = name.as_ref().unwrap_or(&site.pages[folder.index].title);
-            let page = Some(folder.index).filter(is_new);
-            let index_entry = Added { page, name: name.as_str(), indent: *indent, is_open: style.is_open };
-            return [index_entry]
-                .into_iter()
-                .chain(self.unlisted(site, path, indent + 1))
-                .map(added)
-                .collect();
+            return self.folder_as_group(site, entry, folder_path, folder.index);
         }
 
-        // Any other entry is a single link or label.
+        self.link_or_label(site, entry).into_iter().collect()
+    }
+
+    /// Replaces `entry` with its folder's index page and remaining pages. The index and the folder's direct children
+    /// are siblings at the entry's indentation, and the pages of subfolders are indented further.
+    fn folder_in_place(&self, site: &Site, entry: &Entry) -> Vec<Listed> {
+        let is_written_and_new = |index: &PageIndex| {
+            let page = &site.pages[*index];
+            page.document.is_some() && !self.has(page.file())
+        };
+        let page = site.folders.get(&entry.path).map(|folder| folder.index).filter(is_written_and_new);
+
+        // If there is no such index page, this entry has neither a page nor a name, and `nested` removes it.
+        let index_entry = Added { page, name: "", indent: entry.indent, is_open: None };
+        let siblings = self.remaining_pages(site, &entry.path, entry.indent);
+        [index_entry].into_iter().chain(siblings).map(Added::into_listed).collect()
+    }
+
+    /// Turns `entry` into a group, with the remaining pages of `folder` indented under it. The group links to the
+    /// folder's `index` page, unless the navigation already lists that page.
+    fn folder_as_group(&self, site: &Site, entry: &Entry, folder: &str, index: PageIndex) -> Vec<Listed> {
+        let index_page = &site.pages[index];
+        let group = Added {
+            page: if self.has(index_page.file()) { None } else { Some(index) },
+            name: entry.name.as_ref().unwrap_or(&index_page.title).as_str(),
+            indent: entry.indent,
+            is_open: entry.style.is_open,
+        };
+        let children = self.remaining_pages(site, folder, entry.indent + 1);
+        [group].into_iter().chain(children).map(Added::into_listed).collect()
+    }
+
+    /// Converts an entry that doesn't stand for a folder. Returns `None` if its path is unresolved and it has no URL.
+    fn link_or_label(&self, site: &Site, entry: &Entry) -> Option<Listed> {
+        let path = &entry.path;
         let url = if is_address(path) { Some(path.clone()) } else { listed_file(site, path) };
-        let url = url.or_else(|| future_url.clone());
-        if url.is_none() && self.unresolved.iter().any(|(other, _)| other == path) {
-            return Vec::new();
+        let address = url.or_else(|| entry.future_url.clone());
+        if address.is_none() && self.unresolved.iter().any(|(other, _)| other == path) {
+            return None;
         }
 
         let section =
-            path.split_once('#').and_then(|(path, id)| Some((listed_page(site, path)?, id.to_owned())));
-        let name = name.as_ref().or(section.as_ref().map(|(_, id)| id)).cloned().unwrap_or_default();
-        vec![Listed {
+            path.split_once('#').and_then(|(file, id)| Some((listed_page(site, file)?, id.to_owned())));
+        let name = entry.name.as_ref().or(section.as_ref().map(|(_, id)| id)).cloned().unwrap_or_default();
+        Some(Listed {
             page: listed_page(site, path),
             name,
-            address: url,
+            address,
             section,
-            depth: *indent,
+            depth: entry.indent,
             is_added: false,
             is_bare: self.has_bare_names && path.is_empty(),
-            role: *role,
-            style: style.clone(),
-            translations: translations.clone(),
-        }]
+            role: entry.role,
+            style: entry.style.clone(),
+            translations: entry.translations.clone(),
+        })
     }
 
     /// Returns the pages under `folder` that the navigation doesn't already list.
-    fn unlisted<'a>(&self, site: &'a Site, folder: &str, indent: usize) -> Vec<Added<'a>> {
+    fn remaining_pages<'a>(&self, site: &'a Site, folder: &str, indent: usize) -> Vec<Added<'a>> {
         let mut entries = Vec::new();
         let Some(folder) = site.folders.get(folder) else { return entries };
         let is_new = |index: &PageIndex| !self.has(site.pages[*index].file());
@@ -209,8 +232,11 @@ impl Contents {
                 continue;
             }
 
-            let mut below =
-                if page.is_index() { self.unlisted(site, &page.folder, indent + 1) } else { Vec::new() };
+            let mut below = if page.is_index() {
+                self.remaining_pages(site, &page.folder, indent + 1)
+            } else {
+                Vec::new()
+            };
             // `own` is the page that the entry links to. A group with a generated index links to its folder's opening
             // page instead, which is then not repeated below it.
             let opening = site.folders.get(&page.folder).and_then(|folder| folder.opening);
