@@ -201,8 +201,9 @@ fn unread_content(site: &Located<'_>, file: &str, generator: &str) -> Option<Dia
     Some(Diagnostic::warning("ignored-setting", file, message).hint(hint).note())
 }
 
-/// Runs the adapters, and then applies the settings that are common to all projects. `unknown_content` is the error
-/// from locating the content folder, if any.
+/// Runs the adapters and merges their projects, or reads a plain repository if no adapter applies. Then completes the
+/// project's language, dialect, link prefixes, redirects and watched folders. `unknown_content` is the error from
+/// locating the content folder, if any.
 fn load(
     site: &Located<'_>,
     unknown_content: Option<Diagnostic>,
@@ -229,26 +230,46 @@ fn load(
     // pages' actual language.
     project.metadata.language.take_if(|tag| !language::is_tag(tag) || tag.starts_with("en"));
 
-    let tex_macros = project.includes.tex_macros.get_or_insert_with(|| site.folder.join("macros.tex"));
-    project.dialect.has_formulas |= tex_macros.exists();
-    if let Some(syntax) = &mut project.dialect.tool {
-        syntax.cards = project.frame.layout == PageLayout::Reference && !site.keeps_book_layout();
-    }
-
+    complete_dialect(site, &mut project);
     if project.has_tool() {
-        let plain = || Concealment::new(TemplateLanguage::None, serde_json::Value::Null);
-        project.includes.concealment.get_or_insert_with(plain).keeps_invisible = site.config.trust_raw_html;
-        project.layout.aliases = scripts::path_aliases(&site.folder);
-        let content = site.content.strip_prefix(&site.folder.path).unwrap_or(&site.content);
-        project.links.routes.extend(content.to_str().map(|path| path.replace('\\', "/")));
+        complete_tool_settings(site, &mut project);
     }
 
+    // Store the prefixes of absolute links without their outer slashes, and drop the empty ones.
     let routes = project.links.routes.iter().map(|route| route.trim_matches('/').to_owned());
     project.links.routes = routes.filter(|route| !route.is_empty()).collect();
 
     complete_redirects(site, &mut project, diagnostics);
+
+    // The development server also watches the static folders that are copied to the site.
     project.layout.watched.extend(project.layout.copied.iter().map(|mount| mount.source.clone()));
     (project, generators)
+}
+
+/// Turns on formulas if the file of TeX macros exists, which is `macros.tex` by default. Also decides how cards look.
+fn complete_dialect(site: &Located<'_>, project: &mut Project) {
+    let tex_macros = project.includes.tex_macros.get_or_insert_with(|| site.folder.join("macros.tex"));
+    project.dialect.has_formulas |= tex_macros.exists();
+
+    // A generator's card components are displayed as cards only in the reference layout, and as plain text otherwise.
+    // `site.toml` can override that layout with the book layout.
+    if let Some(syntax) = &mut project.dialect.tool {
+        syntax.cards = project.frame.layout == PageLayout::Reference && !site.keeps_book_layout();
+    }
+}
+
+/// Adds the settings that apply to the project of any other generator, but not to a plain repository.
+fn complete_tool_settings(site: &Located<'_>, project: &mut Project) {
+    // Keep invisible elements only if raw HTML is trusted, because the site's own scripts may then reveal them.
+    let without_templates = || Concealment::new(TemplateLanguage::None, serde_json::Value::Null);
+    let concealment = project.includes.concealment.get_or_insert_with(without_templates);
+    concealment.keeps_invisible = site.config.trust_raw_html;
+
+    project.layout.aliases = scripts::path_aliases(&site.folder);
+
+    // An absolute link may start with the path of the content folder, as in `/docs/guide.md`.
+    let content = site.content.strip_prefix(&site.folder.path).unwrap_or(&site.content);
+    project.links.routes.extend(content.to_str().map(|path| path.replace('\\', "/")));
 }
 
 /// Records which file declares the generator's redirects, and reads the hosts' configuration. Keeps only the redirects

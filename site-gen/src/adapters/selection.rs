@@ -162,21 +162,10 @@ impl Rules {
         for (rank, generator) in self.generators.iter().enumerate() {
             for (path, verdict) in generator_verdicts(generator, sources, context) {
                 let Some(current) = verdicts.get_mut(&path) else { continue };
-                let restricts =
-                    verdict.refusal().is_some() || verdict == Verdict::IfLinked && *current == Verdict::File;
-                let is_first_generator = rank == 0;
-                let replaces_current = is_first_generator || restricts && current.refusal().is_none();
-                match (current, verdict) {
-                    (current, verdict) if replaces_current => *current = verdict,
-                    // An explicit refusal takes precedence over `Ignored`.
-                    (current @ Verdict::Ignored(_), explicit @ (Verdict::Draft | Verdict::Withheld(_))) => {
-                        *current = explicit
-                    }
-                    // Both publish the page, so the more restrictive visibility applies.
-                    (Verdict::Page(first), Verdict::Page(other)) => {
-                        first.visibility = first.visibility.max(other.visibility)
-                    }
-                    _ => {}
+                if rank == 0 {
+                    *current = verdict;
+                } else {
+                    restrict_verdict(current, verdict);
                 }
             }
         }
@@ -232,6 +221,27 @@ fn forbids_indexing(source: &Source<'_>) -> bool {
     let mut tags = source.get("head").into_iter().flat_map(values::list).map(Value::to_string);
     tags.any(|tag| tag.contains("\"robots\"") && tag.contains("noindex"))
         || guard::catch_panic(|| has_noindex_tag(source.text())) == Some(true)
+}
+
+/// Applies a later generator's `verdict` to the `current` one, as far as it is more restrictive.
+fn restrict_verdict(current: &mut Verdict, verdict: Verdict) {
+    let restricts = verdict.refusal().is_some() || verdict == Verdict::IfLinked && *current == Verdict::File;
+    if restricts && current.refusal().is_none() {
+        *current = verdict;
+        return;
+    }
+
+    match (current, verdict) {
+        // An explicit refusal takes precedence over `Ignored`.
+        (current @ Verdict::Ignored(_), explicit @ (Verdict::Draft | Verdict::Withheld(_))) => {
+            *current = explicit
+        }
+        // Both publish the page, so the more restrictive visibility applies.
+        (Verdict::Page(first), Verdict::Page(other)) => {
+            first.visibility = first.visibility.max(other.visibility)
+        }
+        _ => {}
+    }
 }
 
 /// Returns one generator's publishing decision for each source file.

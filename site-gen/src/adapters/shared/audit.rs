@@ -112,21 +112,9 @@ fn collect<'a>(
         let depth = path.len();
         path.extend(key.split('.'));
 
-        let mut overlapping = patterns.iter().filter(|pattern| pattern.overlaps(path));
-        let is_covered =
-            overlapping.clone().any(|pattern| pattern.segments.len() <= path.len() && pattern.accepts(value));
         let is_empty = *value == "" || value.as_array().is_some_and(Vec::is_empty);
-        // If a `path=value` pattern expects another value, report the key itself. Otherwise, descend if a longer
-        // pattern may cover some of its children.
-        let is_other_value = overlapping
-            .clone()
-            .any(|pattern| pattern.segments.len() == path.len() && pattern.value.is_some())
-            && single_value(value).is_some();
-        let has_known_keys =
-            !is_other_value && overlapping.any(|pattern| pattern.segments.len() > path.len());
-
-        if !is_covered && !is_empty && found.len() < KEYS_MAX {
-            if has_known_keys && *value != COMPUTED {
+        if !is_covered(patterns, path, value) && !is_empty && found.len() < KEYS_MAX {
+            if may_cover_children(patterns, path, value) {
                 collect(patterns, path, value, found);
             } else {
                 found.insert(path.join("."));
@@ -150,6 +138,27 @@ fn collect<'a>(
             _ => {}
         }
     }
+}
+
+/// Whether a pattern for `path` or one of its ancestors accepts `value`.
+fn is_covered(patterns: &[Pattern], path: &[&str], value: &Value) -> bool {
+    patterns.iter().any(|pattern| {
+        pattern.overlaps(path) && pattern.segments.len() <= path.len() && pattern.accepts(value)
+    })
+}
+
+/// Whether a longer pattern may cover some children of `value`, which is at `path` and is not covered as a whole.
+fn may_cover_children(patterns: &[Pattern], path: &[&str], value: &Value) -> bool {
+    // If a `path=value` pattern expects another value, the key itself is reported.
+    let expects_value = |pattern: &Pattern| {
+        pattern.overlaps(path) && pattern.segments.len() == path.len() && pattern.value.is_some()
+    };
+    if patterns.iter().any(expects_value) && single_value(value).is_some() {
+        return false;
+    }
+
+    let is_longer = |pattern: &Pattern| pattern.overlaps(path) && pattern.segments.len() > path.len();
+    patterns.iter().any(is_longer) && *value != COMPUTED
 }
 
 /// The keys of a project that remain to be checked against its pages.
