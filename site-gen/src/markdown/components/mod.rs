@@ -80,8 +80,8 @@ impl ComponentTemplates {
         {
             *value = language.into();
         }
-        let mut page = values.front_matter.clone();
-        page.extend(front_matter::values(text).unwrap_or_default());
+        let mut fields = values.front_matter.clone();
+        fields.extend(front_matter::values(text).unwrap_or_default());
 
         let mut expansion = Expansion {
             templates: self,
@@ -91,7 +91,7 @@ impl ComponentTemplates {
             nesting,
             dialect,
             site,
-            front_matter: Value::Object(page),
+            front_matter: Value::Object(fields),
             constants: BTreeMap::new(),
             calls: 0,
             bytes: 0,
@@ -111,14 +111,14 @@ impl ComponentTemplates {
         let expanded = expansion.expand(&markdown, &root);
         expansion.report_indented_call(start);
         expansion.problems.extend(expansion.exceeded_limit);
+        if expansion.calls == 0 && expansion.problems.is_empty() {
+            return None;
+        }
 
         // Restore the front matter, and drop the added line break.
         let mut page = Traced::default();
         page.copy(&whole, 0..start);
         page.copy(&expanded, 1..expanded.text.len());
-        if expansion.calls == 0 && expansion.problems.is_empty() {
-            return None;
-        }
         Some((page, expansion.problems))
     }
 }

@@ -105,14 +105,14 @@ impl<'a> Found<'a> {
     /// Converts the component whose start tag is in the given range. `html` is that tag without its expressions. Returns
     /// the offset after the converted text, or `None` if the tag is a generic type.
     fn convert_component(&mut self, Range { start, end }: Range<usize>, html: &str) -> Option<usize> {
-        let tag = &self.text[start..end];
-        let has_props = tag.contains(['=', '{']);
+        let written = &self.text[start..end];
+        let has_props = written.contains(['=', '{']);
         let (html, member) = without_member(html);
         let tokens = html::tokens(&html);
         let span = |tag: &Tag<'_>| start..start + 1 + tag.name.len();
 
         // The arms that yield a text replace only the start tag, with that text. The others finish on their own.
-        let words = match tokens.first() {
+        let replacement = match tokens.first() {
             // A dotted name, such as `<Terms.Quorum />`.
             Some((Token::Open(tag), _)) if !member.is_empty() => {
                 self.member(start..end, tag, member);
@@ -137,22 +137,22 @@ impl<'a> Found<'a> {
                 // A badge in a heading becomes a superscript.
                 format!("{BADGE}{}</sup>", words(tag))
             }
-            Some((Token::Open(parsed), _)) if let Some(image) = image_markdown(parsed, tag) => {
-                self.problems.extend(approximation_note(parsed, span(parsed)));
+            Some((Token::Open(tag), _)) if let Some(image) = image_markdown(tag, written) => {
+                self.problems.extend(approximation_note(tag, span(tag)));
                 image
             }
             Some((Token::Open(tag), _)) => self.unknown_component(tag, start..end, span(tag)),
             // A generic type such as `Map<Key, Value>` is not a component.
-            _ if tag.contains(", ") => return None,
+            _ if written.contains(", ") => return None,
             _ => {
-                self.unsupported(start..end, tag, "replace it with the equivalent Markdown");
+                self.unsupported(start..end, written, "replace it with the equivalent Markdown");
                 return Some(end);
             }
         };
 
         // A component at the start of a line becomes a paragraph.
-        let is_block = self.text[..start].trim().is_empty() && !words.is_empty();
-        self.change(start..end, words + if is_block { "\n" } else { "" });
+        let is_block = self.text[..start].trim().is_empty() && !replacement.is_empty();
+        self.change(start..end, replacement + if is_block { "\n" } else { "" });
         Some(end)
     }
 

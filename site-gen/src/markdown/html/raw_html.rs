@@ -427,51 +427,69 @@ impl Walker<'_> {
         self.report_removed_styling(tag, &removed, &classes, &span);
         self.body.ids.extend(tag.attribute("id").or_else(|| tag.attribute("name")).map(authors_id));
 
+        let Some(end) = self.write_element_start(tag, written, &classes, &span) else { return };
+        let is_empty_wrapper = matches!(tag.name.as_str(), "div" | "span") && tag.source.ends_with("/>");
+        if is_empty_wrapper || self.is_self_closed_embed(tag, &span) {
+            self.body.pieces.extend(end);
+        } else if !html::is_void(&tag.name) {
+            self.html.open.push(Open { name: tag.name.clone(), depth: self.html.depth, span, end });
+        }
+    }
+
+    /// Adds the pieces that start an element, and returns those that will close it. `written` is the sanitized start
+    /// tag. Returns `None` if the element is external video or audio that is replaced with a link.
+    fn write_element_start(
+        &mut self,
+        tag: &Tag<'_>,
+        written: String,
+        classes: &[&str],
+        span: &Range<usize>,
+    ) -> Option<Vec<Piece>> {
         let url = tag.attribute("href").or_else(|| tag.attribute("src"));
-        let url = url.filter(|url| html::is_safe_url(&html::unescaped(url)));
-        // Each arm writes the element's start, and replaces `end` if the plain end tag doesn't match that.
-        let mut end = vec![Piece::Html(format!("</{}>", tag.name))];
-        match (tag.name.as_str(), url) {
+        let safe_url = url.filter(|url| html::is_safe_url(&html::unescaped(url)));
+
+        // The arms that don't return early are closed by the element's plain end tag.
+        match (tag.name.as_str(), safe_url) {
             // Part of the URL could not be resolved, which has already been reported, so show only the text.
             ("a" | "img", Some(url)) if url.contains(foreign::GAP) => {
                 let alternative = html::unescaped(tag.attribute("alt").unwrap_or_default());
                 self.piece(Piece::Markdown(Event::Text(alternative.into())));
-                end.clear();
+                return Some(Vec::new());
             }
             ("a", Some(url)) => {
-                let link = self.link_of(tag, url, &span);
+                let link = self.link_of(tag, url, span);
                 self.piece(Piece::LinkStart(link));
                 if let Some(class) = kept_class(tag) {
                     self.body.pieces.push(Piece::Html(format!("{LINK_CLASS}{class}-->")));
                 }
-                end = vec![Piece::LinkEnd];
+                return Some(vec![Piece::LinkEnd]);
             }
-            ("img", Some(url)) => self.image(tag, url, &span),
-            ("video" | "audio", _) if self.link_to_external_video(tag, &span) => return,
-            ("video" | "audio" | "source" | "track", _) => self.media(tag, &span),
+            ("img", Some(url)) => self.image(tag, url, span),
+            ("video" | "audio", _) if self.link_to_external_video(tag, span) => return None,
+            ("video" | "audio" | "source" | "track", _) => self.media(tag, span),
             // Wrap the summary's content in one `<span>`, because the style sheet lays it out as a single item beside
             // the disclosure marker.
             ("summary", _) => {
                 self.piece(Piece::Html(written + "<span>"));
-                end = vec![Piece::Html("</span></summary>".to_owned())];
+                return Some(vec![Piece::Html("</span></summary>".to_owned())]);
             }
             ("table", _) => {
                 self.piece(Piece::Html(format!("{}{written}", Piece::RAW_TABLE)));
-                end = vec![Piece::Html("</table></div>".to_owned())];
+                return Some(vec![Piece::Html("</table></div>".to_owned())]);
             }
             ("p", _) if self.html.holds_paragraphs => {
                 self.piece(Piece::Html(format!("<div data-raw{}", &written["<p".len()..])));
-                end = vec![Piece::Html("</div>".to_owned())];
+                return Some(vec![Piece::Html("</div>".to_owned())]);
             }
             // Convert the `<div>` to an admonition, because the original generator's style sheet renders these classes
             // as one.
             ("div", _)
                 if self.options.dialect.tool.is_some()
                     && tag.attributes.iter().all(|(name, _)| name != "id")
-                    && let Some(style) = admonitions::style_of_classes(&classes) =>
+                    && let Some(style) = admonitions::style_of_classes(classes) =>
             {
                 self.piece(Piece::AlertStart(style));
-                end = vec![Piece::AlertEnd];
+                return Some(vec![Piece::AlertEnd]);
             }
             // Add `data-raw`, so that style sheets can distinguish the author's element from generated containers.
             ("div" | "section" | "center" | "article" | "aside", _) => {
@@ -480,13 +498,7 @@ impl Walker<'_> {
             }
             _ => self.piece(Piece::Html(written)),
         }
-
-        let is_empty_wrapper = matches!(tag.name.as_str(), "div" | "span") && tag.source.ends_with("/>");
-        if is_empty_wrapper || self.is_self_closed_embed(tag, &span) {
-            self.body.pieces.extend(end);
-        } else if !html::is_void(&tag.name) {
-            self.html.open.push(Open { name: tag.name.clone(), depth: self.html.depth, span, end });
-        }
+        Some(vec![Piece::Html(format!("</{}>", tag.name))])
     }
 
     /// Whether a tag such as `<video />` has no end tag. Browsers ignore the slash, and would hide the rest of the page.

@@ -103,20 +103,8 @@ impl<'a> Scanner<'a> {
             _ => None,
         };
         let (kind, label) = self.as_tab(kind, title, content);
-
-        // The title also carries a card's description, and the container's id as an empty link.
-        let mut shown = label.unwrap_or_else(|| title.to_owned());
-        if let Some(description) = attributes::value(content, " description")
-            && content.starts_with("<Card")
-            && !description.starts_with('{')
-        {
-            shown = if shown.is_empty() { description.to_owned() } else { format!("{shown}: {description}") };
-        }
-        if let Some(id) = id(&self.prepared.source[place.start..end])
-            && let ContainerKind::Alert(_, name) | ContainerKind::Fold(name, _) = &kind
-        {
-            shown = format!("{}[](){{#{id}}}", if shown.is_empty() { name } else { &shown });
-        }
+        let described = with_card_description(label.unwrap_or_else(|| title.to_owned()), content);
+        let shown = with_id_link(described, &kind, &self.prepared.source[place.start..end]);
 
         let padding = if self.leaves_list_item(&terminator, prefix, end) { prefix.len() } else { 0 };
         self.mark(end, prefix, Marker::Start { kind, title: shown, title_at, link });
@@ -435,32 +423,54 @@ impl<'a> Scanner<'a> {
         while let Some(open) = self.containers.open.pop() {
             let prefix = " ".repeat(open.column.saturating_sub(self.indentation()));
             self.insert_end(&prefix);
-            if !matches!(open.end, End::Indented | End::NextTab | End::BlankLine) {
-                let written = &self.prepared.source[open.place.clone()];
-                let problem = Problem::warning(
-                    "unbalanced-tag",
-                    open.place.clone(),
-                    format!("`{written}` is never closed"),
-                );
-                let end = match &open.end {
-                    End::Named(name) if written.starts_with('<') => format!("</{name}>"),
-                    End::Named(name) => format!("{{{{< /{name} >}}}}"),
-                    End::Line(fence) => (*fence).to_owned(),
-                    End::Indented | End::NextTab | End::BlankLine => String::new(),
-                };
+            let Some(problem) = self.missing_closing_line(&open) else { continue };
 
-                // Every generator closes an unclosed container at the end of the page or list item. That is harmless
-                // unless the container absorbs a section.
-                let contains_section =
-                    open.has_visible_end && self.prepared.source[open.place.end..].contains("\n#");
-                // After one warning, the remaining containers get only advice.
-                let is_advice = is_reported || open.column > 0 || !contains_section;
-                is_reported |= !is_advice;
-                let problem = problem.hint(&format!("close it with a line containing only `{end}`"));
-                self.prepared.problems.push(Problem { is_advice, ..problem });
-            }
+            // Every generator closes an unclosed container at the end of the page or list item. That is harmless
+            // unless the container absorbs a section.
+            let contains_section =
+                open.has_visible_end && self.prepared.source[open.place.end..].contains("\n#");
+            // After one warning, the remaining containers get only advice.
+            let is_advice = is_reported || open.column > 0 || !contains_section;
+            is_reported |= !is_advice;
+            self.prepared.problems.push(Problem { is_advice, ..problem });
         }
         self.prepared
+    }
+
+    /// Returns the warning for a container that is never closed, or `None` if its syntax needs no closing line.
+    fn missing_closing_line(&self, open: &Open) -> Option<Problem> {
+        let written = || &self.prepared.source[open.place.clone()];
+        let closing_line = match &open.end {
+            End::Named(name) if written().starts_with('<') => format!("</{name}>"),
+            End::Named(name) => format!("{{{{< /{name} >}}}}"),
+            End::Line(fence) => (*fence).to_owned(),
+            End::Indented | End::NextTab | End::BlankLine => return None,
+        };
+
+        let message = format!("`{}` is never closed", written());
+        let problem = Problem::warning("unbalanced-tag", open.place.clone(), message);
+        Some(problem.hint(&format!("close it with a line containing only `{closing_line}`")))
+    }
+}
+
+/// Appends a card's description to `title`, if `line` opens a card whose description is not an expression.
+fn with_card_description(title: String, line: &str) -> String {
+    match attributes::value(line, " description") {
+        Some(description) if line.starts_with("<Card") && !description.starts_with('{') => {
+            if title.is_empty() { description.to_owned() } else { format!("{title}: {description}") }
+        }
+        _ => title,
+    }
+}
+
+/// Appends an empty link with the id in `opening_lines`, if there is one, to the title of an admonition or collapsible
+/// section. An empty title is then replaced with the default title.
+fn with_id_link(title: String, kind: &ContainerKind, opening_lines: &str) -> String {
+    match (id(opening_lines), kind) {
+        (Some(id), ContainerKind::Alert(_, default_title) | ContainerKind::Fold(default_title, _)) => {
+            format!("{}[](){{#{id}}}", if title.is_empty() { default_title } else { &title })
+        }
+        _ => title,
     }
 }
 
