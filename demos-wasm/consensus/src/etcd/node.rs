@@ -263,7 +263,8 @@ impl Server {
         out.send(from, Message::Answer(has_succeeded, read));
     }
 
-    /// Replies with a client's lease. A client without one is granted a lease, and gets the key that marks it as online.
+    /// Replies with a client's lease. If it has none, first grants one and creates the key that marks the client as
+    /// online.
     fn register(&mut self, rules: Rules, from: NodeId, out: &mut Effects<Node>) {
         let lease = self.leases.get(&from).copied().unwrap_or_else(|| self.store.grant());
         let is_new = self.leases.insert(from, lease).is_none();

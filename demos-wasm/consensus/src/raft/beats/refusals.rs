@@ -52,7 +52,7 @@ enum Reason {
 }
 
 impl Reason {
-    /// The reason that applies if `voter` didn't grant the request in `step`, which this doesn't check. `None` if the step
+    /// The reason for refusing the request in `step`, assuming that `voter` refused it. Returns `None` if the step
     /// received no request for a vote or a pre-vote.
     fn of(step: &Step<'_, Member>, voter: &Server) -> Option<Self> {
         let (Message::RequestVote { term, last_log_term, last_log_index, .. }
@@ -68,13 +68,20 @@ impl Reason {
         let is_term_stale = term < voter.term();
         let has_replied = step.sent.is_some();
 
-        Some(match voter.persistent.voted_for {
-            // A voter checks the term first, so a stale term must be named even if the log is behind too.
-            _ if is_term_stale && is_log_behind => Self::TermAndLogBehind,
-            _ if is_log_behind => Self::LogBehind,
-            _ if is_term_stale => Self::StaleTerm,
-            Some(rival) if !is_pre_vote && has_replied => Self::VotedFor(rival),
-            _ => Self::ActiveLeader,
+        // A voter checks the term first, so a stale term must be named even if the log is behind too.
+        Some(if is_term_stale && is_log_behind {
+            Self::TermAndLogBehind
+        } else if is_log_behind {
+            Self::LogBehind
+        } else if is_term_stale {
+            Self::StaleTerm
+        } else if let Some(rival) = voter.persistent.voted_for
+            && !is_pre_vote
+            && has_replied
+        {
+            Self::VotedFor(rival)
+        } else {
+            Self::ActiveLeader
         })
     }
 

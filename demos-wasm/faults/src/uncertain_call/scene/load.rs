@@ -130,54 +130,6 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
         draw_column(drawing, moment, grid, column);
     }
 
-    /// Hatches each outage of the payment service, and labels the latest one.
-    fn hatch_outages(drawing: &mut Drawing, moment: &View<'_>, grid: Grid) {
-        let now = moment.log.now();
-        let top = grid.base - grid.block_height * i64::try_from(STACK_MAX).unwrap_or(0);
-
-        let outages = moment.log.outages(PAYMENT);
-        for (index, outage) in outages.iter().rev().enumerate() {
-            let from = grid.x(outage.from.0);
-            let to = grid.x(outage.to.map_or(now, |to| to.0));
-            // Skip an outage that has scrolled out of the chart or is too short to have a width.
-            if to <= from {
-                continue;
-            }
-
-            drawing.region(Rect::new(from, top, to - from, grid.base - top), Color::Gray, Style::Hatched);
-            if index == 0 {
-                let label = if outage.kind == OutageKind::Paused { "Payment paused" } else { "Payment down" };
-                let label_x = ((from + to) / 2).min(grid.right() - 56);
-                drawing.put(Token::note(label), (label_x, top - 11));
-            }
-        }
-    }
-
-    /// Stacks a column's retries on top of its orders. If any orders ended in that time, adds a badge for their result.
-    fn draw_column(drawing: &mut Drawing, moment: &View<'_>, grid: Grid, column: u64) {
-        let Grid { base, column_width, block_height, .. } = grid;
-        let from = grid.x(column * COLUMN);
-        let orders = count(moment, Stage::Ordered, column);
-        let retries = count(moment, Stage::Retried, column);
-
-        let stack = (0..orders + retries).take(STACK_MAX);
-        for (level, index) in (1..).zip(stack) {
-            let (color, style) =
-                if index < orders { (Color::Gold, Style::Solid) } else { (Color::Purple, Style::Outline) };
-            let block_top = base - block_height * level;
-            let block =
-                Rect::new(from + column_width / 10, block_top, column_width * 8 / 10, block_height - 2);
-            drawing.region(block, color, style);
-        }
-
-        let result = match (count(moment, Stage::Confirmed, column), count(moment, Stage::Failed, column)) {
-            (0, 0) => return,
-            (confirmed, failed) if confirmed > failed => Token::badge(Icon::CHECK).color(Color::Green),
-            _ => Token::badge(Icon::CROSS).color(Color::Red),
-        };
-        drawing.put(result.scaled(drawing.pick(90, 70)), (from + column_width / 2, base + 16));
-    }
-
     // The capacity is the number of requests that Payment can process in one column, rounded down to half a block.
     let capacity_in_half_blocks = i64::try_from(2 * COLUMN / PROCESSING_TIME).unwrap_or(0);
     let capacity_y = base - block_height * capacity_in_half_blocks / 2;
@@ -198,6 +150,53 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
     }
 
     describe_rates(drawing, moment);
+}
+
+/// Hatches each outage of the payment service, and labels the latest one.
+fn hatch_outages(drawing: &mut Drawing, moment: &View<'_>, grid: Grid) {
+    let now = moment.log.now();
+    let top = grid.base - grid.block_height * i64::try_from(STACK_MAX).unwrap_or(0);
+
+    let outages = moment.log.outages(PAYMENT);
+    for (index, outage) in outages.iter().rev().enumerate() {
+        let from = grid.x(outage.from.0);
+        let to = grid.x(outage.to.map_or(now, |to| to.0));
+        // Skip an outage that has scrolled out of the chart or is too short to have a width.
+        if to <= from {
+            continue;
+        }
+
+        drawing.region(Rect::new(from, top, to - from, grid.base - top), Color::Gray, Style::Hatched);
+        if index == 0 {
+            let label = if outage.kind == OutageKind::Paused { "Payment paused" } else { "Payment down" };
+            let label_x = ((from + to) / 2).min(grid.right() - 56);
+            drawing.put(Token::note(label), (label_x, top - 11));
+        }
+    }
+}
+
+/// Stacks a column's retries on top of its orders. If any orders ended in that time, adds a badge for their result.
+fn draw_column(drawing: &mut Drawing, moment: &View<'_>, grid: Grid, column: u64) {
+    let Grid { base, column_width, block_height, .. } = grid;
+    let from = grid.x(column * COLUMN);
+    let orders = count(moment, Stage::Ordered, column);
+    let retries = count(moment, Stage::Retried, column);
+
+    let stack = (0..orders + retries).take(STACK_MAX);
+    for (level, index) in (1..).zip(stack) {
+        let (color, style) =
+            if index < orders { (Color::Gold, Style::Solid) } else { (Color::Purple, Style::Outline) };
+        let block_top = base - block_height * level;
+        let block = Rect::new(from + column_width / 10, block_top, column_width * 8 / 10, block_height - 2);
+        drawing.region(block, color, style);
+    }
+
+    let result = match (count(moment, Stage::Confirmed, column), count(moment, Stage::Failed, column)) {
+        (0, 0) => return,
+        (confirmed, failed) if confirmed > failed => Token::badge(Icon::CHECK).color(Color::Green),
+        _ => Token::badge(Icon::CROSS).color(Color::Red),
+    };
+    drawing.put(result.scaled(drawing.pick(90, 70)), (from + column_width / 2, base + 16));
 }
 
 /// Describes the request rates in the chart's latest complete column.
