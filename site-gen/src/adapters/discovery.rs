@@ -175,17 +175,17 @@ fn inferred_content(site: &Located<'_>, project: &Project, file: &str) -> Option
     Some(Diagnostic::warning("config", file, message).note())
 }
 
-/// Returns a note if Jekyll would copy `static/`, but `site.toml` makes it part of the theme. Only trusted HTML needs
-/// the note, because other links to those files are reported as dead.
+/// Returns a note if Jekyll would copy `static/`, but `site.toml` makes it part of the theme.
 fn renamed_static_files(site: &Located<'_>, project: &Project, file: &str) -> Option<Diagnostic> {
     let was_copied = project.pages.copies_all_files && site.content == site.root.path;
-    if !was_copied || project.layout.owns_static || !site.config.trust_raw_html || !site.root.has("static") {
+    if !was_copied || project.layout.owns_static || !site.root.has("static") {
         return None;
     }
 
-    let message =
-        "`static/` is part of the theme because it is next to this file, so `/static/…` URLs don't work";
-    let hint = "if pages use such URLs, rename the folder, for example to `media/`, and update them";
+    let message = "`static/` is part of the theme because it is next to this file, so `/static/…` URLs don't \
+                   work, and all its files are published in `assets/`, even if `withhold` lists them";
+    let hint =
+        "if it holds your pages' files, rename the folder, for example to `media/`, and update their URLs";
     Some(Diagnostic::warning("lost-url", file, message).hint(hint).note())
 }
 

@@ -36,13 +36,13 @@ fn a_missing_folder_is_one_cause_below_the_base_path() {
 fn hints_explain_the_urls_of_jekyll_collections_and_static_files() {
     let site = Project::of(&[
         ("_config.yml", "collections: {labs: {output: true}}"),
-        ("site.toml", "trust_raw_html = true"),
+        ("site.toml", ""),
         ("index.md", "# Home\n\n[a](/labs/files/vimrc) [b](/labs/two/)"),
         ("_labs/one.md", "---\ntitle: One\n---\nText"),
         ("_labs/files/vimrc", "set number"),
         ("static/clip.mp4", ""),
     ]);
-    let hints = ["did you mean `/_labs/files/vimrc`?", "the key `labs/two`", "rename the folder"];
+    let hints = ["did you mean `/_labs/files/vimrc`?", "the key `labs/two`", "all its files are published"];
     assert_contains(&run(&site, "check", 0), &hints);
 }
 
