@@ -167,6 +167,17 @@ fn a_private_index_is_told_how_to_withhold_its_folder() {
 }
 
 #[test]
+fn the_note_about_a_private_index_names_every_page_that_its_hint_withholds() {
+    let site = Project::of(&[
+        ("README.md", "# Bread\n\n[Spelt](keys/spelt.md)"),
+        ("keys/README.md", "---\nprivate: true\n---"),
+        ("keys/rye.md", "# Rye"),
+        ("keys/spelt.md", "# Spelt"),
+    ]);
+    assert_contains(&run(&site, "check --strict", 0), &["`keys/rye.md`", "`keys/spelt.md`"]);
+}
+
+#[test]
 fn a_published_page_with_an_unknown_visibility_key_gets_a_note() {
     let site = Project::of(&[("README.md", "---\nvisible: false\n---\n# Exam\n")]);
     assert_contains(&run(&site, "check --strict", 0), &["`draft: true`", "the page is published"]);

@@ -44,15 +44,15 @@ impl Site {
         let (inside, outside): (Vec<_>, Vec<_>) = written.partition(|page| page.file().starts_with(&folder));
         let linked = outside.into_iter().flat_map(Page::linked_pages).map(|page| self.pages[page].file());
         let linked: foldhash::HashSet<_> = linked.filter(|file| file.starts_with(&folder)).collect();
-        let unlinked =
-            Vec::from_iter(inside.into_iter().map(Page::file).filter(|file| !linked.contains(file)));
-        if unlinked.is_empty() {
+        let published = Vec::from_iter(inside.into_iter().map(Page::file));
+        if published.iter().all(|file| linked.contains(file)) {
             return None;
         }
 
+        // The linked pages are named too, because the hint withholds them.
         let message = format!(
             "this index is not published, but other pages in `{folder}` are: {}",
-            file_list(&unlinked)
+            file_list(&published)
         );
         let hint = format!("to withhold the whole folder, {}", withhold::remedy(&folder));
         Some(Diagnostic::warning("ignored-setting", draft.as_str(), message).hint(hint).note())
