@@ -695,6 +695,7 @@ fn removal_warning(span: Range<usize>, message: &str, cause: Option<&'static str
     let problem =
         Problem { cause: cause.map(str::to_owned), ..Problem::warning("raw-html", span, message.to_owned()) };
     problem.hint(
-        "to keep it, set `trust_raw_html = true` in `site.toml`; paths in HTML tags are then not resolved",
+        "to keep it, set `trust_raw_html = true` in `site.toml`; paths in HTML tags are then not resolved, \
+         and hidden elements are published",
     )
 }
