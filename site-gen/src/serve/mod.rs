@@ -355,8 +355,8 @@ impl Session<'_> {
             Written::Skipped(setting) => {
                 self.blocking_setting = Some(setting);
                 self.progress.note(&format!(
-                    "not updating `{}`, because {setting}; build again to publish your changes, or pass `--out` \
-                     to save this preview",
+                    "not updating `{}`, because {setting}; run `site-gen build` to publish your changes, or pass \
+                     `--out` to save this preview",
                     displayed(out)
                 ));
             }

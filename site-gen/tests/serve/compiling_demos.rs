@@ -207,6 +207,7 @@ fn an_output_folder_keeps_its_demos_until_the_new_ones_are_compiled() {
         let mut served = serve(&site);
         assert!(site.files("dist") == before);
         assert!(served.output.join("\n").contains("not updating `dist`, because the demos"));
+        assert!(served.output.join("\n").contains("run `site-gen build` to publish"));
 
         release(&site, "wasm");
         served.wait_for("built the demos in");
