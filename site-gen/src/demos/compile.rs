@@ -8,13 +8,13 @@ use demos::demos::{FAMILIES, Family};
 use wasm_encoder::{Module, RawSection, SectionId};
 use wasmparser::Parser;
 
-use super::Wanted;
 use super::bindings::{compile_all, tool_versions, wasm_pack_version};
 use super::jobs::{Job, Jobs};
 use super::module_cache::{ModuleCache, Modules};
 use super::profile::Profile;
 use super::toolchain::ensure_target;
 use super::workspace::{Sources, sources_key};
+use super::{Wanted, reminders};
 use crate::base::caching::hash::Parts;
 use crate::base::web::asset_manifest::family_script;
 use crate::base::web::minify;
@@ -81,7 +81,9 @@ fn compile(
         let workspace = &entry.sources.workspace;
         ensure_target(workspace, progress)?;
         let families = Vec::from_iter(missing.iter().map(|index| &FAMILIES[*index]));
-        let compiled = compile_all(workspace, &families, entry.profile, entry.wasm_pack.is_some(), progress)?;
+        let compiled = reminders::every_minute("the demos", progress, || {
+            compile_all(workspace, &families, entry.profile, entry.wasm_pack.is_some(), progress)
+        })?;
         for (index, module) in missing.into_iter().zip(compiled) {
             entry.modules[index] = module;
         }

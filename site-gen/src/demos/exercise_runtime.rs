@@ -18,7 +18,7 @@ use super::profile::Profile;
 use super::recipe::{ExerciseModule, INTERPRETER, SIMULATOR, build_exercise_module};
 use super::toolchain::{ensure_target, run};
 use super::workspace::{Sources, sources_key};
-use super::{fuel, has_no_demo_sources};
+use super::{fuel, has_no_demo_sources, reminders};
 use crate::base::caching::hash::hashed_name;
 use crate::base::execution::parallel;
 use crate::base::web::asset_manifest::{
@@ -131,7 +131,9 @@ fn obtain(sources: &Sources, module: ExerciseModule, progress: &dyn Progress) ->
     progress.note(&format!("compiling the {name} for exercises, which takes minutes the first time …"));
     let mut cargo = Command::new("cargo");
     build_exercise_module(&mut cargo, module, &[JSON_MESSAGES], workspace).current_dir(workspace);
-    let output = run(&mut cargo, &format!("could not compile the {name} for exercises"))?;
+    let output = reminders::every_minute(&format!("the {name}"), progress, || {
+        run(&mut cargo, &format!("could not compile the {name} for exercises"))
+    })?;
     let path = compiled_module(&output.stdout, library).ok_or_else(|| {
         Error::Environment(format!("cargo did not produce `{library}.wasm`; run `cargo clean` and try again"))
     })?;

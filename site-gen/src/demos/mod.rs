@@ -18,6 +18,7 @@ mod process_group;
 mod profile;
 mod published;
 mod recipe;
+mod reminders;
 pub(crate) mod sources;
 mod toolchain;
 pub(crate) mod widget;
