@@ -237,6 +237,12 @@ function lineRanges(lines) {
   return ranges;
 }
 
+/**
+ * @param {ShownReport} report
+ * @param {number} index
+ */
+const stepPosition = (report, index) => translate("Step {number} of {count}.", { number: index + 1, count: report.steps.length });
+
 class StepPanel {
   #onLine;
   /** @type {ShownReport | null} */
@@ -267,22 +273,27 @@ class StepPanel {
     if (report !== this.#report) this.#groups = groupLanes(report);
     this.#report = report;
     const step = report.steps[index];
-    const position = translate("Step {number} of {count}.", { number: index + 1, count: report.steps.length });
-    this.sentence.replaceChildren(create("strong", "", position), " ", Object.assign(create("span", "", ...withMessageType(step.sentence)), { lang: "en" }));
+    this.sentence.replaceChildren(create("strong", "", stepPosition(report, index)), " ", Object.assign(create("span", "", ...withMessageType(step.sentence)), { lang: "en" }));
     const tables = this.#groups.map((group) => this.#table(group, report, index));
     this.#tables[0].replaceChildren(...tables.slice(0, 1));
     this.#tables[1].replaceChildren(...tables.slice(1));
     this.#showFacts(step);
-    this.#showLogs(step);
+    this.#showLogs(report, index);
   }
 
   /**
-   * Shows what a step printed. Like a console, a long list opens at its end.
-   * @param {ShownStep} step
+   * Shows the latest text that was printed up to a step. Like a console, a long list opens at its end.
+   * @param {ShownReport} report
+   * @param {number} index
    */
-  #showLogs({ logs }) {
+  #showLogs(report, index) {
+    const latest = report.steps.slice(0, index + 1).findLastIndex((step) => step.logs.length > 0);
+    const logs = report.steps[latest]?.logs ?? [];
+    const label = create("dt", "", translate("Logged"));
+    if (latest < index) label.append(" ", create("small", "", stepPosition(report, latest)));
+
     this.#logs.hidden = logs.length === 0;
-    this.#logs.replaceChildren(create("dt", "", translate("Logged")), ...logs.map((text) => create("dd", "exercise-value", text)));
+    this.#logs.replaceChildren(label, ...logs.map((text) => create("dd", "exercise-value", text)));
     this.#logs.scrollTop = this.#logs.scrollHeight;
   }
 

@@ -244,6 +244,13 @@ for (const [name, device] of Object.entries({ laptop: { viewport: { width: 1366,
     assert.ok(await tab.getByText('now 1').evaluate(isInView));
   }, device);
 
+  onPage(`on a ${name}, what an earlier step printed stays in view with its number`, 'series/restart', async (tab) => {
+    await press(tab, 'check', 'failed', FORGETFUL);
+    await click(tab, 'back');
+    assert.ok(await tab.getByText('now 1').evaluate(isInView));
+    assert.match(await tab.textContent('.exercise-logs dt'), /^Logged Step [1-9]\d* of \d+\.$/);
+  }, device);
+
   onPage(`on a ${name}, the cluster has the bench's width, and one button leads back to the code`, 'series/count', async (tab) => {
     await press(tab, 'check', 'passed', FORGETFUL);
     await click(tab, 'explore');
