@@ -1,5 +1,5 @@
 //! Replays random scripts whose times were recorded with version 0.8. Published scripts depend on the same rules, so
-//! never update the recording.
+//! never change a row, and record new rows only with that version.
 //!
 //! A row has a demo, its settings, the steps, and the end of the run's link, which gives the position and time of every
 //! action. The variable `STEP_TIMES` can name a larger recording.
