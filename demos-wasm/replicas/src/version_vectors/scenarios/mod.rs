@@ -440,7 +440,7 @@ const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
 
 const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
     questions: &[RESURRECTION_QUESTION],
-    answer: "The two writes were concurrent, so the server kept both carts. Their union contains every item in either cart. It cannot distinguish a removed item from one that was never added, so the book returns. Amazon’s shopping cart had the same problem (section 4.4 of the paper on its database, Dynamo).",
+    answer: "The writes were concurrent, so the server kept both carts. Their union has every item in either cart. It cannot tell a removed item from one never added, so the book returns. Amazon’s cart had the same problem (section 4.4 of the paper on its database, Dynamo).",
     now_try: "The phone has now read both versions. Select −book to remove the book again. Does it stay out this time?",
     options: &[Options::mechanism.named("dotted")],
     opening: both_show_the_book,
