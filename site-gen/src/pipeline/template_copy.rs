@@ -38,7 +38,9 @@ pub fn copy_template(options: &BuildOptions, name: &str) -> Result<PathBuf, Erro
     let mut overrides = candidates.iter().map(|folder| folder.join(&file_name));
     if let Some(existing) = overrides.find(|file| file.symlink_metadata().is_ok()) {
         let existing = displayed(existing);
-        return Err(Error::Environment(format!("`{existing}` already exists; rename it to get a new copy")));
+        // A renamed style sheet would be published, and a renamed template would define its components twice.
+        let message = format!("`{existing}` already exists; move it out of the site to get a new copy");
+        return Err(Error::Environment(message));
     }
 
     let folder = candidates.first().ok_or_else(|| {

@@ -45,7 +45,7 @@ fn an_existing_override_is_neither_overwritten_nor_shadowed() {
     let project = Project::with("theme = \"look\"", &files);
     for name in ["head", "mark.html"] {
         let (code, message) = template(&project, &[name]);
-        assert!(code == 2 && message.contains("already exists"), "{message}");
+        assert!(code == 2 && message.contains("already exists; move it out of the site"), "{message}");
     }
     assert_eq!(fs::read_to_string(project.join("templates/head.html")).unwrap(), "mine");
     assert!(!project.join("templates/mark.html").exists());

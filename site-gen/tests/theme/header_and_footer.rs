@@ -138,7 +138,9 @@ fn a_layout_that_ignores_the_branding_is_reported() {
     let files =
         [("templates/base.html", base), ("templates/page.html", page), ("templates/index.html", page)];
     let site = Project::with("accent = \"#00796b\"", &files).built();
-    assert_eq!(site.problem("`accent` has no effect").severity, Severity::Warning);
+    let warning = site.problem("`accent` has no effect");
+    assert_eq!(warning.severity, Severity::Warning);
+    assert_contains(warning.hint.as_ref().unwrap(), &["move your file out of the site"]);
 }
 
 #[test]

@@ -18,7 +18,9 @@ fn a_base_template_that_ignores_the_frame_keeps_the_plain_sidebar_and_is_reporte
         .replace("frame.has_outline", "true")
         .replace("frame.", "page.");
     let site = with_parts(REFERENCE, &[("templates/base.html", &base)]).built();
-    assert_eq!(line(site.problem("`layout` has no effect")), 1);
+    let warning = site.problem("`layout` has no effect");
+    assert_eq!(line(warning), 1);
+    assert_contains(warning.hint.as_ref().unwrap(), &["move your file out of the site"]);
     assert!(site.groups("index.html").is_empty());
 }
 

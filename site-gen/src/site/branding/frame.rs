@@ -142,6 +142,6 @@ pub(crate) fn fit_to_theme(config: &mut Config, theme: &Theme) -> Option<Diagnos
     let (key, source) = first.filter(|_| is_ignored)?;
     let message = format!("`{key}` has no effect because the site's `base.html` does not use `frame`");
     let warning = Diagnostic::warning("ignored-setting", &source.file, message)
-        .hint("rename your file, run `site-gen template base.html`, and apply your changes to the new copy");
+        .hint("move your file out of the site, run `site-gen template base.html`, and reapply your changes");
     Some(Diagnostic { place: source.place.clone(), ..warning })
 }

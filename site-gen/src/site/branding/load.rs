@@ -142,6 +142,6 @@ fn unsupported_by_theme(config: &Config, theme: &Theme) -> Option<Diagnostic> {
             place: source.place.clone(),
             ..Diagnostic::warning("ignored-setting", &source.file, message)
         }
-        .hint("rename your file, run `site-gen template base.html`, and apply your changes to the new copy")
+        .hint("move your file out of the site, run `site-gen template base.html`, and reapply your changes")
     })
 }
