@@ -14,8 +14,21 @@ jobs:
       - uses: actions/checkout@v6
       - if: github.ref_type == 'tag'
         run: bash .ci/check-tag "$GITHUB_REF_NAME"
+  # GitHub stops a job after six hours, and the whole tier can take longer. Each job also runs its steps' prerequisites.
   full:
     needs: version
+    strategy:
+      fail-fast: false
+      matrix:
+        steps:
+          - format packages tools scripts workflows program book compile tests toolchain packs interpreted github servers
+          - clippy docs portability comparisons generators embedding-generators wasm-pack
+          - html manual reading hosts embedding archive pages other-browsers layout-shift accessibility adaptation lighthouse
+          - browser player
+          - exercises boa
+          - windows
+          - release arm64
+          - install
     runs-on: ubuntu-latest
     container:
       image: rust:bookworm
@@ -33,7 +46,7 @@ jobs:
         uses: Swatinem/rust-cache@v2
         with:
           cache-on-failure: true
-      - run: bash .ci/run --full
+      - run: bash .ci/run --full ${{ matrix.steps }}
         env:
           # GitHub sets HOME to a folder of another user, and Firefox then refuses to run as root.
           HOME: /root

@@ -48,6 +48,23 @@ fn a_release_tag_must_match_the_version() {
 }
 
 #[test]
+fn the_release_workflow_runs_every_step_once() {
+    let script = repository_file(".ci/lib/steps.sh");
+    let functions = script.lines().filter_map(|line| line.strip_prefix("step_")?.strip_suffix("() {"));
+    let mut defined = Vec::from_iter(functions);
+    defined.sort_unstable();
+
+    let workflow = repository_file(".github/workflows/release.yml");
+    let matrix = workflow.lines().skip_while(|line| *line != "        steps:").skip(1);
+    let jobs = matrix.map_while(|line| line.trim_start().strip_prefix("- "));
+    let mut listed = Vec::from_iter(jobs.flat_map(str::split_whitespace));
+    listed.sort_unstable();
+
+    assert!(defined.contains(&"format"), "{defined:?}");
+    assert_eq!(listed, defined, "add each new step to a job of `full` in release.yml");
+}
+
+#[test]
 fn a_manual_run_of_the_release_workflow_does_not_publish() {
     let workflow = repository_file(".github/workflows/release.yml");
     let job = workflow.split_once("\n  release:\n").unwrap().1;
