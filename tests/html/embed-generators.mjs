@@ -102,7 +102,7 @@ const GENERATORS = {
   Sphinx: {
     files: (lines, body) => ({
       'conf.py': `project = "Relay"\n${lines}`,
-      'index.rst': `Elections\n=========\n\n${body.replace(/^</m, '.. raw:: html\n\n   <')}\n.. toctree::\n\n   other\n`,
+      'index.rst': `Elections\n=========\n\n${body.replace(/^</gm, '   <').replace(/^ /m, '.. raw:: html\n\n ')}\n.. toctree::\n\n   other\n`,
       'other.rst': 'Other page\n==========\n',
     }),
     build: (out) => ['sphinx-build', '--fail-on-warning', '.', out],
