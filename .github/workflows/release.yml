@@ -42,10 +42,6 @@ jobs:
       - run: git config --system --add safe.directory '*'
       - name: Install the toolchain in rust-toolchain.toml
         run: rustup toolchain install
-      - name: Cache compiled dependencies
-        uses: Swatinem/rust-cache@v2
-        with:
-          cache-on-failure: true
       - run: bash .ci/run --full ${{ matrix.steps }}
         env:
           # GitHub sets HOME to a folder of another user, and Firefox then refuses to run as root.
