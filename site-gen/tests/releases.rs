@@ -47,21 +47,39 @@ fn a_release_tag_must_match_the_version() {
     }
 }
 
-#[test]
-fn the_release_workflow_runs_every_step_once() {
+/// Returns the names of the steps that `.ci/run` can run, in alphabetical order.
+fn defined_steps() -> Vec<String> {
     let script = repository_file(".ci/lib/steps.sh");
     let functions = script.lines().filter_map(|line| line.strip_prefix("step_")?.strip_suffix("() {"));
-    let mut defined = Vec::from_iter(functions);
-    defined.sort_unstable();
+    let mut steps = Vec::from_iter(functions.map(str::to_owned));
+    steps.sort_unstable();
 
+    assert!(steps.iter().any(|step| step == "format"), "{steps:?}");
+    steps
+}
+
+#[test]
+fn every_step_belongs_to_a_stage() {
+    let script = repository_file(".ci/run");
+    let stages = script.split_once("\ndeclare -A prerequisites").unwrap().0;
+    let code = stages.lines().filter(|line| !line.starts_with('#'));
+    let words = Vec::from_iter(code.flat_map(|line| line.split([' ', '\'', '"'])));
+
+    for step in defined_steps() {
+        assert!(words.contains(&step.as_str()), "add `{step}` to a stage in .ci/run");
+    }
+}
+
+#[test]
+fn the_release_workflow_runs_every_step_once() {
     let workflow = repository_file(".github/workflows/release.yml");
     let matrix = workflow.lines().skip_while(|line| *line != "        steps:").skip(1);
     let jobs = matrix.map_while(|line| line.trim_start().strip_prefix("- "));
     let mut listed = Vec::from_iter(jobs.flat_map(str::split_whitespace));
     listed.sort_unstable();
 
-    assert!(defined.contains(&"format"), "{defined:?}");
-    assert_eq!(listed, defined, "add each new step to a job of `full` in release.yml");
+    assert_eq!(listed, defined_steps(), "add each new step to a job of `full` in release.yml");
+    assert!(workflow.contains("- run: bash .ci/run --full ${{ matrix.steps }}\n"));
 }
 
 #[test]
