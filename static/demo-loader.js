@@ -128,7 +128,7 @@
   };
   const startNamed = () => {
     const [, name, run] = /^#demo:([^:]+)(:.*)/.exec(location.hash) ?? [];
-    const figure = figures.find(({ id }) => id === name) ?? figures.find(({ dataset }) => dataset.demo === name);
+    const figure = figures.find(({ id, dataset }) => id === name || dataset.formerId === name) ?? figures.find(({ dataset }) => dataset.demo === name);
     if (!figure) return;
     if (figure.id !== name) history.replaceState(history.state, "", `#demo:${figure.id}${run}`);
     // The module may take seconds to arrive. A reload keeps the reader's place, and a frame must not scroll its host.

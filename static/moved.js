@@ -19,14 +19,14 @@
   const isHere = (link) => link.getAttribute('href')?.startsWith('#');
 
   /**
-   * Finds the figure to open a share link in. Figures are numbered by position, so the link's scenario and settings
-   * identify its figure more reliably than its id does.
+   * Finds the figure to open a share link in. Unpinned figures are numbered by position, so the link's scenario and
+   * settings identify its figure more reliably than its id does.
    * @param {string} id The id of the figure that made the link.
    * @param {string[]} fields The fields of the link, such as `seed=7`.
    * @param {boolean} isRevisit Whether the link is from this version of the page, so that its id can be trusted.
    */
   const figureFor = (id, fields, isRevisit) => {
-    const named = links.find((link) => link.dataset.figureOf && isHere(link) && idIn(link.hash) === id);
+    const named = links.find((link) => link.dataset.formerId === id || (link.dataset.figureOf && isHere(link) && idIn(link.hash) === id));
     if (named && isRevisit) return named;
     /** @param {string} name */
     const figuresOf = (name) => links.filter(({ dataset }) => dataset.figureOf && prefix + dataset.figureOf === name);

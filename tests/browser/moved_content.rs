@@ -65,3 +65,25 @@ fn anchors_and_share_links_are_forwarded_under_a_sub_path_and_from_disk() {
         }
     });
 }
+
+#[test]
+fn share_links_find_pinned_figures_that_differ_only_in_their_ids() {
+    let lock = |label: &str| format!("```demo {label}\nid = \"lock\"\n```\n\n");
+    let old = format!("# One\n\n{}{}", lock(""), lock("{#lock-3}"));
+    let new = format!("---\nmoved_from: ../module-1-one.md\n---\n# More\n\n{}", lock("{#lock-2}"));
+    let root = project(&[("content/module-1-one.md", &old), ("content/deeper/more.md", &new)]);
+    let site = site_gen::generate(&options(&root), &site_gen::Silent).unwrap();
+    let server = served(&site.output, Mount::untouched("docs/v1"));
+    let base = server.url();
+
+    in_browser(|browser| async move {
+        for (page, figure, new_page, new_figure) in [
+            (OLD, "lock-2", NEW, "lock-2"),
+            (OLD, "lock-3", OLD, "lock-3"),
+            (ALL, "c1-lock-2", NEW, "lock-2"),
+        ] {
+            browser.open(&format!("{base}{page}#demo:{figure}:seed=4")).await;
+            browser.until(&format!("location.href === '{base}{new_page}#demo:{new_figure}:seed=4'")).await;
+        }
+    });
+}

@@ -65,6 +65,7 @@ pub use document::{Document, Field, Heading, Link};
 pub use duration::minutes;
 pub(crate) use exercise_fence::{EXERCISE, EnabledExercises, Exercise, ExerciseFence, Series};
 pub use fence::Fence;
+pub(crate) use figure_ids::{DemoIds, FigureIds};
 pub use front_matter::FrontMatter;
 pub(crate) use front_matter::values as front_matter_values;
 pub(crate) use front_matter::{flags_below_comments, is_plain};
@@ -94,7 +95,7 @@ pub use text::title_of_name;
 pub(crate) use values::Wanted;
 pub(crate) use widget_fence::{WIDGET, WidgetFence};
 
-use self::anchors::{original_ids, question_ids, slug};
+use self::anchors::{figure_ids, original_ids, question_ids, slug};
 use self::fences::{demo_fence, exercise_fence, fence, marked_lines, widget_fence};
 use self::foreign::{admonitions, include_tag, shortcode, values};
 use self::header::{duration, metadata};

@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 
 use pulldown_cmark::Event;
 
-use super::anchors::question_ids;
+use super::anchors::{figure_ids, question_ids};
 use super::header::{description, hero};
 use super::packed::Packed;
 use super::source::code::{Code, Nesting};
@@ -82,6 +82,7 @@ pub(crate) fn parse_for_site(
         prepared.problems.iter().chain(&body.problems).map(|problem| problem.diagnostic(path, place)),
     );
     body.fences.iter_mut().for_each(|fence| fence.read_demo(catalog));
+    figure_ids::assign(&mut body.fences, &body.headings, &body.ids);
     problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, text, place)));
     let template =
         custom_template_problem(&text[..markdown_start], path.is_index() || body.words < STUB_WORD_LIMIT)

@@ -3,3 +3,4 @@
 #[cfg(unix)]
 mod compilation;
 mod fence;
+mod figure_ids;

@@ -118,3 +118,27 @@ fn editing_the_new_page_updates_the_old_page_in_an_incremental_build() {
         assert!(warm.output == generate(&options(&root), &Silent).unwrap().output, "{page}");
     }
 }
+
+#[test]
+fn a_pinned_figure_takes_its_anchor_and_share_links_along() {
+    let lock = |label: &str| format!("```demo {label}\nid = \"lock\"\n```\n\n");
+    let links = "[More](deeper/more.md), [see](#lock-2), [play](#demo:lock-2:free)";
+    let old = format!("# One\n\n{links}\n\n{}{}", lock(""), lock("{#lock-3}"));
+    // The old page still has `lock`, so that figure is forwarded by its position.
+    let new = moved(&format!("{}{}", lock("{#lock}"), lock("{#lock-2}")));
+    let earlier = moved("<a id=\"lock-2\"></a>[Next](more.md)\n");
+    let site = build(&[(OLD, &old), ("content/deeper/earlier.md", &earlier), (NEW, &new)]);
+
+    for (id, target) in [
+        ("lock", None),
+        ("lock-2", Some("../deeper/more/index.html#lock-2")),
+        ("lock-3", None),
+        ("lock-4", Some("../deeper/more/index.html#lock")),
+    ] {
+        assert_eq!(forwarded(&site, OLD_URL, id), target, "{id}");
+        assert_eq!(text(&site, OLD_URL).matches(&format!(" id=\"{id}\"")).count(), 1, "{id}");
+    }
+    for link in ["#lock-2\">see", "#demo:lock-2:free\">play"] {
+        assert!(text(&site, OLD_URL).contains(&format!("../deeper/more/index.html{link}")), "{link}");
+    }
+}

@@ -55,7 +55,11 @@ impl Walker<'_> {
             return;
         }
 
-        if let Some(id) = info.id() {
+        let mut anchors = Vec::new();
+        if info.label() == "demo" {
+            // A demo's anchors are written with its figure, because one may become the figure's own ID.
+            anchors.extend(info.ids().map(|id| self.label(id, span)));
+        } else if let Some(id) = info.ids().next() {
             self.anchor(id);
         }
         if info.has_flag("npm2yarn") {
@@ -63,6 +67,7 @@ impl Walker<'_> {
         }
 
         let mut fence = Fence::new(info, span.clone(), self.source, text);
+        fence.anchors = anchors;
         fence.included_from = self.included_from(span);
         if kind.is_fenced() && PLAIN_LABELS.iter().any(|label| label.eq_ignore_ascii_case(&fence.label)) {
             fence.prose_words = prose_words(fence.code());

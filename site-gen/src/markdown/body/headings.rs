@@ -11,7 +11,7 @@ use super::word_count::words;
 use crate::markdown::anchors::former_ids::IdSource;
 use crate::markdown::inline::emoji;
 use crate::markdown::metadata::{self, Located};
-use crate::markdown::{Heading, Piece, attributes, authors_id, name, plain_text, slug};
+use crate::markdown::{Heading, Piece, Problem, attributes, authors_id, name, plain_text, slug};
 
 /// The maximum number of words above a title.
 const REMARK_WORDS_MAX: usize = 25;
@@ -168,6 +168,21 @@ impl Walker<'_> {
         let id = self.slugs.explicit(id);
         self.piece(Piece::Html(format!("<span id=\"{id}\"></span>")));
         self.body.ids.push(id);
+    }
+
+    /// Records the label of the figure at `span`, and returns its unique form. Reports a label that is already in use.
+    pub(super) fn label(&mut self, label: &str, span: &Range<usize>) -> String {
+        let id = self.slugs.explicit(label);
+        if id != authors_id(label) || self.body.ids.contains(&id) {
+            let start = span.start + self.written(span).find(&format!("#{label}")).unwrap_or(0);
+            let place = start..span.end.min(start + 1 + label.len());
+            // Notes are printed without their hints, so the message says what to do.
+            let message =
+                format!("`#{label}` is already used on this page, and links lead there; rename one of them");
+            self.body.problems.push(Problem::warning("ignored-setting", place, message).note());
+        }
+        self.body.ids.push(id.clone());
+        id
     }
 
     /// Gives tabs and defined terms the ids that MkDocs and mdBook use, unless a heading has the same id.

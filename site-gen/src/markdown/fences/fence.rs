@@ -10,6 +10,7 @@ use crate::Diagnostic;
 use crate::base::catalog::{Catalog, Demo};
 use crate::base::diagnostic::Place;
 use crate::base::files::path::SourcePath;
+use crate::markdown::DemoIds;
 use crate::markdown::demo_fence::{self, DemoFence};
 use crate::markdown::exercise_fence::ExerciseFence;
 use crate::markdown::mapped_text::MappedText;
@@ -33,9 +34,14 @@ pub struct Fence {
     pub span: Range<usize>,
     /// The span of the label.
     pub label_span: Range<usize>,
+    /// The labels that the author gave a demo, as in `{#name}`.
+    pub(crate) anchors: Vec<String>,
     /// The demo's ID and settings, if the label is `demo` and the settings are valid.
     #[serde(skip)]
     pub demo: Option<DemoFence>,
+    /// The IDs of the demo's figure. Empty unless the block is a valid demo.
+    #[serde(skip)]
+    pub(crate) demo_ids: DemoIds,
     #[serde(skip)]
     demo_faults: Vec<demo_fence::Fault>,
     /// The catalog entry for the demo that the `demo` field names.
@@ -76,7 +82,9 @@ impl Fence {
             line_numbers: LineNumbers::of(info),
             span,
             label_span,
+            anchors: Vec::new(),
             demo: None,
+            demo_ids: DemoIds::default(),
             demo_faults: Vec::new(),
             provided: None,
             text,

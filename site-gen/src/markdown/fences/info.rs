@@ -81,13 +81,13 @@ impl<'a> Info<'a> {
         tab_label.or_else(named).or_else(bracketed).filter(|title| !title.is_empty())
     }
 
-    /// Returns the block's ID, as in `id=name` or `{#name}`.
-    pub(in crate::markdown) fn id(&self) -> Option<&'a str> {
-        let id = self.words.iter().find_map(|word| match word.name {
+    /// Returns the block's IDs, as in `id=name` or `{#name}`.
+    pub(in crate::markdown) fn ids(&self) -> impl Iterator<Item = &'a str> {
+        let ids = self.words.iter().filter_map(|word| match word.name {
             "id" => word.value,
             name => name.strip_prefix('#').filter(|_| word.is_in_braces),
         });
-        id.filter(|id| !id.is_empty() && id.chars().all(|c| c.is_alphanumeric() || "-_.".contains(c)))
+        ids.filter(|id| !id.is_empty() && id.chars().all(|c| c.is_alphanumeric() || "-_.".contains(c)))
     }
 }
 

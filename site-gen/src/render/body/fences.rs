@@ -5,7 +5,8 @@ use std::sync::Arc;
 use super::columns;
 use super::{Sheet, Writer};
 use crate::Diagnostic;
-use crate::markdown::{Document, Fence, WidgetFence};
+use crate::base::catalog::Demo;
+use crate::markdown::{DemoFence, Document, Fence, WidgetFence};
 use crate::render::html::text::escaped;
 use crate::render::interactive::{demo, demo_styles, exercise, widget};
 use crate::render::theme::tokens;
@@ -19,20 +20,7 @@ impl Writer<'_> {
         self.close_task_label();
         let cache = self.sheet.cache;
         if let Some((demo, provided)) = fence.shown_demo() {
-            let id = self.figure_ids.next(&demo.id);
-            let settings = format!("{demo:?}{provided:?}");
-            let figure = cache.block(&["demo", &id, &settings], || demo::figure(demo, provided, &id));
-            let figure = demo_styles::linked_figure(&figure, self.sheet.assets, &self.sheet.page.url);
-            let style = self.sheet.demo_style.take().map_or(String::new(), |url| {
-                let href = relative_url(&self.sheet.page.url, url);
-                format!("<link rel=\"stylesheet\" href=\"{}\">\n", escaped(&href))
-            });
-            // Demos are always in English, so mark the figure's language on pages in other languages.
-            let figure = match self.sheet.page.language.split('-').next() {
-                Some("en") => figure,
-                _ => figure.replacen("<figure ", "<figure lang=\"en\" dir=\"ltr\" ", 1),
-            };
-            return self.block(style + &figure);
+            return self.demo(fence, demo, provided);
         }
         if let Some(widget) = &fence.widget {
             return self.widget(widget);
@@ -60,6 +48,32 @@ impl Writer<'_> {
             html = html.replace("<summary>As text<", &format!("<summary>{}<", escaped(word)));
         }
         self.block(html);
+    }
+
+    fn demo(&mut self, fence: &Fence, demo: &DemoFence, provided: &Demo) {
+        let Sheet { site, page, cache, assets, .. } = self.sheet;
+        let ids = &fence.demo_ids;
+        let former_id = site.former_id(page, ids);
+        let labels = fence.anchors.iter().map(String::as_str).filter(|label| *label != ids.id);
+        for id in labels.chain(former_id) {
+            self.inline(format!("<span id=\"{}\"></span>", escaped(id)));
+        }
+
+        let settings = format!("{demo:?}{provided:?}");
+        let figure = cache.block(&["demo", &ids.id, &settings], || demo::figure(demo, provided, &ids.id));
+        let figure = demo_styles::linked_figure(&figure, assets, &page.url);
+        let style = self.sheet.demo_style.take().map_or(String::new(), |url| {
+            let href = relative_url(&page.url, url);
+            format!("<link rel=\"stylesheet\" href=\"{}\">\n", escaped(&href))
+        });
+
+        // Demos are always in English, so mark the figure's language on pages in other languages.
+        let language = match page.language.split('-').next() {
+            Some("en") => "",
+            _ => " lang=\"en\" dir=\"ltr\"",
+        };
+        let start = format!("<figure{language} class=\"demo\"{}", demo::former_id_attribute(former_id));
+        self.block(style + &figure.replacen("<figure class=\"demo\"", &start, 1));
     }
 
     fn widget(&mut self, fence: &WidgetFence) {

@@ -32,10 +32,9 @@ use super::theme::tokens::Tokens;
 use crate::base::locale::typography::Typography;
 use crate::base::locale::words::{Words, say};
 use crate::markdown::grading::Locale;
-use crate::markdown::{AlertKind, Document, LINK_CLASS, Piece, SELECTED_TAB, TAB_LINK};
+use crate::markdown::{AlertKind, Document, FigureIds, LINK_CLASS, Piece, SELECTED_TAB, TAB_LINK};
 use crate::site::cache::Cache;
 use crate::site::config::project::CodeRules;
-use crate::site::urls::moved_content::FigureIds;
 use crate::site::{Page, Site, relative_url};
 
 /// The context for rendering pieces.
@@ -99,7 +98,7 @@ impl<'a> Sheet<'a> {
             has_widget: false,
             has_exercise: false,
             linked_assets: Vec::new(),
-            figure_ids: FigureIds::of(self.page),
+            figure_ids: self.page.figure_ids(),
         };
         let mut index = 0;
         while let Some(piece) = pieces.get(index) {
@@ -154,6 +153,7 @@ struct Writer<'a> {
     has_exercise: bool,
     /// The names of the style sheets and scripts that have been linked where they are first needed.
     linked_assets: Vec<&'static str>,
+    /// The IDs of widgets and exercises. The parser assigns those of demos.
     figure_ids: FigureIds,
 }
 

@@ -30,6 +30,11 @@ pub(crate) fn figure(demo: &DemoFence, provided: &Demo, id: &str) -> String {
     )
 }
 
+/// Formats the attribute with which scripts find a figure by the ID that it used to have on this page.
+pub(crate) fn former_id_attribute(id: Option<&str>) -> String {
+    id.map_or(String::new(), |id| format!(" data-former-id=\"{}\"", escaped(id)))
+}
+
 /// Formats the seed, the options by name, and the scenario, as in `seed=7;nodes=5;scenario=split-vote`.
 pub(crate) fn settings_text(settings: &Settings) -> String {
     let mut parts = vec![format!("seed={}", settings.seed)];

@@ -35,7 +35,7 @@ use crate::base::catalog::Demo;
 use crate::base::locale::language;
 use crate::base::locale::words::{Tables, say};
 use crate::demos::Bundle;
-use crate::markdown::{Asked, DemoFence, Document, Fence, Piece};
+use crate::markdown::{Asked, DemoFence, Document, Piece};
 use crate::site::branding::frame::PageLayout;
 use crate::site::cache::Cache;
 use crate::site::config::Config;
@@ -513,8 +513,10 @@ impl Shared<'_> {
             }));
 
             let mut shown = HashSet::default();
-            let demos = document.fences.iter().filter_map(Fence::shown_demo).map(|(_, demo)| demo.manifest());
-            for demo in demos.filter(|demo| shown.insert(demo.id.as_str())) {
+            let fences = document.fences.iter();
+            let demos =
+                fences.filter_map(|fence| Some((&fence.demo_ids.id, fence.shown_demo()?.1.manifest())));
+            for (figure, demo) in demos.filter(|(_, demo)| shown.insert(demo.id.as_str())) {
                 let id = &demo.id;
                 let title = &demo.title;
                 offers.extend(demo.missions.iter().map(|mission| ReviewItem {
@@ -524,7 +526,7 @@ impl Shared<'_> {
                     was: None,
                     demo: Some(id.clone()),
                     text: format!("{title}: {}", mission.title),
-                    url: format!("{url}#demo:{id}:seed=0;scenario={}", mission.id),
+                    url: format!("{url}#demo:{figure}:seed=0;scenario={}", mission.id),
                 }));
             }
         }

@@ -3,7 +3,7 @@
 use super::Shared;
 use crate::base::locale::words::say;
 use crate::render::html::text::escaped;
-use crate::render::interactive::demo::settings_text;
+use crate::render::interactive::demo::{former_id_attribute, settings_text};
 use crate::site::urls::moved_content::{Figure, Location};
 use crate::site::{Page, relative_url};
 
@@ -30,8 +30,15 @@ impl Shared<'_> {
         }
 
         for figure in figures.iter().filter(|figure| may_show(&figure.location)) {
+            let former_id = if self.site.pages[figure.location.page].url == page.url {
+                self.site.former_id(page, figure.ids)
+            } else {
+                let id = figure.ids.id.as_str();
+                (figure.ids.is_pinned && moved.anchors.get(id) == Some(&figure.location)).then_some(id)
+            };
             html += &format!(
-                "<a hidden data-figure-of=\"{}\" data-run=\"{}\" href=\"{}\"></a>\n",
+                "<a hidden{} data-figure-of=\"{}\" data-run=\"{}\" href=\"{}\"></a>\n",
+                former_id_attribute(former_id),
                 escaped(&figure.fence.id),
                 escaped(&run_settings(figure)),
                 href(&figure.location)

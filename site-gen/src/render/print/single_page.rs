@@ -12,6 +12,7 @@ const ID_REFERENCE_ATTRIBUTES: &[&str] = &[
     "aria-describedby",
     "aria-labelledby",
     "aria-owns",
+    "data-former-id",
     "for",
     "headers",
     "id",

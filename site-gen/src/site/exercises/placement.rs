@@ -1,7 +1,6 @@
 //! Records where exercises appear, so that each can link to the next one and to the other stages of its series.
 
 use crate::site::publication::Visibility;
-use crate::site::urls::moved_content::FigureIds;
 use crate::site::{Page, Site, relative_url};
 
 /// An exercise on a page.
@@ -42,7 +41,7 @@ impl Site {
                     title: exercise.title.clone(),
                     page: page.url.clone(),
                     anchor: (!opens_page)
-                        .then(|| FigureIds::of(page).next(&format!("exercise-{}", exercise.id))),
+                        .then(|| page.figure_ids().next(&format!("exercise-{}", exercise.id))),
                     home: self.home(&page.folder).to_owned(),
                     is_listed: !page.is_hidden() && self.visibility(page) != Visibility::Unlisted,
                 });

@@ -3,7 +3,6 @@
 use super::{Anchor, AnchorState, Target};
 use crate::base::web::url::decoded;
 use crate::markdown::{Link, slug};
-use crate::site::urls::moved_content::FigureIds;
 use crate::site::{Page, Site};
 
 /// The start of a fragment that names a mission.
@@ -21,11 +20,10 @@ pub(crate) struct MissionTarget {
 
 /// Lists the missions of each figure on a page, in order. A showcase can't open a mission.
 pub(crate) fn mission_targets(page: &Page) -> Vec<MissionTarget> {
-    let mut ids = FigureIds::of(page);
     let mut targets = Vec::new();
     for fence in page.document.iter().flat_map(|document| &document.fences) {
         let Some((settings, demo)) = fence.shown_demo() else { continue };
-        let figure = ids.next(&settings.id);
+        let figure = &fence.demo_ids.id;
         if !settings.is_showcase(demo) {
             targets.extend(demo.manifest().missions.iter().map(|mission| MissionTarget {
                 name: slug(&mission.title),

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::time;
-use crate::markdown::Document;
+use crate::markdown::{Document, FigureIds};
 use crate::site::Target;
 
 /// A page's index in [`Site::pages`](crate::site::Site::pages), which is also its position in the reading order.
@@ -80,9 +80,16 @@ impl Page {
     pub fn anchors(&self) -> impl Iterator<Item = &str> {
         self.document.iter().flat_map(|document| {
             let headings = document.headings.iter().map(|heading| heading.id.as_str());
-            let demos = document.fences.iter().filter_map(|fence| fence.demo.as_ref());
-            headings.chain(document.ids.iter().map(String::as_str)).chain(demos.map(|demo| demo.id.as_str()))
+            let demos = document.fences.iter().filter(|fence| fence.demo.is_some());
+            let demos =
+                demos.flat_map(|fence| [&fence.demo_ids.id].into_iter().chain(&fence.demo_ids.former));
+            headings.chain(document.ids.iter().chain(demos).map(String::as_str))
         })
+    }
+
+    /// Returns a generator of IDs for the page's figures.
+    pub(crate) fn figure_ids(&self) -> FigureIds {
+        FigureIds::new(self.document.as_ref().map_or(&[], |document| &document.headings))
     }
 
     /// Returns the target of each link that leads to a page.

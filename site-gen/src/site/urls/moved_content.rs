@@ -1,16 +1,16 @@
 //! The front matter key `moved_from`, which forwards a page's former anchors and share links to the pages that now
 //! have its content.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use serde_json::Value;
 
 use crate::base::catalog::Demo;
-use crate::markdown::{DemoFence, Document, Fence};
+use crate::markdown::{DemoFence, DemoIds, Document};
 use crate::site::config::Config;
 use crate::site::links::{self, LinkIndex};
-use crate::site::{Anchor, AnchorState, Page, PageIndex, Site, Target, relative_url};
+use crate::site::{Anchor, AnchorState, Page, PageIndex, SHARE_PREFIX, Site, Target, relative_url};
 use crate::{Diagnostic, Severity};
 
 const KEY: &str = "moved_from";
@@ -25,6 +25,7 @@ pub(crate) struct Location {
 /// A demo's figure, which a share link can be opened in.
 pub(crate) struct Figure<'a> {
     pub(crate) location: Location,
+    pub(crate) ids: &'a DemoIds,
     pub(crate) fence: &'a DemoFence,
     pub(crate) demo: &'a Demo,
 }
@@ -127,6 +128,22 @@ fn forwarded_anchors(site: &Site, former: PageIndex, pages: &[PageIndex]) -> BTr
         anchors.entry(id).or_insert(location);
     };
 
+    let own_figures = figures(site, former);
+    let mut figure_ids = site.pages[former].figure_ids();
+    for figure in &own_figures {
+        figure_ids.reserve(&figure.ids.id);
+    }
+
+    // A figure takes its pinned ID along. It precedes an `<a id>`, which only stands in for a figure.
+    let mut unpinned = Vec::new();
+    for figure in pages.iter().flat_map(|page| figures(site, *page)) {
+        if figure.ids.is_pinned && figure_ids.reserve(&figure.ids.id) {
+            add(figure.ids.id.clone(), figure.location);
+        } else {
+            unpinned.push(figure);
+        }
+    }
+
     for &page in pages {
         for id in written_ids(&site.pages[page]) {
             add(id.to_owned(), Location { page, id: id.to_owned() });
@@ -146,12 +163,9 @@ fn forwarded_anchors(site: &Site, former: PageIndex, pages: &[PageIndex]) -> BTr
         }
     }
 
-    // Number the figures as if they were all still on the former page, starting with those that stayed.
-    let own_figures = figures(site, former);
-    let mut figure_ids = FigureIds::of(&site.pages[former]);
-    let moved_figures: Vec<_> = pages.iter().flat_map(|page| figures(site, *page)).collect();
-    for figure in own_figures.iter().chain(&moved_figures) {
-        add(figure_ids.next(&figure.fence.id), figure.location.clone());
+    // Number the other figures as if they were still on the former page, after those that stayed.
+    for figure in unpinned {
+        add(figure_ids.next(&figure.fence.id), figure.location);
     }
 
     // An anchor that the former page still has is not forwarded.
@@ -177,41 +191,33 @@ fn written_ids(page: &Page) -> impl Iterator<Item = &str> {
 
 /// The figures of a page's demos, in order.
 pub(crate) fn figures(site: &Site, page: PageIndex) -> Vec<Figure<'_>> {
-    let mut ids = FigureIds::of(&site.pages[page]);
     let fences = site.pages[page].document.iter().flat_map(|document| &document.fences);
-    let demos = fences.filter_map(Fence::shown_demo);
-    demos
-        .map(|(fence, demo)| Figure { location: Location { page, id: ids.next(&fence.id) }, fence, demo })
-        .collect()
-}
-
-/// Assigns ids to a page's figures: `lock`, `lock-2`, and so on, skipping the ids of headings.
-pub(crate) struct FigureIds(BTreeSet<String>);
-
-impl FigureIds {
-    pub(crate) fn of(page: &Page) -> Self {
-        let headings = page.document.iter().flat_map(|document| &document.headings);
-        Self(headings.map(|heading| heading.id.clone()).collect())
-    }
-
-    pub(crate) fn next(&mut self, name: &str) -> String {
-        let mut id = name.to_owned();
-        let mut count = 1;
-        while !self.0.insert(id.clone()) {
-            count += 1;
-            id = format!("{name}-{count}");
-        }
-        id
-    }
+    let figures = fences.filter_map(|block| {
+        let (fence, demo) = block.shown_demo()?;
+        let ids = &block.demo_ids;
+        Some(Figure { location: Location { page, id: ids.id.clone() }, ids, fence, demo })
+    });
+    figures.collect()
 }
 
 impl Site {
     /// The forwarding rules of a page and the figures that its share links can be opened in, starting with its own.
     /// `None` if no content has moved from the page.
     pub(crate) fn moved_content(&self, page: &Page) -> Option<(&MovedContent, Vec<Figure<'_>>)> {
-        let (former, moved) = self.moves.iter().find(|(former, _)| self.pages[**former].url == page.url)?;
+        let (former, moved) = self.moves_from(page)?;
         let pages = [former].into_iter().chain(&moved.pages);
         Some((moved, pages.flat_map(|page| figures(self, *page)).collect()))
+    }
+
+    fn moves_from(&self, page: &Page) -> Option<(&PageIndex, &MovedContent)> {
+        self.moves.iter().find(|(former, _)| self.pages[**former].url == page.url)
+    }
+
+    /// Returns the former ID of a figure on `page`, unless that anchor is forwarded to moved content.
+    pub(crate) fn former_id<'a>(&self, page: &Page, ids: &'a DemoIds) -> Option<&'a str> {
+        let is_forwarded =
+            |id: &str| self.moves_from(page).is_some_and(|(_, moved)| moved.anchors.contains_key(id));
+        ids.former.as_deref().filter(|id| !is_forwarded(id))
     }
 
     /// Points the site's own links at the current locations of forwarded anchors, with a note for each.
@@ -222,18 +228,23 @@ impl Site {
             let Some(document) = page.document.as_deref() else { continue };
             for (position, (link, target)) in document.links.iter().zip(&page.targets).enumerate() {
                 let Target::Page { page: former, anchor: Some(anchor) } = target else { continue };
-                let moved = self.moves.get(former).and_then(|moved| moved.anchors.get(&anchor.id));
-                let Some(location) = moved else { continue };
-                if anchor.state != AnchorState::Dead {
-                    continue;
+                let run = link.shared_run();
+                let name = run.map_or(anchor.id.as_str(), |(figure, _)| figure);
+                let moved = self.moves.get(former).and_then(|moved| moved.anchors.get(name));
+                let Some(mut location) = moved.cloned() else { continue };
+                if let Some((_, state)) = run {
+                    // A share link needs a figure, but the anchor may lead to a heading or an `<a id>`.
+                    if figures(self, location.page).iter().all(|figure| figure.location != location) {
+                        continue;
+                    }
+                    location.id = format!("{SHARE_PREFIX}{}:{state}", location.id);
                 }
 
                 followed.push((index, position, location.clone()));
                 if !page.is_borrowed {
                     let file = relative_url(document.path.as_str(), self.pages[location.page].file());
                     // Notes are printed without their hints, so the message names the new target.
-                    let message =
-                        format!("`#{}` has moved; link to `{file}#{}` instead", anchor.id, location.id);
+                    let message = format!("`#{name}` has moved; link to `{file}#{}` instead", location.id);
                     notes.push(document.warning("moved-anchor", link.span.clone(), message).note());
                 }
             }
