@@ -88,6 +88,12 @@ for (const link of read("66a2af1e/exercise-links.json").book) {
   });
 }
 
+for (const link of read("d96ee0fc/exercise-links.json").book) {
+  test(`a link from 0.9 to ${link.url.split("#")[0]} opens its code, and plays its run`, async (context) => {
+    assert.ok(await checkLink(context, book, link), "the exercise's model has changed");
+  });
+}
+
 for (const link of links.site) {
   test(`a link to an author's ${link.url.split("#")[0]} plays its run`, async (context) => {
     assert.ok(await checkLink(context, site, link), "the model's text has changed, although its files have not");

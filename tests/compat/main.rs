@@ -8,6 +8,7 @@ mod components;
 mod config;
 mod embedding;
 mod exercises;
+mod figures;
 #[allow(deprecated, reason = "written against a released API")]
 mod links;
 mod output;
@@ -40,7 +41,7 @@ fn fixture(name: &str) -> String {
 
 /// Joins the fixtures with this name in `fixtures/` and in each release's folder. Each holds what earlier ones lack.
 fn all_releases(name: &str) -> String {
-    let folders = [""].into_iter().chain(RELEASES).chain(["7c2d5ce9", "66a2af1e"]);
+    let folders = [""].into_iter().chain(RELEASES).chain(["7c2d5ce9", "66a2af1e", "d96ee0fc"]);
     let files = folders.map(|release| fixture_path(release).join(name));
     let text: String =
         files.filter(|file| file.exists()).map(|file| fs::read_to_string(file).unwrap()).collect();

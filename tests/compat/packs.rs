@@ -39,6 +39,7 @@ fn every_pack_builds_into_a_site_and_is_published() {
         ("fcbcf868", "fitted", "drawing", "two-phase-commit", crash),
         ("7c2d5ce9", "scripted", "drawing", "two-phase-commit", crash),
         ("66a2af1e", "cuts", "drawing", "two-phase-commit", crash),
+        ("d96ee0fc", "skip", "drawing", "two-phase-commit", crash),
     ] {
         let folder = fixture_path(release).join("packs");
         let built = site_of(release);

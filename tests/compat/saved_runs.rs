@@ -3,7 +3,7 @@
 use site_gen::{Diagnostic, Severity, Silent};
 use whole_site_tests::Project;
 
-use crate::{RELEASES, fixture, generate, options};
+use crate::{RELEASES, fixture, generate, options, text};
 
 /// Builds with `--strict`, and returns the notes about saved runs.
 fn notes(root: &Project) -> Vec<Diagnostic> {
@@ -51,6 +51,15 @@ fn every_released_link_builds_as_a_saved_run_under_strict() {
         let notes = notes(&root);
         assert!(release != "620d878" || !notes.is_empty());
     }
+}
+
+#[test]
+fn a_boolean_compare_sets_the_option_of_that_name() {
+    let page = "# A\n\n```demo\nid = \"etcd\"\ncompare = false\n```\n";
+    let site = generate(Project::of(&[("site.toml", ""), ("content/README.md", page)]).path());
+
+    assert_eq!(site.report.diagnostics, []);
+    assert!(text(&site, "index.html").contains("data-settings=\"seed=0;compare=false\""));
 }
 
 /// The duration of a demo changes between releases, so it must not decide whether a site builds.

@@ -150,6 +150,7 @@ fn scaffolding_commands_write_to_the_released_paths() {
         ("new widget clock", "widgets/clock/Cargo.toml"),
         ("new exercise echo", "exercises/echo/model.js"),
         ("template page.html", "templates/page.html"),
+        ("template style.css", "static/style.css"),
     ] {
         assert_eq!(run(&root, line).status.code(), Some(0), "site-gen {line}");
         assert!(root.join(file).is_file(), "site-gen {line} does not write {file}");

@@ -170,3 +170,8 @@ fn the_pack_with_scripts_looks_as_it_did() {
 fn the_pack_with_cuts_looks_as_it_did() {
     assert_released_look("66a2af1e", "cuts");
 }
+
+#[test]
+fn the_pack_with_skip_looks_as_it_did() {
+    assert_released_look("d96ee0fc", "skip");
+}

@@ -23,21 +23,23 @@ async fn position(browser: &Browser) -> u64 {
 
 #[test]
 fn every_pack_plays_rewinds_takes_faults_and_restores_its_links() {
-    let [first, second, third, fourth, fifth, sixth, seventh, eighth] =
-        ["0c89bbb3", "0a2a2671", "bbd4cd05", "87423787", "1a235731", "fcbcf868", "7c2d5ce9", "66a2af1e"]
-            .map(serve);
+    let locks = "each participant locks its data";
+    let packs = [
+        ("0c89bbb3", "scene", locks),
+        ("0c89bbb3", "ring", "has token number 2"),
+        ("0a2a2671", "drawing", locks),
+        ("bbd4cd05", "containers", locks),
+        ("87423787", "buttons", locks),
+        ("1a235731", "episodes", locks),
+        ("fcbcf868", "fitted", locks),
+        ("7c2d5ce9", "scripted", locks),
+        ("66a2af1e", "cuts", locks),
+        ("d96ee0fc", "skip", locks),
+    ]
+    .map(|(release, pack, note)| (serve(release), pack, note));
+
     in_chromium(async |browser| {
-        for (server, pack, note) in [
-            (&first, "scene", "each participant locks its data"),
-            (&first, "ring", "has token number 2"),
-            (&second, "drawing", "each participant locks its data"),
-            (&third, "containers", "each participant locks its data"),
-            (&fourth, "buttons", "each participant locks its data"),
-            (&fifth, "episodes", "each participant locks its data"),
-            (&sixth, "fitted", "each participant locks its data"),
-            (&seventh, "scripted", "each participant locks its data"),
-            (&eighth, "cuts", "each participant locks its data"),
-        ] {
+        for &(ref server, pack, note) in &packs {
             browser.open(&format!("{}{pack}/", server.url())).await;
             browser.until(LIVE).await;
             click(&browser, "choose:0").await;
@@ -56,7 +58,7 @@ fn every_pack_plays_rewinds_takes_faults_and_restores_its_links() {
             let crashed = "document.querySelector('.demo-stage [data-do=\"select:3\"]').matches('.crashed')";
             browser.until(&format!("!{crashed}")).await;
             // Since 0.4.0, faults are in a node's menu.
-            let has_menus = matches!(pack, "buttons" | "episodes" | "fitted" | "scripted" | "cuts");
+            let has_menus = !matches!(pack, "scene" | "ring" | "drawing" | "containers");
             for command in if has_menus { ["select:3", "crash:3"] } else { ["tool:crash", "select:3"] } {
                 click(&browser, command).await;
             }
