@@ -124,7 +124,8 @@
   const waiting = new Set(figures);
   const start = (figure) => {
     observer.unobserve(figure);
-    if (waiting.delete(figure)) mount(figure);
+    // The development server omits a family that is still compiling.
+    if (waiting.delete(figure) && addresses[figure.dataset.family]) mount(figure);
   };
   const startNamed = () => {
     const [, name, run] = /^#demo:([^:]+)(:.*)/.exec(location.hash) ?? [];
