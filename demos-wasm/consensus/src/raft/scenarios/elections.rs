@@ -253,7 +253,7 @@ pub(super) const LEADER_CRASH: ScenarioOf<Raft> = Scenario {
                 };
                 format!(
                     "{candidate}’s timer ran out, {cause} term {} and requested votes. It needs one more \
-                     for a majority.",
+                     vote, which is on its way.",
                     server(now, candidate).term()
                 )
             },
