@@ -305,6 +305,7 @@ step_player() {
     check node tests/html/fit.mjs "$scratch/book" --sample
   fi
   check node tests/html/player.mjs "$scratch/book"
+  check node tests/html/bar.mjs "$scratch/book"
   check node tests/html/demo-loading.mjs "$scratch/book"
 }
 

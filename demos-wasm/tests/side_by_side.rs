@@ -183,6 +183,8 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
         if pair.player.cursor() < at.0 * 1_000 {
             continue;
         }
+        // Only the Lab says how the runs differ.
+        pair.player.handle("lab", "");
         let comparison = pair.comparison_html();
         let (_, differs) = comparison
             .split_once("The runs diverge at")
@@ -306,6 +308,7 @@ fn a_divergence_in_an_event_that_both_runs_share_is_described_by_its_consequence
     let mut player = Player::new(find_run("crdt").unwrap(), "f", settings, None).unwrap();
     player.handle("beside", "context");
     player.handle("pass", "");
+    player.handle("lab", "");
     let html = player.region("compare").into_string();
     let differs = html.split_once("The runs diverge at").unwrap().1.split("</p>").next().unwrap();
     assert!(

@@ -98,15 +98,15 @@ fn a_key_press_is_applied_and_the_focus_stays_on_its_button() {
         let server = SlowServer::start();
         server.open(&browser, "lock").await;
         for _ in 0..20 {
-            if browser.script("return document.activeElement.textContent").await != "Lab" {
+            if browser.script("return document.activeElement.textContent").await != "Free play" {
                 browser.press(&Key::Tab.to_string()).await;
             }
         }
         browser.press(&Key::Enter.to_string()).await;
         server.finish_loading(&browser).await;
         let state =
-            "return [document.querySelector('.demo-shell').dataset.lab, document.activeElement.dataset.do]";
-        assert_eq!(browser.script(state).await, serde_json::json!(["open", "lab"]));
+            "return [document.querySelector('.demo-shell').dataset.phase, document.activeElement.dataset.do]";
+        assert_eq!(browser.script(state).await, serde_json::json!(["free", "guided-run"]));
     });
 }
 

@@ -257,8 +257,8 @@ fn the_visual_check_detects_defects() {
     });
 }
 
-/// A script that returns the bounding boxes of the main button and the lab button, in whole pixels.
-const BOXES: &str = "return [...document.querySelectorAll('.bar :is(.main, [data-do=lab])')]
+/// A script that returns the bounding boxes of the main button and the More button, in whole pixels.
+const BOXES: &str = "return [...document.querySelectorAll('.bar :is(.main, [data-do=more])')]
     .filter((control) => control.checkVisibility())
     .map((control) => { const { x, y, width, height } = control.getBoundingClientRect();
       return [x, y + scrollY, width, height].map(Math.round).join(' ') }).join('; ')";

@@ -35,8 +35,8 @@ const UNSEEN_PARTS: &str = r"
   // The player may take the whole window, without the page's title.
   await press('free-play');
   figure.querySelector('.player').scrollIntoView({ block: 'end', behavior: 'instant' });
-  // A phone has the other controls under More.
-  const controls = innerWidth < 500 ? '.strip > .bar > :is(.second, .tool)' : '.strip > .bar > *';
+  // The other controls are under More, and Heal is hidden until a link breaks.
+  const controls = `.strip > .bar > :is([data-do=undo], [data-do=more]${innerWidth < 500 ? '' : ', input, .mode'})`;
   return { asking, free: unseen([...always, controls, '.told p']) }";
 
 /// A script that uses the free-play tools while the run is paused. It returns the commands that moved a control or

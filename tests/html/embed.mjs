@@ -10,7 +10,7 @@ import { after, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { CHROMIUM } from '../chromium.mjs';
-import { MANUAL, fitted, frameOf, inWindow, instructions, liveFrame, play, run, serve, themed, writeFiles } from './embedding.mjs';
+import { MANUAL, fitted, frameOf, inWindow, instructions, liveFrame, openLab, play, run, serve, themed, writeFiles } from './embedding.mjs';
 
 const [WIDE, NARROW] = [{ width: 1440, height: 900 }, { width: 390, height: 664 }];
 const STYLE = '<style>body { max-width: 56rem; margin: 1rem auto } .night { color: #eee; background: #111 }</style>';
@@ -86,7 +86,7 @@ for (const [where, body, base] of [
       await themed(frame, 'dark');
       await play(frame);
       const closed = await fitted(frame);
-      await frame.click('[data-do=lab]');
+      await openLab(frame);
       assert.ok((await fitted(frame)) > closed + 100);
       await frame.click('[data-do=lab]');
       await page.setViewportSize(NARROW);
@@ -137,7 +137,7 @@ test('`max-height` limits the element, keeps the controls inside it, and lets th
   visit(script + raftWith('max-height="600"'), async (page) => {
     const frame = await liveFrame(page);
     await frame.waitForFunction(() => innerHeight === 600 && document.querySelector('.strip > .bar').getBoundingClientRect().bottom <= 600);
-    await frame.click('[data-do=lab]');
+    await openLab(frame);
     await page.mouse.move(WIDE.width / 2, 30);
     // Opening the Lab scrolls too, which can undo an early turn of the wheel.
     for (let turns = 0; await frame.evaluate(() => document.body.getBoundingClientRect().bottom > 601); turns += 1) {
@@ -244,7 +244,7 @@ test('Share copies a link that opens the run alone and in `run`, and the Lab off
   visit(fromElsewhere(script + raft), async (page) => {
     const frame = await liveFrame(page);
     await frame.click('[data-do=free-play]');
-    await frame.click('[data-do=lab]');
+    await openLab(frame);
     await frame.click('.share summary');
     await frame.click('.share [data-do=share]');
     await frame.waitForSelector('.demo-toast:text("Link copied.")');
@@ -353,7 +353,7 @@ for (const [release, pack] of process.env.SITE_GEN_TEST_DEPTH === 'full' ? PACKS
     await visit(html.replace('<site-gen-demo', '<site-gen-demo seed="2"'), async (page) => {
       const frame = await liveFrame(page);
       await play(frame);
-      await frame.click('[data-do=lab]');
+      await openLab(frame);
       await fitted(frame);
       assert.match(await frame.inputValue('.share textarea[readonly]'), /^<script .*\n\n<div>\n<site-gen-demo><iframe src="[^"]*\.htm#demo:\S*seed=2/);
     });

@@ -23,6 +23,16 @@ export function instructions(generator) {
 }
 
 /**
+ * Opens the Lab of the only demo in a page or frame. A player has it under More, unless it is from an earlier pack.
+ * @param {Page | Frame} frame
+ */
+export async function openLab(frame) {
+  await frame.waitForSelector('[data-live] [data-do=lab]', { state: 'attached' });
+  if (!(await frame.isVisible('[data-live] [data-do=lab]'))) await frame.click('[data-do=more]');
+  await frame.click('[data-do=lab]:visible');
+}
+
+/**
  * Runs `site-gen` in `folder`, and returns its standard output.
  * @param {string} program
  * @param {string} folder

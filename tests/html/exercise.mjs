@@ -284,7 +284,8 @@ onPage('after a pass, the reader can crash their cluster and share that run', 's
   await tab.waitForSelector(`${STAGE} [data-do="undo"]:enabled`);
   assert.deepEqual(await texts(tab, `${STAGE} .picture button.request:visible`), ['Count']);
   assert.equal(await tab.isVisible('.exercise-verdict'), false);
-  await tab.click(`${STAGE} [data-do="lab"]`);
+  await tab.click(`${STAGE} [data-do="more"]`);
+  await tab.click(`${STAGE} .menu [data-do="lab"]`);
   await tab.waitForSelector(`${STAGE} [data-lab="open"]`);
   const lab = await tab.locator(`${STAGE} .lab`).boundingBox();
   assert.ok(lab.y + 100 < DESKTOP.viewport.height, 'the Lab is out of view');

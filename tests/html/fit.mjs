@@ -78,7 +78,7 @@ async function visitModes(figure, { labelMin }) {
     const before = scrollY;
     await press(request);
     for (let step = 0; step < 30 && !find('.is-outcome'); step++) key('ArrowRight');
-    expectInWindow(when, '.told p');
+    expectInWindow(when, '.told p, .tools > .try');
     if (scrollY !== before) problems.push(`${figure.id}, ${when}: the page scrolled`);
   };
 
@@ -88,6 +88,7 @@ async function visitModes(figure, { labelMin }) {
   }
   await press('.answers button, .choosing .node:not(.client)');
   expectInWindow('question', '.ask .question, .answers button');
+  const questionSize = parseFloat(getComputedStyle(find('.ask .question')).fontSize);
   const mainWidth = find('.bar > .main').offsetWidth;
 
   skipToEnd();
@@ -95,7 +96,6 @@ async function visitModes(figure, { labelMin }) {
   if (find('.bar > .main').offsetWidth < mainWidth) problems.push(`${figure.id}: the main button shrinks at the verdict`);
   if (!find('.told .answer')) await press('.bar > .main');
   expectInWindow('conclusion', '.told .answer');
-  const conclusion = find('.told .answer').textContent;
   for (await press('[data-do=back]'); phase() !== 'asking'; await press('[data-do=back]')) expectInWindow('step', '.told p');
 
   skipToEnd();
@@ -108,7 +108,7 @@ async function visitModes(figure, { labelMin }) {
     // When a comparison closes, the scene gets its wide arrangement after the next layout.
     await frame();
     expectInWindow('Try it', '.tools .try, .experiment :is(input, select, button)');
-    if (!find('.player').innerText.includes(conclusion)) problems.push(`${figure.id}: Try it removes the conclusion`);
+    if (parseFloat(getComputedStyle(find('.tools .try')).fontSize) < questionSize * 0.9) problems.push(`${figure.id}: the challenge is small`);
     const field = find('.experiment :is([type=checkbox], select)');
     if (field) {
       if (field.options) field.value = [...field.options].find(({ text }) => find('.tools .try').textContent.includes(`“${text}”`)).value;
@@ -424,7 +424,9 @@ for (const size of [{ width: 1366, height: 650 }, { width: 390, height: 664 }].s
 test('on a phone, only the run that takes input has a hint about input', async (context) => {
   const page = await openWindow(context, WINDOWS[0]);
   const figure = await places['a comparison in the playground'](page);
-  assert.ok(await figure.locator('.tools > .hint').isVisible());
+  // The first hint follows the first action.
+  await figure.locator('.picture .request').first().click();
+  await figure.locator('.tools > .hint').waitFor();
 
   await figure.locator('[data-do="side:2"]').click();
   await figure.locator('[data-compare=second]').waitFor();

@@ -9,6 +9,7 @@ import { after, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { CHROMIUM } from '../chromium.mjs';
+import { openLab } from './embedding.mjs';
 
 const PICTURES = { Scene: '.picture > svg:visible', Timeline: '.lab-timeline svg', Diagram: '.layers .drawing > svg' };
 /** Hides what an image omits. */
@@ -68,7 +69,7 @@ for (const [demo, subject, colorScheme, width] of CASES) {
     tab.on('pageerror', (error) => errors.push(error.message));
     tab.on('console', (message) => /Policy/.test(message.text()) && errors.push(message.text()));
     await tab.goto(pathToFileURL(join(resolve(process.argv[2]), 'embed', demo, 'index.html')).href);
-    await tab.click('figure[data-live] [data-do=lab]');
+    await openLab(tab);
     // A short timeline is saved in one row.
     await step(tab, subject === 'Timeline' ? 12 : 40);
     await tab.click('.save-image summary');
@@ -109,7 +110,7 @@ test('a long timeline is saved in two rows that fit a slide', async (context) =>
   const tab = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
   context.after(() => tab.close());
   await tab.goto(pathToFileURL(join(resolve(process.argv[2]), 'embed/raft-log/index.html')).href);
-  await tab.click('figure[data-live] [data-do=lab]');
+  await openLab(tab);
   await tab.click('[data-do=routine]');
   await step(tab, 80);
   await tab.click('.save-image summary');

@@ -89,13 +89,13 @@ fn below_a_narrow_scene_the_main_button_leads_from_the_verdict_to_the_conclusion
 }
 
 #[test]
-fn the_conclusion_stays_on_the_page_during_the_challenge() {
+fn the_conclusion_gives_way_to_the_challenge() {
     for mut player in [finished_payment(&[]), election()] {
         finish(&mut player);
         let (conclusion, _) = player.run().lesson();
         player.handle("try-it", "");
         let page = text(&player, "story") + &text(&player, "tools");
-        assert_eq!(page.matches(&conclusion).count(), 1, "{page}");
+        assert!(page.contains("Try it:") && !page.contains(&conclusion), "{page}");
     }
 }
 

@@ -111,3 +111,15 @@ fn a_partition_names_the_nodes_that_it_separates() {
         assert!(sentence.contains(expected), "{sentence}");
     }
 }
+
+#[test]
+fn a_violation_names_its_run_in_a_comparison_and_says_invariant_only_in_the_lab() {
+    let mut player = open(find_run("lock").unwrap(), "refused");
+    player.handle("compare:fencing", "");
+    finish(&mut player);
+    assert!(text(&player, "compare").contains("role=\"alert\">Fencing tokens off: The guarantee"));
+    assert!(!text(&player, "compare").contains("invariant"));
+
+    player.handle("lab", "");
+    assert!(text(&player, "compare").contains("role=\"alert\">Fencing tokens off: The invariant"));
+}

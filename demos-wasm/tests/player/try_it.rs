@@ -139,6 +139,99 @@ fn a_challenge_without_settings_continues_the_run_as_free_play() {
     assert!(!text(&player, "tools").contains("Try it:"));
 }
 
+/// The instructions below the scene: the challenge, the invitation, and the hint.
+fn instructions(player: &Player) -> Vec<String> {
+    let html = text(player, "story") + &text(player, "tools");
+    let mut found = Vec::new();
+    for start in ["<p class=\"try\">", "<p class=\"invitation\">", "<p class=\"hint\">"] {
+        let texts = html.split(start).skip(1).map(|rest| rest.split_once("</p>").unwrap().0);
+        found.extend(texts.filter(|text| !text.is_empty()).map(str::to_owned));
+    }
+    found
+}
+
+fn has_challenge(player: &Player) -> bool {
+    text(player, "tools").contains("Try it:")
+}
+
+#[test]
+fn every_challenge_is_the_only_instruction_and_free_play_clears_it() {
+    for figure in selected().filter_map(|entry| entry.run()) {
+        let scenarios = figure.scenarios();
+        let count = if cfg!(slow_tests) { scenarios.len() } else { 1 };
+        for scenario in scenarios.iter().take(count) {
+            let place = format!("{}, {}", figure.info().id, scenario.id);
+            let mut player = open(figure, scenario.id);
+            if player.run().lesson().1.is_empty() {
+                continue;
+            }
+
+            finish(&mut player);
+            let end = player.fragment();
+            player.handle("try-it", "");
+            let shown = instructions(&player);
+            assert!(shown.len() == 1 && shown[0].contains("Try it:"), "{place}: {shown:?}");
+            assert!(
+                !text(&player, "tools").contains("vary:"),
+                "{place} shows a setting that it doesn't name"
+            );
+
+            assert!(player.restore(&end));
+            player.handle("free-play", "");
+            let shown = instructions(&player);
+            assert!(shown.len() == 1 && !has_challenge(&player), "{place}: {shown:?}");
+        }
+    }
+}
+
+#[test]
+fn a_challenge_ends_with_the_run_that_it_continues() {
+    for (command, value) in [("restart-free-play", ""), ("new-seed", ""), ("vary:max", "false")] {
+        let figure = find_run("vector-clocks").unwrap();
+        let mut player = open(figure, figure.scenarios()[0].id);
+        try_it(&mut player);
+        assert!(has_challenge(&player) && menu(&mut player, "more").contains(&"vary:max".to_owned()));
+
+        player.handle(command, value);
+        assert!(!has_challenge(&player), "{command}");
+    }
+}
+
+#[test]
+fn a_challenge_about_a_new_run_survives_a_restart_and_a_reload() {
+    let mut player = Player::new(find_run("lock").unwrap(), "f", Settings::default(), None).unwrap();
+    try_it(&mut player);
+    assert!(text(&player, "tools").contains("In a new run"));
+
+    player.handle("restart-free-play", "");
+    assert!(has_challenge(&player));
+    assert!(player.restore(&player.fragment()) && has_challenge(&player));
+}
+
+#[test]
+fn a_link_to_free_play_drops_a_challenge_about_the_guided_run() {
+    let mut player = election();
+    run_commands(&mut player, &["free-play", "crash:1"]);
+    assert!(player.restore(&format!("{};try", player.fragment())));
+    assert!(!has_challenge(&player));
+}
+
+#[test]
+fn a_scene_has_the_hint_until_the_reader_follows_it() {
+    let mut player = free_play("vector-clocks");
+    let request = controls(&player, "picture").into_iter().find(|it| it.starts_with("request:")).unwrap();
+    player.handle(&request, "");
+    player.advance(3_000_000);
+    assert_eq!(instructions(&player), ["Select an event to compare it with the others."]);
+    assert!(!text(&player, "picture").contains("Select"));
+
+    let event = controls(&player, "picture").into_iter().find(|it| it.starts_with("inspect:")).unwrap();
+    player.handle(&event, "");
+    assert_eq!(instructions(&player), [""; 0]);
+    player.handle("deselect", "");
+    assert_eq!(instructions(&player), ["Drag from one node to another to send a message."]);
+}
+
 #[test]
 fn a_challenge_shows_no_outcome_until_it_has_run() {
     let mut player = open(find_run("crdt").unwrap(), "likes");

@@ -5,6 +5,7 @@ use super::command::Open;
 use super::mode::{Phase, guided};
 use super::outline::{pauses, play_to_end};
 use crate::figure::{OptionSpec, Settings};
+use crate::run::DemoRun;
 use crate::sim::{Intervention, Tick};
 
 /// The field of a link in which the reader is following the scenario's suggestion. It has no value.
@@ -13,8 +14,6 @@ pub(super) const TRY_IT: &str = "try";
 /// A scenario's suggestion for what to try next.
 pub(super) struct Suggestion {
     pub(super) text: String,
-    /// The conclusion of the guided run, which stays on the page.
-    pub(super) conclusion: String,
     /// The options that the text names.
     pub(super) options: Vec<&'static OptionSpec>,
     pub(super) names_seed: bool,
@@ -32,21 +31,20 @@ impl Suggestion {
     pub(super) fn asks_for_replay(&self) -> bool {
         !self.names_setting() && self.text.contains("Replay")
     }
+
+    /// Whether the reader follows it from the start of the scenario, rather than from the end of its guided run.
+    fn asks_for_new_run(&self) -> bool {
+        self.text.starts_with("In a new run")
+    }
 }
 
 impl Player {
     /// The scenario's suggestion, if it has one.
     pub(super) fn suggestion(&self) -> Option<Suggestion> {
-        let (conclusion, text) = self.run.lesson();
+        let (_, text) = self.run.lesson();
         let options = self.options_named_in(&text);
         let names_seed = text.contains(" seed");
-        (!text.is_empty()).then_some(Suggestion {
-            text,
-            conclusion,
-            options,
-            names_seed,
-            earlier_outcome: None,
-        })
+        (!text.is_empty()).then_some(Suggestion { text, options, names_seed, earlier_outcome: None })
     }
 
     /// The options whose labels a text quotes or, if there are none, those of which it quotes a choice.
@@ -77,6 +75,28 @@ impl Player {
         self.page.suggestion.as_ref().filter(|it| it.names_setting() && is_guided())
     }
 
+    /// The suggestion that the reader is following, if it applies to the current position. It is then the only instruction.
+    pub(super) fn current_challenge(&self) -> Option<&Suggestion> {
+        let suggestion = self.page.suggestion.as_ref()?;
+        let applies = match self.phase() {
+            Phase::Asking | Phase::Guided => suggestion.names_setting() || suggestion.asks_for_replay(),
+            Phase::Answered => suggestion.names_setting(),
+            Phase::Free => !suggestion.names_setting() && !suggestion.asks_for_replay(),
+            Phase::Mission | Phase::Recorded | Phase::Example | Phase::Showcase => false,
+        };
+        applies.then_some(suggestion)
+    }
+
+    /// Ends the suggestion, unless it was also written for the run that is about to replace the current one.
+    pub(super) fn end_suggestion_before(&mut self, next: &DemoRun, settings: &Settings) {
+        let is_same_scenario = next.scenario() == self.run.scenario();
+        let is_restart = *settings == self.settings;
+        self.page.suggestion.take_if(|suggestion| {
+            let is_replayed = suggestion.names_setting() || suggestion.asks_for_replay();
+            !(is_same_scenario && is_replayed || is_restart && suggestion.asks_for_new_run())
+        });
+    }
+
     /// Shows the settings that the suggestion names. Without any, restarts the run if the suggestion says “Replay”, and
     /// otherwise continues it as free play: from its start if the suggestion begins with “In a new run”.
     pub(super) fn try_suggestion(&mut self) {
@@ -89,7 +109,7 @@ impl Player {
         } else if suggestion.asks_for_replay() {
             self.open(Open::Again, "");
         } else {
-            if suggestion.text.starts_with("In a new run") {
+            if suggestion.asks_for_new_run() {
                 self.reopen(self.settings.clone());
                 self.mode.choose(&self.run, None);
             }
@@ -128,13 +148,17 @@ impl Player {
         Settings { options: Vec::new(), ..self.settings.clone() }
     }
 
-    /// Shows the suggestion again in a run that was opened from a link.
-    pub(super) fn restore_suggestion(&mut self) {
+    /// Shows the suggestion again in a run that was opened from a link. `is_restarted` means that the link's run is free play
+    /// from the scenario's start.
+    pub(super) fn restore_suggestion(&mut self, is_restarted: bool) {
         // A link from an earlier release may have followed a suggestion about another option.
         let changed = guided::changed_options(self);
         let is_changed = |spec: &&OptionSpec| changed.iter().any(|it| it.name == spec.name);
         self.page.suggestion =
             self.suggestion().filter(|it| changed.is_empty() || it.options.iter().any(is_changed));
+        // Earlier releases kept a suggestion in a run that it wasn't written for.
+        self.page.suggestion.take_if(|it| is_restarted && !it.asks_for_new_run());
+
         if !changed.is_empty() {
             self.compare_outcome_with(&self.original_settings());
         } else if self.settings.seed != self.page.settings.seed

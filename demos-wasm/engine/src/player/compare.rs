@@ -4,6 +4,7 @@ use super::command::Compare;
 use super::share::parse_value;
 use super::{PageRequest, Player};
 use crate::figure::{Figure, OptionKind, OptionSpec, Settings, SettingsError, Value, Values};
+use crate::invariant::LAB_NOUN;
 use crate::run::DemoRun;
 use crate::sim::{Intervention, Record, Tick, TimedIntervention, Weight};
 
@@ -296,8 +297,10 @@ fn describe(run: &DemoRun, event: Option<&Record>, other: Option<&Record>, at: T
         // The event is the same in both runs, and the only difference is whether it violates an invariant.
         None if is_shared => "No invariant is violated.".to_owned(),
         None => event.sentence.clone(),
-        Some(violation) if is_shared => run.describe_violation(violation, true),
-        Some(violation) => format!("{} {}", event.sentence, run.describe_violation(violation, false)),
+        Some(violation) if is_shared => run.describe_violation(violation, LAB_NOUN, true),
+        Some(violation) => {
+            format!("{} {}", event.sentence, run.describe_violation(violation, LAB_NOUN, false))
+        }
     }
 }
 

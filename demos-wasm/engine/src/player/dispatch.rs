@@ -182,6 +182,7 @@ impl Player {
             Select::AllActions if self.input.selection == Selection::None => {}
             Select::AllActions => self.input.menu = Some(Menu::AllActions),
             Select::Token(key) => {
+                self.input.has_selected_token = true;
                 self.run.view.selected_token = Some(key).filter(|_| self.run.view.selected_token != Some(key))
             }
             Select::Nothing => {

@@ -119,6 +119,8 @@ struct Input {
     has_dragged: bool,
     /// Whether the reader has opened the menu of a node.
     has_selected_node: bool,
+    /// Whether the reader has selected a token of the scene.
+    has_selected_token: bool,
     /// Whether the reader has continued from the outcome of a guided run to its conclusion.
     has_read_outcome: bool,
     selection: Selection,

@@ -34,6 +34,8 @@ pub(super) struct Outline {
     pub(super) has_text_boxes: bool,
     /// Whether a drag sends a request instead of cutting links.
     pub(super) has_drag_areas: bool,
+    /// The scene's own hint, which says what selecting a token does.
+    pub(super) selection_hint: Option<&'static str>,
 }
 
 /// Plays a guided run through its last explanatory note.
@@ -151,6 +153,7 @@ impl Outline {
         run.seek(run.opening());
         run.view.shows_controls = true;
         let layout = run.layout(run.now().0 * 1_000, Arrangement::Wide);
+        let selection_hint = layout.as_ref().and_then(|layout| layout.selection_hint);
         let (has_buttons, has_text_boxes, has_drag_areas) = layout
             .map(|layout| (layout.has_buttons, layout.has_text_boxes, !layout.drag_areas.is_empty()))
             .unwrap_or_default();
@@ -161,6 +164,7 @@ impl Outline {
             has_buttons,
             has_text_boxes,
             has_drag_areas,
+            selection_hint,
         })
     }
 }

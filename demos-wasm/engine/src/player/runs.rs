@@ -60,11 +60,7 @@ impl Player {
                 self.leave_example();
                 self.resume();
             }
-            Open::FreePlay => {
-                self.page.suggestion =
-                    self.offered_suggestion().filter(|suggestion| !suggestion.names_setting());
-                self.enter_free_play_with(self.figure.free_play_options(self.run.values()));
-            }
+            Open::FreePlay => self.enter_free_play_with(self.figure.free_play_options(self.run.values())),
             Open::StartOver if self.run.mission().is_some() => self.restart(self.settings.clone()),
             Open::RestartFreePlay | Open::StartOver => _ = self.restart_free_play(self.automatic_settings()),
             Open::GuidedRun => {
@@ -235,9 +231,7 @@ impl Player {
 
     pub(super) fn return_to(&mut self, index: usize) {
         let StoredRun { run, settings, mode, .. } = self.earlier_runs.remove(index);
-        self.page
-            .suggestion
-            .take_if(|suggestion| suggestion.names_setting() || run.scenario() != self.run.scenario());
+        self.page.suggestion = None;
         self.begin(run, settings);
         self.mode = mode;
     }
@@ -286,6 +280,7 @@ impl Player {
     /// Makes `run` the current run, and resets the playback and input state. Every switch to another run uses this
     /// method.
     pub(super) fn begin(&mut self, run: DemoRun, settings: Settings) {
+        self.end_suggestion_before(&run, &settings);
         let comparison = self.comparison.take().map(|comparison| (comparison, self.run.values().clone()));
         let mode = match self.mode.restarted() {
             Some(mode) if self.run.scenario() == run.scenario() => mode,

@@ -34,13 +34,23 @@ impl<P: Process, W> Invariant<P, W> {
     }
 }
 
+/// The word for an invariant in lessons, whose readers may not know the technical term yet.
+pub(crate) const LESSON_NOUN: &str = "guarantee";
+/// The word for an invariant in the Lab and in commands.
+pub(crate) const LAB_NOUN: &str = "invariant";
+
 /// Formats a violation for readers, with the evidence if it is known:
 /// `The invariant “one payment for one lamp” is violated. Ann has paid twice.` A name in title case, such as “Election Safety”, keeps
 /// its capitalization.
 pub fn violation_message(name: &str, how: Option<&str>) -> String {
+    violation_sentence(LAB_NOUN, name, how)
+}
+
+/// Like [`violation_message`], with `noun` as the word for an invariant.
+pub(crate) fn violation_sentence(noun: &str, name: &str, how: Option<&str>) -> String {
     let name = in_sentence(name);
     let how = how.map_or_else(String::new, |how| format!(" {}.", capital(how.to_owned())));
-    format!("The invariant “{name}” is violated.{how}")
+    format!("The {noun} “{name}” is violated.{how}")
 }
 
 #[doc(hidden)]

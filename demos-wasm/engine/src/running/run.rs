@@ -5,7 +5,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::invariant::{InvariantInfo, violation_message};
+use crate::invariant::{InvariantInfo, violation_sentence};
 use crate::lesson::{Choice, Judgement, MissionInfo, MissionStatus, QuestionInfo, ScenarioText, Showcase};
 use crate::liveness::LivenessStatus;
 use crate::names::Names;
@@ -488,12 +488,18 @@ impl DemoRun {
         invariants.chain(self.liveness_verdict()).collect()
     }
 
-    /// Formats a violation for readers, with or without its evidence. A stall violates the liveness property, not an invariant.
-    pub(crate) fn describe_violation(&self, violation: &Violation, with_evidence: bool) -> String {
+    /// Formats a violation for readers, with or without its evidence. `noun` is the word for an invariant. A stall violates
+    /// the liveness property instead.
+    pub(crate) fn describe_violation(
+        &self,
+        violation: &Violation,
+        noun: &str,
+        with_evidence: bool,
+    ) -> String {
         let name = self.verdicts()[violation.invariant].name;
         let evidence = with_evidence.then_some(&*violation.evidence);
         if violation.invariant < self.cluster().text().invariants.len() {
-            return violation_message(name, evidence);
+            return violation_sentence(noun, name, evidence);
         }
         let evidence = evidence.map_or_else(String::new, |evidence| format!(": {evidence}"));
         format!("The liveness property “{name}” is violated{evidence}.")

@@ -97,6 +97,7 @@ pub(crate) struct Layout {
     /// Whether the nodes have online switches.
     pub(crate) has_switches: bool,
     pub(crate) drag_areas: Vec<drawing::DragArea>,
+    pub(crate) selection_hint: Option<&'static str>,
     labels: Vec<(Rect, String)>,
     /// The layout problems that don't involve labels.
     faults: Vec<String>,

@@ -1,6 +1,7 @@
 //! The text version of an example.
 
 use super::{Example, Step};
+use crate::invariant::LESSON_NOUN;
 use crate::put;
 use crate::run::DemoRun;
 use crate::sim::episode::BeatKind;
@@ -72,7 +73,7 @@ fn write_step(step: &Step, violations: &[Violation], time: Tick, run: &DemoRun, 
     let period = if text.ends_with('…') { "" } else { "." };
     put!(html, "<li class=\"played\"><span class=\"at\">{}</span> {}{}", time, text, period);
     for violation in violations {
-        put!(html, " {}", run.describe_violation(violation, true));
+        put!(html, " {}", run.describe_violation(violation, LESSON_NOUN, true));
     }
     put!(html, "</li>");
 }

@@ -8,6 +8,7 @@ use crate::player::regions::bar::{Bar, step_button, wait_button};
 use crate::player::regions::controls::{Button, button, labeled_field};
 use crate::player::regions::lesson::heading;
 use crate::player::regions::{episode, story};
+use crate::put;
 use crate::run::DemoRun;
 use crate::view::Html;
 
@@ -42,14 +43,18 @@ impl Mode for FreePlay {
     }
 
     fn options(&self, player: &Player, html: &mut Html) {
-        if let Some(spec) = main_option(player.figure) {
-            labeled_field(player, html, spec, Open::Vary(spec.name));
+        if player.current_challenge().is_none() {
+            main_option_field(player, html);
         }
     }
 
     fn overflow(&self, player: &Player, html: &mut Html) {
-        self.options(player, html);
-        bar(player).write_overflow(html);
+        // Under a challenge, the main option is only here.
+        let class = if player.current_challenge().is_some() { "items" } else { "overflow" };
+        put!(html, "<div class=\"{}\">", class);
+        main_option_field(player, html);
+        put!(html, "</div>");
+        bar(player).write_menu_items(player, html);
     }
 
     fn more_controls(&self, player: &Player, html: &mut Html) {
@@ -87,6 +92,12 @@ fn bar(player: &Player) -> Bar {
         Button::new(Open::GuidedRun, "Guided run")
     };
     Bar { second: step_button(player), switch, ..Bar::new(player) }
+}
+
+fn main_option_field(player: &Player, html: &mut Html) {
+    if let Some(spec) = main_option(player.figure) {
+        labeled_field(player, html, spec, Open::Vary(spec.name));
+    }
 }
 
 /// The demo's main option, or else its first rule, its first choice option, or its first option of any kind.

@@ -68,7 +68,7 @@ impl Guided {
         let has_details = player.panels.lab || !is_at_note;
 
         if has_details || verdict.is_none() {
-            story::violations(run, false, html);
+            story::violations(player, run, false, html);
             story::narration(player, true, html);
         }
         if let Some(judgment) = verdict {
@@ -85,7 +85,7 @@ impl Guided {
             Some(_) if self.prediction.is_some() => {}
             Some(judgment) => story::paragraph(player, "outcome", &judgment.because, html),
             None if have_held && !verdicts.is_empty() => {
-                story::paragraph(player, "outcome", "No invariant was violated.", html);
+                story::paragraph(player, "outcome", "No guarantee was violated.", html);
             }
             None => {}
         }
@@ -200,12 +200,12 @@ impl Mode for Guided {
 
         if phase != Phase::Answered {
             // Omit a violation's details once the notes explain it.
-            story::violations(run, phase == Phase::Asking, html);
+            story::violations(player, run, phase == Phase::Asking, html);
             story::narration(player, phase != Phase::Asking, html);
         } else if let Some(before) = player.experiment().and_then(|it| it.earlier_outcome.as_ref()) {
             // The last note would repeat the outcome.
             let now = self.outcome(run).map(|judgment| &judgment.because).or_else(|| last_note(run));
-            story::violations(run, false, html);
+            story::violations(player, run, false, html);
             experiment::outcomes(player, before, now.map_or("", String::as_str), html);
         } else {
             self.write_ending(player, html);

@@ -80,7 +80,7 @@ impl Mode for Mission {
             }
             Some(MissionStatus::Open(message)) => {
                 episode::panel(player, html);
-                story::violations(run, true, html);
+                story::violations(player, run, true, html);
                 story::paragraph(player, "note", &message, html);
             }
             None => {}
@@ -113,7 +113,7 @@ impl Mode for Mission {
     }
 
     fn overflow(&self, player: &Player, html: &mut Html) {
-        bar(player).write_overflow(html);
+        bar(player).write_menu_items(player, html);
     }
 
     fn bar(&self, player: &Player, html: &mut Html) {
@@ -125,10 +125,11 @@ fn bar(player: &Player) -> Bar {
     let mut bar = Bar::new(player);
     bar.second = step_button(player);
     if !player.is_mission_complete() {
-        bar.share = Button { icon: SOLUTION_ICON, ..Button::new(Open::Solution, "Show solution") };
+        bar.instead_of_share =
+            Some(Button { icon: SOLUTION_ICON, ..Button::new(Open::Solution, "Show solution") });
     } else if !player.panels.lab {
         bar.main = Button::new(Open::Reset, "Replay");
-        bar.share.command = General::Challenge.into();
+        bar.share = General::Challenge;
         if !player.playback.is_playing {
             bar.second = Button::new(Transport::PlayOrPause, "Resume");
         }

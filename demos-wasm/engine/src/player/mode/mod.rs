@@ -12,6 +12,7 @@ use std::rc::Rc;
 use super::Player;
 use super::command::Command;
 use super::example::Example;
+use super::regions::bar::Bar;
 use super::regions::{story, toolbar};
 use crate::figure::Settings;
 use crate::lesson::Choice;
@@ -89,7 +90,7 @@ pub(super) trait Mode {
     fn mark(&self, _player: &Player, _overlay: &mut Overlay) {}
     /// Writes the narration, which screen readers announce.
     fn narrate(&self, player: &Player, html: &mut Html) {
-        story::violations(&player.run, true, html);
+        story::violations(player, &player.run, true, html);
         story::narration(player, false, html);
     }
     /// Writes what follows the narration, such as the answers or the missions.
@@ -102,8 +103,10 @@ pub(super) trait Mode {
     }
     /// Writes the mode's items in the More menu.
     fn more_controls(&self, _player: &Player, _html: &mut Html) {}
-    /// Writes the controls that move to the More menu in a short window.
-    fn overflow(&self, _player: &Player, _html: &mut Html) {}
+    /// Writes the controls that move to the More menu in a page or in a short window.
+    fn overflow(&self, player: &Player, html: &mut Html) {
+        Bar::new(player).write_menu_items(player, html);
+    }
     /// Writes the playback bar.
     fn bar(&self, player: &Player, html: &mut Html);
 }

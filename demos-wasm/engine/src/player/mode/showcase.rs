@@ -41,7 +41,7 @@ impl Mode for Showcase {
     fn prompt(&self, _: &Player, _: &mut Html) {}
 
     fn narrate(&self, player: &Player, html: &mut Html) {
-        story::violations(&player.run, false, html);
+        story::violations(player, &player.run, false, html);
         match player.run.showcase() {
             Some(showcase) => story::paragraph(player, "note", &showcase.text, html),
             None => story::narration(player, false, html),

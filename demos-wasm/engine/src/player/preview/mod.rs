@@ -6,6 +6,7 @@ use super::outline::{pauses, play_to_end};
 use super::{Place, Player, Widget, layout_attribute};
 use crate::editor::{DemoEntry, Editor};
 use crate::figure::{Settings, SettingsError};
+use crate::invariant::LESSON_NOUN;
 use crate::put;
 use crate::scene::Arrangement;
 use crate::view::Html;
@@ -117,10 +118,10 @@ fn stage(widget: &dyn Widget) -> String {
     let mut root = match widget.phase() {
         Some(phase) => {
             format!(
-                "<div class=\"demo-shell player\" data-revision=\"4\" data-phase=\"{phase}\" data-fits=\"2\""
+                "<div class=\"demo-shell player\" data-revision=\"4\" data-phase=\"{phase}\" data-fits=\"2\" data-concise"
             )
         }
-        None => "<div class=\"demo-shell sheet\"".to_owned(),
+        None => "<div class=\"demo-shell sheet\" data-concise".to_owned(),
     };
 
     let mut stage = String::from(">");
@@ -197,7 +198,7 @@ fn recorded_steps(player: &Player, html: &mut Html) {
     for record in &player.run.records()[player.run.opening()..] {
         put!(html, "<li><span class=\"at\">{}</span> {}</li>", record.at, record.sentence);
         if let Some(violation) = &record.violation {
-            let verdict = player.run.describe_violation(violation, true);
+            let verdict = player.run.describe_violation(violation, LESSON_NOUN, true);
             return put!(html, "</ol><p class=\"answer\">{}</p>", verdict);
         }
     }

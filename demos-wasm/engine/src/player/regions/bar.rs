@@ -1,6 +1,9 @@
 //! The playback bar. Its buttons stay in place within a mode.
+//!
+//! The markup always has the whole bar, which the playground, full screen and the Lab show. In a page, the style sheet hides
+//! the controls with the class `extra`, and shows their copies in the More menu. A static preview therefore fits either place.
 
-use super::controls::Button;
+use super::controls::{Button, button};
 use crate::player::command::{Command, General, Open, Toggle, Transport};
 use crate::player::mode::Phase;
 use crate::player::{Menu, Player};
@@ -26,10 +29,13 @@ pub(in crate::player) struct Bar {
     pub(in crate::player) is_main_primary: bool,
     /// Whether the main button skips to the next note during playback. Pause then takes the place of Share.
     pub(in crate::player) can_skip: bool,
+    /// Back, or else a button that the short bar omits.
     pub(in crate::player) second: Button<'static>,
     /// Whether Replay has a button besides the main one.
     pub(in crate::player) has_replay: bool,
-    pub(in crate::player) share: Button<'static>,
+    /// A button that takes the place of Share, and stays in the short bar.
+    pub(in crate::player) instead_of_share: Option<Button<'static>>,
+    pub(in crate::player) share: General<'static>,
     /// The button that leads to another mode.
     pub(in crate::player) switch: Button<'static>,
 }
@@ -43,7 +49,8 @@ impl Bar {
             can_skip: false,
             has_replay: false,
             second: Button::new(Transport::Back, "Back").enabled(!is_asking),
-            share: Button { icon: SHARE, ..Button::new(General::Share, "Share") },
+            instead_of_share: None,
+            share: General::Share,
             switch: Button::new(Open::FreePlay, "Free play"),
         }
     }
@@ -52,29 +59,48 @@ impl Bar {
     pub(in crate::player) fn offer_skip(&mut self, player: &Player, is_between_stops: bool) {
         self.can_skip = !player.panels.lab;
         if self.can_skip && is_between_stops {
-            self.share = Button { icon: PLAY, ..Button::new(Transport::PlayOrPause, "Resume") };
+            self.instead_of_share =
+                Some(Button { icon: PLAY, ..Button::new(Transport::PlayOrPause, "Resume") });
         }
     }
 
-    /// Writes the buttons that a bar of one row has no room for, as items of a menu.
-    pub(in crate::player) fn write_overflow(self, html: &mut Html) {
-        for Button { command, label, .. } in [self.switch, self.share, Button::new(Toggle::Lab, "Lab")] {
-            Button::new(command, label).write(html);
+    /// Writes the items of the More menu that stand for the bar's controls. The style sheet shows each group only while the bar
+    /// omits it.
+    pub(in crate::player) fn write_menu_items(self, player: &Player, html: &mut Html) {
+        if player.is_in_control() {
+            // Hints say that Step is under More, so it is there beside every bar.
+            self.second.write(html);
+
+            put!(html, "<div class=\"overflow\">");
+            for Button { command, label, .. } in [self.switch].into_iter().chain(self.instead_of_share) {
+                button(html, command, label);
+            }
+            put!(html, "</div>");
         }
+
+        put!(html, "<div class=\"extras\">");
+        button(html, self.share, "Share");
+        button(html, Toggle::Lab, "Lab");
+        if player.is_free() {
+            put!(html, "<p>Simulated time: {}, {}</p>", simulated_time(player), player.rate());
+        }
+        put!(html, "</div>");
     }
 
     pub(in crate::player) fn write(mut self, player: &Player, html: &mut Html) {
         let (is_running, is_lab) = (player.is_running(), player.panels.lab);
         if is_running && self.can_skip {
             self.main = Button::new(Transport::NextNote, "Skip");
-            self.share = Button { icon: PAUSE, ..Button::new(Transport::PlayOrPause, "Pause") };
+            self.instead_of_share =
+                Some(Button { icon: PAUSE, ..Button::new(Transport::PlayOrPause, "Pause") });
         } else if is_running || is_lab {
             self.main = Button::new(Transport::PlayOrPause, if is_running { "Pause" } else { "Play" });
         }
 
         let class = if self.is_main_primary && !is_running { "main primary" } else { "main" };
         Button { class, key: "main", ..self.main }.write(html);
-        Button { class: "second", ..self.second }.write(html);
+        Button { class: if player.is_in_control() { "second extra" } else { "second" }, ..self.second }
+            .write(html);
         if player.run.mission().is_some() && player.page.is_live {
             wait_button(player).write(html);
         }
@@ -95,15 +121,19 @@ impl Bar {
         if self.has_replay && !is_lab {
             Button { class: "ghost compact", icon: REPLAY, ..Button::new(Open::Again, "Replay") }.write(html);
         }
-        Button { class: "ghost compact", key: "share", ..self.share }.write(html);
-        Button { class: "mode", key: "mode", ..self.switch }.write(html);
-        Button { class: "ghost", ..Button::new(Toggle::Lab, "Lab") }.expanded(is_lab).write(html);
-        if has_tools {
-            let is_open = player.input.menu == Some(Menu::More);
-            Button { class: "ghost tool", icon: MORE, ..Button::new(Toggle::More, "More") }
-                .expanded(is_open)
-                .write(html);
+        match self.instead_of_share {
+            Some(other) => Button { class: "ghost compact", ..other }.write(html),
+            None => Button { class: "ghost compact extra", icon: SHARE, ..Button::new(self.share, "Share") }
+                .write(html),
         }
+        Button { class: "mode", key: "mode", ..self.switch }.write(html);
+        Button { class: "ghost extra", ..Button::new(Toggle::Lab, "Lab") }.expanded(is_lab).write(html);
+
+        // Without tools, the menu holds nothing that the whole bar lacks.
+        let class = if has_tools { "ghost tool" } else { "ghost tool short-only" };
+        Button { class, icon: MORE, ..Button::new(Toggle::More, "More") }
+            .expanded(player.input.menu == Some(Menu::More))
+            .write(html);
         if is_lab {
             step_buttons(html);
         }
@@ -136,11 +166,15 @@ pub(in crate::player) fn wait_button(player: &Player) -> Button<'static> {
         .enabled(player.run.next_at().is_some())
 }
 
+fn simulated_time(player: &Player) -> String {
+    let milliseconds = player.playback.cursor / 1_000;
+    format!("{}.{:03} s", milliseconds / 1_000, milliseconds % 1_000)
+}
+
 /// Writes the simulated time and, while the reader is in control, its speed.
 fn clock(player: &Player, html: &mut Html) {
-    let time = player.playback.cursor / 1_000;
-    let time = format!("{}.{:03} s", time / 1_000, time % 1_000);
-    put!(html, "<span class=\"clock\" title=\"Simulated time\"><span>{}", time);
+    let class = if player.run.mission().is_some() { "clock" } else { "clock extra" };
+    put!(html, "<span class=\"{}\" title=\"Simulated time\"><span>{}", class, simulated_time(player));
     if player.is_in_control() {
         put!(html, " <small>{}</small>", player.rate());
     }

@@ -45,7 +45,7 @@ pub(super) fn second_run(player: &Player, html: &mut Html) {
     }
 
     put!(html, "</section><div class=\"other-story\">");
-    violations(run, player.panels.lab, html);
+    violations(player, run, player.panels.lab, html);
     // Showing the difference before the reader has answered would reveal the outcome.
     if player.phase() != Phase::Asking || player.panels.lab || comparison.is_opened_by_reader() {
         difference(player, comparison, html);
@@ -56,7 +56,7 @@ pub(super) fn second_run(player: &Player, html: &mut Html) {
     put!(html, "</div>");
 }
 
-/// Writes when the runs diverge and, once playback has reached that time, how. A button leads there from other steps.
+/// Writes when the runs diverge and, once playback has reached that time in the Lab, how. A button leads there from other steps.
 fn difference(player: &Player, comparison: &Comparison, html: &mut Html) {
     put!(html, "<p class=\"differs\" role=\"status\">");
     let value = |run| value_label(player, comparison.option, run);
@@ -73,6 +73,7 @@ fn difference(player: &Player, comparison: &Comparison, html: &mut Html) {
             };
             put!(html, "{} They diverge at {}.", so_far, found.at);
         }
+        Some(found) if !player.panels.lab => put!(html, "The runs diverge at {}.", found.at),
         Some(found) => put!(
             html,
             "The runs diverge at {}. <b>First run ({}):</b> <span>{}</span> <b>Second run ({}):</b> <span>{}</span>",

@@ -56,14 +56,21 @@ pub(in crate::player) fn panel(player: &Player, html: &mut Html) {
             Some(pending) => wait(player, pending, html),
             None => {}
         }
-    } else if player.is_free() && player.page.suggestion.is_some() {
-        put!(html, "<p class=\"invitation\">Select a node or a link in the picture to see its actions.</p>");
-    } else if player.is_free() && player.run.has_manual_elections() {
-        put!(html, "<p class=\"invitation\">Elections are manual: only Force timeout starts one.</p>");
-    } else if player.is_free() {
-        put!(html, "<p class=\"invitation\">{}</p>", first_sentence(player.figure.info().summary));
+    } else if let Some(invitation) = invitation(player) {
+        put!(html, "<p class=\"invitation\">{}</p>", invitation);
     }
     put!(html, "</div>");
+}
+
+/// The instruction that free play opens with. It gives way to a challenge, and to the first episode.
+pub(super) fn invitation(player: &Player) -> Option<&'static str> {
+    if !player.is_free() || player.episode().is_some() || player.current_challenge().is_some() {
+        None
+    } else if player.run.has_manual_elections() {
+        Some("Elections are manual: only Force timeout starts one.")
+    } else {
+        Some(first_sentence(player.figure.info().summary))
+    }
 }
 
 /// Writes a step of an example: all of its actions as the first beat, and then what has followed from them.

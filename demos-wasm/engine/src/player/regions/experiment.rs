@@ -19,18 +19,6 @@ pub(super) fn controls(player: &Player, suggestion: &Suggestion, html: &mut Html
         button(html, Open::NewSeed, "New seed");
     }
     put!(html, "</div>");
-    recap(suggestion, html);
-}
-
-/// Writes the conclusion of the run that led to a suggestion. It may not hold for the current run, so it has a label.
-pub(super) fn recap(suggestion: &Suggestion, html: &mut Html) {
-    if !suggestion.conclusion.is_empty() {
-        put!(
-            html,
-            "<p class=\"recap\"><strong>From the original run:</strong> {}</p>",
-            suggestion.conclusion
-        );
-    }
 }
 
 /// Writes the outcomes of the run before and after the reader changed a setting.

@@ -110,9 +110,11 @@ fn is_main(player: &Player, fault: FaultTool) -> bool {
 
 fn more_controls(player: &Player, html: &mut Html) {
     if !player.panels.lab {
-        put!(html, "<div class=\"overflow\">");
         player.presenter().overflow(player, html);
-        put!(html, "</div>");
+        // A lesson offers faults and speeds only in the Lab.
+        if !player.is_in_control() {
+            return;
+        }
     }
 
     put!(html, "<label>Speed <select class=\"speed\" data-do=\"{}\">", Command::from(Transport::Speed));

@@ -1,12 +1,13 @@
 //! The narration and the notices.
 
-use super::controls::button;
+use super::controls::{button, value_label};
 use super::lesson;
 use crate::explore::Phase as SearchPhase;
-use crate::invariant::in_sentence;
+use crate::invariant::{LAB_NOUN, LESSON_NOUN, in_sentence};
 use crate::names::{capital, first_sentence, listed};
 use crate::player::Player;
 use crate::player::command::{Command, General};
+use crate::player::compare::Comparison;
 use crate::player::mode::Phase;
 use crate::player::refusals::blocked_request;
 use crate::put;
@@ -155,19 +156,25 @@ pub(in crate::player) fn missions(player: &Player, html: &mut Html) {
     }
 }
 
-/// Writes one statement that lists the invariants that a run has violated so far, in order of violation.
-pub(in crate::player) fn violations(run: &DemoRun, with_evidence: bool, html: &mut Html) {
+/// Writes one statement that lists the invariants that a run has violated so far, in order of violation. In a comparison, it
+/// begins with the setting that identifies the run.
+pub(in crate::player) fn violations(player: &Player, run: &DemoRun, with_evidence: bool, html: &mut Html) {
     let violations = run.cluster().violations();
     if violations.is_empty() {
         return;
     }
 
     put!(html, "<p class=\"violation\" role=\"alert\">");
+    if let Some(Comparison { option, .. }) = &player.comparison {
+        put!(html, "{} {}: ", player.label(option.name), value_label(player, option, run));
+    }
+
+    let noun = if player.panels.lab { LAB_NOUN } else { LESSON_NOUN };
     if let [only] = violations {
         let is_stall = violates_liveness(run, only);
-        put!(html, "{}", run.describe_violation(only, with_evidence || is_stall));
+        put!(html, "{}", run.describe_violation(only, noun, with_evidence || is_stall));
     } else {
-        put!(html, "The invariants {} are violated.", violated_names(run));
+        put!(html, "The {}s {} are violated.", noun, violated_names(run));
         // Evidence for all of them would fill the narration's box on a phone. The Lab has the rest.
         if with_evidence && let Some(latest) = violations.last() {
             put!(html, " {}.", capital(latest.evidence.clone()));
@@ -189,7 +196,7 @@ pub(in crate::player) fn violations_so_far(player: &Player, html: &mut Html) {
     let recent = start..player.run.position();
 
     if is_stall || player.run.records()[recent].iter().any(|record| record.violation.is_some()) {
-        return violations(&player.run, true, html);
+        return violations(player, &player.run, true, html);
     }
     put!(html, "<p class=\"violation\">Violated earlier: {}</p>", violated_names(&player.run));
 }

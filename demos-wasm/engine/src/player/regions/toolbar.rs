@@ -2,11 +2,10 @@
 //! buttons for.
 
 use super::controls::{Button, button};
-use super::{bar, comparison, experiment, lesson, menu};
+use super::{bar, comparison, episode, experiment, lesson, menu};
 use crate::names::listed;
 use crate::player::Player;
 use crate::player::command::{Action, Select};
-use crate::player::mode::Phase;
 use crate::player::refusals::{NO_NODE_ACCEPTS, nodes_accepting, request_label};
 use crate::player::tools::Tool;
 use crate::put;
@@ -37,14 +36,10 @@ pub(in crate::player) fn tools(player: &Player, html: &mut Html) {
         bar::slider_marks(player, html);
     }
 
-    if let Some(suggestion) = player.experiment() {
-        experiment::controls(player, suggestion, html);
-    } else if let Some(suggestion) = &player.page.suggestion
-        && !suggestion.names_setting()
-        && matches!(player.phase(), Phase::Free | Phase::Asking | Phase::Guided)
-    {
-        lesson::suggestion(&suggestion.text, html);
-        experiment::recap(suggestion, html);
+    match player.current_challenge() {
+        Some(challenge) if challenge.names_setting() => experiment::controls(player, challenge, html),
+        Some(challenge) => lesson::suggestion(&challenge.text, html),
+        None => {}
     }
 
     // The buttons belong to the tool that is waiting for a target. Otherwise, they send requests, unless the scene has
@@ -111,9 +106,18 @@ fn hint(player: &Player) -> String {
             "Paused. Select a node, a message, or Play."
         }
         None if is_paused(player) => "Paused. Select Play to continue.",
+        None if has_instruction(player) => "",
         None => unused_gesture(player),
     }
     .to_owned()
+}
+
+/// Whether something else already says what to do: a challenge, a mission's task, the invitation, or a selected token's caption.
+fn has_instruction(player: &Player) -> bool {
+    player.current_challenge().is_some()
+        || player.run.mission().is_some()
+        || episode::invitation(player).is_some()
+        || player.run.view.selected_token.is_some()
 }
 
 /// Teaches the first gesture that the reader hasn't used in this run or the earlier ones.
@@ -127,6 +131,8 @@ fn unused_gesture(player: &Player) -> &'static str {
     let outline = player.outline();
     if has_crashed_node(player) && is_unused(|action| matches!(action, Restart(_))) {
         "Select a crashed node to restart it."
+    } else if let Some(hint) = outline.selection_hint.filter(|_| !player.input.has_selected_token) {
+        hint
     } else if outline.has_drag_areas && !player.input.has_dragged {
         "Drag from one node to another to send a message."
     } else if outline.has_text_boxes && is_unused(|action| matches!(action, Request(..))) {

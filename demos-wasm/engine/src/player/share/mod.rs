@@ -272,7 +272,7 @@ impl Player {
 
         self.page.suggestion = None;
         if has_flag(state, TRY_IT) {
-            self.restore_suggestion();
+            self.restore_suggestion(has_flag(state, FREE_PLAY));
         }
         if has_flag(state, FREE_PLAY) {
             if self.run.interventions().is_empty() {

@@ -123,6 +123,7 @@ pub struct Drawing {
     first_recent_step: Option<usize>,
     shows_controls: bool,
     drag_areas: Vec<DragArea>,
+    selection_hint: Option<&'static str>,
     pub(super) selection_caption: Option<String>,
     /// Whether the drawing was made from panels, which choose their own messages.
     is_stacked: bool,
@@ -164,6 +165,7 @@ impl Drawing {
             first_recent_step: None,
             shows_controls: false,
             drag_areas: Vec::new(),
+            selection_hint: None,
             selection_caption: None,
             is_stacked: false,
             actors: Vec::new(),

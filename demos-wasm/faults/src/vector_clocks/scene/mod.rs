@@ -264,13 +264,11 @@ impl Diagram<'_> {
         let earlier = self.axis.slots[..event_count].iter().filter(|slot| slot.start() < self.offset).count();
         let later = event_count - earlier - shown.len();
 
-        let has_room_for_hint = self.is_wide() || shown.len() == event_count;
-        if self.is_compact && event_count > 1 && has_room_for_hint {
-            let hint = match self.selected {
-                Some(_) => "Select a second event to compare the two.",
-                None => "Select an event to compare it with the others.",
-            };
-            self.drawing.arrange_in(self.area("notes"), Token::note(hint).for_buttons());
+        self.drawing.suggest_selection("Select an event to compare it with the others.");
+        let has_room_for_prompt = self.is_wide() || shown.len() == event_count;
+        if self.is_compact && event_count > 1 && self.selected.is_some() && has_room_for_prompt {
+            let prompt = Token::note("Select a second event to compare the two.");
+            self.drawing.arrange_in(self.area("notes"), prompt.for_buttons());
         }
 
         for (count, text, page, align) in [

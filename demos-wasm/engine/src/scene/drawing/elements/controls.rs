@@ -188,6 +188,12 @@ impl Drawing {
         }
     }
 
+    /// Sets the hint that invites readers to [select](Token::selectable) a token. The player shows it after their first action,
+    /// unless it has another instruction. It reads the hint only once, so set it in every frame.
+    pub fn suggest_selection(&mut self, hint: &'static str) {
+        self.selection_hint = Some(hint);
+    }
+
     /// Sets the sentence that explains the [selected](Token::selectable) token. It takes the place of the episode.
     /// To show it as up to four beats, separate them with ` › `; the last one is the outcome.
     pub fn explain_selection(&mut self, sentence: impl Into<String>) {

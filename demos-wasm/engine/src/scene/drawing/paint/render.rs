@@ -133,6 +133,7 @@ impl Drawing {
             has_text_boxes: painter.has_text_boxes,
             has_switches: painter.has_switches,
             drag_areas: self.drag_areas.clone(),
+            selection_hint: self.selection_hint,
             labels: painter.labels,
             faults,
             geometry: painter.geometry,
