@@ -8,7 +8,7 @@ use foldhash::{HashMap, HashSet};
 use super::share_link;
 use super::suggestions::Guesses;
 use crate::Diagnostic;
-use crate::markdown::{Document, Link};
+use crate::markdown::{CaptionKind, Document, Link};
 use crate::site::urls::moved_content::figures;
 use crate::site::{Anchor, AnchorState, Page, PageIndex, Site, Target, letters, relative_url};
 use crate::site::{COMMON_CAUSE_MIN, MISSION_PREFIX, SHARE_PREFIX, mission_targets};
@@ -55,6 +55,14 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                     format!("link to `#{written}` does not match any demo in `{title}`"),
                     Some(share_hint(site, *page)),
                 ),
+                AnchorState::Dead if CaptionKind::of(written).is_some() => {
+                    let captions = target.document.iter().flat_map(|document| &document.captions);
+                    let nearest = guesses.nearest(&anchor.id, captions.map(|caption| caption.id.as_str()));
+                    (
+                        format!("link to `#{written}` does not match any label in `{title}`"),
+                        nearest.map(|nearest| format!("did you mean `#{nearest}`?")),
+                    )
+                }
                 AnchorState::Dead => {
                     let nearest = guesses
                         .nearest(&anchor.id, target.anchors())

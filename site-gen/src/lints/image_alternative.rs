@@ -23,8 +23,11 @@ fn images(document: &Document) -> Vec<Diagnostic> {
         }
         _ => None,
     });
-    // In HTML, an empty `alt` is intentional and marks the image as decorative.
-    let forgotten = silent.filter(|link| document.text[..link.span.start].ends_with("]("));
+    // In HTML, an empty `alt` is intentional and marks the image as decorative. A figure's may have become its caption.
+    let forgotten = silent.filter(|link| {
+        let before = document.text[..link.span.start].strip_suffix("](");
+        before.is_some_and(|before| before.trim_end().ends_with("!["))
+    });
     let diagnostics = forgotten.map(|link| {
         let message = format!("image `{}` has no alt text", link.destination);
         let hint = "describe the image between the square brackets";

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::body::{UnparsedLink, WikiLink};
 use super::packed::Packed;
 use super::text::title_of_file;
-use super::{Asked, Fence, FrontMatter, Piece, QuestionId, front_matter, structure};
+use super::{Asked, Caption, Fence, FrontMatter, Piece, QuestionId, Reference, front_matter, structure};
 use crate::Diagnostic;
 use crate::base::caching::hash::Key;
 use crate::base::diagnostic::Lines;
@@ -42,6 +42,10 @@ pub struct Document {
     pub headings: Vec<Heading>,
     /// Every link and image, in order.
     pub links: Vec<Link>,
+    /// The captions of the numbered figures and tables, in order.
+    pub(crate) captions: Vec<Caption>,
+    /// The links without text, in order.
+    pub(crate) references: Vec<Reference>,
     /// The texts that look like links but are not valid Markdown.
     pub(crate) unparsed_links: Vec<UnparsedLink>,
     /// The links in double brackets, if the site enables them.

@@ -125,6 +125,8 @@ pub(crate) fn parse_for_site(
         question_ids,
         headings: body.headings,
         links: body.links,
+        captions: body.captions,
+        references: body.references,
         unparsed_links: body.unparsed_links,
         wiki_links: body.wiki_links,
         fences: body.fences,

@@ -6,6 +6,7 @@ mod code_blocks;
 mod code_detection;
 mod custom_grammars;
 mod equation_numbers;
+mod figures;
 mod footnotes;
 mod formulas;
 mod front_matter;

@@ -10,7 +10,7 @@ use crate::markdown::fences::info::Info;
 use crate::markdown::fences::package_managers::{MANAGERS, translated};
 use crate::markdown::mapped_text::MappedText;
 use crate::markdown::metadata::Located;
-use crate::markdown::{Fence, Piece, Problem, TAB_LINK};
+use crate::markdown::{CaptionKind, EXERCISE, Fence, Piece, Problem, TAB_LINK, WIDGET};
 
 /// The labels of the fenced blocks that may contain prose.
 const PLAIN_LABELS: [&str; 6] = ["", "none", "plain", "plaintext", "text", "txt"];
@@ -55,26 +55,21 @@ impl Walker<'_> {
             return;
         }
 
-        let mut anchors = Vec::new();
-        if info.label() == "demo" {
-            // A demo's anchors are written with its figure, because one may become the figure's own ID.
-            anchors.extend(info.ids().map(|id| self.label(id, span)));
-        } else if let Some(id) = info.ids().next() {
-            self.anchor(id);
-        }
+        let is_tab = self.is_code_tab() || info.value("tab").is_some();
+        let (anchors, caption) = self.labels_of_block(info, is_tab, span);
         if info.has_flag("npm2yarn") {
             return self.package_manager_tabs(info, text, span);
         }
 
         let mut fence = Fence::new(info, span.clone(), self.source, text);
         fence.anchors = anchors;
+        fence.caption = caption;
         fence.included_from = self.included_from(span);
         if kind.is_fenced() && PLAIN_LABELS.iter().any(|label| label.eq_ignore_ascii_case(&fence.label)) {
             fence.prose_words = prose_words(fence.code());
             self.body.words += fence.prose_words;
         }
 
-        let is_tab = self.is_code_tab() || info.value("tab").is_some();
         info.title().filter(|_| !is_tab).unwrap_or_default().clone_into(&mut fence.title);
         self.body.fences.push(fence);
         if is_tab {
@@ -87,6 +82,35 @@ impl Walker<'_> {
         if is_tab {
             self.body.pieces.extend([Piece::TabEnd, Piece::TabsEnd]);
         }
+    }
+
+    /// Records a block's labels. Returns those of a demo, and the index of the block's numbered caption.
+    fn labels_of_block(
+        &mut self,
+        info: &Info<'_>,
+        is_tab: bool,
+        span: &Range<usize>,
+    ) -> (Vec<String>, Option<usize>) {
+        let is_figure = |label: &str| CaptionKind::of(label) == Some(CaptionKind::Figure);
+        if info.label() == "demo" {
+            // A demo's anchors are written with its figure, because one may become the figure's own ID.
+            let anchors = Vec::from_iter(info.ids().map(|id| self.label(id, span)));
+            let label = anchors.iter().find(|label| is_figure(label));
+            let caption = label.map(|label| self.caption(CaptionKind::Figure, label.clone(), span));
+            return (anchors, caption);
+        }
+
+        let has_no_caption =
+            is_tab || info.has_flag("npm2yarn") || [WIDGET, EXERCISE].contains(&info.label());
+        match info.ids().next() {
+            Some(label) if is_figure(label) && !has_no_caption => {
+                let id = self.label(label, span);
+                return (Vec::new(), Some(self.caption(CaptionKind::Figure, id, span)));
+            }
+            Some(id) => self.anchor(id),
+            None => {}
+        }
+        (Vec::new(), None)
     }
 
     /// Adds a block of npm commands as linked tabs, one for each package manager.

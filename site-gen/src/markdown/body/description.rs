@@ -1,22 +1,24 @@
 //! Derives a page's default description from its first substantial paragraph.
 
 use std::cell::LazyCell;
+use std::ops::Range;
 
 use foldhash::HashMap;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
+use super::Body;
 use super::events::contents;
 use crate::markdown::inline::emoji;
 use crate::markdown::metadata::Located;
-use crate::markdown::{Piece, attributes, math, name};
+use crate::markdown::{CaptionKind, Piece, attributes, math, name};
 
 /// The maximum length of a description, in characters.
 const MAX_LENGTH: usize = 180;
 
 /// Returns the first top-level paragraph that is more than a link or a few words, truncated if necessary. Returns an
-/// empty string if there is none. `pieces` has the converted formulas.
-pub(super) fn description(events: &[Located], pieces: &[Piece]) -> String {
-    let formulas = LazyCell::new(|| formulas(pieces));
+/// empty string if there is none. `body` is the result of converting `events`.
+pub(super) fn description(events: &[Located], body: &Body) -> String {
+    let formulas = LazyCell::new(|| formulas(&body.pieces));
     let readable = |(event, _): &Located| match event {
         Event::InlineMath(tex) if let Some(mathml) = formulas.get(tex.trim_matches('`').trim()) => {
             Event::Text(math::spaced(mathml).into())
@@ -25,7 +27,7 @@ pub(super) fn description(events: &[Located], pieces: &[Piece]) -> String {
     };
 
     let mut depth = 0usize;
-    for (index, (event, _)) in events.iter().enumerate() {
+    for (index, (event, span)) in events.iter().enumerate() {
         match event {
             Event::Start(Tag::Paragraph) if depth == 0 => {
                 let inside = contents(&events[index..]);
@@ -34,7 +36,7 @@ pub(super) fn description(events: &[Located], pieces: &[Piece]) -> String {
                 let text = name(&Vec::from_iter(inside.iter().map(readable)));
                 let text = emoji::without_icons(&text).unwrap_or(text);
                 let is_markup = attributes::is_line(&text) || text.contains(attributes::SEARCH_EXCLUDE);
-                if text.trim().len() > 20 && !is_link && !is_markup {
+                if text.trim().len() > 20 && !is_link && !is_markup && !has_number(body, span) {
                     return shortened(text.trim());
                 }
                 depth += 1;
@@ -45,6 +47,16 @@ pub(super) fn description(events: &[Located], pieces: &[Piece]) -> String {
         }
     }
     String::new()
+}
+
+/// Whether the paragraph at `span` is a numbered caption or refers to one. Such text makes no sense outside its page.
+fn has_number(body: &Body, span: &Range<usize>) -> bool {
+    let references = body.references.iter().filter(|reference| {
+        let destination = &body.links[reference.link].destination;
+        destination.split_once('#').is_some_and(|(_, label)| CaptionKind::of(label).is_some())
+    });
+    let mut numbers = references.map(|it| &it.span).chain(body.captions.iter().map(|it| &it.span));
+    numbers.any(|number| span.start <= number.start && number.end <= span.end)
 }
 
 /// Maps the source of each inline formula to the MathML of its first use.

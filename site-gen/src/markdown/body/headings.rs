@@ -162,7 +162,8 @@ impl Walker<'_> {
     /// Adds a link target with the given ID. In `[](){#id}`, the empty link exists only to carry the ID, so it is
     /// removed.
     pub(super) fn anchor(&mut self, id: &str) {
-        if let [.., Piece::LinkStart(_), Piece::LinkEnd] = self.body.pieces[..] {
+        if let [.., Piece::LinkStart(link), Piece::LinkEnd] = self.body.pieces[..] {
+            self.body.references.pop_if(|reference| reference.link == link);
             self.body.pieces.truncate(self.body.pieces.len() - 2);
         }
         let id = self.slugs.explicit(id);

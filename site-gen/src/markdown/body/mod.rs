@@ -4,12 +4,14 @@ mod alerts;
 mod code;
 mod description;
 mod events;
+mod figures;
 mod footnotes;
 mod formulas;
 mod fragments;
 mod headings;
 mod links;
 mod outline;
+mod references;
 mod tables;
 mod text;
 mod unparsed_links;
@@ -25,6 +27,7 @@ use pulldown_cmark::{CodeBlockKind, Event, LinkType, Tag, TagEnd};
 
 use self::description::description;
 use self::events::{contents, events};
+use self::figures::Labeled;
 pub(super) use self::headings::TitlePosition;
 use self::headings::{is_late, title_events};
 use self::tables::table_label;
@@ -43,8 +46,8 @@ use super::raw_html::RawHtml;
 use super::slug::Slugs;
 use super::source::closing_tags::ClosingTags;
 use super::{
-    Fence, Field, Heading, IdStyle, Link, PageInputs, ParseOptions, Piece, Problem, image_layout, plain_text,
-    shortcode,
+    Caption, Fence, Field, Heading, IdStyle, Link, PageInputs, ParseOptions, Piece, Problem, Reference,
+    image_layout, plain_text, shortcode,
 };
 
 /// The parsed content of a page's Markdown.
@@ -58,6 +61,10 @@ pub(super) struct Body {
     pub(super) pieces: Vec<Piece>,
     pub(super) headings: Vec<Heading>,
     pub(super) links: Vec<Link>,
+    pub(super) captions: Vec<Caption>,
+    pub(super) references: Vec<Reference>,
+    /// Whether the text has something like `@fig-ring`.
+    has_mentions: bool,
     pub(super) unparsed_links: Vec<UnparsedLink>,
     pub(super) wiki_links: Vec<WikiLink>,
     pub(super) fences: Vec<Fence>,
@@ -88,13 +95,24 @@ pub(super) struct Body {
 impl Body {
     /// Parses preprocessed Markdown into the body of a page.
     pub(super) fn parse(prepared: &Prepared<'_>, options: ParseOptions, position: TitlePosition) -> Self {
-        let body = Self::parse_without(&HashSet::default(), prepared, options, position);
+        let body = Self::parse_without(&HashSet::default(), &[], prepared, options, position);
         // Only the parsed page shows which footnotes are cited, because titles and raw HTML can have references too.
-        let uncited = body.uncited_footnotes();
-        let mut body = match uncited.is_empty() || options.dialect.syntax().shows_uncited_footnotes {
-            true => body,
-            false => Self::parse_without(&uncited, prepared, options, position),
+        let mut uncited = body.uncited_footnotes();
+        if options.dialect.syntax().shows_uncited_footnotes {
+            uncited.clear();
+        }
+        let mut body = if uncited.is_empty() {
+            body
+        } else {
+            Self::parse_without(&uncited, &[], prepared, options, position)
         };
+
+        // Likewise, `@fig-ring` may come before the figure that makes it a reference.
+        if body.has_mentions && !body.captions.is_empty() {
+            let labels = Vec::from_iter(body.captions.into_iter().map(|caption| caption.id));
+            body = Self::parse_without(&uncited, &labels, prepared, options, position);
+        }
+
         // Free the spare capacity, because all documents of a site are in memory at once.
         body.headings.shrink_to_fit();
         body.links.shrink_to_fit();
@@ -102,14 +120,16 @@ impl Body {
         body
     }
 
-    /// Like [`Body::parse`], but omits the footnotes with these lowercase labels.
+    /// Like [`Body::parse`], but omits the footnotes with these lowercase labels. `known_labels` has the labels of the
+    /// page's figures and tables.
     fn parse_without(
         footnotes: &HashSet<String>,
+        known_labels: &[String],
         prepared: &Prepared<'_>,
         options: ParseOptions,
         position: TitlePosition,
     ) -> Self {
-        let mut walker = Walker::new(prepared, options);
+        let mut walker = Walker::new(prepared, options, known_labels);
         let place = |range| prepared.map.range(&range);
         let mut events =
             events(&prepared.text, options.dialect, prepared.inputs, place, &mut walker.body.problems);
@@ -154,7 +174,7 @@ impl Body {
         walker.walk(&events[start..]);
 
         let mut body = walker.finish();
-        body.description = description(&events[start..], &body.pieces);
+        body.description = description(&events[start..], &body);
         body
     }
 
@@ -196,6 +216,8 @@ pub(super) struct Walker<'a> {
     /// The formula converter, created when the first formula is found.
     converter: Option<Converter>,
     labels: Labels,
+    /// The labels of the page's figures and tables, once an earlier pass has found them.
+    known_labels: &'a [String],
     pub(super) slugs: Slugs,
     /// The ids as earlier versions assigned them. `None` until the first heading whose id may have changed.
     former_slugs: Option<Slugs>,
@@ -216,7 +238,7 @@ pub(super) struct Walker<'a> {
 }
 
 impl<'a> Walker<'a> {
-    fn new(prepared: &'a Prepared<'a>, options: ParseOptions) -> Self {
+    fn new(prepared: &'a Prepared<'a>, options: ParseOptions, known_labels: &'a [String]) -> Self {
         let shared = prepared.inputs.abbreviations.iter().map(String::as_str);
         Self {
             source: prepared.source,
@@ -229,6 +251,7 @@ impl<'a> Walker<'a> {
             html: RawHtml::default(),
             converter: None,
             labels: Labels::default(),
+            known_labels,
             slugs: Slugs::default(),
             former_slugs: None,
             quotes: Vec::new(),
@@ -357,6 +380,8 @@ impl<'a> Walker<'a> {
             Tag::Paragraph if let Some(list) = self.attribute_list(inside, span) => {
                 self.apply_attributes(list, span);
             }
+            Tag::Paragraph if let Some(figure) = Labeled::images(inside) => self.image_figure(&figure, span),
+            Tag::Table(_) if let Some(length) = self.table_figure(events, inside.len() + 2) => return length,
             Tag::FootnoteDefinition(label) if !self.notes.insert(label.to_lowercase()) => {
                 let message = format!("the footnote `{label}` is defined more than once");
                 let problem =
@@ -380,6 +405,9 @@ impl<'a> Walker<'a> {
             Tag::Link { link_type, dest_url, title, .. } => {
                 let mailto = if *link_type == LinkType::Email { "mailto:" } else { "" };
                 let link = self.link(&format!("{mailto}{dest_url}"), title, false, span);
+                if inside.is_empty() && !dest_url.is_empty() {
+                    self.reference(link, None, span);
+                }
                 self.links += 1;
                 self.html.enter();
                 self.piece(Piece::LinkStart(link));
@@ -453,6 +481,7 @@ impl<'a> Walker<'a> {
     fn finish(mut self) -> Body {
         self.close_html();
         self.resolve_equation_references();
+        self.resolve_own_references();
         self.name_raw_headings();
         self.fill_outlines();
         if self.options.dialect.syntax().tab_and_term_ids {

@@ -102,6 +102,7 @@ impl<'a> Walker<'a> {
         }
         let text = without_icons.as_deref().unwrap_or(&text[taken..]);
         self.report_attribute_list(text, span);
+        self.report_stray_caption(text, span);
 
         if self.links > 0 || self.is_inside("a") {
             return self.plain(text);
@@ -122,7 +123,7 @@ impl<'a> Walker<'a> {
     fn text_with_urls(&mut self, text: &str, span: &Range<usize>) {
         let mut at = 0;
         for (range, url) in autolinks::bare_urls(text) {
-            self.with_abbreviations(&text[at..range.start]);
+            self.text_with_mentions(&text[at..range.start], span);
             let link = self.link(&url, "", false, span);
             self.piece(Piece::LinkStart(link));
             // Typographic replacements must not change the dashes in a URL.
@@ -130,11 +131,11 @@ impl<'a> Walker<'a> {
             self.piece(Piece::LinkEnd);
             at = range.end;
         }
-        self.with_abbreviations(&text[at..]);
+        self.text_with_mentions(&text[at..], span);
     }
 
     /// Adds text, marking the page's abbreviations in it.
-    fn with_abbreviations(&mut self, text: &str) {
+    pub(super) fn with_abbreviations(&mut self, text: &str) {
         let mut at = 0;
         for (range, meaning) in self.abbreviations.find(text) {
             let title = meaning

@@ -36,6 +36,8 @@ pub struct Fence {
     pub label_span: Range<usize>,
     /// The labels that the author gave a demo, as in `{#name}`.
     pub(crate) anchors: Vec<String>,
+    /// The index of the block's numbered caption in the document, if it has one.
+    pub(crate) caption: Option<usize>,
     /// The demo's ID and settings, if the label is `demo` and the settings are valid.
     #[serde(skip)]
     pub demo: Option<DemoFence>,
@@ -83,6 +85,7 @@ impl Fence {
             span,
             label_span,
             anchors: Vec::new(),
+            caption: None,
             demo: None,
             demo_ids: DemoIds::default(),
             demo_faults: Vec::new(),

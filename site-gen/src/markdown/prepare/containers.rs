@@ -87,6 +87,7 @@ impl<'a> Scanner<'a> {
 
         // Options or a `<summary>` below the line belong to the opening, so they move `end`.
         let place = self.at + prefix.len()..self.at + prefix.len() + content.len();
+        self.report_caption_block(content, &place);
         let (kind, end) =
             if terminator == End::Line("///") { self.with_options(kind, end, prefix) } else { (kind, end) };
         let has_visible_end =
@@ -152,6 +153,18 @@ impl<'a> Scanner<'a> {
         let is_custom = content.split_whitespace().count() == 2
             || words.ends_with(['"', '}']) && words.split(['"', '{']).next()?.split_whitespace().count() <= 1;
         Some(if is_custom { title } else { words })
+    }
+
+    /// Reports Material's `/// caption`, whose text is shown as an ordinary paragraph.
+    fn report_caption_block(&mut self, content: &str, place: &Range<usize>) {
+        let name =
+            content.strip_prefix("///").and_then(|rest| rest.trim_start_matches('/').split('|').next());
+        if name.is_some_and(|name| matches!(name.trim(), "caption" | "figure-caption" | "table-caption")) {
+            let message = "this caption is shown as ordinary text; to number it, write `![Caption](a.png){#fig-name}`, \
+                           or `: Caption {#tbl-name}` below a table";
+            let problem = Problem::warning("ignored-setting", place.clone(), message.to_owned());
+            self.prepared.problems.push(problem.one_of("caption blocks").note());
+        }
     }
 
     /// Reports the line that ends at `end`, which opens a container in a block quote, if an indented body follows.

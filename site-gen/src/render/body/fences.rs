@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use super::columns;
 use super::{Sheet, Writer};
+use super::{captions, columns};
 use crate::Diagnostic;
 use crate::base::catalog::Demo;
 use crate::markdown::{DemoFence, Document, Fence, WidgetFence};
@@ -47,6 +47,9 @@ impl Writer<'_> {
         if let Some(word) = self.sheet.words.get("As text") {
             html = html.replace("<summary>As text<", &format!("<summary>{}<", escaped(word)));
         }
+        if let Some(caption) = fence.caption {
+            html = self.numbered_block(&html, &self.sheet.document.captions[caption], &fence.title);
+        }
         self.block(html);
     }
 
@@ -61,7 +64,12 @@ impl Writer<'_> {
 
         let settings = format!("{demo:?}{provided:?}");
         let figure = cache.block(&["demo", &ids.id, &settings], || demo::figure(demo, provided, &ids.id));
-        let figure = demo_styles::linked_figure(&figure, assets, &page.url);
+        let mut figure = demo_styles::linked_figure(&figure, assets, &page.url);
+        // The demo's own caption is the last one, after any in its preview.
+        if let Some((caption, at)) = fence.caption.zip(figure.rfind("<figcaption>")) {
+            let number = captions::number(&self.sheet.document.captions[caption], true);
+            figure.insert_str(at + "<figcaption>".len(), &number);
+        }
         let style = self.sheet.demo_style.take().map_or(String::new(), |url| {
             let href = relative_url(&page.url, url);
             format!("<link rel=\"stylesheet\" href=\"{}\">\n", escaped(&href))
@@ -116,8 +124,11 @@ fn code(fence: &Fence, cache: &Cache, has_line_numbers: bool, own: &Syntaxes) ->
     let first_number = fence.line_numbers.first(has_line_numbers && !is_mermaid(fence));
     let options = format!("{:?}{first_number:?}", fence.marks);
 
-    cache.block(&["code", label, code, &fence.title, &options, &own.key], || {
-        let title = match fence.title.as_str() {
+    // A numbered block shows its title in its caption.
+    let title = if fence.caption.is_some() { "" } else { fence.title.as_str() };
+
+    cache.block(&["code", label, code, title, &options, &own.key], || {
+        let title = match title {
             "" => String::new(),
             title => format!("<p class=\"code-title\">{}</p>", escaped(title)),
         };

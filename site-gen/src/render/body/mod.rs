@@ -3,9 +3,10 @@
 //! Read this file first, and then the module for the element that you need:
 //!
 //! 1. Inline content: `links`, with `image_size` and `image_backdrop`, and `line_breaks`.
-//! 2. Blocks: `fences`, with `columns`, and `lists`, `tables`, `tabs`, and `folds`.
+//! 2. Blocks: `fences`, with `columns`, and `lists`, `tables`, `captions`, `tabs`, and `folds`.
 //! 3. The parts of a course: `marks`, `questions`, and `modules`.
 
+pub(super) mod captions;
 pub(super) mod columns;
 mod fences;
 mod folds;
@@ -167,6 +168,14 @@ impl<'a> Writer<'a> {
             Piece::Html(html) if let Some(attributes) = html.strip_prefix(questions::CHOICE) => {
                 self.choice_attributes = attributes;
             }
+            Piece::Html(html) if let Some(caption) = self.sheet.document.caption_started_by(html) => {
+                self.caption_start(caption, following);
+            }
+            Piece::Html(html) if html.starts_with(Piece::FIGURE_START) => {
+                self.close_task_label();
+                let style = self.figure_style();
+                self.block(format!("{html}{style}"));
+            }
             Piece::Html(html) if tables::is_raw_table(html) => {
                 self.cells_before_description = tables::longest_description(following);
                 self.html(html);
@@ -179,12 +188,21 @@ impl<'a> Writer<'a> {
             Piece::Html(html) => self.html(html),
             Piece::HeadingStart(index) => self.heading_start(*index),
             Piece::HeadingEnd(index) => self.heading_end(*index),
-            Piece::LinkStart(index) => self.link_start(*index, following),
+            Piece::LinkStart(index) => {
+                self.link_start(*index, following);
+                match self.sheet.document.reference_text(*index) {
+                    "" => {}
+                    text => self.events.push(Event::Text(text.into())),
+                }
+            }
             Piece::LinkEnd => {
                 let end = self.links.pop().unwrap_or_default();
                 self.inline(end.to_owned());
             }
-            Piece::Image { link, alternative, attributes } => self.image(*link, alternative, attributes),
+            Piece::Image { link, alternative, attributes } => {
+                let name = alternative.is_empty().then(|| self.figure_name(following)).flatten();
+                self.image(*link, name.unwrap_or(alternative), attributes);
+            }
             Piece::Fence(index) => self.fence(&self.sheet.document.fences[*index]),
             Piece::TableStart { alignments, label } => {
                 self.close_task_label();

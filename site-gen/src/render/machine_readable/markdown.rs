@@ -152,7 +152,7 @@ impl<'a> PageCopy<'a> {
 /// Returns the edits for a document's copy at `url`. They rewrite its links, remove its hidden text and comments, and
 /// fill in its parameters and includes.
 fn edits(site: &Site, config: &Config, page: &Page, document: &Document, url: &str) -> Vec<Edit> {
-    let mut edits = Vec::new();
+    let mut edits = document.number_edits();
     // The new destination of each link in each included file.
     let mut moved = vec![BTreeMap::new(); document.inclusions.len()];
     for (link, target) in document.links.iter().zip(&page.targets) {
@@ -183,7 +183,8 @@ fn edits(site: &Site, config: &Config, page: &Page, document: &Document, url: &s
 
     let inclusions =
         document.inclusions.iter().zip(&moved).filter(|(edit, _)| !is_unexpanded(document, edit));
-    let inclusions = inclusions.map(|((span, text), links)| (span.clone(), with_moved_links(text, links)));
+    let inclusions = inclusions
+        .map(|((span, text), links)| (span.clone(), with_moved_links(&document.with_numbers(text), links)));
     // A value or a file that only a comment refers to is not public, even if the comment is.
     let is_in_comment = |at: usize| document.comments.iter().any(|comment| comment.contains(&at));
     let insertions = document.parameters.iter().cloned().chain(inclusions);

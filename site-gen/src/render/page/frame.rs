@@ -8,6 +8,7 @@ use super::{Shared, home};
 use crate::Output;
 use crate::base::web::url::is_address;
 use crate::render::assets::AssetUrls;
+use crate::render::body::captions::FIGURE_SHEET;
 use crate::site::branding::frame::PageLayout;
 use crate::site::config::Config;
 use crate::site::config::project::mounted;
@@ -136,7 +137,7 @@ impl Shared<'_> {
     }
 }
 
-/// Removes the built-in files of the frame that the site doesn't use.
+/// Removes the built-in files that the site doesn't use.
 pub(in crate::render) fn remove_unused_assets(
     site: &Site,
     config: &Config,
@@ -146,7 +147,9 @@ pub(in crate::render) fn remove_unused_assets(
 ) {
     let frame = &config.frame;
     let is_reference = frame.layout == PageLayout::Reference;
+    let documents = || site.pages.iter().chain(&site.not_found).filter_map(|page| page.document.as_deref());
     let files = [
+        (FIGURE_SHEET, documents().any(|document| !document.captions.is_empty())),
         (TREE_SHEET, frame.has_tree()),
         (TREE_SCRIPT, frame.has_tree()),
         (REFERENCE_SHEET, is_reference),

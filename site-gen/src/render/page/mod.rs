@@ -129,6 +129,7 @@ impl Shared<'_> {
             self.whole_site_url(page)
         ));
         parts.add(page.document.as_ref().map_or([0; 32], |document| document.key));
+        parts.add_value(&page.document.as_ref().map(|document| document.generated_texts()));
         parts.add(self.navigation.beside(&page.folder)).add(format!("{:?}", self.children(page)));
         parts.add(site.last_updated(page).unwrap_or_default());
         parts.add([site.visibility(page) as u8, u8::from(site.is_noindex(page))]);

@@ -5,7 +5,7 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::base::catalog::Demo;
 use crate::base::locale::language::is_letter;
-use crate::markdown::{DemoFence, Document, Exercise, Family, Fence, Mark, Piece, formula_text, unescaped};
+use crate::markdown::{DemoFence, Document, Exercise, Family, Mark, Piece, formula_text, unescaped};
 use crate::site::{Page, PageKind, Site};
 
 /// The content between two headings.
@@ -122,9 +122,14 @@ impl Collector<'_> {
             // Skip the heading's content, because its text has already been taken from the document's list of headings.
             _ if self.in_heading => {}
             Piece::Markdown(event) => self.event(event),
+            Piece::Html(html) if let Some(caption) = self.document.caption_started_by(html) => {
+                self.end_line();
+                self.line = format!("{}. ", caption.name);
+            }
             Piece::Html(html) => self.html(html),
+            Piece::LinkStart(index) => self.line.push_str(self.document.reference_text(*index)),
             Piece::Image { alternative, .. } => self.line.push_str(alternative),
-            Piece::Fence(index) => self.fence(&self.document.fences[*index]),
+            Piece::Fence(index) => self.fence(self.document, *index),
             Piece::Address(text) | Piece::Word(text) => self.line.push_str(text),
             Piece::Math { mathml, .. } => self.line.push_str(&formula_text(mathml)),
             Piece::TableStart { .. }
@@ -135,7 +140,7 @@ impl Collector<'_> {
             | Piece::TabTitleEnd
             | Piece::TabEnd
             | Piece::TabsEnd => self.end_line(),
-            Piece::LinkStart(_) | Piece::LinkEnd | Piece::Media { .. } => {}
+            Piece::LinkEnd | Piece::Media { .. } => {}
             Piece::Structure(mark) => self.mark(*mark),
         }
     }
@@ -187,10 +192,15 @@ impl Collector<'_> {
         self.in_heading = true;
     }
 
-    fn fence(&mut self, fence: &Fence) {
+    fn fence(&mut self, document: &Document, index: usize) {
         self.end_line();
+        let fence = &document.fences[index];
+        let number = fence.caption.map(|caption| format!("{}. ", document.captions[caption].name));
         if let Some((fence, demo)) = fence.shown_demo() {
-            return self.demo(fence, demo);
+            return self.demo(fence, demo, &number.unwrap_or_default());
+        }
+        if let Some(number) = number {
+            self.line(&(number + &fence.title));
         }
         if let Some(widget) = &fence.widget {
             self.line(&widget.description);
@@ -214,7 +224,7 @@ impl Collector<'_> {
         for piece in exercise.task.pieces() {
             match piece {
                 Piece::Markdown(event) => self.event(&event),
-                Piece::Fence(index) => self.fence(&exercise.task.fences[index]),
+                Piece::Fence(index) => self.fence(&exercise.task, index),
                 _ => {}
             }
         }
@@ -223,9 +233,9 @@ impl Collector<'_> {
 
     /// Adds a demo's static text: its title, caption and prediction question, and the summary and narration of its
     /// preview.
-    fn demo(&mut self, fence: &DemoFence, demo: &Demo) {
+    fn demo(&mut self, fence: &DemoFence, demo: &Demo, number: &str) {
         self.line(&demo.manifest().title);
-        self.line(fence.caption.as_deref().unwrap_or(&demo.manifest().summary));
+        self.line(&format!("{number}{}", fence.caption.as_deref().unwrap_or(&demo.manifest().summary)));
         self.line(fence.predict.as_deref().unwrap_or_default());
         if let Ok(static_preview) = demo.provider().preview(&fence.request()) {
             self.line(&static_preview.summary);

@@ -107,6 +107,9 @@ impl Site {
             original_urls[page].push(url);
         }
         let mut problems = self.restrict_access(&rules, &original_urls, config, theme);
+        // A reference to a figure may have the title of a page that is now protected.
+        self.name_figures(&theme.words);
+
         problems.extend(access::unused_exceptions(self, &rules, config));
         problems.extend(self.check_redirects(&rules, &original_urls));
         problems.extend(oversights::misspelled_passwords(&rules));

@@ -13,7 +13,8 @@ impl Config {
 }
 
 impl Site {
-    /// Translates the navigation's headings, and the titles that pages take from a folder or from the site.
+    /// Translates the navigation's headings, the titles that pages take from a folder or from the site, and the names of
+    /// figures.
     pub(crate) fn translate_names(&mut self, config: &Config, tables: &Tables) {
         let translate = |name: &mut String, folder: &str| {
             let language = self.homes.get(home_of(&self.homes, folder)).unwrap_or(&config.language);
@@ -28,5 +29,6 @@ impl Site {
                 translate(&mut page.title, &page.folder);
             }
         }
+        self.name_figures(tables);
     }
 }

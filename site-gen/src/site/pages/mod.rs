@@ -7,9 +7,11 @@
 //! 3. `categories` and `cascade` apply the settings of a folder or a section.
 //! 4. `not_found` handles the author's 404 page, and `home_notes` explains a missing home page.
 //! 5. `time` estimates how long a page takes, and `last_updated` finds the date of its last commit.
+//! 6. `figure_names` names figures and the references to them.
 
 pub(crate) mod cascade;
 mod categories;
+mod figure_names;
 pub(super) mod folders;
 mod home_notes;
 pub(crate) mod last_updated;

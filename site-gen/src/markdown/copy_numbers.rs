@@ -1,0 +1,71 @@
+//! Writes the numbers of figures and tables, and the texts of references, into a page's Markdown copy.
+
+use super::source::lines::{continued, prefix_length};
+use super::{Caption, Document, Edit, Reference, edited};
+
+impl Document {
+    /// Returns the edits for the page's own text.
+    pub(crate) fn number_edits(&self) -> Vec<Edit> {
+        let captions = self.captions.iter().filter(|caption| !caption.span.is_empty());
+        let captions = captions.filter_map(|caption| caption_edit(&self.text, caption.span.start, caption));
+        let references = self.references.iter().filter(|reference| !reference.span.is_empty());
+        let references = references.filter_map(|it| self.reference_edit(&self.text, it.span.start, it));
+        captions.chain(references).collect()
+    }
+
+    /// Applies the same edits to the text of an include. They are found by their syntax, because their spans are unknown.
+    pub(crate) fn with_numbers(&self, text: &str) -> String {
+        let mut edits = Vec::new();
+        for caption in self.captions.iter().filter(|caption| caption.span.is_empty()) {
+            let label = format!("#{}", caption.id);
+            let mut places = whole_matches(text, &label).filter(|at| text[..*at].ends_with(['{', ' ']));
+            edits.extend(places.next().and_then(|at| {
+                let line = text[..at].rfind('\n').map_or(0, |end| end + 1);
+                caption_edit(text, line + prefix_length(&text[line..at]), caption)
+            }));
+        }
+
+        for reference in self.references.iter().filter(|reference| reference.span.is_empty()) {
+            let link = || format!("[]({}", self.links[reference.link].destination);
+            let written = reference.mention.clone().unwrap_or_else(link);
+            edits.extend(
+                whole_matches(text, &written).filter_map(|at| self.reference_edit(text, at, reference)),
+            );
+        }
+        edited(text, 0, &edits)
+    }
+
+    /// Returns the edit for the reference at offset `at`, unless it has no text or isn't written there.
+    fn reference_edit(&self, text: &str, at: usize, reference: &Reference) -> Option<Edit> {
+        let written = reference.mention.as_deref().unwrap_or("[]");
+        if reference.text.is_empty() || !text.get(at..)?.starts_with(written) {
+            return None;
+        }
+
+        let mut link = format!("[{}]", reference.text.replace('[', "\\[").replace(']', "\\]"));
+        if reference.mention.is_some() {
+            link += &format!("({})", self.links[reference.link].destination);
+        }
+        Some((at..at + written.len(), link))
+    }
+}
+
+/// Returns the edit that puts a caption's name before the image, code block or table caption at offset `at`.
+fn caption_edit(text: &str, at: usize, Caption { name, .. }: &Caption) -> Option<Edit> {
+    let (before, block) = text.split_at_checked(at)?;
+    if block.starts_with(['`', '~']) {
+        let prefix = continued(&before[before.rfind('\n').map_or(0, |end| end + 1)..]);
+        return Some((at..at, format!("{name}.\n{prefix}")));
+    }
+    Some(match [":", "Table:"].into_iter().find(|marker| block.starts_with(marker)) {
+        Some(marker) => (at..at + marker.len(), format!("{name}.")),
+        None => (at..at, format!("{name}. ")),
+    })
+}
+
+/// Returns the offsets at which `text` has `written`, and not a longer label that starts with it.
+fn whole_matches<'a>(text: &'a str, written: &'a str) -> impl Iterator<Item = usize> + 'a {
+    let continues = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
+    let offsets = text.match_indices(written).map(|(at, _)| at);
+    offsets.filter(move |at| !text[at + written.len()..].starts_with(continues))
+}

@@ -1,0 +1,196 @@
+//! Numbered figures and tables, the references to them, and their diagnostics.
+
+use site_gen::{Builder, Generated, Severity, Silent};
+
+use crate::support::Project;
+use crate::support::generated::{
+    all_rules, article, assert_shows, file_text, files_with, from_content_with, only, place, reported,
+};
+
+const IMAGE: (&str, &str) = ("ring.svg", "<svg xmlns='http://www.w3.org/2000/svg' width='8' height='8'/>");
+const RING: &str = "![Five *servers*](ring.svg){#fig-ring}";
+const TABLE: &str = "| Server | Vote |\n|---|---|\n| S1 | S2 |";
+const DEMO: &str = "```demo {#lock-3 #fig-lock}\nid = \"lock\"\ncaption = \"A lock.\"\n```";
+const DIAGRAM: &str = "```text {#fig-box title=\"A <box>\"}\n┌───┐\n│ a │\n└───┘\n```";
+
+/// Builds a site whose home page has these blocks, the first on line 3.
+fn site(blocks: &[&str], others: &[(&str, &str)]) -> Generated {
+    let home = format!("# Elections\n\n{}\n", blocks.join("\n\n"));
+    let config = "markdown_copies = true\none_page = true";
+    from_content_with(config, &[&[("index.md", home.as_str()), IMAGE], others].concat())
+}
+
+/// Returns the text of a page's article, without its tags.
+fn text(site: &Generated, url: &str) -> String {
+    article(site, url).split('<').filter_map(|tag| Some(tag.split_once('>')?.1)).collect()
+}
+
+#[track_caller]
+fn assert_has(text: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(text.contains(part), "no `{part}` in:\n{text}");
+    }
+}
+
+#[test]
+fn labeled_items_are_numbered_by_kind_and_references_show_their_numbers() {
+    let references = "See [](#fig-box), @fig-ring, [@Fig-lock], and [](#tbl-votes).";
+    let caption = ": Votes in `term` 2 {#tbl-votes}";
+    let site = site(&[references, "![Plain](ring.svg){#plain}", RING, TABLE, caption, DEMO, DIAGRAM], &[]);
+    assert_eq!(site.report.diagnostics, []);
+
+    let shown =
+        ["See Figure 3, Figure 1, Figure 2, and Table 1.", "Table 1. Votes in term 2", "Figure 2. A lock."];
+    assert_has(&text(&site, "index.html"), &shown);
+    assert_has(
+        article(&site, "index.html"),
+        &[
+            "<figure class=\"numbered\" id=\"fig-ring\"><link rel=\"stylesheet\" href=\"assets/figures-",
+            "<img src=\"ring.svg\" alt=\"Figure 1\"",
+            "<strong>Figure 1.</strong> Five <em>servers</em></figcaption>",
+            "<strong>Figure 3.</strong> A &lt;box&gt;</figcaption>",
+            "<span id=\"fig-lock\"></span>",
+            "id=\"lock-3\" data-demo",
+        ],
+    );
+    assert!(!file_text(&site, "index.html").contains("content=\"See"), "a reference is not a description");
+}
+
+#[test]
+fn an_image_is_described_once() {
+    for (markdown, html, caption) in [
+        ("![A ring](ring.svg \"Five\"){#fig-a width=50%}", "alt=\"A ring\" width=\"50%\"", "Figure 1. Five"),
+        ("![Five](ring.svg){fig-alt=\"A ring\" #fig-a}", "alt=\"A ring\"", "Figure 1. Five"),
+        ("[![Five](ring.svg)](ring.svg){#fig-a}", "alt=\"Figure 1\"", "Figure 1. Five"),
+        (
+            "![Five](ring.svg#only-light)\n![Five](ring.svg#only-dark){#fig-a}",
+            "alt=\"Figure 1\"",
+            "Figure 1. Five",
+        ),
+    ] {
+        let site = site(&[markdown], &[]);
+        assert_shows(&site, html);
+        assert_has(&text(&site, "index.html"), &[caption]);
+        assert!(!article(&site, "index.html").contains("title=\"Five"), "{markdown}");
+    }
+    only(&site(&["![](ring.svg){#fig-a}"], &[]).report, "image-alternative");
+}
+
+#[test]
+#[cfg(feature = "mermaid")]
+fn a_mermaid_diagram_without_a_title_attribute_keeps_its_own_title() {
+    let site = site(&["```mermaid {#fig-pie}\npie title Votes\n\"a\": 1\n```"], &[]);
+    assert_shows(&site, "<strong>Figure 1.</strong> Votes</figcaption>");
+    assert_eq!(article(&site, "index.html").matches("<figcaption").count(), 1);
+}
+
+#[test]
+fn numbers_reach_other_pages_the_printable_page_search_and_the_markdown_copies() {
+    let log = ("log.md", "# Log\n\nRecall [](index.md#fig-ring).\n");
+    let quoted = format!("> {}", DIAGRAM.replace('\n', "\n> "));
+    let site =
+        site(&["[Log](log.md), @fig-ring, @fig-ring", RING, TABLE, "Table: Votes {#tbl-a}", &quoted], &[log]);
+    let reference = "Recall Figure 1 in “Elections”.";
+    assert_has(&text(&site, "log/index.html"), &[reference]);
+    assert_has(&file_text(&site, "all/index.html"), &["-fig-ring\">Figure 1 in “Elections”</a>"]);
+
+    for words in [reference, "Figure 1. Five servers", "Table 1. Votes", "Figure 2. A "] {
+        let files = files_with(&site, &words.to_lowercase());
+        assert!(files.iter().any(|file| file.starts_with("assets/search/")), "{words}: {files:?}");
+    }
+
+    assert_has(&file_text(&site, "log/index.md"), &["[Figure 1 in “Elections”](../index.md#fig-ring)"]);
+    assert_has(
+        &file_text(&site, "index.md"),
+        &[
+            "[Figure 1](#fig-ring), [Figure 1](#fig-ring)",
+            "Figure 1. ![Five",
+            "\nTable 1. Votes",
+            "> Figure 2.\n> ```text",
+        ],
+    );
+}
+
+#[test]
+fn included_figures_are_numbered_in_the_page_and_in_its_copy() {
+    let part = format!(
+        "See @fig-a and [](#fig-ab).\n\n![A](ring.svg){{#fig-ab}}\n\n![B](ring.svg){{#fig-a}}\n\n{TABLE}\n\n: C {{#tbl-c}}\n"
+    );
+    let site = site(&[RING, "{{#include _part.md}}"], &[("_part.md", &part)]);
+    assert_has(&text(&site, "index.html"), &["See Figure 3 and Figure 2."]);
+    assert_has(
+        &file_text(&site, "index.md"),
+        &["See [Figure 3](", "and [Figure 2](", "Figure 2. ![A]", "Figure 3. ![B]", "Table 1. C"],
+    );
+}
+
+#[test]
+fn names_are_in_the_language_of_their_page() {
+    let page =
+        ("de.md", "---\nlang: de\n---\n# Ring\n\n![Fünf](ring.svg){#fig-a}\n\n[](index.md#fig-ring)\n");
+    let site = site(&[RING, "[Ring](de.md) [](de.md#fig-a)"], &[page]);
+    assert_has(&text(&site, "de/index.html"), &["Abbildung 1. Fünf", "Abbildung 1 in „Elections“"]);
+    assert_has(&text(&site, "index.html"), &["Figure 1 in “Ring”"]);
+}
+
+#[test]
+fn a_reference_does_not_copy_the_title_of_a_protected_page() {
+    let project = Project::of(&[
+        ("site.toml", ""),
+        ("static/_redirects", "/staff/* 200! Role=staff\n/staff/* /login 401!\n"),
+        ("content/index.md", "# Home\n\nSee [](staff/pay.md#fig-pay)."),
+        ("content/staff/pay.md", &format!("# Salaries\n\n{}", DIAGRAM.replace("fig-box", "fig-pay"))),
+    ]);
+    let site = project.generate();
+    assert_has(&text(&site, "index.html"), &["See Figure 1 on another page."]);
+}
+
+#[test]
+fn inserting_a_figure_updates_other_pages_in_an_incremental_build() {
+    let project = Project::of(&[
+        ("site.toml", "markdown_copies = true"),
+        ("content/ring.svg", IMAGE.1),
+        ("content/log.md", "# Log\n\nRecall [](index.md#fig-ring).\n"),
+    ]);
+    let mut builder = Builder::default();
+    for (before, name) in [("", "Figure 1 in"), (DIAGRAM, "Figure 2 in")] {
+        project.write("content/index.md", format!("# Elections\n\n{before}\n\n{RING}\n"));
+        let warm = builder.generate(&project.options(), &Silent).unwrap();
+        assert_has(&text(&warm, "log/index.html"), &[name]);
+        assert!(warm.output == project.generate().output, "{name}");
+    }
+}
+
+#[test]
+fn a_missing_or_repeated_label_is_reported_on_its_line() {
+    let site = site(&[RING, "See [](#fig-rign).", RING, "See @fig-other."], &[]);
+    let missing = reported(&site, Severity::Warning, "`#fig-rign` does not match any label");
+    assert_eq!((place(missing).0, missing.hint.as_deref()), (5, Some("did you mean `#fig-ring`?")));
+    assert_eq!(place(reported(&site, Severity::Note, "`#fig-ring` is already used")), (7, 29));
+    assert_eq!(place(reported(&site, Severity::Note, "`@fig-other` is shown as text")), (9, 5));
+    assert_eq!(site.report.diagnostics.len(), 3);
+}
+
+#[test]
+fn text_that_only_resembles_a_reference_is_unchanged_and_unreported() {
+    let site =
+        site(&[RING, "me@fig-ring, \\@fig-ring, `@fig-ring`, @figure", "## [](#part)Part", "[](){#a}"], &[]);
+    assert_eq!(site.report.diagnostics, []);
+    assert_has(&text(&site, "index.html"), &["me@fig-ring, @fig-ring, @fig-ring, @figure"]);
+}
+
+#[test]
+fn an_invisible_link_or_an_unnumbered_caption_gets_a_note() {
+    for (markdown, rule) in [
+        ("[](#elections)", "link-syntax"),
+        ("Text ![A](ring.svg){#fig-a}, [](#fig-a)", "link-syntax"),
+        (&format!("{TABLE}\n: Votes {{#tbl-a}}"), "ignored-setting"),
+        (&format!(": Votes {{#tbl-a}}\n\n{TABLE}"), "ignored-setting"),
+        ("![A](ring.svg)\n/// caption\nFive\n///", "ignored-setting"),
+    ] {
+        let site = site(&[markdown], &[]);
+        assert_eq!(all_rules(&site), [rule], "{markdown}");
+        assert!(!site.report.failed(true) && files_with(&site, "figure 1").is_empty(), "{markdown}");
+        assert!(!site.output.files.keys().any(|name| name.starts_with("assets/figures-")));
+    }
+}
