@@ -12,6 +12,7 @@ globalThis.bookSay = (english, values = {}) => {
 (() => {
   const word = bookSay;
   const all = (selector, root = document) => [...root.querySelectorAll(selector)];
+  const hasModifier = (event) => event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
   const said = document.getElementById('_said');
   const say = (text) => {
     said.textContent = '';
@@ -136,7 +137,7 @@ globalThis.bookSay = (english, values = {}) => {
   // The link of a heading: the address bar shows it as ever, and it is in the clipboard as well.
   for (const anchor of all('.anchor')) {
     anchor.addEventListener('click', async (event) => {
-      if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+      if (hasModifier(event)) return;
       try {
         await copy(anchor.href);
         anchor.dataset.done = word('Copied');
@@ -150,7 +151,7 @@ globalThis.bookSay = (english, values = {}) => {
   // The page as Markdown is a file beside it. Where it can't be fetched, as from disk, the link leads to it.
   for (const link of all('.as-markdown')) {
     link.addEventListener('click', async (event) => {
-      if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey || location.protocol === 'file:') return;
+      if (hasModifier(event) || location.protocol === 'file:') return;
       event.preventDefault();
       try {
         await copy(await (await fetch(link.href)).text());
@@ -197,8 +198,25 @@ globalThis.bookSay = (english, values = {}) => {
     if (box.scrollWidth > box.clientWidth) box.tabIndex = 0;
   }
 
+  // Loads a feature's script and style sheet once. A data attribute of this script has their URLs.
+  const files = document.currentScript.dataset;
+  const loaded = {};
+  const append = (name, properties) => new Promise((onload, onerror) => document.head.append(Object.assign(document.createElement(name), properties, { onload, onerror })));
+  const load = (feature) => {
+    const [src, href] = files[feature].split(' ');
+    return (loaded[feature] ??= Promise.all([append('link', { rel: 'stylesheet', href }), append('script', { src })]));
+  };
+
+  // preview.js shows a footnote or a term in place. If it can't be loaded, the link is followed.
+  addEventListener('click', (event) => {
+    const link = event.target.closest?.('a');
+    const source = link?.showPopover && document.getElementById(link.dataset.preview ?? '');
+    if (!source || !files.preview || hasModifier(event)) return;
+    event.preventDefault();
+    load('preview').then(() => bookPreview(link, source, event), () => (location.href = link.href));
+  });
+
   // picture-dialog.js lets readers enlarge a picture that is scaled down or cut off. It is loaded when the page first has one.
-  let zoomFiles = document.currentScript.dataset.zoom?.split(' ');
   const markReduced = ({ target: box }) => {
     const svg = box.querySelector('svg');
     // Diagrams are normally drawn at 90% or more. Their box is measured, because WebKit's sizes ignore `zoom`.
@@ -208,11 +226,7 @@ globalThis.bookSay = (english, values = {}) => {
     const isIcon = box.clientWidth < 48;
     const isReduced = !isIcon && (isScaled || box.scrollWidth > box.clientWidth);
     (svg ?? box).toggleAttribute('data-reduced', isReduced);
-    if (!isReduced || !zoomFiles) return;
-    const [src, href] = zoomFiles;
-    zoomFiles = null;
-    document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href }));
-    document.head.append(Object.assign(document.createElement('script'), { src }));
+    if (isReduced && files.zoom) load('zoom');
   };
   const sizes = new ResizeObserver((entries) => entries.forEach(markReduced));
   for (const box of all('.prose :is(img:not([usemap]), .diagram-scroll)')) {
@@ -227,7 +241,7 @@ globalThis.bookSay = (english, values = {}) => {
   let clicked = null;
   addEventListener('pointerdown', (event) => (clicked = event.target));
   addEventListener('keydown', (event) => {
-    if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    if (event.defaultPrevented || hasModifier(event)) return;
     const [left, right] = root.dir === 'rtl' ? ['next', 'prev'] : ['prev', 'next'];
     const rel = { ArrowLeft: left, ArrowRight: right }[event.key];
     const where = event.target.contains(clicked) ? clicked : event.target;

@@ -17,6 +17,7 @@ mod markdown;
 mod moved_content;
 mod patch;
 mod player;
+mod previews;
 mod progress;
 mod progress_format;
 mod questions;

@@ -75,7 +75,7 @@ fn first_word(text: &str) -> &str {
 /// Checks the front matter of every page, except for the keys in `in_templates`.
 pub(crate) fn check(site: &Site, config: &Config, in_templates: &BTreeSet<String>) -> Vec<Diagnostic> {
     if config.project.has_tool() {
-        return Vec::new();
+        return private_glossaries(site).collect();
     }
 
     let pages = site.pages.iter().chain(&site.not_found).enumerate().filter(|(_, page)| !page.is_borrowed);
@@ -100,7 +100,20 @@ pub(crate) fn check(site: &Site, config: &Config, in_templates: &BTreeSet<String
         }
         Some(checker.found)
     });
-    found.into_iter().flatten().flatten().collect()
+    found.into_iter().flatten().flatten().chain(private_glossaries(site)).collect()
+}
+
+/// Reports the glossaries whose definitions can't be shown in other pages.
+fn private_glossaries(site: &Site) -> impl Iterator<Item = Diagnostic> {
+    let glossaries =
+        site.pages.iter().filter(|page| page.flag("glossary") == Some(true) && !page.is_borrowed);
+    glossaries.filter(|page| !site.may_preview(page)).filter_map(|page| {
+        let document = page.document.as_deref()?;
+        let start = document.text.find("glossary").unwrap_or(0);
+        let message =
+            "links to this glossary show no previews, because it is unlisted or excluded from search";
+        Some(document.warning("ignored-setting", start..start + "glossary".len(), message.to_owned()).note())
+    })
 }
 
 /// Returns the front matter keys whose values a page's text shows, or passes to a component.

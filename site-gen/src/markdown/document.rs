@@ -9,7 +9,9 @@ use serde::{Deserialize, Serialize};
 use super::body::{UnparsedLink, WikiLink};
 use super::packed::Packed;
 use super::text::title_of_file;
-use super::{Asked, Caption, Fence, FrontMatter, Piece, QuestionId, Reference, front_matter, structure};
+use super::{
+    Asked, Caption, Definition, Fence, FrontMatter, Piece, QuestionId, Reference, front_matter, structure,
+};
 use crate::Diagnostic;
 use crate::base::caching::hash::Key;
 use crate::base::diagnostic::Lines;
@@ -46,6 +48,9 @@ pub struct Document {
     pub(crate) captions: Vec<Caption>,
     /// The links without text, in order.
     pub(crate) references: Vec<Reference>,
+    /// The definitions of the page's terms, if it is a glossary.
+    pub(crate) definitions: Vec<Definition>,
+    pub(crate) has_footnotes: bool,
     /// The texts that look like links but are not valid Markdown.
     pub(crate) unparsed_links: Vec<UnparsedLink>,
     /// The links in double brackets, if the site enables them.

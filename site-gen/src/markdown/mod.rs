@@ -89,6 +89,7 @@ pub(crate) use piece::{LINK_CLASS, SELECTED_TAB, TAB_LINK};
 pub(crate) use question_ids::{QUESTION, QuestionId};
 pub use slug::{authors_id, slug};
 pub(crate) use source::Source;
+pub(crate) use structure::glossary::Definition;
 pub(crate) use structure::grading;
 pub use structure::{Asked, Family, Fold, Mark, Work, way};
 pub use syntax::Syntax;

@@ -13,8 +13,8 @@ use super::packed::Packed;
 use super::source::code::{Code, Nesting};
 use super::text::title_of_file;
 use super::{
-    DEPTH_MAX, Dialect, Document, FrontMatter, IdStyle, Included, Link, PageInputs, Piece, Problem, Source,
-    body, foreign, front_matter, passes, prepare, structure,
+    DEPTH_MAX, Dialect, Document, FrontMatter, IdStyle, Included, Link, Mark, PageInputs, Piece, Problem,
+    Source, body, foreign, front_matter, passes, prepare, structure,
 };
 use crate::Severity;
 use crate::base::caching::hash::{Key, Parts};
@@ -103,6 +103,13 @@ pub(crate) fn parse_for_site(
         body.title_pieces.push(Piece::Markdown(Event::Text(title.clone().into())));
     }
 
+    let is_glossary = front_matter.extra.get("glossary").is_some_and(|value| *value == true);
+    let definitions = if is_glossary {
+        structure::glossary::definitions(&body.pieces, &body.unsearchable)
+    } else {
+        Vec::new()
+    };
+
     let original_ids = body.aliases(options.dialect.syntax().heading_ids.unwrap_or(IdStyle::Trimmed));
     let fields = body.metadata.iter_mut().map(|field| &mut field.pieces);
     let mut header = Vec::from_iter(std::iter::once(&mut body.title_pieces).chain(fields));
@@ -127,6 +134,8 @@ pub(crate) fn parse_for_site(
         links: body.links,
         captions: body.captions,
         references: body.references,
+        definitions,
+        has_footnotes: pieces.last() == Some(&Piece::Structure(Mark::NotesEnd)),
         unparsed_links: body.unparsed_links,
         wiki_links: body.wiki_links,
         fences: body.fences,

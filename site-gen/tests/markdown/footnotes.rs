@@ -9,7 +9,9 @@ fn a_footnote_reference_in_a_title_links_to_its_note() {
     let site = built(&[("content/index.md", page)]).passing_strict();
     assert_contains(
         site.text("index.html"),
-        &["Tides<sup class=\"footnote-reference\"><a id=\"_note-1-1\" href=\"#_note-1\">"],
+        &[
+            "Tides<sup class=\"footnote-reference\"><a id=\"_note-1-1\" href=\"#_note-1\" data-preview=\"_note-1\">",
+        ],
     );
     assert_contains(&site.words("index.html"), &["Neap2", "One. ↩ Two. ↩ Three. ↩"]);
 }

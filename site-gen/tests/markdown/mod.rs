@@ -10,6 +10,7 @@ mod figures;
 mod footnotes;
 mod formulas;
 mod front_matter;
+mod glossary;
 mod headings;
 mod highlighting;
 mod images;

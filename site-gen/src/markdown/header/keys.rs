@@ -105,6 +105,7 @@ pub(crate) const KEYS: &[Key] = &[
     common(&["edit_url"], Kind::False),
     native(&["l10n"], Kind::Table("l10n")),
     native(&["l10n.sourceCommit"], Kind::Any),
+    common(&["glossary"], Kind::Flag),
     // Search.
     common(&["search", "pagefind", "exclude_search", "excludeSearch", "search_exclude"], Kind::Flag),
     native(&["search", "pagefind"], Kind::Table("search")),

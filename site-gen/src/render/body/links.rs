@@ -33,7 +33,12 @@ impl Writer<'_> {
         let title = if title.is_empty() { String::new() } else { format!(" title=\"{}\"", escaped(title)) };
 
         let (start, end) = match self.url(index) {
-            Url::Internal(url) => (format!("<a{class} href=\"{}\"{title}>", escaped(&url)), "</a>"),
+            Url::Internal(url) => {
+                let term = self.sheet.page.targets.get(index).and_then(|target| self.sheet.site.term(target));
+                let preview =
+                    term.map_or(String::new(), |term| format!(" data-preview=\"{}\"", term.preview_id()));
+                (format!("<a{class} href=\"{}\"{title}{preview}>", escaped(&url)), "</a>")
+            }
             Url::External(url) | Url::Blocked(url) => {
                 let class = own_class.unwrap_or("external");
                 let bare = bare_attribute(&link_text(following), &url);

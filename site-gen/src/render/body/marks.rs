@@ -18,7 +18,7 @@ impl Writer<'_> {
             }
             Mark::NoteReference(note, nth) => {
                 return self.inline(format!(
-                    "<sup class=\"footnote-reference\"><a id=\"_note-{note}-{nth}\" href=\"#_note-{note}\">{note}</a></sup>"
+                    "<sup class=\"footnote-reference\"><a id=\"_note-{note}-{nth}\" href=\"#_note-{note}\" data-preview=\"_note-{note}\">{note}</a></sup>"
                 ));
             }
             Mark::NoteBack(note, references) => {

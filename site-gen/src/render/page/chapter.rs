@@ -85,7 +85,7 @@ impl Chapter<'_> {
             } else {
                 shared.text(page, document, self.page_key)
             };
-            let html = text + &shared.moved_content(page);
+            let html = text + &shared.hidden_parts(page);
             without_forbidden_chars(self.moved.html(&html))
         })
     }

@@ -4,6 +4,7 @@ use serde::Serialize;
 use serde_json::Value;
 use tera::Context;
 
+use super::previews::{PREVIEW_SCRIPT, PREVIEW_SHEET};
 use super::{Shared, home};
 use crate::Output;
 use crate::base::web::url::is_address;
@@ -148,7 +149,10 @@ pub(in crate::render) fn remove_unused_assets(
     let frame = &config.frame;
     let is_reference = frame.layout == PageLayout::Reference;
     let documents = || site.pages.iter().chain(&site.not_found).filter_map(|page| page.document.as_deref());
+    let has_previews = documents().any(|document| document.has_footnotes || !document.definitions.is_empty());
     let files = [
+        (PREVIEW_SCRIPT, has_previews),
+        (PREVIEW_SHEET, has_previews),
         (FIGURE_SHEET, documents().any(|document| !document.captions.is_empty())),
         (TREE_SHEET, frame.has_tree()),
         (TREE_SCRIPT, frame.has_tree()),

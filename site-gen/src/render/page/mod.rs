@@ -7,6 +7,7 @@ mod home;
 mod listing;
 mod moved_content;
 mod playground;
+mod previews;
 mod whole;
 
 use std::borrow::Cow;
@@ -133,7 +134,7 @@ impl Shared<'_> {
         parts.add(self.navigation.beside(&page.folder)).add(format!("{:?}", self.children(page)));
         parts.add(site.last_updated(page).unwrap_or_default());
         parts.add([site.visibility(page) as u8, u8::from(site.is_noindex(page))]);
-        parts.add(self.written_listing(page).unwrap_or_default()).add(self.moved_content(page));
+        parts.add(self.written_listing(page).unwrap_or_default()).add(self.hidden_parts(page));
         parts.add(format!("{:?}{}", self.offers(page), self.has_modules));
 
         let near = std::iter::once(Some(index)).chain(site.neighbours(index));
@@ -367,7 +368,12 @@ impl Shared<'_> {
         if document.is_none_or(|document| document.lists_pages) || lists_children {
             html += &self.listing(page);
         }
-        html + &self.moved_content(page)
+        html + &self.hidden_parts(page)
+    }
+
+    /// Renders the HTML that follows a page's text, and that only scripts and links reveal.
+    fn hidden_parts(&self, page: &Page) -> String {
+        self.previews(page) + &self.moved_content(page)
     }
 
     fn page_values(&self, page: &Page, card: Option<&str>, html: &str) -> Fields {

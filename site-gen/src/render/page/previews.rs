@@ -1,0 +1,54 @@
+//! The definitions of the glossary terms that a page links to. `static/preview.js` shows them.
+
+use std::collections::BTreeMap;
+
+use super::Shared;
+use crate::base::locale::language;
+use crate::markdown::Piece;
+use crate::render::html::text::escaped;
+use crate::site::pages::glossary::Term;
+use crate::site::{Page, relative_url};
+
+pub(super) const PREVIEW_SCRIPT: &str = "preview.js";
+pub(super) const PREVIEW_SHEET: &str = "preview.css";
+
+impl Shared<'_> {
+    /// The HTML that follows the text of a page: a `<template>` for each term.
+    pub(super) fn previews(&self, page: &Page) -> String {
+        let terms = page.targets.iter().filter_map(|target| self.site.term(target));
+        let terms = BTreeMap::from_iter(terms.map(|term| (term.preview_id(), term)));
+
+        // Each glossary is rendered as if it were at this page's URL, so that its links work from here.
+        let mut moved = BTreeMap::new();
+        let mut html = String::new();
+        for (id, term) in terms {
+            let glossary = moved
+                .entry(term.page)
+                .or_insert_with(|| Page { url: page.url.clone(), ..self.site.pages[term.page].clone() });
+            html += &format!("<template id=\"{id}\">{}</template>\n", self.preview(&term, glossary));
+        }
+        html
+    }
+
+    fn preview(&self, Term { page, document, definition }: &Term<'_>, glossary: &Page) -> String {
+        let heading = &document.headings[definition.heading];
+        let url = relative_url(&glossary.url, &self.site.pages[*page].url);
+
+        // The page may have no formula of its own. A link in a template is loaded when the preview opens.
+        let has_formula = definition.pieces.iter().any(|piece| matches!(piece, Piece::Math { .. }));
+        let style = self.assets.get("formula.css").filter(|_| has_formula).map_or(String::new(), |sheet| {
+            format!("<link rel=\"stylesheet\" href=\"{}\">", escaped(&relative_url(&glossary.url, sheet)))
+        });
+
+        format!(
+            "<div lang=\"{}\" dir=\"{}\">{style}{}<p><a href=\"{}#{}\">{}: {}</a></p></div>",
+            escaped(&glossary.language.replace('_', "-")),
+            language::direction(&glossary.language).unwrap_or("ltr"),
+            self.sheet(glossary, document).html(&definition.pieces).trim(),
+            escaped(&url),
+            escaped(&heading.id),
+            escaped(&glossary.title),
+            escaped(&heading.text),
+        )
+    }
+}

@@ -1,0 +1,34 @@
+//! Decides which links open a preview of a glossary's entry.
+
+use crate::markdown::{Definition, Document};
+use crate::site::{Page, PageIndex, Site, Target};
+
+/// An entry of a glossary.
+pub(crate) struct Term<'a> {
+    pub(crate) page: PageIndex,
+    pub(crate) document: &'a Document,
+    pub(crate) definition: &'a Definition,
+}
+
+impl Term<'_> {
+    /// Returns the ID of the entry's preview in any page that links to it.
+    pub(crate) fn preview_id(&self) -> String {
+        format!("_term-{}-{}", self.page, self.definition.heading)
+    }
+}
+
+impl Site {
+    /// Whether other pages may show a glossary's definitions. A preview copies text, as the search index does.
+    pub(crate) fn may_preview(&self, glossary: &Page) -> bool {
+        self.is_searchable(glossary) && glossary.flag("unlisted") != Some(true)
+    }
+
+    /// Returns the entry that a link leads to, if it may be previewed.
+    pub(crate) fn term(&self, target: &Target) -> Option<Term<'_>> {
+        let Target::Page { page, anchor: Some(anchor) } = target else { return None };
+        let document = self.pages[*page].document.as_deref()?;
+        let definition =
+            document.definitions.iter().find(|it| document.headings[it.heading].id == anchor.id)?;
+        self.may_preview(&self.pages[*page]).then_some(Term { page: *page, document, definition })
+    }
+}

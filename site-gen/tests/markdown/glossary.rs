@@ -1,0 +1,124 @@
+//! The previews of glossary terms. `tests/browser/previews.rs` opens them.
+
+use site_gen::{Builder, Generated, Severity, Silent};
+
+use crate::support::Project;
+use crate::support::generated::{
+    article, assert_shows, file_text, files_with, from_content, from_content_with, reported,
+};
+
+const HOME: (&str, &str) =
+    ("index.md", "# Garden\n\nSpread [mulch](help/terms.md#mulch), more [mulch](help/terms.md#mulch).\n");
+
+fn glossary(front_matter: &str, entries: &str) -> String {
+    format!("---\nglossary: true\n{front_matter}\n---\n# Terms\n\n{entries}\n")
+}
+
+fn site(front_matter: &str, entries: &str) -> Generated {
+    let terms = glossary(front_matter, entries);
+    let files = [HOME, ("help/terms.md", terms.as_str())];
+    from_content_with("markdown_copies = true\none_page = true", &files)
+}
+
+#[test]
+fn a_term_is_previewed_once_with_its_first_paragraph_and_working_links() {
+    let entries = "## Mulch\n\n<a id=\"old\"></a>\n\nIt covers *[soil](#soil)*.[^a]\n\nzzrest\n\n## Soil\n\nzzsoil\n\n[^a]: zznote";
+    let site = site("", entries);
+    assert_shows(&site, "<p>It covers <em><a href=\"help/terms/index.html#soil\"");
+    assert_shows(&site, "<a href=\"help/terms/index.html#mulch\">Terms: Mulch</a>");
+
+    for url in ["index.html", "all/index.html"] {
+        let html = article(&site, url);
+        let id = html.split_once(" data-preview=\"").unwrap().1.split('"').next().unwrap();
+        assert_eq!(html.matches(&format!("<template id=\"{id}\">")).count(), 1, "{url}");
+    }
+    let home = article(&site, "index.html");
+    assert!(!home.contains("zz") && !home.contains("footnote"), "{home}");
+}
+
+#[test]
+fn search_reading_times_and_markdown_copies_ignore_previews() {
+    let entries = format!("## Mulch\n\n{}", "zzword ".repeat(900));
+    let [with, without] = [glossary("", &entries), glossary("", &entries).replace("true", "false")]
+        .map(|terms| from_content_with("markdown_copies = true", &[HOME, ("help/terms.md", &terms)]));
+    assert_shows(&with, "zzword");
+
+    let facts = |site| article(site, "index.html").split("</header>").next().unwrap();
+    assert_eq!(facts(&with), facts(&without));
+    for (name, bytes) in &with.output.files {
+        if name.starts_with("assets/search/") || name == "index.md" {
+            assert_eq!(Some(bytes), without.output.files.get(name), "{name}");
+        }
+    }
+}
+
+#[test]
+fn a_preview_never_copies_a_private_glossary() {
+    for front_matter in ["search: false", "unlisted: true"] {
+        let site = site(front_matter, "## Mulch\n\nzzsecret");
+        let home = file_text(&site, "index.html");
+        assert!(!home.contains("zzsecret") && !home.contains("data-preview=\"_"), "{front_matter}");
+        reported(&site, Severity::Note, "show no previews");
+    }
+
+    let protected = Project::of(&[
+        ("site.toml", "one_page = true"),
+        ("static/_redirects", "/help/* 200! Role=staff\n/help/* /login 401!\n"),
+        ("content/index.md", HOME.1),
+        ("content/help/terms.md", &glossary("", "## Mulch\n\nzzsecret")),
+    ]);
+    assert_eq!(
+        files_with(&protected.generate(), "zzsecret"),
+        ["help/terms/index.html", "help/terms/index.md"]
+    );
+}
+
+#[test]
+fn a_preview_omits_hidden_text() {
+    for entries in [
+        "## Mulch\n\nA layer <!-- zzsecret --><span hidden>zzsecret <b>zzsecret</b></span> of straw.",
+        "## Mulch\n\n<div hidden>\n\nzzsecret\n\n</div>\n\nA layer  of straw.",
+    ] {
+        let site = site("", entries);
+        assert_shows(&site, "of straw.");
+        assert!(!files_with(&site, "zzsecret").contains(&"index.html"), "{entries}");
+    }
+
+    let terms = glossary("", "## Mulch {data-search-exclude}\n\nzzsecret");
+    let config = ("mkdocs.yml", "site_name: Garden\nmarkdown_extensions: [attr_list]");
+    let site = Project::of(&[config, ("docs/index.md", HOME.1), ("docs/help/terms.md", &terms)]).generate();
+    assert!(!article(&site, "index.html").contains("zzsecret"));
+}
+
+#[test]
+fn a_definition_with_a_formula_links_its_style_sheet() {
+    assert_shows(&site("", "## Mulch\n\nAbout $5$ centimeters."), "href=\"assets/formula-");
+}
+
+#[test]
+fn a_heading_without_a_paragraph_has_no_preview() {
+    let site = site("", "## Mulch\n\n### Straw\n\nDry stalks.");
+    assert!(!article(&site, "index.html").contains("data-preview"));
+}
+
+#[test]
+fn only_a_site_with_footnotes_or_a_glossary_publishes_the_script() {
+    for (page, is_used) in [("Text.", false), ("Text.[^a]\n\n[^a]: Note.", true)] {
+        let site = from_content(&[("index.md", page)]);
+        assert_eq!(site.output.files.keys().any(|name| name.starts_with("assets/preview-")), is_used);
+        assert_eq!(file_text(&site, "index.html").contains("preview"), is_used);
+    }
+}
+
+#[test]
+fn editing_a_definition_updates_its_previews_in_an_incremental_build() {
+    let project = Project::of(&[("content/index.md", HOME.1)]);
+    let mut builder = Builder::default();
+    for (front_matter, definition, is_shown) in
+        [("", "Straw.", true), ("", "Bark.", true), ("search: false", "Bark.", false)]
+    {
+        project.write("content/help/terms.md", glossary(front_matter, &format!("## Mulch\n\n{definition}")));
+        let warm = builder.generate(&project.options(), &Silent).unwrap();
+        assert_eq!(article(&warm, "index.html").contains(definition), is_shown, "{definition}");
+    }
+}
