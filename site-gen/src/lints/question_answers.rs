@@ -13,12 +13,7 @@ use crate::site::config::Config;
 use crate::site::{PageKind, Site};
 
 pub(crate) fn check(site: &Site, config: &Config, tables: &Tables, cache: &Cache) -> Vec<Diagnostic> {
-    // The reference layout has questions only in modules.
-    let is_reference = config.frame.layout == PageLayout::Reference;
-    let pages = site
-        .pages
-        .iter()
-        .filter(|page| !page.is_borrowed && (!is_reference || page.kind == PageKind::Module));
+    let pages = site.pages.iter().filter(|page| !page.is_borrowed);
     let documents = pages.filter_map(|page| Some((page, page.document.as_deref()?)));
 
     let found = parallel::map(documents, |(page, document)| {
@@ -26,13 +21,17 @@ pub(crate) fn check(site: &Site, config: &Config, tables: &Tables, cache: &Cache
             return Vec::new();
         }
         let locale = Locale { language: &page.language, words: tables.of(site.language(page)) };
-        let key = super::inputs(QUESTION, document).add(locale.language).add_value(locale.words).key();
-        cache.result(key, || check_page(document, locale))
+        let is_reference = config.frame.layout == PageLayout::Reference && page.kind != PageKind::Module;
+        let inputs = (locale.language, locale.words, is_reference);
+        let key = super::inputs(QUESTION, document).add_value(&inputs).key();
+        cache.result(key, || check_page(document, locale, is_reference))
     });
     found.into_iter().flatten().collect()
 }
 
-fn check_page(document: &Document, locale: Locale<'_>) -> Vec<Diagnostic> {
+/// A reference page has only the questions that state their answer. Their problems are notes, because earlier versions
+/// didn't grade them, and such sites must still pass `--strict`.
+fn check_page(document: &Document, locale: Locale<'_>, is_reference: bool) -> Vec<Diagnostic> {
     let pieces = document.pieces();
     let is_summary = |at: &usize| matches!(&pieces[*at], Piece::Html(html) if html.starts_with("<summary"));
     let summaries = Vec::from_iter((0..pieces.len()).filter(is_summary));
@@ -42,11 +41,16 @@ fn check_page(document: &Document, locale: Locale<'_>) -> Vec<Diagnostic> {
     for question in grading::questions(&pieces, locale) {
         let span = label_span(document, &summaries, &question, searched);
         searched = span.end;
-        if let Err(reason) = question.key {
+        if let Err(reason) = question.key
+            && (question.is_stated() || !is_reference)
+        {
             found.push(diagnostic(document, span, &question.answer, reason));
         }
     }
 
+    if is_reference {
+        return found.into_iter().map(Diagnostic::note).collect();
+    }
     found.extend(revealed_answers(document, &pieces));
     found
 }

@@ -16,7 +16,28 @@ fn an_answer_that_matches_no_choice_gets_a_warning_with_its_line_and_no_key() {
     let problem = site.problem("the answer `4` matches no choice");
     assert_eq!((problem.rule, problem.severity, line(problem)), ("question", Severity::Warning, 23));
     assert_eq!((site.problems().len(), site.text("index.html").matches("data-correct").count()), (1, 1));
-    assert_eq!(native("layout = 'reference'", &page.concat(), &[]).problems(), []);
+
+    let reference = native("layout = 'reference'", &page.concat(), &[]).passing_strict();
+    let note = reference.problem("the answer `4` matches no choice");
+    assert_eq!((note.severity, line(note)), (Severity::Note, 23));
+}
+
+#[test]
+fn the_reference_layout_grades_stated_answers_and_leaves_other_sections_alone() {
+    let graded = question("Which?\n\n1. x\n2. y", "**Correct answer: Option 2**");
+    let open = question("**Why?**", "It is lost.");
+    let unlabeled = question("Which?\n\nA) x\nB) y", "It is y.");
+    let site = native("layout = 'reference'", &format!("{graded}## Quiz\n\n{open}{graded}{unlabeled}"), &[]);
+    assert_eq!(site.problems(), []);
+
+    let html = site.text("index.html");
+    assert_contains(html, &["data-question=\"ask-1\"", "data-question=\"quiz-2\""]);
+    for (markup, count) in
+        [("data-question=", 2), ("data-correct=\"2\"", 2), ("class=\"answer\"", 2), ("family", 0)]
+    {
+        assert_eq!(html.matches(markup).count(), count, "{markup}");
+    }
+    assert_eq!(html.matches("<div").count(), html.matches("</div>").count());
 }
 
 #[test]

@@ -36,6 +36,7 @@ use crate::base::catalog::Demo;
 use crate::base::locale::language;
 use crate::base::locale::words::{Tables, say};
 use crate::demos::Bundle;
+use crate::markdown::grading::{self, Locale};
 use crate::markdown::{Asked, DemoFence, Document, Piece};
 use crate::site::branding::frame::PageLayout;
 use crate::site::cache::Cache;
@@ -348,7 +349,8 @@ impl Shared<'_> {
     fn pieces(&self, page: &Page, document: &Document) -> Vec<Piece> {
         let mut pieces = document.pieces();
         if self.config.frame.layout == PageLayout::Reference && page.kind != PageKind::Module {
-            pieces.retain(|piece| !matches!(piece, Piece::Structure(mark) if mark.is_for_course()));
+            let locale = Locale { language: &page.language, words: self.tables.of(self.site.language(page)) };
+            grading::keep_only_stated_questions(&mut pieces, locale);
         }
         if frame::is_home(self.config, page) { home::decorated(&pieces) } else { pieces }
     }

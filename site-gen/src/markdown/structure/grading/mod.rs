@@ -52,6 +52,13 @@ pub(crate) struct Question {
     pub(crate) key: Result<Key, Ungraded>,
 }
 
+impl Question {
+    /// Whether the author marked an answer as correct, even if it can't be graded.
+    pub(crate) fn is_stated(&self) -> bool {
+        !matches!(self.key, Err(Ungraded::Unlabeled))
+    }
+}
+
 /// The responses that are correct.
 #[derive(Debug)]
 pub(crate) enum Key {
@@ -89,6 +96,29 @@ pub(crate) fn questions(pieces: &[Piece], locale: Locale<'_>) -> Vec<Question> {
         .collect()
 }
 
+/// Removes the marks of a course's sections, and of the questions that don't state their answer. On a reference page, such
+/// a question is more likely to be an ordinary collapsible section.
+pub(crate) fn keep_only_stated_questions(pieces: &mut Vec<Piece>, locale: Locale<'_>) {
+    let is_start = |piece: &Piece| matches!(piece, Piece::Structure(mark) if mark.question().is_some());
+    let stated = questions(pieces, locale).into_iter().filter(Question::is_stated);
+    let starts =
+        Vec::from_iter(stated.filter_map(|question| pieces[..question.details].iter().rposition(is_start)));
+
+    let mut at = 0;
+    let mut is_in_stated = false;
+    pieces.retain(|piece| {
+        if is_start(piece) {
+            is_in_stated = starts.contains(&at);
+        }
+        at += 1;
+        match piece {
+            Piece::Structure(Mark::SectionStart(..) | Mark::SectionEnd) => false,
+            Piece::Structure(mark) if mark.is_for_course() => is_in_stated,
+            _ => true,
+        }
+    });
+}
+
 /// Returns the blocks before each question's answer, and the answer's `<details>`.
 fn prompts_and_answers(pieces: &[Piece]) -> impl Iterator<Item = (Vec<Block>, Block)> {
     let is_start = |piece: &Piece| matches!(piece, Piece::Structure(mark) if mark.question().is_some());
@@ -106,7 +136,7 @@ fn prompts_and_answers(pieces: &[Piece]) -> impl Iterator<Item = (Vec<Block>, Bl
 /// Whether the blocks of a `prompt` and their `details` state a correct answer, using a built-in label.
 pub(super) fn states_answer(pieces: &[Piece], prompt: &[Block], details: &Block) -> bool {
     let question = read(pieces, prompt, details, Locale { language: "en", words: &Words::new() });
-    question.is_some_and(|question| !matches!(question.key, Err(Ungraded::Unlabeled)))
+    question.is_some_and(|question| question.is_stated())
 }
 
 /// Whether an answer has a built-in label, such as `Correct answer:`.
