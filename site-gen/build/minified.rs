@@ -5,6 +5,8 @@
 mod css_fallback;
 #[path = "../src/base/web/minify.rs"]
 mod minify;
+#[path = "../src/base/web/script_spaces.rs"]
+mod script_spaces;
 
 use std::path::Path;
 use std::{fs, io};
@@ -22,7 +24,7 @@ pub(crate) fn list(root: &Path) -> io::Result<String> {
         let read = || fs::read_to_string(root.join(path));
         let minified = match path.rsplit('.').next() {
             Some("css") => css_fallback::add(&minify::css(&read()?)),
-            Some("js") => minify::script(&read()?),
+            Some("js") => script_spaces::remove(&minify::script(&read()?)),
             _ => continue,
         };
         entries.push((&path["static/".len()..], minified));
