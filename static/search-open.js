@@ -53,15 +53,34 @@
     if (event.target === dialog || event.target.closest('[data-search="close"]')) dialog.close();
   });
 
+  // Dictation can trigger a shortcut of one character, so the reader can turn it off. A site's own template may lack the checkbox.
+  const slash = dialog.querySelector('[type="checkbox"]') ?? { checked: true };
+  const showSlash = () => {
+    for (const button of document.querySelectorAll('.search-button')) {
+      button.setAttribute('aria-keyshortcuts', slash.checked ? '/ Control+K' : 'Control+K');
+    }
+  };
+  try {
+    slash.checked = localStorage.getItem('search-slash') !== 'false';
+    slash.onchange = () => {
+      showSlash();
+      localStorage.setItem('search-slash', slash.checked);
+    };
+    showSlash();
+  } catch {
+    // Without storage, the choice lasts until the page is closed.
+  }
+
   // `/` is text in a field and belongs to a demo inside of it; Ctrl-K and Cmd-K are nobody's text.
   addEventListener('keydown', (event) => {
     if (event.defaultPrevented || event.altKey) return;
     // A layout without Latin letters has no K, so the key's position counts.
     const isChord = (event.ctrlKey || event.metaKey) && !event.shiftKey && /^(key)?k$/i.test(event.key > '~' ? event.code : event.key);
-    const isSlash = event.key === '/' && !event.ctrlKey && !event.metaKey;
+    const isSlash = slash.checked && event.key === '/' && !event.ctrlKey && !event.metaKey;
     const elsewhere = event.target.closest?.('input, textarea, select, [contenteditable], .demo, dialog');
     if (!isChord && (!isSlash || elsewhere)) return;
     event.preventDefault();
+    dialog.classList.add('has-keyboard');
     open();
   });
 
