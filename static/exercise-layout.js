@@ -4,6 +4,8 @@
 
 /** The limits of the code's share of the workbench's width, and how far an arrow key moves the divider, in percent. */
 const SPLIT = { min: 30, max: 70, step: 2 };
+/** How far the pointer may move during a click, in pixels. */
+const CLICK_DISTANCE_MAX = 4;
 
 /** @param {string} name */
 function readPreference(name) {
@@ -41,7 +43,8 @@ function createWrapButton(section) {
 }
 
 /**
- * Creates the divider, which belongs inside the code's pane. A double click or Enter moves it back.
+ * Creates the divider, which belongs inside the code's pane. Enter moves it back. So that it needs no dragging, a click moves it
+ * to its upper limit, from there to its lower limit, and from anywhere else back.
  * @param {HTMLElement} section
  * @param {HTMLElement} pane
  */
@@ -60,12 +63,24 @@ function createDivider(section, pane) {
     divider.ariaValueNow = String(share());
     savePreference("split", percent === undefined ? "" : String(share()));
   };
-  divider.addEventListener("pointerdown", (event) => divider.setPointerCapture(event.pointerId));
-  divider.addEventListener("pointermove", ({ pointerId, clientX }) => {
-    const { left, right, width } = bench();
-    if (divider.hasPointerCapture(pointerId)) move((100 * (isMirrored() ? right - clientX : clientX - left)) / width);
+
+  let [pressedAt, isDragged] = [0, false];
+  divider.addEventListener("pointerdown", ({ pointerId, clientX }) => {
+    [pressedAt, isDragged] = [clientX, false];
+    divider.setPointerCapture(pointerId);
   });
-  divider.addEventListener("dblclick", () => move(undefined));
+  divider.addEventListener("pointermove", ({ pointerId, clientX }) => {
+    if (!divider.hasPointerCapture(pointerId)) return;
+    const { left, right, width } = bench();
+    isDragged ||= Math.abs(clientX - pressedAt) > CLICK_DISTANCE_MAX;
+    if (isDragged) move((100 * (isMirrored() ? right - clientX : clientX - left)) / width);
+  });
+  divider.addEventListener("click", () => {
+    if (isDragged) return;
+    if (!section.matches(".is-split")) move(SPLIT.max);
+    else move(share() === SPLIT.max ? SPLIT.min : undefined);
+  });
+
   divider.addEventListener("keydown", (event) => {
     const step = isMirrored() ? -SPLIT.step : SPLIT.step;
     const targets = new Map([["ArrowLeft", share() - step], ["ArrowRight", share() + step], ["Home", SPLIT.min], ["End", SPLIT.max], ["Enter", undefined]]);

@@ -105,6 +105,28 @@ onPage('an exercise runs, fails, shows its cluster, and replays from a link', ''
   await tab.waitForSelector('.exercise-timeline .is-selected');
 });
 
+onPage('the divider moves by dragging, with the keyboard, and by clicking', '', async (tab) => {
+  const divider = tab.getByRole('separator', { name: 'Width of the code' });
+  const share = async () => Number(await divider.getAttribute('aria-valuenow'));
+  await divider.hover();
+  const initial = await share();
+
+  for (const expected of [70, 30, initial]) {
+    await divider.click();
+    assert.equal(await share(), expected);
+  }
+
+  await divider.press('ArrowRight');
+  assert.equal(await share(), initial + 2);
+
+  await divider.hover();
+  const { x, y } = await divider.boundingBox();
+  await tab.mouse.down();
+  await tab.mouse.move(x - 100, y + 50);
+  await tab.mouse.up();
+  assert.ok(await share() < initial - 2 && await share() > 30);
+});
+
 onPage('a check shows no further progress until the browser has drawn a frame', '', async (tab) => {
   // This runtime never finishes a check, and lets the test report its progress.
   await tab.evaluate(() => {
