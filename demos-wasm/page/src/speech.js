@@ -3,6 +3,8 @@
 
 /** The time for which an announcement stays in the page, in milliseconds. */
 const ANNOUNCEMENT_TIME = 5000;
+/** The time without input after which the reader has finished typing, and rewinding, in milliseconds. */
+const [TYPING_PAUSE, REWIND_PAUSE] = [1500, 400];
 /** The paragraphs to announce. Those with a role are live regions themselves. */
 const SPOKEN = ".told p:not([role], [data-silent], [aria-hidden=true] *), .tools .try, .tools > .hint";
 
@@ -13,6 +15,14 @@ const SPOKEN = ".told p:not([role], [data-silent], [aria-hidden=true] *), .tools
 function spokenText(paragraph) {
   const parts = [...paragraph.childNodes].filter((part) => !(part instanceof Element && part.matches(".countdown")));
   return parts.map((part) => part.textContent).join("").trim().replace(/[^.?!…”]$/, "$&.");
+}
+
+/**
+ * The key tells a beat from the same words in the previous episode.
+ * @param {Element} paragraph
+ */
+function paragraphId(paragraph) {
+  return `${paragraph.getAttribute("data-key")} ${spokenText(paragraph)}`;
 }
 
 /**
@@ -36,8 +46,7 @@ function announceNarration(figure) {
     shown = new Set();
     return [...root.querySelectorAll(SPOKEN)].flatMap((paragraph) => {
       const text = spokenText(paragraph);
-      // The key tells a beat from the same words in the previous episode.
-      const id = `${paragraph.getAttribute("data-key")} ${text}`;
+      const id = paragraphId(paragraph);
       const isNew = text && !before.has(id) && !heardHints.has(id);
       (paragraph.matches(".hint:not([data-prompt])") ? heardHints : shown).add(id);
       return isNew ? [text] : [];
@@ -45,14 +54,39 @@ function announceNarration(figure) {
   };
   newSentences();
 
-  const observer = new MutationObserver((changes) => {
-    // A countdown changes in every frame.
-    if (changes.every(({ target }) => target.parentElement?.matches(".countdown"))) return;
+  const announce = () => {
     const textContent = newSentences().join(" ");
     if (!textContent) return;
     const announcement = region.appendChild(Object.assign(document.createElement("p"), { textContent }));
     setTimeout(() => announcement.remove(), ANNOUNCEMENT_TIME);
+  };
+
+  // Each key or step replaces the narration of the previous one, so only the state that the reader stops at is announced.
+  let postponed = 0;
+  const postpone = (/** @type {number} */ time) => {
+    clearTimeout(postponed);
+    postponed = window.setTimeout(() => {
+      postponed = 0;
+      announce();
+    }, time);
+  };
+  root.addEventListener("input", ({ target }) => target instanceof HTMLTextAreaElement && postpone(TYPING_PAUSE), true);
+
+  let position = Number(figure.getAttribute("data-position"));
+  const observer = new MutationObserver((changes) => {
+    const before = position;
+    position = Number(figure.getAttribute("data-position"));
+    if (position < before) {
+      // Rewinding often only removes beats, so those that remain are announced again.
+      for (const paragraph of root.querySelectorAll(".told p")) shown.delete(paragraphId(paragraph));
+      postpone(REWIND_PAUSE);
+    }
+
+    // The position and a countdown change in almost every frame.
+    const isRoutine = changes.every(({ target }) => target === figure || target.parentElement?.matches(".countdown"));
+    if (!isRoutine && !postponed) announce();
   });
+  observer.observe(figure, { attributeFilter: ["data-position"] });
   for (const part of root.querySelectorAll(".strip > :is(.story, .tools)")) {
     observer.observe(part, { subtree: true, childList: true, characterData: true });
   }
