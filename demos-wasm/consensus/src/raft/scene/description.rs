@@ -4,7 +4,7 @@ use super::tally::Tally;
 use super::{Cluster, View, members, ring, slots, tokens};
 use crate::raft::ghost::invariants::describe_violation;
 use crate::raft::node::log::count;
-use crate::raft::node::server::Server;
+use crate::raft::node::server::{Role, Server};
 use demos_engine::names::capital;
 use demos_engine::scene::drawing::Drawing;
 use demos_engine::scene::duration;
@@ -23,7 +23,10 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
         let tally = Tally::of(cluster, server).map(|tally| format!(", {} {}", tally.count(), tally.unit()));
         let timer = ring::timer(cluster, server).filter(|_| cluster.view == View::Votes);
         let timer = timer.map(|(left, _)| format!(", {} left", duration(left)));
-        let details: String = [tally, timer, log_summary(server)].into_iter().flatten().collect();
+        let terms = entry_terms(server).filter(|_| cluster.view == View::Logs);
+
+        let parts = [tally, votes_in_flight(cluster, server), timer, log_summary(server), terms];
+        let details: String = parts.into_iter().flatten().collect();
         drawing.describe(format!("{}: {role} in term {}{details}", server.id, server.term()));
     }
     if cluster.last_index().0 > 0 {
@@ -64,4 +67,56 @@ fn log_summary(server: &Server) -> Option<String> {
         None => server.log().snapshot().map(|_| "a snapshot".to_owned())?,
     };
     Some(format!(", log ends with {end} at index {last}, commit index {}", server.commit_index))
+}
+
+/// Counts a log's entries by term, as in `, storing 3 entries from term 1, 1 entry from term 4`.
+fn entry_terms(server: &Server) -> Option<String> {
+    let runs = server.log().entries().chunk_by(|one, next| one.term == next.term);
+    let counts: Vec<String> =
+        runs.map(|run| format!("{} from term {}", count(run.len()), run[0].term)).collect();
+    (!counts.is_empty()).then(|| format!(", storing {}", counts.join(", ")))
+}
+
+/// Counts the votes that a candidate was granted but hasn't received, which its tally omits.
+fn votes_in_flight(cluster: &Cluster<'_>, server: &Server) -> Option<String> {
+    let Role::Candidate { .. } = server.role else { return None };
+    let incoming = cluster.world.flights().iter().filter(|flight| flight.to == server.id);
+    let votes = incoming.filter(|flight| flight.message.grants() && flight.message.term() == server.term());
+
+    match votes.count() {
+        0 => None,
+        votes => Some(format!(", {votes} more in flight")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use demos_engine::player::{pace, parse_settings};
+    use demos_engine::scene::Arrangement;
+    use demos_engine::view::Html;
+
+    /// The static picture of a guided run, at the last note that contains `words`.
+    fn picture(demo: &str, settings: &str, words: &str) -> String {
+        let mut run = pace::guided(crate::registered(demo), &parse_settings(settings)).unwrap();
+        let step = run.records().iter().rposition(|it| it.note.as_ref().is_some_and(|it| it.contains(words)));
+        run.seek(step.unwrap() + 1);
+
+        let mut html = Html::new();
+        run.static_picture(Arrangement::Wide, run.now().0 * 1_000, &mut html);
+        html.as_str().to_owned()
+    }
+
+    #[test]
+    fn every_repaired_log_is_described_with_its_terms() {
+        let picture = picture("raft-log", "scenario=figure-7", "");
+        let terms =
+            "3 entries from term 1, 2 entries from term 4, 2 entries from term 5, 3 entries from term 6";
+        assert_eq!(picture.matches(terms).count(), 7, "{picture}");
+    }
+
+    #[test]
+    fn a_candidate_is_described_with_its_votes_in_flight() {
+        let picture = picture("raft-election", "scenario=leader-crash;seed=7", "on its way");
+        assert!(picture.contains("S5: candidate in term 2, 2 of 5 votes, 2 more in flight"), "{picture}");
+    }
 }
