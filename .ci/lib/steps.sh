@@ -269,11 +269,18 @@ check_pages() {
   if $is_full; then node "$1" "$scratch/book"; else node "$1" "$scratch/book" "${@:2}"; fi
 }
 
-# Check accessibility with axe-core.
+# Check accessibility with axe-core, and then what axe can't judge.
 # The sample is every demo and one page of most other kinds.
 step_accessibility() {
+  local layout
   check_pages tests/html/axe.mjs --two-views \
     --only '^(index|404|embed/|glossary/|module-5\.2-|playground/(index|raft-election/))'
+  for layout in book reference; do
+    site_gen init --layout "$layout" "$scratch/starter-$layout"
+    site_gen build --strict --demos built-in "$scratch/starter-$layout"
+    check node tests/html/axe.mjs "$scratch/starter-$layout/dist" --two-views --only '^(?!embed/|playground/)'
+  done
+  check node tests/html/accessibility.mjs "$scratch/book"
 }
 
 # Check zoom, forced colors and reduced motion.

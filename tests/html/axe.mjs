@@ -1,5 +1,5 @@
 // Looks for barriers with axe-core: every page of a built site, in light and dark, wide and narrow, with every demo
-// alive and every answer open; and what opens: the menus, search with and without results, the question before all
+// alive and every answer open, at the start and the end of each lesson; and what opens: the menus, search with and without results, the question before all
 // progress is cleared, a demo that plays, and each of its tabs. Whatever axe finds fails, however little it thinks of it.
 //
 //   node tests/html/axe.mjs DIST [--only REGEX] [--two-views]
@@ -117,16 +117,6 @@ const STATES = [
 // Runs in the page.
 async function barriers(selector) {
   const { violations } = await globalThis.axe.run(selector ?? document, { resultTypes: ['violations'] });
-  // A node of a demo is labelled with its name; what else is written on it is its state, which its accessible name
-  // tells in more words and another order. So the label is what that name has to begin with.
-  const beginsWithItsLabel = ({ target }) => {
-    const node = document.querySelector(target.at(-1));
-    const label = node.matches(':is(.demo-ring, .demo-scene, .demo-drawing) .node') && node.querySelector('.demo-ring .name, :is(.demo-scene, .demo-drawing) text')?.textContent;
-    return Boolean(label) && node.getAttribute('aria-label').startsWith(label);
-  };
-  for (const violation of violations.filter(({ id }) => id === 'label-content-name-mismatch')) {
-    violation.nodes = violation.nodes.filter((node) => !beginsWithItsLabel(node));
-  }
   return violations;
 }
 
@@ -134,6 +124,27 @@ async function check(page, name, state) {
   await page.goto(pathToFileURL(join(dist, name)).href);
   await liven(page);
   await judge(page, `${name} ${state}`);
+
+  const lessons = await page.locator('figure[data-live]:has(.player)').all();
+  for (const figure of lessons) await finish(figure);
+  if (lessons.length > 0) await judge(page, `${name} finished ${state}`, 'figure[data-live]');
+}
+
+/** Plays a demo to the end of its lesson. A demo without a slider stays as it is. */
+async function finish(figure) {
+  await figure.evaluate(async (element) => {
+    const frame = () => new Promise(requestAnimationFrame);
+    element.scrollIntoView({ behavior: 'instant' });
+    element.querySelector('.answers button')?.click();
+    element.querySelector('.bar > .main')?.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+    await frame();
+
+    const slider = element.querySelector('[data-do=seek]');
+    if (!slider) return;
+    slider.value = slider.max;
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+    await frame();
+  });
 }
 
 async function judge(page, state, selector) {

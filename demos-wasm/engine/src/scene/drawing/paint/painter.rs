@@ -35,6 +35,8 @@ pub(crate) struct Painter<'a> {
     pub(crate) has_buttons: bool,
     pub(crate) has_text_boxes: bool,
     pub(crate) has_switches: bool,
+    /// Whether an actor is being painted, whose labels are the text of one button.
+    pub(crate) is_in_actor: bool,
     /// The origin of the SVG group that is being painted, in the drawing's coordinates.
     pub(crate) origin: Point,
     /// The areas that messages and floating labels avoid.
@@ -92,6 +94,10 @@ impl Painter<'_> {
             width,
             text
         );
+        // Without a space, a button's labels join into words that its name lacks, as in "Replica 1leader".
+        if self.is_in_actor {
+            put!(self.html, " ");
+        }
 
         let area = Rect::around(center.offset(self.origin.x, self.origin.y), width, style.font);
         self.geometry.area(AreaKind::Text, area, || text.clone());

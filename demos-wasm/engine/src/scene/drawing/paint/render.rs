@@ -21,9 +21,10 @@ impl Drawing {
     fn opening_tag(&self, painter: &Painter<'_>, class: &str, description: &str) -> Html {
         let stage = painter.stage;
         let mut svg = Html::new();
+        // Released packs share `drawing.css` and keep their look, so `data-contrast` selects the rules that came later.
         put!(
             svg,
-            "<svg class=\"demo-drawing {}{}{}{}\" viewBox=\"0 0 {} {}\" role=\"{}\" aria-label=\"{}\">",
+            "<svg class=\"demo-drawing {}{}{}{}\" viewBox=\"0 0 {} {}\" data-contrast role=\"{}\" aria-label=\"{}\">",
             self.arrangement().class(),
             class,
             if stage.view.overlay.is_choosing { " choosing" } else { "" },
@@ -152,6 +153,7 @@ impl Drawing {
             has_buttons: false,
             has_text_boxes: false,
             has_switches: false,
+            is_in_actor: false,
             origin: ORIGIN,
             occupied: Vec::new(),
             badges: Vec::new(),
@@ -331,7 +333,10 @@ fn paint_actor(painter: &mut Painter<'_>, actor: &Actor) {
     let kind = AreaKind::Actor { node: actor.node, is_round };
     painter.geometry.area(kind, area, || painter.stage.title(actor.node));
     painter.obstacles.push(Obstacle { area, is_round, is_solid: true });
+
+    painter.is_in_actor = true;
     paint_and_record_caption(painter, actor, &|painter| painter.actor(actor));
+    painter.is_in_actor = false;
 }
 
 /// Runs `paint`, and records what it adds beside the actor as the actor's caption.
