@@ -15,6 +15,7 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { chromium } from 'playwright-core';
 import { CHROMIUM } from '../chromium.mjs';
+import { openLab } from './embedding.mjs';
 
 const SIZES = { wide: { width: 1280, height: 900 }, narrow: { width: 390, height: 664 } };
 
@@ -108,7 +109,8 @@ const STATES = [
     look: 'figure[data-demo]',
     open: async (page) => {
       await alive(page, page.locator('figure[data-demo]'));
-      for (const command of ['lab', 'more']) await page.click(`figure[data-demo] [data-do="${command}"]`);
+      await openLab(page);
+      await page.click('figure[data-demo] [data-do="more"]');
       await page.locator('figure[data-demo] .lab').first().waitFor();
     },
   },
@@ -125,12 +127,12 @@ async function check(page, name, state) {
   await liven(page);
   await judge(page, `${name} ${state}`);
 
-  const lessons = await page.locator('figure[data-live]:has(.player)').all();
+  const lessons = await page.locator('figure[data-live]').all();
   for (const figure of lessons) await finish(figure);
   if (lessons.length > 0) await judge(page, `${name} finished ${state}`, 'figure[data-live]');
 }
 
-/** Plays a demo to the end of its lesson. A demo without a slider stays as it is. */
+/** Plays a demo to the end of its lesson. A diagram editor has no slider, and only gets an answer. */
 async function finish(figure) {
   await figure.evaluate(async (element) => {
     const frame = () => new Promise(requestAnimationFrame);
