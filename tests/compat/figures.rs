@@ -49,12 +49,23 @@ fn element(url: &Url) -> Option<&'static str> {
     Some(&page[page[..id].rfind('<')?..])
 }
 
+/// Skips the empty elements that precede a figure, and carry its labels and its former id.
+fn skip_anchors(mut html: &str) -> &str {
+    while html.starts_with("<span id=")
+        && let Some((_, rest)) = html.split_once('>')
+        && let Some(rest) = rest.strip_prefix("</span>")
+    {
+        html = rest.trim_start();
+    }
+    html
+}
+
 /// Follows forwarded anchors as `moved.js` does, and returns the lesson of the figure that they end at.
 fn lesson_at(mut url: Url) -> Option<String> {
     for _ in 0..=FORWARDS_MAX {
         let html = element(&url)?;
         if attribute(html, "class") != Some("moved") {
-            return lesson(html);
+            return lesson(skip_anchors(html));
         }
         let link = &html[html.find("<a ")?..];
         url = url.join(attribute(link, "href")?).unwrap();
