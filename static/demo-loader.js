@@ -128,7 +128,7 @@
     if (waiting.delete(figure) && addresses[figure.dataset.family]) mount(figure);
   };
   const startNamed = () => {
-    const [, name, run] = /^#demo:([^:]+)(:.*)/.exec(location.hash) ?? [];
+    const [, name = "", run] = /^#demo:([^:]+)(:.*)/.exec(location.hash) ?? [];
     const figure = figures.find(({ id, dataset }) => id === name || dataset.formerId === name) ?? figures.find(({ dataset }) => dataset.demo === name);
     if (!figure) return;
     if (figure.id !== name) history.replaceState(history.state, "", `#demo:${figure.id}${run}`);

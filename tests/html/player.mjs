@@ -98,6 +98,13 @@ test('the verdict of a comparison shows all of the second outcome in a tall wind
   assert.ok(await figure.locator('.other-story').evaluate((story) => story.scrollHeight - story.clientHeight) <= 2);
 });
 
+test('a page that is opened without a link to a demo keeps its URL and its place', async (context) => {
+  const page = await browser.newPage();
+  context.after(() => page.close());
+  await page.goto(pathToFileURL(resolve(process.argv[2], LESSON, 'index.html')).href);
+  assert.deepEqual(await page.evaluate(() => [location.hash, scrollY]), ['', 0]);
+});
+
 test('after a link to a demo, Tab continues in that demo', async (context) => {
   const page = await browser.newPage();
   context.after(() => page.close());
