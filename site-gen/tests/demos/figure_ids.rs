@@ -2,7 +2,7 @@
 
 use site_gen::{Generated, Severity};
 
-use crate::support::generated::{article, assert_shows, only, place, site};
+use crate::support::generated::{article, assert_shows, file_text, only, place, site};
 
 /// A page with a copy of the lock demo for each label.
 fn locks(text: &str, labels: &[&str]) -> Generated {
@@ -71,4 +71,10 @@ fn a_mistyped_flag_in_a_share_link_is_reported() {
         assert_eq!(warning.severity, Severity::Warning);
         assert!(warning.hint.as_ref().unwrap().contains(hint), "{warning:?}");
     }
+}
+
+#[test]
+fn the_playground_links_to_the_id_of_the_first_figure() {
+    let site = site("playground = true", "```demo {#lock-2}\nid = \"lock\"\n```", &[]);
+    assert!(file_text(&site, "playground/index.html").contains("href=\"../index.html#lock-2\""));
 }

@@ -139,10 +139,11 @@ impl Shared<'_> {
 fn lessons<'a>(from: &str, demo: &UsedDemo<'a>) -> Vec<LinkTo<'a>> {
     let id = demo.entry.id();
     let listed = demo.pages.iter().copied().filter(|page| !page.is_hidden());
-    listed
-        .map(|page| LinkTo {
-            title: page.title.as_str().into(),
-            url: format!("{}#{id}", relative_url(from, &page.url)),
-        })
-        .collect()
+    let links = listed.filter_map(|page| {
+        let mut fences = page.document.as_ref()?.fences.iter();
+        let figure = fences.find(|fence| fence.demo.as_ref().is_some_and(|shown| shown.id == id))?;
+        let url = format!("{}#{}", relative_url(from, &page.url), figure.demo_ids.id);
+        Some(LinkTo { title: page.title.as_str().into(), url })
+    });
+    links.collect()
 }
