@@ -57,6 +57,19 @@ fn labeled_items_are_numbered_by_kind_and_references_show_their_numbers() {
 }
 
 #[test]
+fn a_mention_ends_with_the_longest_label_that_it_has() {
+    let figures = ["fig-2", "fig-2.1"].map(|label| RING.replace("fig-ring", label));
+    let site = site(&["@fig-2. @fig-2.1. @fig-2-like @fig-21 図@fig-2を", &figures[0], &figures[1]], &[]);
+    assert_has(&text(&site, "index.html"), &["Figure 1. Figure 2. @fig-2-like @fig-21 図Figure 1を"]);
+}
+
+#[test]
+fn a_quarto_figure_block_is_reported_with_the_supported_syntax() {
+    let site = site(&["::: {#fig-a}\n![A](ring.svg)\n\nFive\n:::"], &[]);
+    assert_has(only(&site.report, "unsupported").hint.as_ref().unwrap(), &["{#fig-name}"]);
+}
+
+#[test]
 fn an_image_is_described_once() {
     for (markdown, html, caption) in [
         ("![A ring](ring.svg \"Five\"){#fig-a width=50%}", "alt=\"A ring\" width=\"50%\"", "Figure 1. Five"),
@@ -183,6 +196,7 @@ fn text_that_only_resembles_a_reference_is_unchanged_and_unreported() {
 fn an_invisible_link_or_an_unnumbered_caption_gets_a_note() {
     for (markdown, rule) in [
         ("[](#elections)", "link-syntax"),
+        ("![A[^n]](ring.svg){#fig-a}\n\n[^n]: B", "ignored-setting"),
         ("Text ![A](ring.svg){#fig-a}, [](#fig-a)", "link-syntax"),
         (&format!("{TABLE}\n: Votes {{#tbl-a}}"), "ignored-setting"),
         (&format!(": Votes {{#tbl-a}}\n\n{TABLE}"), "ignored-setting"),

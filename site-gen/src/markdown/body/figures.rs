@@ -152,13 +152,21 @@ impl Walker<'_> {
         self.piece(Piece::Html(Piece::CAPTION_END.to_owned()));
     }
 
-    /// Reports a table's label that is shown as text, because its caption is in the wrong place.
-    pub(super) fn report_stray_caption(&mut self, text: &str, span: &Range<usize>) {
-        if text.ends_with('}') && text.contains("{#tbl-") && !self.is_verbatim() {
-            let message = "this caption gets no number; put it below its table, after a blank line, as in `: Votes {#tbl-votes}`";
-            self.body
-                .problems
-                .push(Problem::warning("ignored-setting", span.clone(), message.to_owned()).note());
-        }
+    /// Reports a label that is shown as text, because it follows neither an image nor a table.
+    pub(super) fn report_stray_label(&mut self, text: &str, span: &Range<usize>) {
+        let Some((_, list)) = attributes::split_trailing_braces(text) else { return };
+        let message = match attributes::id(list).and_then(CaptionKind::of) {
+            Some(_) if self.is_verbatim() => return,
+            Some(CaptionKind::Figure) => {
+                "this label is shown as text; put it after an image that is alone in its paragraph, \
+                and has no footnote in its caption"
+            }
+            Some(CaptionKind::Table) => {
+                "this caption gets no number; put it below its table, after a blank line, as in \
+                `: Votes {#tbl-votes}`"
+            }
+            None => return,
+        };
+        self.body.problems.push(Problem::warning("ignored-setting", span.clone(), message.to_owned()).note());
     }
 }

@@ -73,17 +73,22 @@ fn mention(text: &str, at: usize, known_labels: &[String]) -> Option<(Range<usiz
         return None;
     }
 
-    let word = text[at + 1..].split(|c: char| !c.is_alphanumeric() && !matches!(c, '-' | '_')).next()?;
-    let (prefix, name) = word.trim_end_matches('-').split_once('-')?;
-    let word = format!("{}-{name}", prefix.to_ascii_lowercase());
-    CaptionKind::of(&word)?;
+    let (prefix, rest) = text[at + 1..].split_at_checked("fig-".len())?;
+    let prefix = prefix.to_ascii_lowercase();
 
-    // Chinese, Japanese and Korean put no space after a label.
-    let ascii = word.split(|c: char| !c.is_ascii()).next()?;
-    let is_known = |label: &str| known_labels.iter().any(|known| known == label);
-    let label = if !is_known(&word) && is_known(ascii) { ascii } else { &word };
+    // Punctuation may follow a label or be part of it, and Chinese, Japanese and Korean put no space after one.
+    let ends_word = |after: &str| {
+        !after.trim_start_matches(['-', '_']).starts_with(|next: char| next.is_ascii_alphanumeric())
+    };
+    let known_names = known_labels.iter().filter_map(|label| label.strip_prefix(&prefix));
+    let known = known_names
+        .filter(|name| rest.strip_prefix(name).is_some_and(ends_word))
+        .max_by_key(|name| name.len());
+    let word = rest.split(|c: char| !c.is_alphanumeric() && !matches!(c, '-' | '_')).next()?;
+    let label = prefix + known.unwrap_or(word.trim_end_matches('-'));
+    CaptionKind::of(&label)?;
 
     let end = at + 1 + label.len();
     let is_bracketed = text[..at].ends_with('[') && text[end..].starts_with(']');
-    Some((if is_bracketed { at - 1..end + 1 } else { at..end }, label.to_owned()))
+    Some((if is_bracketed { at - 1..end + 1 } else { at..end }, label))
 }

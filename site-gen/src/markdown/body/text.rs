@@ -102,7 +102,7 @@ impl<'a> Walker<'a> {
         }
         let text = without_icons.as_deref().unwrap_or(&text[taken..]);
         self.report_attribute_list(text, span);
-        self.report_stray_caption(text, span);
+        self.report_stray_label(text, span);
 
         if self.links > 0 || self.is_inside("a") {
             return self.plain(text);

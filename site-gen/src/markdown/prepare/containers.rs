@@ -13,7 +13,10 @@ use crate::markdown::shortcode::{Pane, Shortcode};
 use crate::markdown::source::blocks::Delimiter;
 use crate::markdown::source::code::{Code, Nesting};
 use crate::markdown::source::lines::{INDENTATION, column, continued, prefix_length};
-use crate::markdown::{AlertKind, DEPTH_MAX, Problem, attributes};
+use crate::markdown::{AlertKind, CaptionKind, DEPTH_MAX, Problem, attributes};
+
+const CAPTION_HINT: &str =
+    "to number it, write `![Caption](a.png){#fig-name}`, or `: Caption {#tbl-name}` below a table";
 
 /// The containers around the current line.
 pub(super) struct Containers {
@@ -160,9 +163,8 @@ impl<'a> Scanner<'a> {
         let name =
             content.strip_prefix("///").and_then(|rest| rest.trim_start_matches('/').split('|').next());
         if name.is_some_and(|name| matches!(name.trim(), "caption" | "figure-caption" | "table-caption")) {
-            let message = "this caption is shown as ordinary text; to number it, write `![Caption](a.png){#fig-name}`, \
-                           or `: Caption {#tbl-name}` below a table";
-            let problem = Problem::warning("ignored-setting", place.clone(), message.to_owned());
+            let message = format!("this caption is shown as ordinary text; {CAPTION_HINT}");
+            let problem = Problem::warning("ignored-setting", place.clone(), message);
             self.prepared.problems.push(problem.one_of("caption blocks").note());
         }
     }
@@ -327,10 +329,12 @@ impl<'a> Scanner<'a> {
 
         let place = self.at..self.at + 1;
         let problem = Problem::warning("unsupported", place, format!("unknown admonition type `{name}`"));
-        let problem = problem.hint(&format!(
-            "its content is still shown; {}",
-            definition_hint(name.trim_matches(['{', '}', '.']))
-        ));
+        // Quarto puts a figure or a table in a block with its label.
+        let advice = match name.strip_prefix("{#").and_then(CaptionKind::of) {
+            Some(_) => CAPTION_HINT.to_owned(),
+            None => definition_hint(name.trim_matches(['{', '}', '.'])),
+        };
+        let problem = problem.hint(&format!("its content is still shown; {advice}"));
         // The plural of a known name, such as `notes`, gets a warning instead of a note.
         let is_typo = admonitions::style_of_name(name.trim_end_matches('s')).is_some();
         // `::: div` and `::: section` only affect layout, so they are not reported.
