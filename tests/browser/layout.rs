@@ -668,3 +668,29 @@ fn long_names_break_in_navigation_contents_and_breadcrumbs() {
         assert_eq!(browser.script(below).await, 0, "the slash stands on a line of its own");
     });
 }
+
+#[test]
+fn the_html_of_a_readme_is_laid_out_as_on_github() {
+    let page = "# Title\n\n<img src=a.svg alt=first width=40>\n<img src=a.svg alt=second width=40>\n\n\
+         [![outside](a.svg)](https://example.org/)\n\n[![inside](a.svg)](#title)\n\n\
+         <table><tr><th>a<th align=right>b<td align=center valign=middle>c<tr align=right><th>d<td>e</table>\n";
+    let image = "<svg xmlns='http://www.w3.org/2000/svg' width='400' height='200'/>";
+    let site = Project::of(&[("README.md", page), ("a.svg", image)]).generate();
+    let server = served(&site.output, Mount::untouched("docs"));
+    let url = server.url().to_string();
+
+    in_browser(|browser| async move {
+        browser.become_phone(390, 664).await;
+        browser.open(&url).await;
+        let script = "
+            const image = (alt) => document.querySelector(`[alt=${alt}]`);
+            const height = (alt) => image(alt).closest('p').offsetHeight;
+            const cells = [...document.querySelectorAll('th, td')].map((cell) => getComputedStyle(cell));
+            return [
+              image('second').y - image('first').y, height('outside') - height('inside'),
+              cells.map(({ textAlign }) => textAlign.replace('-webkit-', '')), cells[2].verticalAlign,
+            ]";
+        let alignments = ["start", "right", "center", "right", "right"];
+        assert_eq!(browser.script(script).await, serde_json::json!([0, 0, alignments, "middle"]));
+    });
+}

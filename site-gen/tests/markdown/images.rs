@@ -105,3 +105,11 @@ fn missing_alt_text_is_reported_unless_the_image_is_decorative() {
     ]);
     assert_eq!(place(only(&site.build_to_disk(), "image-alternative")), (3, 5));
 }
+
+#[test]
+fn a_size_may_end_in_a_semicolon() {
+    let page = "<img src=a.png alt=a width=\"75px;\" height=\"50px;\"> <img src=a.png alt=b width=\"20%;\">";
+    let site = native("", page, &[("content/a.png", "")]);
+    assert_contains(site.text("index.html"), &["width=\"75\" height=\"50\"", "width=\"20%\""]);
+    assert_eq!(site.problems(), []);
+}

@@ -3,6 +3,7 @@
 use crate::support::Project;
 use crate::support::minimal_theme::{MDX_PAGE, MKDOCS_PAGE, check, check_in, page, project};
 use crate::support::page::{PLAIN, Page, VITEPRESS_CONFIG};
+use crate::support::site_in_memory::{assert_contains, assert_lacks, built, home_article};
 
 #[test]
 fn a_placeholder_that_resembles_a_component_is_text() {
@@ -93,4 +94,33 @@ fn a_url_in_html_is_escaped_once() {
             expected_messages,
         );
     }
+}
+
+#[test]
+fn a_placeholder_named_like_an_element_is_text_unless_it_is_closed() {
+    let text = "# Logs\n\nWait <time>, then copy <source> to <address> from <table> or <main>.\n\n\
+                <b>Until <time></b>, we met at <time>10:00</time>.\n\nSee <table><tr><td>one cell\n";
+    let site = built(&[("README.md", text)]).passing_strict();
+
+    let placeholders =
+        "Wait &lt;time&gt;, then copy &lt;source&gt; to &lt;address&gt; from &lt;table&gt; or &lt;main&gt;.";
+    let elements = ["<b>Until &lt;time&gt;</b>", "<time>10:00</time>", "<table><tr><td>one cell"];
+    assert_contains(home_article(&site), &[&[placeholders][..], &elements].concat());
+    assert_eq!(site.of_rule("unknown-tag").len(), 6);
+}
+
+#[test]
+fn images_share_a_row_unless_a_blank_line_separates_them() {
+    let article = |text: &str| {
+        home_article(&built(&[("README.md", &format!("# Beds\n\n{text}\n")), ("a.png", "")])).to_owned()
+    };
+    for row in [
+        "<img src=a.png>\n<img src=a.png>",
+        "<a href=a.png>\n<img src=a.png>\n</a>\n<!-- b -->\n<img src=a.png>",
+    ] {
+        let html = article(row);
+        let wrapped = html.split_once("<div data-flow=\"text\">").unwrap().1.split_once("</div>").unwrap().0;
+        assert_eq!(wrapped.matches("<img").count(), 2, "{html}");
+    }
+    assert_lacks(&article("<img src=a.png>\n\n<img src=a.png>"), &["data-flow"]);
 }

@@ -161,6 +161,15 @@ const OPAQUE: &[&str] =
 const END_OPTIONAL: &[&str] =
     &["p", "li", "dt", "dd", "td", "th", "tr", "tbody", "thead", "tfoot", "rt", "rp"];
 
+/// Elements whose names also stand for values in commands, as in `ping <address>`.
+const PLACEHOLDERS: &str = "address area article button caption data dialog dir figure footer header label main map menu \
+    output progress search section slot source table time track var";
+
+/// Whether an element's name may be a placeholder in a sentence.
+pub(in crate::markdown) fn may_be_placeholder(name: &str) -> bool {
+    PLACEHOLDERS.split(' ').any(|known| known == name)
+}
+
 /// Classifies an element by its lowercase name.
 pub(in crate::markdown) fn verdict(name: &str) -> Verdict {
     if ALLOWED.contains(&name) {

@@ -14,7 +14,7 @@ mod tokenizer;
 
 pub(super) use self::elements::{
     Verdict, diagnostic_group, end_is_optional, ends, hides_content, is_document_structure, is_heading,
-    is_opaque, is_phrasing, is_presentation, is_void, verdict,
+    is_opaque, is_phrasing, is_presentation, is_void, may_be_placeholder, verdict,
 };
 pub(super) use self::frame::frame;
 pub(crate) use self::plain_text::PlainText;

@@ -54,6 +54,15 @@ struct Open {
     span: Range<usize>,
     /// The pieces that close the element.
     end: Vec<Piece>,
+    placeholder: Option<Placeholder>,
+}
+
+/// A start tag in a sentence, such as `<time>`, which is shown as text unless it has an end tag.
+#[derive(Debug)]
+struct Placeholder {
+    /// The index of the tag's piece.
+    piece: usize,
+    written: String,
 }
 
 impl RawHtml {
@@ -73,6 +82,9 @@ impl Walker<'_> {
     pub(in crate::markdown) fn close_html(&mut self) {
         let depth = self.html.depth;
         while let Some(open) = self.html.open.pop_if(|open| open.depth >= depth) {
+            if self.show_as_placeholder(&open) {
+                continue;
+            }
             if !html::end_is_optional(&open.name) && !open.name.starts_with(CONTAINER) {
                 let effect =
                     if html::hides_content(&open.name) { ", so it hides the text after it" } else { "" };
@@ -88,6 +100,22 @@ impl Walker<'_> {
 
         self.html.skipped_element = None;
         self.html.depth = depth.saturating_sub(1);
+    }
+
+    /// Replaces the start tag of an element that was never closed with its text, if it is a placeholder. Returns whether
+    /// it was.
+    fn show_as_placeholder(&mut self, open: &Open) -> bool {
+        let Some(Placeholder { piece, written }) = &open.placeholder else { return false };
+        let Some([start, content @ ..]) = self.body.pieces.get_mut(*piece..) else { return false };
+        // A table that has cells is a real one.
+        let is_cell = |piece: &Piece| matches!(piece, Piece::Html(tag) if tag == "</td>" || tag == "</th>");
+        if content.iter().any(is_cell) {
+            return false;
+        }
+
+        *start = Piece::Markdown(Event::Text(written.clone().into()));
+        self.report_placeholder(written, open.span.clone());
+        true
     }
 
     /// Sanitizes raw HTML and adds it to the body. `is_block` is true for an HTML block, which may contain whole lines
@@ -127,8 +155,16 @@ impl Walker<'_> {
             // A declaration that text is Markdown lasts only until the next HTML block.
             self.html.holds_markdown = false;
         }
+
+        let start = self.body.pieces.len();
+        let is_row = is_block && self.html.depth == 0 && self.html.open.is_empty() && is_image_row(&tokens);
         for (token, range) in tokens {
             self.token(token, raw, range, is_block);
+        }
+        // Without a wrapper, each image would be a row of the page's grid.
+        if is_row && self.html.open.is_empty() {
+            self.body.pieces.insert(start, Piece::Html("<div data-flow=\"text\">".to_owned()));
+            self.piece(Piece::Html("</div>\n".to_owned()));
         }
     }
 
@@ -216,7 +252,8 @@ impl Walker<'_> {
                 }
 
                 let name = if *kind == ContainerKind::CodeTabs { CODE_TABS } else { CONTAINER };
-                self.html.open.push(Open { name: name.to_owned(), depth: self.html.depth, span, end });
+                let depth = self.html.depth;
+                self.html.open.push(Open { name: name.to_owned(), depth, span, end, placeholder: None });
             }
             Some((Marker::End, _)) => {
                 let depth = self.html.depth;
@@ -301,6 +338,7 @@ impl Walker<'_> {
             return;
         }
 
+        let may_be_placeholder = !is_block && tag.is_bare() && html::may_be_placeholder(&tag.name);
         match html::verdict(&tag.name) {
             Verdict::Text if self.is_component(tag) => self.component(tag, span, is_block),
             Verdict::Text => {
@@ -308,11 +346,15 @@ impl Walker<'_> {
                 self.body.words += 1;
                 self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
             }
+            _ if may_be_placeholder && !self.has_end_tag(&tag.name) && tag.name != "table" => {
+                self.report_placeholder(tag.source, span);
+                self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
+            }
             // `<template>` marks a component's slot. Omit the tag but render its content, like the rest of the
             // component's content.
             Verdict::Drop if tag.name == "template" && self.options.dialect.has_components => {}
             Verdict::Drop => self.drop(tag, span),
-            Verdict::Keep => self.keep(tag, span),
+            Verdict::Keep => self.keep(tag, span, may_be_placeholder),
             Verdict::Unwrap => {}
         }
     }
@@ -409,7 +451,7 @@ impl Walker<'_> {
     }
 
     /// Adds the sanitized start tag of an allowed element, and records the pieces that will close it.
-    fn keep(&mut self, tag: &Tag<'_>, span: Range<usize>) {
+    fn keep(&mut self, tag: &Tag<'_>, span: Range<usize>, may_be_placeholder: bool) {
         self.close_implied_by(&tag.name);
         // Skip a nested heading, because a browser would close the outer heading and then match its end tag to an
         // enclosing element.
@@ -427,12 +469,15 @@ impl Walker<'_> {
         self.report_removed_styling(tag, &removed, &classes, &span);
         self.body.ids.extend(tag.attribute("id").or_else(|| tag.attribute("name")).map(authors_id));
 
+        let placeholder = may_be_placeholder
+            .then(|| Placeholder { piece: self.body.pieces.len(), written: tag.source.to_owned() });
         let Some(end) = self.write_element_start(tag, written, &classes, &span) else { return };
         let is_empty_wrapper = matches!(tag.name.as_str(), "div" | "span") && tag.source.ends_with("/>");
         if is_empty_wrapper || self.is_self_closed_embed(tag, &span) {
             self.body.pieces.extend(end);
         } else if !html::is_void(&tag.name) {
-            self.html.open.push(Open { name: tag.name.clone(), depth: self.html.depth, span, end });
+            let depth = self.html.depth;
+            self.html.open.push(Open { name: tag.name.clone(), depth, span, end, placeholder });
         }
     }
 
@@ -671,6 +716,9 @@ impl Walker<'_> {
         }
 
         while let Some(open) = self.html.open.pop() {
+            if open.name != name && self.show_as_placeholder(&open) {
+                continue;
+            }
             self.body.pieces.extend(open.end);
             if open.name == name {
                 break;
@@ -678,11 +726,35 @@ impl Walker<'_> {
         }
     }
 
+    fn report_placeholder(&mut self, written: &str, span: Range<usize>) {
+        self.report_literal_tag(format!("`{written}` has no closing tag"), span);
+    }
+
     fn unknown_tag(&mut self, written: &str, span: Range<usize>) {
-        let problem = Problem::warning("unknown-tag", span, format!("`{written}` is not an HTML element"));
+        self.report_literal_tag(format!("`{written}` is not an HTML element"), span);
+    }
+
+    fn report_literal_tag(&mut self, message: String, span: Range<usize>) {
+        let problem = Problem::warning("unknown-tag", span, message);
         let problem = problem.hint("it is shown as text; format it as `code` if that is what you intended");
         self.body.problems.push(problem.one_of("unknown tags").note());
     }
+}
+
+/// Whether an HTML block has several images, and otherwise only inline markup, such as their links.
+fn is_image_row(tokens: &[(Token<'_>, Range<usize>)]) -> bool {
+    let is_inline = |name: &str| html::is_phrasing(name) || name == "source";
+    let mut images = 0;
+    for (token, _) in tokens {
+        match token {
+            Token::Open(tag) if tag.name == "img" => images += 1,
+            Token::Open(Tag { name, .. }) | Token::Close(name) if is_inline(name) => {}
+            Token::Text(text) if text.trim_ascii().is_empty() => {}
+            Token::Comment => {}
+            _ => return false,
+        }
+    }
+    images > 1
 }
 
 /// The class of a link or image that a component wrote, with the characters that need no escaping.

@@ -36,8 +36,9 @@ impl ImageLayout {
         let mut layout = Self::default();
         let first = |name: &str| attributes.iter().find(|(key, _)| *key == name).map(|(_, value)| *value);
         for name in ["width", "height", "align"] {
+            // Browsers ignore what follows a size, so authors often write `width="75px;"` as in a style.
             if let Some(value) = first(name).filter(|value| !value.is_empty())
-                && layout.apply(name, value).is_none()
+                && layout.apply(name, value.split(';').next().unwrap_or(value)).is_none()
             {
                 layout.ignored.push(format!("{name}={value}"));
             }
