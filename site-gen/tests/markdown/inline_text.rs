@@ -108,3 +108,19 @@ fn inline_marks_are_parsed_if_their_extension_is_enabled() {
     let plain = "a == b == c, C++ and C++, 2^8 or 2^9, https://a.org/~b/~c, `==d==`\n\n```\n==e==\n```\n";
     check_in(tool, plain, &[], &["<mark", "<kbd", "<sup", "<sub"], &[]);
 }
+
+#[test]
+fn two_hyphens_in_a_command_are_not_a_dash() {
+    let commands = [
+        "podman exec -it web -- ls",
+        "git checkout -- notes",
+        "run *build* -- --watch",
+        "tool -v *now* -- go",
+    ];
+    let prose = "Rain -- at last\nrake -v\n\nA `pump`-based plan -- at last";
+    let site = native("", &format!("{}\n\n{prose}", commands.join("\n\n")), &[]);
+
+    let words = site.words("index.html");
+    commands.iter().for_each(|command| assert_contains(&words, &[&command.replace('*', "")]));
+    assert_contains(&words, &["Rain – at last", "plan – at last"]);
+}

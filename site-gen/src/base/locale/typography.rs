@@ -1,7 +1,8 @@
 //! Converts ASCII punctuation to typographic quotes, apostrophes, dashes, and ellipses.
 //!
 //! Authors write `"`, `'`, `--`, `---`, and `...`, and readers see the marks of the site's language. Code is never
-//! changed, and neither is text that only looks like punctuation: `--flag`, `5'10"`, `'90s`, `../path`.
+//! changed, and neither is text that only looks like punctuation: `--flag`, `5'10"`, `'90s`, `../path`, and the
+//! `--` in a command.
 
 use pulldown_cmark::{CowStr, Event, Tag, TagEnd};
 
@@ -34,6 +35,9 @@ const QUOTES: [(&str, [&str; 2], [&str; 2]); 12] = [
 /// The HTML elements whose text keeps its ASCII punctuation.
 const VERBATIM: [&str; 7] = ["code", "kbd", "pre", "samp", "script", "style", "var"];
 
+/// The programs whose arguments often include `--` and no other option.
+const PROGRAMS: [&str; 8] = ["cargo", "docker", "git", "kubectl", "npm", "npx", "pnpm", "yarn"];
+
 impl Typography {
     /// Returns the quotation marks for a language tag, such as `en` or `de-CH`. Falls back to English.
     pub fn of(language: &str) -> Self {
@@ -47,7 +51,7 @@ impl Typography {
     /// Applies typographic punctuation to a standalone text, such as a title.
     #[must_use]
     pub fn text(self, text: &str) -> String {
-        Typesetter::new(self).set(text, None)
+        Typesetter { is_command: is_command(text), ..Typesetter::new(self) }.set(text, None)
     }
 
     /// Applies typographic punctuation to all text in a page's Markdown events. A quotation ends at the end of its
@@ -56,7 +60,9 @@ impl Typography {
         let mut setter = Typesetter::new(self);
         let mut verbatim = 0usize;
 
-        for index in 0..events.len() {
+        let commands = in_commands(events);
+        for (index, is_command) in commands.into_iter().enumerate() {
+            setter.is_command = is_command;
             let after = events.get(index + 1).and_then(first_character);
             match &mut events[index] {
                 Event::Text(text) if verbatim == 0 => {
@@ -88,6 +94,36 @@ impl Typography {
     }
 }
 
+/// Returns whether each event is in a line that looks like a command.
+fn in_commands(events: &[Event<'_>]) -> Vec<bool> {
+    let is_in_line = |event: &Event<'_>| match event {
+        Event::Start(tag) => matches!(tag, Tag::Emphasis | Tag::Strong | Tag::Link { .. }),
+        Event::End(tag) => matches!(tag, TagEnd::Emphasis | TagEnd::Strong | TagEnd::Link),
+        // Links and table cells are HTML by now, and only cells start another line.
+        Event::InlineHtml(html) => !matches!(element(html), Some(("td" | "th" | "br", _))),
+        _ => matches!(event, Event::Text(_) | Event::Code(_)),
+    };
+
+    let mut flags = Vec::with_capacity(events.len());
+    for line in events.split_inclusive(|event| !is_in_line(event)) {
+        let mut texts = line.iter().filter_map(|event| match event {
+            Event::Text(text) => Some(text),
+            _ => None,
+        });
+        let has_hyphens = texts.clone().any(|text| text.contains("--"));
+        flags.resize(flags.len() + line.len(), has_hyphens && texts.any(|text| is_command(text)));
+    }
+    flags
+}
+
+/// Whether a text has an option, such as `-it` or `--watch`, or names one of [`PROGRAMS`].
+fn is_command(text: &str) -> bool {
+    // The first word may continue the previous event, as in "`etcd`-based".
+    let mut options = text.split(' ').skip(1).filter_map(|word| word.strip_prefix('-'));
+    options.any(|name| name.strip_prefix('-').unwrap_or(name).starts_with(|c: char| c.is_ascii_alphabetic()))
+        || text.split(' ').any(|word| PROGRAMS.contains(&word))
+}
+
 /// Returns the first character that a Markdown event adds to the line, or `None` if the event ends the line. Content
 /// other than text is represented by the letter `x`.
 fn first_character(event: &Event<'_>) -> Option<char> {
@@ -115,11 +151,13 @@ struct Typesetter {
     is_quoted: bool,
     /// Whether a single quote is open.
     is_single_quoted: bool,
+    /// Whether the line looks like a command, in which `--` ends the options.
+    is_command: bool,
 }
 
 impl Typesetter {
     fn new(marks: Typography) -> Self {
-        Self { marks, before: ' ', is_quoted: false, is_single_quoted: false }
+        Self { marks, before: ' ', is_quoted: false, is_single_quoted: false, is_command: false }
     }
 
     fn begin(&mut self) {
@@ -215,7 +253,7 @@ impl Typesetter {
         let is_range = self.before.is_ascii_digit() && follows.is_some_and(|next| next.is_ascii_digit());
         let joins = self.before.is_alphabetic() && follows.is_some_and(char::is_alphabetic);
         match run {
-            2 if stands_free || is_range => Some("–"),
+            2 if stands_free && !self.is_command || is_range => Some("–"),
             3 if stands_free || joins => Some("—"),
             _ => None,
         }
