@@ -159,3 +159,25 @@ fn navigation_is_nested_as_the_list_of_the_site_is() {
     let site = generated(&[&pages[..], &[("mkdocs.yml", nav)]].concat());
     assert_eq!(navigation_of(&site, "one/index.html"), "(Welcome (Basics (One 2 )Far ))");
 }
+
+#[test]
+fn pages_under_the_home_page_do_not_join_the_entry_before_it() {
+    let summary =
+        "- [Safety](safety.md)\n- [Join](README.md)\n  - [Digging](digging.md)\n    - [Spades](spades.md)\n";
+    let pages = ["README.md", "safety.md", "digging.md", "spades.md"].map(|name| (name, "Text."));
+    let site = built(&[&pages[..], &[("SUMMARY.md", summary)]].concat());
+
+    let trail = site.text("spades/index.html").split_once("class=\"breadcrumbs\"").unwrap().1;
+    let trail = trail.split_once("</nav>").unwrap().0;
+    assert_contains(trail, &["Digging"]);
+    assert_lacks(trail, &["Safety"]);
+}
+
+#[test]
+fn a_formula_in_a_label_is_kept_as_text() {
+    let summary = "- [The $k$th entry](entry.md)\n- Sets of $n$ *nodes*\n  - [Overlap](overlap.md)\n";
+    let site =
+        built(&[("README.md", "# Logs"), ("SUMMARY.md", summary), ("entry.md", "Text."), ("overlap.md", "")]);
+    assert_contains(site.sidebar("overlap/index.html"), &["The kth entry", "Sets of n nodes"]);
+    assert_contains(site.text("entry/index.html"), &["<title>The kth entry"]);
+}

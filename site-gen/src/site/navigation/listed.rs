@@ -419,18 +419,23 @@ fn without_empty(entries: impl DoubleEndedIterator<Item = Listed>) -> Vec<Listed
 /// and the home page, which is shown above the entries.
 fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
     let home = site.folders.get(home).map(|root| root.index);
-    let mut listed = Vec::new();
-    // The indentation of the current entry and each of its ancestors.
-    let mut open: Vec<usize> = Vec::new();
     let is_shown =
         |entry: &Listed| if entry.page.is_some() { entry.page != home } else { !entry.name.is_empty() };
 
-    for entry in without_empty(entries.into_iter().filter(is_shown)) {
-        while open.pop_if(|indent| *indent >= entry.depth).is_some() {}
-        open.push(entry.depth);
-        listed.push(Listed { depth: open.len() - 1, ..entry });
+    let mut listed = Vec::new();
+    // The indentation of each of the current entry's ancestors, and the depth of its children.
+    let mut ancestors: Vec<(usize, usize)> = Vec::new();
+    for entry in entries {
+        while ancestors.pop_if(|(indent, _)| *indent >= entry.depth).is_some() {}
+        let depth = ancestors.last().map_or(0, |(_, depth)| *depth);
+
+        // The children of a removed entry take its place, instead of joining the entry before it.
+        ancestors.push((entry.depth, depth + usize::from(is_shown(&entry))));
+        if is_shown(&entry) {
+            listed.push(Listed { depth, ..entry });
+        }
     }
-    listed
+    without_empty(listed.into_iter())
 }
 
 /// Returns the positions in `listed` of a page's entry and its ancestors, innermost first. Returns an empty list if the

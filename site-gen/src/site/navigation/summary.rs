@@ -45,19 +45,8 @@ impl Contents {
         for (place, piece) in pieces.iter().enumerate() {
             match (piece, &mut open) {
                 (Piece::Markdown(Event::Start(Tag::Item)), _) => {
-                    let inside = pieces[place + 1..].iter().filter(|piece| {
-                        !matches!(
-                            piece,
-                            Piece::Markdown(
-                                Event::Start(Tag::Paragraph | Tag::Strong)
-                                    | Event::End(TagEnd::Paragraph | TagEnd::Strong)
-                            )
-                        )
-                    });
-                    if let [Piece::Markdown(Event::Text(name)), Piece::Markdown(Event::Start(Tag::List(_)))] =
-                        inside.take(2).collect::<Vec<_>>()[..]
-                    {
-                        self.add(String::new(), Some(name.to_string()), lists.saturating_sub(1));
+                    if let Some(name) = group_label(&pieces[place + 1..]) {
+                        self.add(String::new(), Some(name), lists.saturating_sub(1));
                     }
                 }
                 (Piece::Markdown(Event::Start(Tag::List(_))), _) => {
@@ -95,13 +84,37 @@ impl Contents {
                     }
                     open = None;
                 }
-                (Piece::Markdown(Event::Text(text) | Event::Code(text)), Some((_, name))) => {
-                    name.push_str(text);
-                }
+                (piece, Some((_, name))) => name.extend(label_text(piece)),
                 _ => {}
             }
         }
     }
+}
+
+/// Returns what a piece adds to a label. As in a heading, a formula is represented by its source.
+fn label_text(piece: &Piece) -> Option<&str> {
+    match piece {
+        Piece::Markdown(Event::Text(text) | Event::Code(text)) => Some(text),
+        Piece::Markdown(Event::SoftBreak) => Some(" "),
+        Piece::Math { tex, .. } => Some(tex),
+        _ => None,
+    }
+}
+
+/// Returns the label of a list item that has only text above a nested list. `item` starts with the item's content.
+fn group_label(item: &[Piece]) -> Option<String> {
+    let mut label = String::new();
+    for piece in item {
+        match piece {
+            Piece::Markdown(Event::Start(Tag::List(_))) if !label.is_empty() => return Some(label),
+            Piece::Markdown(
+                Event::Start(Tag::Paragraph | Tag::Strong | Tag::Emphasis)
+                | Event::End(TagEnd::Paragraph | TagEnd::Strong | TagEnd::Emphasis),
+            ) => {}
+            _ => label.push_str(label_text(piece)?),
+        }
+    }
+    None
 }
 
 /// Returns the body of a summary. A heading that was parsed as the title is put back if it follows a link to a page.
