@@ -621,6 +621,17 @@
       return (await Promise.all(found.map((term) => this.exact(term, COMPOUND_END)))).flat();
     }
 
+    /**
+     * Matches a camel-case word by its parts if a section has them all, so that `PullPolicy` finds `imagePullPolicy`.
+     * @param {string[]} parts
+     * @param {boolean} isTyping
+     */
+    async asParts(parts, isTyping) {
+      const words = await Promise.all(parts.map(async (typed, at) => ({ typed, matches: await this.matches(typed, isTyping && at === parts.length - 1) })));
+      const [first, ...others] = words.map(({ matches }) => this.weigh(matches).sections);
+      return others.length > 0 && [...first.keys()].some((section) => others.every((sections) => sections.has(section))) && words;
+    }
+
     // What a typed word matches, else what it may have meant.
     async word(typed, isTyping, previous, next) {
       const readings = [this.matches(typed, isTyping), this.asOneWord(previous, typed), this.asOneWord(typed, next), this.asCompoundEnd(typed)];
@@ -642,10 +653,12 @@
           const typing = isTyping && at === found.length - 1;
           const whole = joined ? this.matches(joined, typing) : Promise.resolve([]);
           const neighbors = joined ? [] : [singles[at - 1], singles[at + 1]];
-          const each = pieces.map(async ({ term }, place) => {
+          const each = pieces.map(async ({ term, parts }, place) => {
             const joins = (await whole).length > 0;
-            const word = await this.word(term, typing && place === pieces.length - 1, ...neighbors);
-            return { ...word, share: joins ? HINT : 1 };
+            const isLast = typing && place === pieces.length - 1;
+            const word = await this.word(term, isLast, ...neighbors);
+            const inner = word.isMisspelled && (await this.asParts(parts, isLast));
+            return (inner || [word]).map((one) => ({ ...one, share: joins ? HINT : 1 }));
           });
           const joinedWord = (matches) => ({ typed: joined, matches, share: matches.length > 0 ? 1 : 0 });
           return [...each, whole.then(joinedWord)];
@@ -657,7 +670,7 @@
         const share = words.length === 0 ? 1 : Math.sign(matches.length) * (typed.length > 1 ? 1 : HINT);
         return { typed, matches, share, isMisspelled: matches.length === 0 };
       });
-      return [...words, ...(await Promise.all(symbols))].filter(({ share }) => share > 0);
+      return [...words.flat(), ...(await Promise.all(symbols))].filter(({ share }) => share > 0);
     }
 
     // What the book says about a query:

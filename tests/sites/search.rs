@@ -17,7 +17,7 @@ const PAGES: &[(&str, &str)] = &[
     (
         "track/module-1.1-words.md",
         "# Module 1.1: Words\n\n> **Complexity**: `[MEDIUM]`\n>\n> **Time to Complete**: 25-30 min\n\n\
-         ## Identifiers\n\nRun `kubectl-apply` with snake_case_names, ignoreDifferences and X-Scope-OrgID on etcd v3.5 and \
+         ## Identifiers\n\nRun `kubectl-apply` with snake_case_names, ignoreDifferences, imagePullPolicy and X-Scope-OrgID on etcd v3.5 and \
          Kubernetes 1.31; it isn’t Café-only.[^1]\n\n[^1]: A remark about zookeepers.\n\n### Розділ\n\nРозподілені системи.\n",
     ),
     (
