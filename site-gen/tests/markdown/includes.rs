@@ -347,3 +347,18 @@ fn links_in_an_included_file_are_relative_to_that_file() {
         assert!(page(&site, "").contains("src=\"parts/a.png\""), "{line}");
     }
 }
+
+#[test]
+fn an_include_in_a_file_that_is_not_markdown_is_not_reported_as_missing() {
+    let files =
+        [("parts/intro.txt", "Welcome.\n\n{{#include rules.txt}}\n"), ("parts/rules.txt", "Keep right.")];
+    let site = native("", "{{#include ../parts/intro.txt}}", &files);
+    assert_contains(&site.problem("rules.txt").message, &["only Markdown files can include"]);
+}
+
+#[test]
+fn a_page_that_reads_too_much_to_select_parts_is_told_that_limit() {
+    let page = includes("../log.txt:1", 20);
+    let site = native("", &page, &[("log.txt", &format!("{}\n", "x".repeat(999)).repeat(1_000))]);
+    assert_contains(&site.problem("exceed the limit").message, &["16 MiB read"]);
+}

@@ -74,6 +74,7 @@ enum Refusal {
     TooDeep,
     Cycle,
     Missing,
+    NestedInOtherFormat,
     Unreadable(IncludeFailure),
     NoPart,
 }
@@ -82,13 +83,14 @@ impl Refusal {
     fn problem(self, file: &str, place: Range<usize>) -> Problem {
         let (message, hint) = match self {
             Self::OverLimit => (
-                "this page's includes exceed the limit of 1 MiB or 10,000 directives, so the rest are omitted".to_owned(),
-                "include less content, or split the page",
+                "this page's includes exceed the limit of 1 MiB inserted, 16 MiB read, or 10,000 directives, so the rest are omitted".to_owned(),
+                "include less content, select it from smaller files, or split the page",
             ),
             Self::TooDeep => (format!("`{file}` is nested more than {MAX_DEPTH} levels deep"), "include it from a file closer to the page"),
             Self::Cycle => (format!("`{file}` includes itself"), "remove one of the includes to break the cycle"),
             Self::NoPart => (format!("cannot find the requested section in `{file}`"), "specify a section that exists in the file"),
             Self::Missing => (format!("cannot include `{file}`: it was not found"), "check the path, or generate the file before building"),
+            Self::NestedInOtherFormat => (format!("cannot include `{file}`: only Markdown files can include other files"), "give the file that includes it the extension `.md`, or include both from the page"),
             Self::Unreadable(IncludeFailure { cause, hint }) => (format!("cannot include `{file}`: {cause}"), hint),
         };
         Problem::warning("unsupported", place, message).one_of("failed includes").hint(hint)
@@ -220,9 +222,12 @@ impl<'a> Scanner<'a> {
 
         let inputs = self.prepared.inputs;
         let name = format!("{}{}", self.includes.scope, include.file);
+        // Only a Markdown file has a folder for its links.
+        let is_in_other_format = self.includes.ancestors.last().is_some_and(|it| it.file.folder.is_none());
         let file = inputs.files.get(&name).ok_or_else(|| match inputs.failures.get(&name) {
             _ if self.includes.ancestors.len() >= MAX_DEPTH => Refusal::TooDeep,
             Some(failure) => Refusal::Unreadable(*failure),
+            None if is_in_other_format => Refusal::NestedInOtherFormat,
             None => Refusal::Missing,
         })?;
         let identity = Identity { file, part: include.part.to_owned() };
