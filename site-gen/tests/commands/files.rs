@@ -119,3 +119,15 @@ fn a_style_sheet_and_its_font_are_listed_with_their_urls() {
         assert!(site.join("dist").join(file["url"].as_str().unwrap()).is_file(), "{line}");
     }
 }
+
+#[test]
+fn paths_have_no_dot_segment_if_the_content_folder_is_the_site_itself() {
+    let site = Project::of(&[
+        ("notes/site.toml", "content = '.'"),
+        ("notes/README.md", "# Notes\n\n[Gone](gone.md)"),
+    ]);
+    for command in ["files notes", "check notes"] {
+        let printed = run_cached(&site, command, 0);
+        assert!(printed.contains("notes/README.md") && !printed.contains("/./"), "{printed}");
+    }
+}

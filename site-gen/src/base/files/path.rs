@@ -92,7 +92,7 @@ pub(crate) fn real_path(path: &Path) -> PathBuf {
 }
 
 /// Formats a path for a message or a report. The separator is `/` on every system, and the `\\?\` prefix of canonical
-/// Windows paths is omitted.
+/// Windows paths is omitted, as is any `.` after the first component.
 #[must_use]
 pub fn displayed(path: impl AsRef<Path>) -> String {
     let text = path.as_ref().display().to_string();
@@ -102,7 +102,9 @@ pub fn displayed(path: impl AsRef<Path>) -> String {
         }
         None => text,
     };
-    plain.replace(MAIN_SEPARATOR, "/")
+    let plain = plain.replace(MAIN_SEPARATOR, "/");
+    let names = plain.split('/').enumerate().filter(|(position, name)| *position == 0 || *name != ".");
+    Vec::from_iter(names.map(|(_, name)| name)).join("/")
 }
 
 /// Quotes an argument of a suggested command, if the shell needs that.
