@@ -222,3 +222,17 @@ fn inline_code_in_a_template_is_reported_only_where_the_policy_applies() {
     let site = Project::with("", &[("templates/404.html", "<html><script>run()</script></html>")]).built();
     assert_eq!(site.problems(), []);
 }
+
+#[test]
+fn the_hint_for_a_file_on_github_covers_its_redirects() {
+    for (path, host) in [
+        ("releases/download/v1.0", "release-assets"),
+        ("releases/latest/download", "release-assets"),
+        ("blob/main", "media"),
+    ] {
+        let site =
+            with_page("", &format!("# Locks\n\n![Gates](https://github.com/ann/harbor/{path}/gates.png)"));
+        let hint = site.problem("gates.png").hint.as_ref().unwrap();
+        assert_contains(hint, &[&format!(r#"["github.com", "{host}.githubusercontent.com""#)]);
+    }
+}

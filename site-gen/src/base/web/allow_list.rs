@@ -160,7 +160,10 @@ impl Origin {
             ["user-attachments", ..] | [_, _, "assets", ..] => {
                 "github-production-user-asset-6210df.s3.amazonaws.com"
             }
-            [_, _, "raw" | "blob", ..] => "raw.githubusercontent.com",
+            [_, _, "raw" | "blob", ..] => GITHUB_RAW,
+            [_, _, "releases", "download", ..] | [_, _, "releases", "latest", "download", ..] => {
+                "release-assets.githubusercontent.com"
+            }
             [_] => "avatars.githubusercontent.com",
             _ => return None,
         };
@@ -191,6 +194,12 @@ impl fmt::Display for Origin {
         self.port.map_or(Ok(()), |port| write!(formatter, ":{port}"))
     }
 }
+
+/// The host to which GitHub redirects a request for a repository's file.
+const GITHUB_RAW: &str = "raw.githubusercontent.com";
+
+/// Like [`GITHUB_RAW`], for a file in Git LFS.
+const GITHUB_LFS: &str = "media.githubusercontent.com";
 
 /// Adds `https:` to a URL that starts with `//`, which would otherwise not work in a page opened from disk.
 pub(crate) fn with_scheme(url: &str) -> String {
@@ -275,7 +284,10 @@ impl Blocked {
 
     /// Returns the origins that must be allowed for the resource to load.
     pub(crate) fn into_origins(self) -> impl Iterator<Item = Origin> {
-        std::iter::once(self.origin).chain(self.redirect)
+        // A file's URL doesn't show whether it is in Git LFS.
+        let is_repository_file = self.redirect.as_ref().is_some_and(|target| target.host == GITHUB_RAW);
+        let lfs = Origin::parse(GITHUB_LFS).ok().filter(|_| is_repository_file);
+        std::iter::once(self.origin).chain(self.redirect).chain(lfs)
     }
 
     /// Describes the configuration change that would allow the resource.
