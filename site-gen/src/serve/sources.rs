@@ -14,7 +14,7 @@ use crate::demos::widget;
 use crate::pipeline::discover::Found;
 use crate::site::branding;
 use crate::site::config::syntaxes;
-use crate::site::source::WELL_KNOWN;
+use crate::site::source::{WELL_KNOWN, is_generated_folder};
 
 /// The maximum length of a chain of symbolic links. The limit ends a cycle.
 const LINKS_MAX: usize = 40;
@@ -131,11 +131,16 @@ impl Sources {
         let leads_to = |source: &PathBuf| source == path || is_structural && source.starts_with(path);
         let is_named =
             |files: &BTreeSet<PathBuf>| files.range(path.to_path_buf()..).next().is_some_and(leads_to);
-        let mut inside = self.folders.iter().filter_map(|folder| path.strip_prefix(folder).ok());
+        // A build skips generated folders only in the content folder.
+        let is_skipped = |folder: &PathBuf| {
+            *folder == self.content && path.ancestors().take_while(|it| it != folder).any(is_generated_folder)
+        };
+        let is_read_from =
+            |folder: &PathBuf| path.strip_prefix(folder).is_ok_and(is_source) && !is_skipped(folder);
         is_named(&self.configured)
             || is_named(&self.requested)
             || self.folders.iter().any(leads_to)
-            || inside.any(is_source)
+            || self.folders.iter().any(is_read_from)
     }
 
     /// Whether `path` is a source, or a folder that may contain one beside the output folder.
@@ -237,6 +242,21 @@ mod tests {
         ] {
             assert!(!sources().are_affected_by(Path::new(path), true), "{path}");
         }
+    }
+
+    #[test]
+    fn packages_and_caches_in_the_content_folder_affect_the_site_only_if_a_page_reads_them() {
+        let folder = tempfile::tempdir().unwrap();
+        let content = folder.path().to_path_buf();
+        std::fs::create_dir(content.join("target")).unwrap();
+        std::fs::write(content.join("target/CACHEDIR.TAG"), "").unwrap();
+        let requested = [content.join("node_modules/pad/README.md")].into();
+        let sources =
+            Sources { content: content.clone(), folders: vec![content.clone()], requested, ..sources() };
+
+        let is_affected = |path: &str| sources.are_affected_by(&content.join(path), true);
+        assert!(!is_affected("node_modules/pad/index.js") && !is_affected("target/debug/pump.o"));
+        assert!(is_affected("node_modules/pad/README.md") && is_affected("targets/a.md"));
     }
 
     #[test]

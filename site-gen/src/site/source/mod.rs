@@ -152,12 +152,13 @@ impl SourceTree {
 
 /// Whether a folder is generated: installed packages, a compiler's cache, or an earlier output of this program.
 pub(crate) fn is_generated(entry: &DirEntry) -> bool {
-    let has = |mark: &str| entry.path().join(mark).exists();
-    entry.file_type().is_dir()
-        && (entry.file_name() == "node_modules"
-            || has(crate::base::output::MARKER)
-            || has("CACHEDIR.TAG")
-            || has("pyvenv.cfg"))
+    entry.file_type().is_dir() && is_generated_folder(entry.path())
+}
+
+/// Like [`is_generated`], for a path that may no longer exist.
+pub(crate) fn is_generated_folder(folder: &Path) -> bool {
+    let marks = [crate::base::output::MARKER, "CACHEDIR.TAG", "pyvenv.cfg"];
+    folder.ends_with("node_modules") || marks.iter().any(|mark| folder.join(mark).exists())
 }
 
 fn relative(root: &Path, path: &Path) -> String {
