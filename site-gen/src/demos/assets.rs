@@ -47,7 +47,10 @@ pub(super) fn name(compiled: &Compiled, is_wanted: Wanted<'_>, loader: Vec<u8>) 
         name
     };
     let mut families = BTreeMap::new();
-    let modules = FAMILIES.iter().zip(&compiled.modules).filter(|(family, _)| is_wanted(family));
+    let modules = FAMILIES
+        .iter()
+        .zip(&compiled.modules)
+        .filter(|(family, (_, wasm))| is_wanted(family) && !wasm.is_empty());
     for (Family { name, .. }, (glue, wasm)) in modules {
         let base64 = format!("globalThis.{name}WasmBase64=\"{}\";\n", STANDARD.encode(wasm)).into_bytes();
         let module = Module {

@@ -17,8 +17,9 @@ use super::toolchain::{run, temporary_folder, tool_version};
 use super::{WASM_BINDGEN, process_group};
 use crate::{DemoMode, Error, Progress};
 
-/// The option that makes Cargo list the files it produces as JSON on standard output.
-pub(super) const JSON_MESSAGES: &str = "--message-format=json-render-diagnostics";
+/// The options that make Cargo list the files it produces as JSON on standard output, and keep its list of crates from
+/// hiding an error.
+pub(super) const JSON_MESSAGES: [&str; 2] = ["--message-format=json-render-diagnostics", "--quiet"];
 
 /// The JavaScript bindings and WebAssembly module of one family.
 type Bound = (Vec<u8>, Vec<u8>);
@@ -156,7 +157,10 @@ fn with_wasm_pack(workspace: &Path, family: &Family, profile: Profile) -> Result
     let mut command = Command::new("wasm-pack");
     command.args(["build", "demos-wasm/page", "--target", "no-modules", "--no-typescript", "--no-pack"]);
     command.args(["--mode", "no-install", "--profile", profile.name(), "--out-name", "demos", "--out-dir"]);
-    command.arg(folder.path()).args(["--", "--locked", "--features", family.name]).current_dir(workspace);
+    command
+        .arg(folder.path())
+        .args(["--", "--locked", "--quiet", "--features", family.name])
+        .current_dir(workspace);
     run(profile.set_flags(&mut command, workspace), "could not compile the demos with wasm-pack")?;
     read(folder.path())
 }
@@ -166,7 +170,7 @@ fn link(workspace: &Path, family: &Family, wanted: &[&Family], profile: Profile)
     let wanted = Vec::from_iter(wanted.iter().map(|family| family.name));
     let mut command = Command::new("cargo");
     build_family(&mut command, family.name, &wanted, profile.name())
-        .arg(JSON_MESSAGES)
+        .args(JSON_MESSAGES)
         .current_dir(workspace);
     let output = run(profile.set_flags(&mut command, workspace), "could not compile the demos with cargo")?;
     let module = compiled_module(&output.stdout, "demos_page").ok_or_else(|| {
@@ -187,7 +191,7 @@ fn compile_bindgen(workspace: &Path) -> Result<PathBuf, Error> {
     if workspace.join("site-gen/Cargo.toml").is_file() {
         command.args(["--package", "site-gen", "--no-default-features"]);
     }
-    command.args(["--locked", "--profile", BINDGEN_PROFILE, JSON_MESSAGES]).current_dir(workspace);
+    command.args(["--locked", "--profile", BINDGEN_PROFILE]).args(JSON_MESSAGES).current_dir(workspace);
     let output = run(&mut command, &format!("could not compile wasm-bindgen {WASM_BINDGEN}"))?;
     let executable = artifacts(&output.stdout, "demos-bindgen")
         .find_map(|artifact| artifact["executable"].as_str().map(PathBuf::from));

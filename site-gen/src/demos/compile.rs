@@ -25,20 +25,21 @@ const PAGE_SCRIPT: &str = "demos-wasm/page/src/patch.js";
 /// The source of the additional JavaScript for editor demos.
 const EDITOR_SCRIPT: &str = "demos-wasm/page/src/sheet.js";
 
-/// Returns the modules of the wanted families, or `None` until a background job has compiled all of them.
+/// Returns the modules of the wanted families. While a background job compiles some of them, those are empty.
 pub(super) fn modules(
     is_wanted: Wanted<'_>,
     options: &BuildOptions,
     jobs: &Jobs,
     progress: &dyn Progress,
-) -> Result<Option<Compiled>, Error> {
+) -> Result<Compiled, Error> {
     let root = options.root().to_path_buf();
     let mode = options.demos;
     let wanted = Vec::from_iter((0..FAMILIES.len()).filter(|index| is_wanted(&FAMILIES[*index])));
     let inputs = Parts::default().add(sources_key(&root)?).add_value(&wanted).key();
 
+    let open_cache = || Entry::open(Sources::existing(options.root())?, mode, &crate::Silent).ok();
     let cached = || {
-        let entry = Entry::open(Sources::existing(options.root())?, mode, &crate::Silent).ok()?;
+        let entry = open_cache()?;
         if !missing(&entry.modules, &wanted).is_empty() {
             return None;
         }
@@ -47,8 +48,18 @@ pub(super) fn modules(
     let families = wanted.clone();
     let compile = move |progress: &dyn Progress| compile(&root, mode, &families, progress);
 
-    let compiled = jobs.module(Job::Demos, inputs, progress, cached, compile)?;
-    Ok(compiled.filter(|compiled| missing(&compiled.modules, &wanted).is_empty()))
+    let compiled = jobs.module(Job::Demos, inputs, progress, cached, compile)?.unwrap_or_else(|| {
+        // The families that an earlier run has compiled can be live in the meantime.
+        let entry = open_cache().filter(|entry| missing(&entry.modules, &wanted) != wanted);
+        let partial = entry.and_then(|entry| entry.finish("loaded from the cache, compiled", progress).ok());
+        let partial = partial.unwrap_or_else(Compiled::empty);
+        jobs.set_previous(Job::Demos, partial.clone());
+        partial
+    });
+
+    let missing = missing(&compiled.modules, &wanted);
+    jobs.set_missing_families(missing.into_iter().map(|index| FAMILIES[index].name).collect());
+    Ok(compiled)
 }
 
 /// Returns the `wanted` indexes into [`FAMILIES`] whose modules have not been compiled.
@@ -63,6 +74,12 @@ pub(super) struct Compiled {
     /// needed.
     pub(super) modules: Modules,
     pub(super) made_by: String,
+}
+
+impl Compiled {
+    pub(super) fn empty() -> Self {
+        Self { modules: vec![Default::default(); FAMILIES.len()], made_by: String::new() }
+    }
 }
 
 fn compile(

@@ -18,9 +18,8 @@ use super::profile::Profile;
 use super::recipe::{ExerciseModule, INTERPRETER, SIMULATOR, build_exercise_module};
 use super::toolchain::{ensure_target, run};
 use super::workspace::{Sources, sources_key};
-use super::{fuel, has_no_demo_sources, reminders};
+use super::{fuel, has_no_demo_sources, process_group, reminders};
 use crate::base::caching::hash::hashed_name;
-use crate::base::execution::parallel;
 use crate::base::web::asset_manifest::{
     EXERCISE_FRAME, EXERCISE_PARSER, EXERCISE_PARSER_LICENSE, EXERCISE_RUNTIME, pack_script,
 };
@@ -98,11 +97,11 @@ fn complete(sources: Option<Sources>, progress: &dyn Progress) -> Result<Exercis
             name_files(obtain(sources, SIMULATOR, progress)?, None)
         }
         Some(sources) => {
-            let (simulator, interpreter) = parallel::both(
+            let (simulator, interpreter) = process_group::both(
                 || obtain(sources, SIMULATOR, progress),
                 || with_fuel(&obtain(sources, INTERPRETER, progress)?),
-            );
-            name_files(simulator?, Some(interpreter?))
+            )?;
+            name_files(simulator, Some(interpreter))
         }
     };
 
@@ -130,7 +129,7 @@ fn obtain(sources: &Sources, module: ExerciseModule, progress: &dyn Progress) ->
     // This is not a stage, because the demos' stages run at the same time.
     progress.note(&format!("compiling the {name} for exercises, which takes minutes the first time …"));
     let mut cargo = Command::new("cargo");
-    build_exercise_module(&mut cargo, module, &[JSON_MESSAGES], workspace).current_dir(workspace);
+    build_exercise_module(&mut cargo, module, &JSON_MESSAGES, workspace).current_dir(workspace);
     let output = reminders::every_minute(&format!("the {name}"), progress, || {
         run(&mut cargo, &format!("could not compile the {name} for exercises"))
     })?;

@@ -74,7 +74,8 @@ struct State {
     delays: BTreeMap<Job, Delay>,
     /// Whether one of those modules has no previous version either.
     lacks_module: bool,
-    compilers: Option<ProcessGroup>,
+    /// The built-in families that the current build needs, and that have no previous version either.
+    missing_families: Vec<&'static str>,
 }
 
 #[derive(Default)]
@@ -84,6 +85,8 @@ struct Slot {
     status: Status,
     /// The last successful result, which may be for earlier inputs.
     module: Option<Box<dyn Any + Send>>,
+    /// The tools of the latest run.
+    compilers: Arc<ProcessGroup>,
 }
 
 #[derive(Default)]
@@ -142,7 +145,7 @@ impl Jobs {
                 None => Ok(compile(progress)?.map(Some)),
             };
         };
-        let State { slots, delays, lacks_module, compilers } = &mut *background.state();
+        let State { slots, delays, lacks_module, .. } = &mut *background.state();
 
         // Readers reach a demo before they run an exercise, so the demos get every core first.
         let is_queued = job == Job::Simulator && slots.get(&Job::Demos).is_some_and(Slot::is_running);
@@ -157,8 +160,8 @@ impl Jobs {
                 slot.finish(Ok(Ok(module)));
             } else if !is_queued {
                 slot.status = Status::Running;
-                *compilers = compilers.take().or_else(ProcessGroup::start);
-                Arc::clone(background).start(job.clone(), compilers.as_ref().map(ProcessGroup::id), compile);
+                slot.compilers = Arc::default();
+                Arc::clone(background).start(job.clone(), Arc::clone(&slot.compilers), compile);
             }
         }
 
@@ -190,6 +193,25 @@ impl Jobs {
         Ok(module.unwrap_or_default())
     }
 
+    /// Gives a background job that has no previous module one to continue with.
+    pub(super) fn set_previous<T: Send + 'static>(&self, job: Job, module: T) {
+        if let Some(mut state) = self.state() {
+            state.slots.entry(job).or_default().module.get_or_insert(Box::new(module));
+        }
+    }
+
+    pub(super) fn set_missing_families(&self, families: Vec<&'static str>) {
+        if let Some(mut state) = self.state() {
+            state.lacks_module |= !families.is_empty();
+            state.missing_families = families;
+        }
+    }
+
+    /// Returns the built-in families that the latest build needed, but didn't get any version of.
+    pub(crate) fn missing_families(&self) -> Vec<&'static str> {
+        self.state().map(|state| state.missing_families.clone()).unwrap_or_default()
+    }
+
     fn state(&self) -> Option<MutexGuard<'_, State>> {
         self.0.as_deref().map(Background::state)
     }
@@ -199,6 +221,7 @@ impl Jobs {
         if let Some(mut state) = self.state() {
             state.delays.clear();
             state.lacks_module = false;
+            state.missing_families.clear();
         }
     }
 
@@ -224,8 +247,8 @@ impl Jobs {
 
     /// Ends the running compilers.
     pub(crate) fn stop(&self) {
-        if let Some(mut state) = self.state() {
-            state.compilers = None;
+        for slot in self.state().iter().flat_map(|state| state.slots.values()) {
+            slot.compilers.end("the server has stopped".to_owned());
         }
     }
 }
@@ -238,13 +261,13 @@ impl Background {
     fn start<T: Send + 'static>(
         self: Arc<Self>,
         job: Job,
-        group: Option<u32>,
+        group: Arc<ProcessGroup>,
         compile: impl FnOnce(&dyn Progress) -> Result<CrateResult<T>, Error> + Send + 'static,
     ) {
         let start = Instant::now();
         thread::spawn(move || {
-            process_group::enter(group);
-            let result = panic::catch_unwind(AssertUnwindSafe(|| compile(&*self))).unwrap_or_else(|_| {
+            let compile = || process_group::within(group, || compile(&*self));
+            let result = panic::catch_unwind(AssertUnwindSafe(compile)).unwrap_or_else(|_| {
                 Err(Error::Environment(format!("site-gen crashed while compiling {job}")))
             });
 

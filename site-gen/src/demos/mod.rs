@@ -14,7 +14,7 @@ pub(crate) mod jobs;
 mod module_cache;
 mod pack_assets;
 pub(crate) mod packs;
-mod process_group;
+pub(crate) mod process_group;
 mod profile;
 mod published;
 mod recipe;
@@ -62,35 +62,34 @@ pub const WASM_BINDGEN: &str = "0.2.128";
 /// Returns an error if there is no `demos-wasm` to compile, a required tool is missing, or compilation fails.
 pub fn bundle(options: &BuildOptions, progress: &dyn Progress) -> Result<Bundle, Error> {
     let statics = options.config.exists().then(|| options.beside("static"));
-    Ok(bundle_of(&|_| true, options, statics.as_deref(), &Jobs::default(), progress)?.unwrap_or_default())
+    bundle_of(&|_| true, options, statics.as_deref(), &Jobs::default(), progress)
 }
 
 /// A predicate that selects the families of demos whose modules are needed.
 type Wanted<'a> = &'a dyn Fn(&Family) -> bool;
 
 /// Like [`bundle`], but only for the wanted families. `statics` is the site's folder of static files, which may contain
-/// a custom loader. Returns `None` until a background job has compiled them.
+/// a custom loader. It omits the families that a background job has yet to compile.
 fn bundle_of(
     is_wanted: Wanted<'_>,
     options: &BuildOptions,
     statics: Option<&Path>,
     jobs: &Jobs,
     progress: &dyn Progress,
-) -> Result<Option<Bundle>, Error> {
+) -> Result<Bundle, Error> {
     if options.demos == DemoMode::None {
-        return Ok(Some(Bundle::default()));
+        return Ok(Bundle::default());
     }
     let loader = loader(statics)?;
     let compiled = if !FAMILIES.iter().any(is_wanted) {
-        Compiled { modules: Modules::new(), made_by: String::new() }
+        Compiled::empty()
     } else if let Some(modules) = has_no_demo_sources(options).then(installed::modules).flatten() {
         let made_by = format!("the installed program, with wasm-bindgen {WASM_BINDGEN}");
         Compiled { modules: finished(modules, PAGE_SCRIPT, EDITOR_SCRIPT), made_by }
     } else {
-        let Some(compiled) = compile::modules(is_wanted, options, jobs, progress)? else { return Ok(None) };
-        compiled
+        compile::modules(is_wanted, options, jobs, progress)?
     };
-    Ok(Some(assets::name(&compiled, is_wanted, loader)))
+    Ok(assets::name(&compiled, is_wanted, loader))
 }
 
 /// Whether the site's folder has no `demos-wasm` sources. In that case, any demos embedded in this program are the

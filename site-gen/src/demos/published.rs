@@ -48,7 +48,7 @@ impl SiteDemos {
     }
 
     /// Builds the bundle that contains the loader and the modules for the `published` demos. Built-in modules that
-    /// these demos don't need are not compiled. Returns `None` until a background job has compiled the others.
+    /// these demos don't need are not compiled. It omits those that a background job has yet to compile.
     ///
     /// # Errors
     /// Returns the same errors as [`bundle`](super::bundle).
@@ -58,11 +58,10 @@ impl SiteDemos {
         options: &BuildOptions,
         statics: Option<&Path>,
         progress: &dyn Progress,
-    ) -> Result<Option<Bundle>, Error> {
+    ) -> Result<Bundle, Error> {
         let families: BTreeSet<&str> = published.iter().map(Demo::family).collect();
-        let built_in =
+        let mut bundle =
             bundle_of(&|family| families.contains(family.name), options, statics, &self.jobs, progress)?;
-        let Some(mut bundle) = built_in else { return Ok(None) };
         for (_, pack) in &self.packs {
             if families.contains(pack_assets::family(&pack.name).as_str()) {
                 let assets = pack.assets()?.clone();
@@ -70,7 +69,7 @@ impl SiteDemos {
                 bundle.families.insert(interned(&assets.family), assets.module);
             }
         }
-        Ok(Some(bundle))
+        Ok(bundle)
     }
 }
 

@@ -61,7 +61,7 @@ pub fn export_demos(
     }
 
     progress.stage("building demos");
-    let bundle = available.bundle(&demos, options, None, progress)?.unwrap_or_default();
+    let bundle = available.bundle(&demos, options, None, progress)?;
     let live = LiveDemos { bundle, demos };
     let output = match embed::export(&live, Theme::read_all(&[])?) {
         Ok(output) => output,

@@ -283,7 +283,7 @@ impl Server {
     }
 
     /// Tells open pages which modules are compiling or failed to compile.
-    pub(super) fn set_delays(&self, delays: &BTreeMap<Job, Delay>) {
+    pub(super) fn set_delays(&self, delays: &BTreeMap<Job, Delay>, missing_families: &[&str]) {
         let mut values = Vec::new();
         for (job, delay) in delays {
             let (kind, name) = match job {
@@ -296,7 +296,7 @@ impl Server {
                 Delay::Compiling => None,
                 Delay::Failed(reason) => Some(reason),
             };
-            values.push(json!({ "kind": kind, "name": name, "error": error }));
+            values.push(json!({ "kind": kind, "name": name, "error": error, "families": missing_families }));
         }
 
         if self.shared.write(|shown| std::mem::replace(&mut shown.delays, values.clone())) != values {

@@ -177,15 +177,16 @@
     document.body.append(host);
   };
 
-  /** @typedef {{ kind: "demos" | "simulator" | "pack" | "widget", name: string, error: string | null }} Delay */
+  /** @typedef {{ kind: "demos" | "simulator" | "pack" | "widget", name: string, error: string | null, families: string[] }} Delay */
 
   /**
    * Returns the selector of the elements that need a module.
    * @param {Delay} delay
    */
-  const selectorOf = ({ kind, name }) =>
+  const selectorOf = ({ kind, name, families }) =>
     ({
-      demos: "figure[data-demo]",
+      // If no family is missing, their sources have changed, so all are being compiled again.
+      demos: families.map((family) => `figure[data-family="${family}"]`).join() || 'figure[data-demo]:not([data-family^="pack_"])',
       simulator: "section[data-exercise]",
       // A pack's demos are code blocks until it has been compiled once.
       pack: `figure[data-family="pack_${name.replaceAll("-", "_")}"], .code[data-language="demo"]`,
@@ -198,7 +199,7 @@
    */
   const createNotice = ({ kind, name, error }, target) => {
     const builtIn = {
-      demos: target.dataset.family?.startsWith("pack_") ? "the built-in demos" : `the demo “${target.dataset.demo}”`,
+      demos: `the demo “${target.dataset.demo}”`,
       simulator: "the simulator for this exercise",
     };
     const subject = builtIn[kind] ?? `the ${kind} “${name}”`;

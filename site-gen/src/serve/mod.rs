@@ -309,7 +309,7 @@ impl Session<'_> {
                 self.server.set_base_path(&base_path);
                 previous = Some(self.server.publish_pages(pages, pending));
             }
-            self.server.set_delays(&self.jobs.delays());
+            self.server.set_delays(&self.jobs.delays(), &self.jobs.missing_families());
         };
         let Generated { output, report, .. } =
             self.builder.generate_in_steps(found, options, self.progress, watch, publish)?;

@@ -251,3 +251,69 @@ fn cargo_book_says_once_how_to_publish_and_names_no_variable() {
     served.wait_for("demos compiled by");
     assert!(!served.wait_for("demos").contains("not optimized"));
 }
+
+#[test]
+fn compiled_demos_stay_live_while_another_family_compiles() {
+    let site = site(&[]);
+    let mut served = serve(&site);
+    served.wait_for_page("/", Some("demo-loader"));
+
+    site.write("hold-wasm", "");
+    site.write("content/carts.md", "# Carts\n\n```demo\nid = \"crdt\"\n```\n");
+    served.wait_for_page("/carts/", Some("Carts"));
+    let assert_is_partly_live = |served: &Served| {
+        let home = served.get("/").body;
+        assert!(home.contains("demo-loader") && !home.contains("data-replicas="), "{home}");
+    };
+    assert_is_partly_live(&served);
+
+    // A new server finds the compiled family in the cache, and doesn't write a site that lacks the other.
+    drop(served);
+    let before = site.files("dist");
+    let mut served = serve(&site);
+    assert_is_partly_live(&served);
+    assert!(state(&served).contains(r#""families":["replicas"]"#));
+    assert!(site.files("dist") == before);
+
+    release(&site, "wasm");
+    served.wait_for_page("/carts/", Some("data-replicas="));
+}
+
+#[test]
+fn a_build_reports_only_the_cause_of_a_failure_while_other_modules_are_still_compiling() {
+    for failing in ["wasm", "simulator", "quick"] {
+        let site = site(&["wasm", "simulator", "interpreter", "quick"]);
+        add_exercise(&site);
+        // Like Cargo, it names each crate unless it is told to be quiet.
+        let failure = format!(
+            "case $profile$* in {failing}*--quiet*) ;; {failing}*) echo Compiling serde >&2 ;; esac\n\
+             [ \"$profile\" = {failing} ] && echo 'the disk is full' >&2 && exit 1\n\
+             while"
+        );
+        site.write_script("bin/cargo", &CARGO.replace("while", &failure));
+
+        let (sender, ended) = mpsc::channel();
+        let mut build = program_with_scripts(&site, "build");
+        thread::spawn(move || sender.send(build.output().unwrap().stderr).is_ok());
+        let printed = String::from_utf8(ended.recv_timeout(TIMEOUT).unwrap()).unwrap();
+        assert!(printed.contains(":\nthe disk is full") && !printed.contains("serde"), "{printed}");
+    }
+}
+
+#[test]
+fn terminating_a_build_ends_the_children_of_the_compiler() {
+    let site = site(&[]);
+    let pipe = site.join("pipe");
+    assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
+    site.write_script("bin/cargo", "#!/bin/sh\n(touch started-child; sleep 600) >pipe &\nwait\n");
+
+    // The pipe ends once every process that writes to it has ended.
+    let (sender, ended) = mpsc::channel();
+    thread::spawn(move || sender.send(File::open(pipe).unwrap().read_to_end(&mut Vec::new()).is_ok()));
+    let mut build = program_with_scripts(&site, "build").spawn().unwrap();
+    wait_until_started(&site, "child");
+
+    signal(&build, "TERM");
+    assert_eq!(ended.recv_timeout(TIMEOUT), Ok(true));
+    assert!(!build.wait().unwrap().success());
+}

@@ -32,14 +32,6 @@ pub(crate) fn waiting<T: Sync>(items: &[T], work: impl Fn(&T) + Sync) {
     });
 }
 
-/// Runs two tasks that wait for other programs, without occupying Rayon's threads.
-pub(crate) fn both<A, B: Send>(first: impl FnOnce() -> A, second: impl FnOnce() -> B + Send) -> (A, B) {
-    std::thread::scope(|scope| {
-        let second = scope.spawn(second);
-        (first(), second.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
-    })
-}
-
 fn each(count: usize, work: &(dyn Fn(usize) + Sync)) {
     // Schedule items individually, because one page may take as long as a hundred others.
     (0..count).into_par_iter().with_max_len(1).for_each(work);

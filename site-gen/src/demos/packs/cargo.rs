@@ -96,7 +96,7 @@ pub(super) fn compile(
     let sources: Vec<PathBuf> = super::CrateSources::find(folder).folders().chain([root.clone()]).collect();
     let contains_all = |ancestor: &&Path| sources.iter().all(|source| source.starts_with(ancestor));
     let common = folder.ancestors().find(contains_all).unwrap_or(&root);
-    let output = process_group::output(reproducible(&mut command, common))
+    let output = process_group::output_with_prompts(reproducible(&mut command, common))
         .map_err(|error| Error::Environment(format!("cannot run `cargo`: {error}")))?;
 
     let lines = output.stdout.split(|byte| *byte == b'\n');

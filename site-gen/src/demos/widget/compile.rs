@@ -81,7 +81,8 @@ fn wasm_pack(target: Target, folder: &Path, out: &Path) -> Command {
 /// Runs a tool in `folder` and returns its standard output. The paths in its errors are relative to `workspace`.
 fn run(command: &mut Command, folder: &Path, workspace: &Path) -> Result<Vec<u8>, Failure> {
     let tool = PathBuf::from(command.get_program());
-    let output = process_group::output(command.current_dir(folder).env("CARGO_TERM_COLOR", "never"));
+    let output =
+        process_group::output_with_prompts(command.current_dir(folder).env("CARGO_TERM_COLOR", "never"));
     let output = output.map_err(Error::io("run", &tool))?;
     if output.status.success() {
         return Ok(output.stdout);

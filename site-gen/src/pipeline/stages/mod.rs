@@ -21,9 +21,9 @@ use crate::base::diagnostic::rules::RuleId;
 use crate::base::execution::{guard, parallel};
 use crate::base::files::path::{SourcePath, displayed};
 use crate::base::output::{BuildSettings, Committed, DemoQuality, Destination, Staged};
-use crate::demos::LiveDemos;
 use crate::demos::exercise_runtime::{self, ExerciseRuntime};
 use crate::demos::packs::{Loader, SiteDemos};
+use crate::demos::{LiveDemos, process_group};
 use crate::lints::policy::Problems;
 use crate::markdown::{Document, Included, PageInputs, ParseOptions};
 use crate::site::cache::Cache;
@@ -290,7 +290,7 @@ pub(super) fn check(
 fn compile(
     site: &Site,
     demos: &SiteDemos,
-    published: Vec<Demo>,
+    mut published: Vec<Demo>,
     folders: &Folders,
     options: &BuildOptions,
     progress: &dyn Progress,
@@ -305,17 +305,24 @@ fn compile(
         }
         progress.stage("building demos");
         let bundle = demos.bundle(&published, options, folders.statics.as_deref(), progress)?;
-        Ok(bundle.map(|bundle| LiveDemos { demos: published, bundle }))
+        published.retain(|demo| bundle.families.contains_key(demo.family()));
+        Ok((!published.is_empty()).then_some(LiveDemos { demos: published, bundle }))
     };
-    if !site.has_exercises() {
-        return Ok((live()?, None));
-    }
+    let runtime =
+        || site.has_exercises().then(|| exercise_runtime::assets(options, &demos.jobs, progress)).transpose();
 
     // In the background, the simulator is queued behind the demos, so those must be requested first.
-    let runtime = || exercise_runtime::assets(options, &demos.jobs, progress);
-    let (live, runtime) =
-        if demos.jobs.are_in_background() { (live(), runtime()) } else { parallel::both(live, runtime) };
-    Ok((live?, Some(runtime?)))
+    if demos.jobs.are_in_background() {
+        return Ok((live()?, runtime()?));
+    }
+
+    // Windows has no process groups, so there the build ends only after the exercises have compiled.
+    let report_early = |error: &Error| {
+        if cfg!(windows) && site.has_exercises() {
+            progress.note(&format!("error: {error}"));
+        }
+    };
+    process_group::both(|| live().inspect_err(report_early), runtime)
 }
 
 /// Renders the pages. After this stage, all diagnostics are known.
