@@ -15,6 +15,8 @@ mod site;
 pub use api::*;
 pub use base::diagnostic::{Diagnostic, Severity};
 pub use base::execution::error::Error;
+#[doc(hidden)]
+pub use base::execution::git;
 pub use base::execution::options::{BuildOptions, DemoMode};
 pub use base::execution::progress::{Progress, Silent};
 #[doc(hidden)]
@@ -26,6 +28,8 @@ pub use pipeline::demo_list::{DemoList, list_demos};
 pub use pipeline::export::{Export, export_demos};
 pub use pipeline::files::FileList;
 pub use pipeline::renew::{Renewal, renew};
+#[doc(hidden)]
+pub use pipeline::summary::{SummaryOutcome, write_summary};
 pub use pipeline::template_copy::{copy_template, template_names};
 pub use pipeline::{Build, BuildReport, Builder, Generated, Made, Outcome, build, generate};
 pub use site::publication::inventory::{FileEntry, FileStatus};

@@ -8,7 +8,6 @@ use super::shared::files::{Files, Folder, Located};
 use super::shared::publisher::Generator;
 use super::shared::{hosts, scripts};
 use super::{ADAPTERS, Rules, content_folder, detect, jekyll, plain_repository, site_folder};
-use crate::base::files::path::displayed;
 use crate::base::locale::language;
 use crate::base::web::url::is_address;
 use crate::markdown::{Concealment, TemplateLanguage};
@@ -86,7 +85,7 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
     let file = options.config.display().to_string();
     if has_site_toml && explicit_content.is_none() {
         diagnostics.extend(generators.first().and_then(|first| unread_content(&site, &file, first.name)));
-        diagnostics.extend(inferred_content(&site, &project, &file));
+        diagnostics.extend(ignored_theme(&site, &project, &file).filter(|_| config.theme.is_none()));
         diagnostics.extend(renamed_static_files(&site, &project, &file));
     }
 
@@ -155,23 +154,19 @@ fn locate_content(
     }
 }
 
-/// Returns a note that names the content folder, if no configuration determines it.
-fn inferred_content(site: &Located<'_>, project: &Project, file: &str) -> Option<Diagnostic> {
-    if site.is_declared || project.has_tool() && detect(&site.folder).any(|found| found.config.is_some()) {
+/// Returns a note if the folders beside `site.toml` look like a theme, but are ignored because the pages are there too.
+fn ignored_theme(site: &Located<'_>, project: &Project, file: &str) -> Option<Diagnostic> {
+    let is_code = |name: &str| name.ends_with(".css") || name.ends_with(".js");
+    let mut statics = site.root.join("static").read_dir().into_iter().flatten().flatten();
+    let has_theme =
+        site.root.has("templates") || statics.any(|entry| is_code(&entry.file_name().to_string_lossy()));
+    if !project.layout.is_unconfigured || !has_theme {
         return None;
     }
 
-    let inside = displayed(site.content.strip_prefix(&site.root.path).unwrap_or(&site.content));
-    let message = match inside.as_str() {
-        // Don't advise `content = "."`, which publishes `static/` and makes URL conflicts errors.
-        "" if site.root.has("templates") || site.root.has("static") => {
-            "the pages are read from this file's folder; to use `templates/` and `static/` as a theme, move them \
-             into a new folder, and name it with `theme`"
-                .to_owned()
-        }
-        "" => "the pages are read from this file's folder; to use another folder, set `content`".to_owned(),
-        folder => format!("the pages are read from `{folder}/`; to choose the folder, set `content`"),
-    };
+    // Don't advise `content = "."`, which publishes `static/` and makes URL conflicts errors.
+    let message = "the pages are read from this file's folder; to use `templates/` and `static/` as a theme, move them \
+                   into a new folder, and name it with `theme`";
     Some(Diagnostic::warning("config", file, message).note())
 }
 
@@ -183,7 +178,7 @@ fn renamed_static_files(site: &Located<'_>, project: &Project, file: &str) -> Op
     }
 
     let message = "`static/` is part of the theme because it is next to this file, so `/static/…` URLs don't \
-                   work, and all its files are published in `assets/`, even if `withhold` lists them";
+                   work, and its files are published in `assets/`";
     let hint =
         "if it holds your pages' files, rename the folder, for example to `media/`, and update their URLs";
     Some(Diagnostic::warning("lost-url", file, message).hint(hint).note())

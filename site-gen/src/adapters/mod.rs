@@ -16,6 +16,7 @@ mod selection;
 mod shared;
 mod site_folder;
 mod starlight;
+mod theme_files;
 mod vitepress;
 
 use std::path::{Path, PathBuf};

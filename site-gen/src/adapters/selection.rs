@@ -8,9 +8,11 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 use walkdir::{DirEntry, WalkDir};
 
+use super::jekyll;
 use super::nested::Nested;
 use super::shared::exclusions::Exclusion;
 use super::shared::publisher::{Context, Generator, Location, Source, Verdicts};
+use super::theme_files::{self, ThemeFiles};
 use crate::base::execution::{guard, parallel};
 use crate::base::files::path::{SourcePath, is_backup, is_hidden, normal};
 use crate::base::formats::date::Clock;
@@ -43,6 +45,8 @@ pub(crate) struct Rules {
 pub(crate) struct Selected {
     pub(crate) selection: Selection,
     pub(crate) static_files: Vec<StaticFile>,
+    /// The files in the project's `static/` that the theme must not read.
+    pub(crate) withheld_from_theme: BTreeSet<PathBuf>,
     /// The diagnostics from selecting files. If any is an error, nothing may be published.
     pub(crate) diagnostics: Vec<Diagnostic>,
     /// The files other than sources that the selection depends on, whether or not they exist.
@@ -50,26 +54,44 @@ pub(crate) struct Selected {
 }
 
 impl Rules {
-    /// Decides whether to publish each file in `tree`, and reads the files in the static folders.
+    /// Decides whether to publish each file in `tree`, and reads the files in the static folders. `theme_static` is
+    /// the project's `static/`, if that is part of the theme.
     pub(crate) fn select(
         &self,
         tree: &SourceTree,
         content: &Path,
+        theme_static: Option<&Path>,
         config: &Config,
         clock: &Clock,
     ) -> Selected {
         let layout = &config.project.layout;
         let mut context = Context::new(config.drafts, clock);
-        let sources = self.sources(tree, content, layout);
-        let mut verdicts = self.verdicts(&sources, &mut context);
+        // Jekyll is the only generator whose own rules cover that folder.
+        let is_jekyll = matches!(&self.generators[..], [only] if only.name == jekyll::NAME);
+        let theme = theme_static.map(|folder| ThemeFiles::read(folder, content)).unwrap_or_default();
+        let mut sources = self.sources(tree, content, layout);
+        let content_count = sources.len();
+        sources.extend(theme.sources());
+
+        let judged = if is_jekyll { &sources[..] } else { &sources[..content_count] };
+        let mut verdicts = self.verdicts(judged, &mut context);
+        let in_theme = sources.split_off(content_count);
+        let mut withheld = Vec::new();
+        for source in &in_theme {
+            let verdict = verdicts.remove(&source.path).or_else(|| self.own_verdict(source));
+            withheld.extend(theme_files::withheld(source, verdict, config.drafts));
+            context.diagnostics.retain(|problem| problem.file != source.name());
+        }
+        let withheld_from_theme = withheld.iter().map(|file| file.source.clone()).collect();
+
         if let Some(nested) = &self.nested {
             nested.withhold(&sources, config, &mut verdicts, &mut context);
         }
 
         let statics: Vec<_> = layout.copied.iter().flat_map(static_sources).collect();
-        let static_files = statics.iter().map(|source| self.static_file(source)).collect();
+        let static_files = statics.iter().map(|source| self.static_file(source)).chain(withheld).collect();
 
-        let all: Vec<_> = sources.iter().chain(&statics).collect();
+        let all: Vec<_> = sources.iter().chain(&statics).chain(&in_theme).collect();
         let exclusions =
             self.generators.iter().flat_map(|generator| &generator.exclusions).chain(&self.withhold);
         let Context { mut diagnostics, folder_urls, requested, .. } = context;
@@ -81,7 +103,7 @@ impl Rules {
         }
 
         let selection = Selection { verdicts, folder_urls, ..Selection::default() };
-        Selected { selection, static_files, diagnostics, requested }
+        Selected { selection, static_files, withheld_from_theme, diagnostics, requested }
     }
 
     /// Returns the notes for the settings and front matter keys that have no effect.
@@ -197,6 +219,9 @@ impl Rules {
         if is_backup(source.path.as_str()) {
             return Some(Verdict::withheld(BACKUP));
         }
+        if theme_files::is_outside(source) {
+            return None;
+        }
         self.withhold.iter().find_map(|exclusion| exclusion.verdict(source, false))
     }
 
@@ -270,7 +295,7 @@ fn generator_verdicts(generator: &Generator, sources: &[Source<'_>], context: &m
 }
 
 /// Lists the files of a static folder without reading them. Each file's path is its URL.
-fn static_sources(Mount { target, source }: &Mount) -> Vec<Source<'static>> {
+pub(super) fn static_sources(Mount { target, source }: &Mount) -> Vec<Source<'static>> {
     // Skip hidden entries and the output folders of earlier builds. Symbolic links are listed so that they can be
     // reported.
     let is_visible = |entry: &DirEntry| {

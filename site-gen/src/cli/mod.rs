@@ -9,6 +9,7 @@ mod init;
 mod new;
 mod progress_line;
 mod sample_urls;
+mod summary;
 mod template;
 mod usage;
 mod version;
@@ -113,6 +114,11 @@ enum Command {
         /// Output format
         #[arg(long, value_enum, default_value_t)]
         format: Format,
+    },
+    /// Write the current order of the pages to a `SUMMARY.md`, in which you can change it
+    Summary {
+        #[command(flatten)]
+        source: SourceArguments,
     },
     /// Update the saved runs in your pages after a demo has changed
     Renew {
@@ -254,6 +260,7 @@ pub(crate) fn run() -> ExitCode {
         Command::Files { source, date, drafts, format } => {
             list_files(&BuildOptions { drafts, ..source.options() }, date.date, format)
         }
+        Command::Summary { source } => summary::run(&source.options()),
         Command::Renew { source } => migrate_links(&source.options()),
         Command::Demos { id, config, format } => print_demo_list(
             id.as_deref(),

@@ -2,7 +2,9 @@
 
 use std::path::Path;
 
-use super::workflow::{Location, git, remote};
+use site_gen::git;
+
+use super::workflow::Location;
 
 const SAMPLE_REPOSITORIES: [&str; 2] = ["https://github.com/me/my-track", "https://github.com/me/my-project"];
 
@@ -15,7 +17,7 @@ pub(super) fn fill_in(config: &str, folder: &Path, content: &Path) -> String {
     let config = config.replace("/edit/main/content/", &format!("/edit/{branch}/{path}"));
 
     // Other hosts have other URLs for editing.
-    let Some(url) = remote(folder).filter(|url| url.starts_with("https://github.com/")) else {
+    let Some(url) = git::remote(folder).filter(|url| url.starts_with("https://github.com/")) else {
         return config;
     };
     SAMPLE_REPOSITORIES.iter().fold(config, |config, sample| config.replace(sample, &url))
@@ -24,6 +26,6 @@ pub(super) fn fill_in(config: &str, folder: &Path, content: &Path) -> String {
 /// Returns the remote's default branch or, if that is unknown, the current one.
 fn default_branch(folder: &Path) -> Option<String> {
     let mut references = ["refs/remotes/origin/HEAD", "HEAD"].into_iter();
-    let branch = references.find_map(|name| git(folder, &["symbolic-ref", "--short", name]))?;
+    let branch = references.find_map(|name| git::output(folder, &["symbolic-ref", "--short", name]))?;
     Some(branch.trim_start_matches("origin/").to_owned())
 }

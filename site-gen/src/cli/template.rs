@@ -19,11 +19,15 @@ const PURPOSES: [(&str, &str); 14] = [
     ("whole.html", "The single-page version of a track"),
 ];
 
+const SCRIPT_ADVICE: &str =
+    "\nThe built-in scripts depend on each other, so copy this one again after each upgrade of site-gen.\n";
+
 /// Copies the named template into the site, or lists the built-in templates if no name is given. Returns the text to
 /// print.
 pub(crate) fn run(name: Option<&str>, options: &BuildOptions) -> Result<String, Error> {
     if let Some(name) = name {
-        return Ok(format!("created  {}\n", displayed(copy_template(options, name)?)));
+        let advice = if name.ends_with(".js") { SCRIPT_ADVICE } else { "" };
+        return Ok(format!("created  {}\n{advice}", displayed(copy_template(options, name)?)));
     }
     let lines = template_names().into_iter().map(|name| {
         let purpose = PURPOSES.iter().find(|(known, _)| *known == name).map_or("", |(_, purpose)| purpose);

@@ -2,10 +2,9 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use clap::Args;
-use site_gen::displayed;
+use site_gen::{displayed, git};
 
 /// The workflow's path within a repository.
 pub(super) const PATH: &str = ".github/workflows/pages.yml";
@@ -94,18 +93,7 @@ impl Location {
 
 /// Whether Git ignores `name` in `folder`. Outside a repository, or without Git, nothing is ignored.
 pub(super) fn is_ignored(folder: &Path, name: &str) -> bool {
-    git(folder, &["check-ignore", "--quiet", name]).is_some()
-}
-
-/// Returns the HTTPS URL of the repository that contains `folder`.
-pub(super) fn remote(folder: &Path) -> Option<String> {
-    repository(&git(folder, &["remote", "get-url", "origin"])?).ok()
-}
-
-/// Returns the output of a Git command, if it succeeds.
-pub(super) fn git(folder: &Path, arguments: &[&str]) -> Option<String> {
-    let output = Command::new("git").args(arguments).current_dir(folder).output().ok()?;
-    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
+    git::output(folder, &["check-ignore", "--quiet", name]).is_some()
 }
 
 /// The source from which the workflow installs the generator.
@@ -157,8 +145,9 @@ impl Origin {
 
     /// Removes and returns a `--repository` that is the site's own, unless it also has the generator's source.
     pub(super) fn take_mistaken_repository(&mut self, folder: &Path) -> Option<String> {
-        let has_source = || git(folder, &["ls-files", "--error-unmatch", ":/*site-gen/Cargo.toml"]).is_some();
-        self.repository.take_if(|url| remote(folder).as_ref() == Some(&*url) && !has_source())
+        let has_source =
+            || git::output(folder, &["ls-files", "--error-unmatch", ":/*site-gen/Cargo.toml"]).is_some();
+        self.repository.take_if(|url| git::remote(folder).as_ref() == Some(&*url) && !has_source())
     }
 
     fn settings(&self) -> [(&'static str, &'static str, Option<&str>); 2] {
@@ -176,25 +165,16 @@ fn variable(name: &str) -> String {
 
 /// Converts a clone URL to its HTTPS form, which a workflow can access without an SSH key.
 fn repository(url: &str) -> Result<String, String> {
-    let scp_style = || url.strip_prefix("git@").map(|rest| rest.replacen(':', "/", 1));
-    let ssh = || url.strip_prefix("ssh://").map(|rest| rest.trim_start_matches("git@").to_owned());
-    let location = url.strip_prefix("https://").map(str::to_owned).or_else(ssh).or_else(scp_style);
-    let location = location.unwrap_or_default();
-    let location = location.trim_end_matches('/').trim_end_matches(".git");
-    if location.contains('/') && is_plain(location, "/:~") {
-        return Ok(format!("https://{location}"));
-    }
-    Err("expected the `https://` or SSH URL of a Git repository, without credentials".to_owned())
+    git::https_url(url).ok_or_else(|| {
+        "expected the `https://` or SSH URL of a Git repository, without credentials".to_owned()
+    })
 }
 
 fn revision(name: &str) -> Result<String, String> {
-    if name.starts_with(|first: char| first.is_ascii_alphanumeric()) && is_plain(name, "/+") {
+    // The name must need no escaping in YAML or in a shell.
+    let is_plain = name.chars().all(|c| c.is_ascii_alphanumeric() || "._-/+".contains(c));
+    if name.starts_with(|first: char| first.is_ascii_alphanumeric()) && is_plain {
         return Ok(name.to_owned());
     }
     Err("expected a commit hash or the name of a tag".to_owned())
-}
-
-/// Whether a value needs no escaping in YAML or in a shell.
-fn is_plain(value: &str, also_allowed: &str) -> bool {
-    value.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c) || also_allowed.contains(c))
 }

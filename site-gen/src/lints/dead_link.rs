@@ -233,6 +233,17 @@ fn is_plausible_target(site: &Site, link: &Link, file: &str) -> bool {
         })
 }
 
+/// Suggests the `[external]` entry `key` for a link to `path`. It has no sample URL, which would pass as a real one.
+fn external_hint(site: &Site, key: &str, path: &str) -> String {
+    let quoted = toml::Value::from(key);
+    match site.repository.browsing_url(key, path) {
+        Some(url) => format!(
+            "to link to the repository, add this below `[external]` in `site.toml`: `{quoted} = \"{url}\"`"
+        ),
+        None => format!("{ELSEWHERE}, with the key `{quoted}`"),
+    }
+}
+
 fn dead_link_diagnostic(
     site: &Site,
     document: &Document,
@@ -254,7 +265,7 @@ fn dead_link_diagnostic(
             Some(guess) => problem.hint(guess),
             None if link.is_image => problem.hint(OUTSIDE_IMAGE).one_of("images outside the content folder"),
             None => problem
-                .hint(format!("{ELSEWHERE}: `\"{outside_prefix}\" = \"https://…\"`"))
+                .hint(external_hint(site, outside_prefix, path))
                 .one_of("links that point outside the content folder"),
         };
     }
@@ -265,12 +276,7 @@ fn dead_link_diagnostic(
         let hint = if link.is_image {
             "to publish it, add its hidden folder to `hidden_includes` in `site.toml`".to_owned()
         } else {
-            let key = site.external_key(path);
-            format!(
-                "{ELSEWHERE}: `{} = \"https://…/{}\"`",
-                toml::Value::from(key.as_str()),
-                relative_url("", &key)
-            )
+            external_hint(site, &site.external_key(path), path)
         };
         return problem.hint(hint).one_of("such links");
     }

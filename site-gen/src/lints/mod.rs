@@ -17,15 +17,19 @@ mod long_line;
 pub(crate) mod malformed_entry;
 mod orphan_page;
 mod pack_run;
+pub(crate) mod page_order;
 pub(crate) mod policy;
 mod portable_name;
 mod promised_time;
 pub(crate) mod question_answers;
 mod question_ids;
+mod repository_link;
 mod script_url;
 mod share_link;
+mod stale_html;
 mod static_html;
 mod suggestions;
+pub(crate) mod theme_files;
 mod unknown_language;
 mod unlisted_module;
 pub(crate) mod unused_not_found;
@@ -59,7 +63,9 @@ pub fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
         pack_run::check,
         portable_name::check,
         question_ids::check,
+        repository_link::check,
         script_url::check,
+        stale_html::check,
         static_html::check,
         unlisted_module::check,
     ];

@@ -1,5 +1,5 @@
 //! `orphan-page`: no other page links to a page. Orphans are reported only if they make up at most a third of the site,
-//! because many authors rely on the navigation alone.
+//! because many authors rely on the navigation alone. A new link can cross that threshold, so they are only notes.
 
 use foldhash::HashSet;
 
@@ -48,7 +48,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let problem =
                 Diagnostic::warning("orphan-page", document.path.as_str(), "no page links to this one");
             let folder = index_folder(&page.folder, page.is_index());
-            Some(problem.hint(orphan_hint(site, document.path.as_str(), folder)))
+            Some(problem.hint(orphan_hint(site, document.path.as_str(), folder)).note())
         });
     diagnostics.collect()
 }

@@ -29,7 +29,7 @@ const ADVICE: [RuleId; 5] = [
 
 /// Rules whose notes can appear after a generator upgrade, without any change to the site. These notes never become
 /// warnings by default.
-const UPGRADE_NOTES: [RuleId; 11] = [
+const UPGRADE_NOTES: [RuleId; 13] = [
     RuleId::AbsoluteLink,
     RuleId::AccessRule,
     RuleId::BlockedResource,
@@ -40,7 +40,9 @@ const UPGRADE_NOTES: [RuleId; 11] = [
     RuleId::LostUrl,
     RuleId::PromisedTime,
     RuleId::Question,
+    RuleId::RepositoryLink,
     RuleId::SavedRun,
+    RuleId::StaleHtml,
 ];
 
 /// Rules whose problems leave it uncertain whether a page is published, or which files it keeps private.
@@ -56,7 +58,7 @@ pub(crate) struct Problems {
     pub(crate) elsewhere: Vec<Diagnostic>,
 }
 
-/// Filters the diagnostics about files that were omitted because they could run scripts. For a file that is published
+/// Filters the diagnostics about files that were omitted because of their content. For a file that is published
 /// only when linked, the diagnostic is kept only if a page links to the file. If `is_whole_project` is set, every file
 /// is treated that way.
 pub(crate) fn retain_linked(omitted: &mut Vec<Diagnostic>, site: &Site, is_whole_project: bool) {
@@ -77,7 +79,7 @@ pub(crate) fn downgrade_attachments<'a>(
     let attachments = LazyCell::new(|| site.unlinked_attachments(hidden, config));
     let missed = LazyCell::new(|| site.dead_link_targets());
     for problem in problems {
-        if matches!(problem.rule_id(), Some(RuleId::RawHtml | RuleId::Unsupported))
+        if matches!(problem.rule_id(), Some(RuleId::LfsPointer | RuleId::RawHtml | RuleId::Unsupported))
             && !site.publishes_source(&SourcePath::new(&problem.file))
             && attachments.contains(&problem.file)
             && !missed.contains(published_at(&problem.file))

@@ -10,6 +10,7 @@ mod other_configs;
 pub(crate) mod renew;
 mod report;
 mod stages;
+pub(crate) mod summary;
 pub(crate) mod template_copy;
 
 pub use builder::{Builder, generate};

@@ -211,7 +211,7 @@ impl Search<'_> {
 
         let mut tree = SourceTree::read(content, &skipped).ok()?;
         tree.apply_layout(&other.folders.content, root, &other.config.project).ok()?;
-        let selected = other.rules.select(&tree, &other.folders.content, &other.config, self.clock);
+        let selected = other.rules.select(&tree, &other.folders.content, None, &other.config, self.clock);
         let is_valid = selected.diagnostics.iter().all(|problem| problem.severity != Severity::Error);
         is_valid.then_some(selected)
     }

@@ -96,7 +96,7 @@ fn static_file(name: &str) -> Result<Vec<u8>, Error> {
 }
 
 /// Creates a file that must not exist yet, and removes it again if it cannot be written completely.
-fn write_new(path: &Path, bytes: &[u8]) -> std::io::Result<()> {
+pub(super) fn write_new(path: &Path, bytes: &[u8]) -> std::io::Result<()> {
     let written = fs::File::create_new(path)?.write_all(bytes);
     written.inspect_err(|_| drop(fs::remove_file(path)))
 }

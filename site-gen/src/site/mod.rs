@@ -118,6 +118,9 @@ pub struct Site {
     /// Whether style advice is reported.
     pub(crate) wants_advice: bool,
     fallbacks: links::Fallbacks,
+    pub(crate) repository: links::Repository,
+    /// The listed pages whose position only the alphabet decides.
+    pub(crate) sorted_by_name: BTreeSet<PageIndex>,
     /// Whether the original generator accepts an unescaped space in a link's destination.
     pub(crate) accepts_spaces: bool,
     /// For each folder whose category file decides it, whether its group in the sidebar starts expanded.

@@ -11,6 +11,7 @@ mod init_workflow;
 mod new_demo;
 mod new_exercise;
 mod renew;
+mod summary;
 mod template;
 
 use std::path::Path;

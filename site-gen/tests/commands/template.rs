@@ -97,3 +97,14 @@ fn a_style_sheet_or_script_is_copied_as_source_and_never_overwritten() {
     assert_eq!(template(&project, &["style.css"]).0, 2);
     assert_eq!(project.read("static/style.css"), "mine");
 }
+
+#[test]
+fn an_edited_part_of_the_exercise_script_is_named_in_a_note() {
+    let project = crate::support::exercises::project(&[]);
+    assert_contains(&template(&project, &["exercise-store.js"]).1, &["again after each upgrade"]);
+    assert!(project.built().of_rule("copied-script").is_empty());
+
+    project.write("static/exercise-store.js", "// From an earlier version.");
+    let site = project.built().passing_strict();
+    assert!(site.problem("exercise script").file.ends_with("static/exercise-store.js"));
+}

@@ -42,7 +42,7 @@ fn hints_explain_the_urls_of_jekyll_collections_and_static_files() {
         ("_labs/files/vimrc", "set number"),
         ("static/clip.mp4", ""),
     ]);
-    let hints = ["did you mean `/_labs/files/vimrc`?", "the key `labs/two`", "all its files are published"];
+    let hints = ["did you mean `/_labs/files/vimrc`?", "the key `labs/two`", "its files are published"];
     assert_contains(&run(&site, "check", 0), &hints);
 }
 

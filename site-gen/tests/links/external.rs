@@ -15,8 +15,10 @@ fn a_linked_folder_is_told_an_external_key_that_covers_no_page() {
         ("unit/my labs/one/main.py", ""),
         ("unit/my labs/two/main.py", ""),
     ]);
-    let entry = suggested(&run(&site, "check", 0), "https://…").replace('…', "git.example");
-    site.write("site.toml", format!("[external]\n{entry}"));
+    let printed = run(&site, "check", 0);
+    assert_lacks(&printed, &["https://"]);
+    let key = suggested(&printed, "\"unit/");
+    site.write("site.toml", format!("[external]\n{key} = 'https://git.example/unit/my%20labs/'"));
 
     run(&site, "build --strict --demos none", 0);
     assert_contains(&site.read("dist/unit/rye/index.html"), &["\"https://git.example/unit/my%20labs/one/\""]);
@@ -31,7 +33,7 @@ fn one_external_prefix_repairs_all_links_that_leave_the_folder() {
         ("[a](../cakes/big/a.md) [b](../cakes/b.md)", "../cakes/"),
     ] {
         let site = Project::of(&[("README.md", &format!("# Bread\n\n{links}\n"))]);
-        assert_contains(&run(&site, "check --strict", 1), &[&format!("`\"{prefix}\" = ")]);
+        assert_contains(&run(&site, "check --strict", 1), &[&format!("the key `\"{prefix}\"`")]);
         site.write("site.toml", format!("external.'{prefix}' = 'https://example.org/school/baking/'"));
         run(&site, "check --strict", 0);
     }
@@ -68,4 +70,17 @@ fn links_to_external_tracks_use_their_published_urls() {
         );
     }
     assert!(file_text(&site, "a/b/index.html").contains("href=\"https://other.example/docs/\""));
+}
+
+#[test]
+fn a_link_to_html_beside_its_markdown_is_noted_unless_the_page_offers_both() {
+    let notes = |links: &str| {
+        let site =
+            Project::of(&[("README.md", links), ("soil.md", "[Slides](soil.html)"), ("soil.html", "<p>Old")]);
+        Vec::from_iter(
+            site.built().passing_strict().of_rule("stale-html").iter().map(|note| note.message.clone()),
+        )
+    };
+    assert!(matches!(&notes("[Soil](soil.html)")[..], [note] if note.ends_with("link to `soil.md`")));
+    assert_eq!(notes("[Slides](soil.html), [notes](soil.md)"), [""; 0]);
 }

@@ -7,5 +7,6 @@ mod image_lookup;
 mod lookup;
 mod migrated_links;
 mod remote_images;
+mod repository;
 mod suggestions;
 mod wiki_links;

@@ -5,6 +5,7 @@ use std::path::Path;
 use crate::support::generated::only;
 use crate::support::minimal_theme::{project, rules};
 use crate::support::samples::sandbox;
+use crate::support::site_in_memory::native;
 
 #[test]
 fn a_page_that_nothing_links_to_is_reported_and_one_in_a_generated_index_is_not() {
@@ -49,4 +50,12 @@ fn listed_pages_and_headings_that_repeat_by_design_are_no_mistakes() {
 #[test]
 fn hugo_has_no_orphans() {
     assert_eq!(rules(&project(&[("_index.md", "[a](a.md)"), ("a.md", ""), ("b.md", "")])), [""; 0]);
+}
+
+#[test]
+fn a_new_link_that_reveals_orphans_fails_no_build_unless_their_severity_is_set() {
+    let pages = [("content/a.md", "# A"), ("content/b.md", "# B")];
+    assert_eq!(native("", "", &pages).problems(), []);
+    assert_eq!(native("", "[A](a.md)", &pages).passing_strict().of_rule("orphan-page").len(), 1);
+    assert!(native("rules.orphan-page = 'warning'", "[A](a.md)", &pages).0.report.failed(true));
 }

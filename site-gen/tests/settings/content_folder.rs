@@ -145,14 +145,16 @@ fn a_configuration_that_names_no_folder_changes_nothing_in_the_site() {
     let application =
         ["README.md", "pumps.md", "tests/case.md", "keys.txt", "static/app.js", "templates/base.html"];
     let book = ["src/SUMMARY.md", "src/pumps.md", "src/private.md"];
-    for (files, folder) in [(&application[..], "this file's folder"), (&book[..], "`src/`")] {
+    let notes = ["README.md", "pumps.md", "static/pump.png"];
+    for (files, has_note) in [(&application[..], true), (&book[..], false), (&notes[..], false)] {
         let site = Project::of(&[]);
         files.iter().for_each(|name| site.write(name, "# Orchard\n\n- [Pumps](pumps.md)\n"));
         build_cached_strictly(&site);
         let before = site.files("dist");
 
         site.write("site.toml", "[external]\n'../' = 'https://example.org/'\n");
-        assert_contains(&build_cached_strictly(&site), &[&format!("the pages are read from {folder}")]);
+        // Only folders that look like a theme are worth a note.
+        assert_eq!(build_cached_strictly(&site).contains("the pages are read from"), has_note, "{files:?}");
         assert!(site.files("dist") == before, "{files:?}");
     }
 }

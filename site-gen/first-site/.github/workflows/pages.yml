@@ -23,6 +23,7 @@ jobs:
         with:
           # `last_updated` needs the full history.
           fetch-depth: 0
+          lfs: true
           submodules: recursive
       - id: pages
         uses: actions/configure-pages@v6

@@ -80,16 +80,22 @@ const MINOR_TITLE: &str = "some minor content was omitted or is displayed differ
 const REVIEW_TITLE: &str = "check these before you publish";
 
 /// The rules whose notes are listed under [`REVIEW_TITLE`].
-const REVIEW_RULES: [RuleId; 9] = [
+const REVIEW_RULES: [RuleId; 15] = [
     RuleId::AbsoluteLink,
     RuleId::AccessRule,
     RuleId::Config,
+    RuleId::CopiedScript,
     RuleId::HostFile,
     RuleId::IgnoredSetting,
     RuleId::LargeFile,
+    RuleId::LfsPointer,
     RuleId::LostUrl,
     RuleId::MovedAnchor,
+    RuleId::OrphanPage,
+    RuleId::PageOrder,
     RuleId::PromisedTime,
+    RuleId::RepositoryLink,
+    RuleId::StaleHtml,
 ];
 
 /// Formats a human-readable report, with one string per finding. It shows a few diagnostics for each rule, and puts

@@ -10,8 +10,9 @@ use crate::base::files::path::SourcePath;
 use crate::lints::policy;
 use crate::markdown::Document;
 use crate::pipeline::files::mark_branding;
-use crate::site::publication::active_content;
+use crate::site::links::Repository;
 use crate::site::publication::other_config::OtherConfig;
+use crate::site::publication::{active_content, lfs};
 use crate::site::source::SourceTree;
 use crate::site::{self, Site};
 use crate::{Diagnostic, Progress, Severity, lints};
@@ -24,7 +25,7 @@ pub(in crate::pipeline) fn link(
     progress.stage("resolving links");
     let mut linker = Linker { context, deferred: Deferred::default() };
 
-    linker.remove_active_content(&mut tree);
+    linker.remove_refused_files(&mut tree);
     linker.remove_non_documentation(&mut documents);
     let with_nested_pages = pages_for_progress_key(&documents, &frozen);
     linker.skip_nested_files(&mut documents);
@@ -51,8 +52,8 @@ struct Linker {
 /// The findings that are reported once the site is assembled.
 #[derive(Default)]
 struct Deferred {
-    /// A warning for each file that was omitted because it could run scripts.
-    active_content: Vec<Diagnostic>,
+    /// A warning for each file that was omitted because it could run scripts, or is a Git LFS pointer.
+    refused: Vec<Diagnostic>,
     /// The diagnostics about partials, snippets and files that are not documentation.
     non_pages: Vec<Diagnostic>,
     /// A warning if the project's sidebar names none of the pages.
@@ -64,12 +65,13 @@ struct Deferred {
 }
 
 impl Linker {
-    fn remove_active_content(&mut self, tree: &mut SourceTree) {
+    fn remove_refused_files(&mut self, tree: &mut SourceTree) {
         let Context { config, selection, .. } = &mut self.context;
         if !config.trust_raw_html {
-            self.deferred.active_content = active_content::without_script(tree);
+            self.deferred.refused = active_content::without_script(tree);
         }
-        selection.refused = self.deferred.active_content.iter().map(|problem| problem.file.clone()).collect();
+        self.deferred.refused.extend(lfs::without_pointers(tree));
+        selection.refused = self.deferred.refused.iter().map(|problem| problem.file.clone()).collect();
     }
 
     fn remove_non_documentation(&mut self, documents: &mut Vec<Arc<Document>>) {
@@ -84,13 +86,15 @@ impl Linker {
 
     /// Fills in the language, the navigation, the title and the progress key.
     fn complete_config(&mut self, documents: &[Arc<Document>], with_nested_pages: Vec<Arc<Document>>) {
-        let Context { config, theme, problems, .. } = &mut self.context;
+        let Context { config, theme, problems, unpinned_settings, .. } = &mut self.context;
+        let unpinned = config.keys_that_follow_summary(documents);
         let (completed, unread_sidebar) = mem::take(config).completed_by(documents);
         *config = completed;
         self.deferred.unread_sidebar = unread_sidebar;
 
         self.deferred.lost_progress = config.keep_progress_key(with_nested_pages, documents, theme);
         problems.elsewhere.extend(config.resolve_progress_key(theme));
+        *unpinned_settings = config.lines_that_pin(&unpinned);
     }
 
     fn omit_partials_and_snippets(&mut self, documents: &mut Vec<Arc<Document>>, tree: &SourceTree) {
@@ -123,6 +127,7 @@ impl Linker {
         site.dates = mem::take(dates);
         site.syntaxes = config.syntaxes.clone();
         site.url_style = config.effective_url_style();
+        site.repository = Repository::new(config, &folders.content);
         problems.elsewhere.append(&mut site.menus.problems);
 
         let needs_links = folders.needs_links(config);
@@ -140,8 +145,8 @@ impl Linker {
 
         // If files need links, these diagnostics are already only notes, or are dropped.
         if !needs_links {
-            let Deferred { active_content, assembly, .. } = &mut self.deferred;
-            policy::downgrade_attachments(active_content.iter_mut().chain(assembly), &hidden, &site, config);
+            let Deferred { refused, assembly, .. } = &mut self.deferred;
+            policy::downgrade_attachments(refused.iter_mut().chain(assembly), &hidden, &site, config);
         }
         site
     }
@@ -149,13 +154,13 @@ impl Linker {
     /// Records the status of each source file.
     fn take_inventory(&mut self, site: &Site) {
         let Context { config, folders, theme, problems, inventory, .. } = &mut self.context;
-        let Deferred { assembly, active_content, non_pages, .. } = &self.deferred;
+        let Deferred { assembly, refused, non_pages, .. } = &self.deferred;
 
         let unreadable = problems.content.iter().filter(|problem| {
             [RuleId::Encoding, RuleId::Symlink, RuleId::Unreadable].iter().any(|rule| problem.is(*rule))
         });
         let omissions = assembly.iter().filter(|problem| !problem.is(RuleId::UnlistedChapter));
-        let omissions = omissions.chain(unreadable).chain(active_content).chain(non_pages);
+        let omissions = omissions.chain(unreadable).chain(refused).chain(non_pages);
 
         *inventory = site.inventory(&folders.content, config, omissions);
         mark_branding(inventory, &config.brand_assets, theme);
@@ -164,8 +169,8 @@ impl Linker {
     /// Decides which omitted files to report, and marks them so that a dead link to one is only advice.
     fn filter_and_mark_omissions(&mut self, site: &mut Site) {
         let Context { config, folders, problems, .. } = &self.context;
-        policy::retain_linked(&mut self.deferred.active_content, site, folders.needs_links(config));
-        site.mark_reported(&self.deferred.active_content);
+        policy::retain_linked(&mut self.deferred.refused, site, folders.needs_links(config));
+        site.mark_reported(&self.deferred.refused);
 
         let undecodable: Vec<_> =
             problems.content.iter().filter(|problem| problem.is(RuleId::Encoding)).cloned().collect();
@@ -175,7 +180,7 @@ impl Linker {
     /// Reports the deferred diagnostics, and the navigation entries that have no page.
     fn report_omissions(&mut self, site: &Site) {
         let Context { config, folders, problems, .. } = &mut self.context;
-        problems.add_omitted(mem::take(&mut self.deferred.active_content), site, config, &folders.content);
+        problems.add_omitted(mem::take(&mut self.deferred.refused), site, config, &folders.content);
         problems.add_assembly(mem::take(&mut self.deferred.assembly), site, config);
         problems.content.append(&mut self.deferred.non_pages);
         problems.content.extend(self.deferred.lost_progress.take());

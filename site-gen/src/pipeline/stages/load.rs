@@ -76,7 +76,7 @@ fn select(
     }
 
     let clock = Clock::new(found.date);
-    let mut selected = rules.select(&tree, &folders.content, config, &clock);
+    let mut selected = rules.select(&tree, &folders.content, folders.statics.as_deref(), config, &clock);
     selected.requested.extend(links);
     selected.selection.other_configs =
         other_configs::find(found, &selected.selection, options, &clock, progress);
@@ -103,6 +103,7 @@ struct PartialInputs {
     selection: Selection,
     static_files: Vec<StaticFile>,
     theme_folders: Vec<(PathBuf, PathBuf)>,
+    withheld_from_theme: BTreeSet<PathBuf>,
     theme: Theme,
     template_keys: BTreeSet<String>,
     components: SiteComponents,
@@ -123,7 +124,7 @@ impl PartialInputs {
         diagnostics.extend(selected.diagnostics);
 
         let theme_folders = theme_folders(&folders);
-        let mut theme = Theme::read_all(&theme_folders)?;
+        let mut theme = Theme::read_without(&theme_folders, &selected.withheld_from_theme)?;
         let template_keys = lints::ignored_front_matter::keys_in_templates(&theme);
         let template_folders = theme_folders.iter().map(|(templates, _)| templates.clone()).collect();
         let components = SiteComponents::load(&mut theme, template_folders, &config, &mut diagnostics);
@@ -135,6 +136,7 @@ impl PartialInputs {
             selection: selected.selection,
             static_files: selected.static_files,
             theme_folders,
+            withheld_from_theme: selected.withheld_from_theme,
             theme,
             template_keys,
             components,
@@ -167,7 +169,12 @@ impl PartialInputs {
         let Self { config, folders, tree, theme, theme_folders, diagnostics, requested, .. } = self;
         let static_folders = theme_folders.iter().rev().map(|(_, statics)| statics.clone());
         let own = static_folders.filter(|folder| folder.is_dir()).collect();
-        let hosts = HostFolders { root: options.root(), content: &folders.content, own };
+        let hosts = HostFolders {
+            root: options.root(),
+            content: &folders.content,
+            own,
+            withheld: &self.withheld_from_theme,
+        };
 
         requested.extend(hosts.load(config, tree, theme, diagnostics));
         diagnostics.extend(config.unused_url_style(&options.config));
@@ -188,6 +195,7 @@ impl PartialInputs {
         config.has_plain_headings = theme.has_plain_headings();
         diagnostics.extend(site::branding::frame::fit_to_theme(config, theme));
         diagnostics.extend(lints::blocked_resource::check(theme, config, theme_folders));
+        diagnostics.extend(lints::theme_files::check(theme, config, theme_folders));
     }
 
     fn load_exercises(&mut self, options: &BuildOptions) {
@@ -218,6 +226,7 @@ impl PartialInputs {
             static_files: self.static_files,
             inventory: Vec::new(),
             is_incomplete: self.is_incomplete,
+            unpinned_settings: Vec::new(),
             template_keys: self.template_keys,
             texts_with_allow,
         };

@@ -56,7 +56,9 @@ pub(super) struct Context {
     /// The status of each source file, available once the site is linked.
     inventory: Vec<FileEntry>,
     /// Whether configuration errors make it uncertain which files may be published.
-    is_incomplete: bool,
+    pub(super) is_incomplete: bool,
+    /// The lines that `site.toml` needs so that a summary can't change the site's title or progress key.
+    pub(super) unpinned_settings: Vec<String>,
     /// The front matter keys that the site's own templates read.
     template_keys: BTreeSet<String>,
     /// The text of each page that has an `allow` comment.
@@ -148,8 +150,8 @@ pub(super) fn parse(
 
 /// The site with its links resolved.
 pub(super) struct Linked {
-    context: Context,
-    site: Site,
+    pub(super) context: Context,
+    pub(super) site: Site,
 }
 
 impl Context {
@@ -239,10 +241,14 @@ pub(super) fn check(
     cache: &Cache,
 ) -> Result<Checked, Error> {
     progress.stage("checking");
-    let Context { config, folders, theme, demos, problems, template_keys, .. } = &mut context;
+    let Context { config, folders, theme, demos, problems, template_keys, unpinned_settings, .. } =
+        &mut context;
     let is_final = history::mark_outdated(&mut site, &folders.content, config);
     let (mut times, wrong_times) = lints::times(&site, cache);
     times.iter_mut().for_each(|module| module.file = displayed(folders.content.join(&module.file)));
+
+    // These links come after the check of durations, so that they add no warning.
+    site.resolve_repository_links(config);
     let found: [Vec<Diagnostic>; 4] = [
         lints::check(&site, cache),
         wrong_times,
@@ -252,6 +258,7 @@ pub(super) fn check(
     problems.content.extend(found.into_iter().flatten().chain(lints::unused_not_found::check(&site, theme)));
 
     problems.content.extend(lints::absolute_link::check(&site, config));
+    problems.content.extend(lints::page_order::check(&site, config, !unpinned_settings.is_empty()));
     problems.content.extend(lints::ignored_front_matter::check(&site, config, template_keys));
     problems.content.extend(lints::question_answers::check(&site, config, &theme.words, cache));
     problems.content.extend(render::machine_readable::markdown::unexpanded_includes(&site, config));

@@ -1,5 +1,7 @@
 //! Detects image files that browsers cannot display.
 
+use crate::site::publication::lfs;
+
 /// The first bytes of PNG, JPEG, GIF, WebP, BMP, ICO and CUR files. Browsers accept them under any raster extension.
 const SIGNATURES: [&[u8]; 7] =
     [b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"RIFF", b"BM", b"\x00\x00\x01\x00", b"\x00\x00\x02\x00"];
@@ -10,7 +12,7 @@ pub(super) fn defect(name: &str, bytes: &[u8]) -> Option<&'static str> {
     if bytes.is_empty() {
         return Some("the file is empty; replace it with an image");
     }
-    if bytes.starts_with(b"version https://git-lfs.github.com/spec/") {
+    if lfs::is_pointer(bytes) {
         return Some("the file is a Git LFS pointer; run `git lfs pull` before building");
     }
     if name.ends_with(".svg") {

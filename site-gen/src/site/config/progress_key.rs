@@ -61,6 +61,27 @@ impl Config {
         Some(Diagnostic::warning("ignored-setting", first.path.as_str(), message).hint(hint).note())
     }
 
+    /// Returns the unset keys whose inferred values can depend on a summary. Call it before the title is inferred.
+    pub(crate) fn keys_that_follow_summary(&self, documents: &[Arc<Document>]) -> Vec<&'static str> {
+        // A front page is the first page, whatever a summary says.
+        let has_front = documents.iter().any(|page| is_front(&page.path) && !is_draft(page, self));
+        match &self.progress_key {
+            _ if has_front || !self.title.is_empty() => Vec::new(),
+            Some(_) => vec!["title"],
+            None => vec!["title", "progress_key"],
+        }
+    }
+
+    /// Returns the lines of `site.toml` that set these keys to their current values.
+    pub(crate) fn lines_that_pin(&self, keys: &[&str]) -> Vec<String> {
+        let values = [
+            ("title", self.title.as_str()),
+            ("progress_key", self.progress_key.as_deref().unwrap_or_default()),
+        ];
+        let pinned = values.into_iter().filter(|(key, _)| keys.contains(key));
+        pinned.map(|(key, value)| format!("{key} = {}", toml::Value::from(value))).collect()
+    }
+
     /// Sets the key that the pages will use. Returns a note if one of the site's templates ignores `progress_key`.
     pub(crate) fn resolve_progress_key(&mut self, theme: &Theme) -> Option<Diagnostic> {
         let default = self.inferred_progress_key.take().unwrap_or_else(|| self.title.clone());

@@ -6,6 +6,7 @@
 //! 2. `fallbacks`, `by_name` and `permalinks` find targets that are not at the written path.
 //! 3. `anchors`, `share_links` and `missions` resolve fragments.
 //! 4. `missing_targets` groups dead links by cause, and `allow_comments` keeps the ones that an author allows.
+//! 5. `repository` finds the pages behind links to the site's own repository.
 
 pub(crate) mod allow_comments;
 mod anchors;
@@ -15,6 +16,7 @@ mod index;
 pub(super) mod missing_targets;
 mod missions;
 mod permalinks;
+mod repository;
 mod resolver;
 mod share_links;
 
@@ -23,6 +25,7 @@ pub(crate) use by_name::FilesByName;
 pub(super) use fallbacks::Fallbacks;
 pub(super) use index::LinkIndex;
 pub(crate) use missions::{MISSION_PREFIX, mission_targets};
+pub(crate) use repository::{Repository, is_repository_link};
 pub(super) use resolver::{from_page, from_root, moved, targets};
 pub(crate) use share_links::SHARE_PREFIX;
 

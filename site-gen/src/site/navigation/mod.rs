@@ -8,9 +8,11 @@
 //! 3. `order` sorts the pages of a folder, with `index_links` and `numerals`.
 //! 4. `listed` and `neighbors` produce the entries, neighbors and breadcrumbs that readers see.
 //! 5. `missing` reports entries without a page, and pages without an entry.
+//! 6. `inferred_summary` writes the inferred order as a summary.
 
 mod by_language;
 pub(super) mod index_links;
+mod inferred_summary;
 mod listed;
 mod missing;
 mod neighbors;

@@ -13,7 +13,14 @@ use crate::site::config::Config;
 use crate::site::pages::folders::FolderContents;
 use crate::site::{Site, join};
 
-/// Returns the names of the pages and subfolders of the folder `path`, in reading order.
+/// A page or subfolder of an ordered folder.
+pub(in crate::site) struct Ordered {
+    pub(in crate::site) name: String,
+    /// Whether only the alphabet decides its position, although its author probably has an order in mind.
+    pub(in crate::site) is_by_name: bool,
+}
+
+/// Returns the pages and subfolders of the folder `path`, in reading order.
 pub(in crate::site) fn ordered(
     site: &Site,
     path: &str,
@@ -22,7 +29,7 @@ pub(in crate::site) fn ordered(
     grouped: &BTreeMap<String, FolderContents>,
     contents: &Contents,
     config: &Config,
-) -> Vec<String> {
+) -> Vec<Ordered> {
     let rules = &config.project.navigation;
     let home = site.home(path);
     let language = site.homes.get(home).unwrap_or(&config.language);
@@ -89,7 +96,14 @@ pub(in crate::site) fn ordered(
     children.sort_by(|left, right| {
         left.rank.compare(&right.rank).then_with(|| natural(&left.key, &right.key, language))
     });
-    children.into_iter().map(|child| child.name.to_owned()).collect()
+
+    let ordered = children.into_iter().map(|Child { name, key, rank }| {
+        // Numbers state an order, and files such as `LICENSE.md` need none.
+        let is_word = !key.contains(|c: char| c.is_ascii_digit())
+            && !key.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_');
+        Ordered { name: name.to_owned(), is_by_name: rank == Rank::Name && is_word }
+    });
+    ordered.collect()
 }
 
 /// Returns the page or subfolder that a link's first segment names. A link without an extension orders only our own

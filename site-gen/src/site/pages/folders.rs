@@ -178,7 +178,7 @@ impl Site {
         self.by_source.extend(group.also.into_iter().map(|path| (path, index)));
         self.folders.insert(path.to_owned(), Folder { index, ..Folder::default() });
         let mut pages = group.pages;
-        for name in names {
+        for order::Ordered { name, is_by_name } in names {
             let child = match pages.remove(&name) {
                 Some(placed) => {
                     let language = self.text_language(path, Some(&placed), config);
@@ -201,6 +201,7 @@ impl Site {
             let is_listed = !is_language && !self.pages[child].is_hidden();
             if let Some(folder) = self.folders.get_mut(path).filter(|_| is_listed) {
                 folder.children.push(child);
+                self.sorted_by_name.extend(is_by_name.then_some(child));
             }
         }
         self.apply_category(path, &group.category);

@@ -50,6 +50,8 @@ pub(crate) struct HostFolders<'a> {
     pub(crate) content: &'a Path,
     /// The static folders of the site's own themes, in order of precedence.
     pub(crate) own: Vec<PathBuf>,
+    /// The files in those folders that the project excludes.
+    pub(crate) withheld: &'a BTreeSet<PathBuf>,
 }
 
 impl HostFolders<'_> {
@@ -81,7 +83,9 @@ impl HostFolders<'_> {
         let folders = folders.filter(|folder| seen.insert(real_path(folder)));
         let candidates: Vec<_> = folders.flat_map(|folder| candidates(folder)).collect();
         let mut unpublished = self.hidden_in_content(config, tree);
-        for (url, file) in candidates.iter().filter(|(_, file)| file.is_file()) {
+        for (url, file) in
+            candidates.iter().filter(|(_, file)| file.is_file() && !self.withheld.contains(file))
+        {
             match sources.get(url) {
                 Some(first) if real_path(first) == real_path(file) => {}
                 Some(first) => {

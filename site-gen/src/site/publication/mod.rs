@@ -6,13 +6,14 @@
 //! 2. `non_pages`, `snippets` and `private_files` withhold Markdown that isn't for readers, and the files that only
 //!    unpublished text uses.
 //! 3. `static_files`, `public_folder` and `host_files` add files to the root of the site.
-//! 4. `active_content` detects the files that could run scripts.
+//! 4. `active_content` detects the files that could run scripts, and `lfs` those whose content is missing.
 //! 5. `withhold` and `other_config` report patterns and configurations that have no effect.
 //! 6. `inventory` lists the resulting status of each file, and `notes` reports the results that authors may not expect.
 
 pub(crate) mod active_content;
 pub(crate) mod host_files;
 pub(crate) mod inventory;
+pub(crate) mod lfs;
 pub(super) mod non_pages;
 mod notes;
 pub(crate) mod other_config;
@@ -116,7 +117,7 @@ pub(crate) struct Selection {
     /// The files that sites in subfolders keep outside their content folders. Empty if the build has a configuration.
     pub(crate) outside_nested_content: BTreeSet<SourcePath>,
     pub(crate) includers: Includers,
-    /// The URLs of the files that are left out because they could run scripts.
+    /// The URLs of the files that are left out because they could run scripts, or are Git LFS pointers.
     pub(crate) refused: BTreeSet<String>,
     /// The included Markdown files that are in the content folder, but are not meant to be pages.
     pub(crate) snippets: BTreeSet<SourcePath>,

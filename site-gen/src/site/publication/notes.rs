@@ -72,6 +72,7 @@ impl Site {
         let is_excluded = |file: &str| {
             let path = SourcePath::new(file);
             is_non_documentation(file)
+                || self.selection.refused.contains(file)
                 || self.selection.outside_nested_content.contains(&path)
                 || other_configs
                     .iter()

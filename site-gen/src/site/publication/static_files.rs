@@ -5,7 +5,9 @@ use std::path::PathBuf;
 use super::active_content::could_run_script;
 use super::host_files::is_host_file;
 use super::inventory::FileEntry;
+use super::lfs;
 use crate::Diagnostic;
+use crate::base::files::path::displayed;
 use crate::site::Site;
 use crate::site::config::Config;
 use crate::site::urls::redirects::TakenUrls;
@@ -36,7 +38,7 @@ impl Site {
 
         let mut taken = TakenUrls::of(self);
         let entries = files.into_iter().map(|StaticFile { source, url, bytes }| {
-            let file = source.display().to_string();
+            let file = displayed(source);
             let (reason, hint) = match bytes {
                 // Host files such as `robots.txt` were already added or refused when the content was read, so only
                 // record their status.
@@ -47,6 +49,10 @@ impl Site {
                     return FileEntry::withheld(file, "this file for the host is refused");
                 }
                 Err(reason) => return FileEntry::withheld(file, &reason),
+                Ok(bytes) if lfs::is_pointer(&bytes) => {
+                    problems.push(lfs::omitted(&file).one_of(lfs::CAUSE).note());
+                    return FileEntry::withheld(file, "it is a Git LFS pointer");
+                }
                 Ok(bytes)
                     if !config.trust_raw_html
                         && could_run_script(url.rsplit('/').next().unwrap_or(&url), &bytes) =>

@@ -1,6 +1,6 @@
 //! The theme: templates and static files. The site's own files override the built-in files.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -52,10 +52,19 @@ impl Theme {
     /// # Errors
     /// If one of the folders exists and cannot be read.
     pub fn read_all(folders: &[(PathBuf, PathBuf)]) -> Result<Self, Error> {
-        let statics = overlay(&BUILT_IN_STATIC, folders.iter().map(|(_, statics)| statics.as_path()))?;
+        Self::read_without(folders, &BTreeSet::new())
+    }
+
+    /// Like [`Theme::read_all`], but as if the `withheld` files didn't exist.
+    pub(crate) fn read_without(
+        folders: &[(PathBuf, PathBuf)],
+        withheld: &BTreeSet<PathBuf>,
+    ) -> Result<Self, Error> {
+        let statics =
+            overlay(&BUILT_IN_STATIC, folders.iter().map(|(_, statics)| statics.as_path()), withheld)?;
         let mut theme = Self { statics, ..Self::default() };
         let mut files =
-            overlay(&BUILT_IN_TEMPLATES, folders.iter().map(|(templates, _)| templates.as_path()))?;
+            overlay(&BUILT_IN_TEMPLATES, folders.iter().map(|(templates, _)| templates.as_path()), withheld)?;
 
         // Diagnostics refer to the last folder that contains the template.
         let display_path = |name: &str| {
@@ -180,21 +189,27 @@ pub(crate) fn minified_built_in(name: &str, bytes: &[u8]) -> Option<&'static str
 fn overlay<'a>(
     built_in: &Dir<'_>,
     on_disk: impl IntoIterator<Item = &'a Path>,
+    withheld: &BTreeSet<PathBuf>,
 ) -> Result<BTreeMap<String, Vec<u8>>, Error> {
     let mut files = BTreeMap::new();
     collect(built_in, &mut files);
     on_disk
         .into_iter()
         .filter(|folder| folder.is_dir())
-        .try_for_each(|folder| overlay_folder(&mut files, folder))?;
+        .try_for_each(|folder| overlay_folder(&mut files, folder, withheld))?;
     Ok(files)
 }
 
-fn overlay_folder(files: &mut BTreeMap<String, Vec<u8>>, on_disk: &Path) -> Result<(), Error> {
+fn overlay_folder(
+    files: &mut BTreeMap<String, Vec<u8>>,
+    on_disk: &Path,
+    withheld: &BTreeSet<PathBuf>,
+) -> Result<(), Error> {
     let walk = WalkDir::new(on_disk).sort_by_file_name().into_iter();
     for entry in walk.filter_entry(|entry| entry.depth() == 0 || !is_hidden(entry.file_name())) {
         let entry = entry.map_err(|problem| Error::Environment(problem.to_string()))?;
-        if entry.file_type().is_file() && !is_backup(&entry.file_name().to_string_lossy()) {
+        let is_skipped = is_backup(&entry.file_name().to_string_lossy()) || withheld.contains(entry.path());
+        if entry.file_type().is_file() && !is_skipped {
             let bytes = fs::read(entry.path()).map_err(Error::io("read", entry.path()))?;
             files.insert(relative(on_disk, entry.path()), bytes);
         }

@@ -1,0 +1,28 @@
+//! `site-gen summary`: writes the inferred order of the pages as a `SUMMARY.md` to edit.
+
+use std::process::ExitCode;
+
+use site_gen::{BuildOptions, Error, SummaryOutcome, displayed, write_summary};
+
+use super::{CONTENT_FAULT, ProgressLine, print_diagnostics, print_stderr, print_success};
+
+pub(super) fn run(options: &BuildOptions) -> Result<ExitCode, Error> {
+    match write_summary(options, &ProgressLine::default())? {
+        SummaryOutcome::Created(file) => {
+            return print_success(&format!(
+                "created  {}\n\nMove its lines to reorder the pages, and add a line for each new page.\n",
+                displayed(file.strip_prefix(".").unwrap_or(&file))
+            ));
+        }
+        SummaryOutcome::NeedsSettings(lines) => print_stderr(&format!(
+            "Nothing was written, because a summary can change this site's inferred title, and the key of readers' \
+             progress.\nTo keep them, add this at the top of `{}`, and run `site-gen summary` again:\n\n{}",
+            displayed(&options.config),
+            lines.join("\n")
+        )),
+        SummaryOutcome::Invalid(errors) => {
+            print_diagnostics(&site_gen::diagnostic::for_people(&errors, false))
+        }
+    }
+    Ok(ExitCode::from(CONTENT_FAULT))
+}

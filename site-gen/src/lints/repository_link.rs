@@ -1,0 +1,30 @@
+//! `repository-link`: links send readers to the sources of the site's own pages, because `repo_url` is not set.
+
+use crate::Diagnostic;
+use crate::site::Site;
+use crate::site::links::is_repository_link;
+
+pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
+    let mut found = Vec::new();
+    for page in site.pages.iter().filter(|page| !page.is_borrowed) {
+        let Some(document) = &page.document else { continue };
+        let links = document.links.iter().zip(&page.targets);
+        for (link, _) in links.filter(|(link, target)| is_repository_link(link, target)) {
+            let Some(remote) = site.repository.unconfigured_remote() else { return Vec::new() };
+            if let Some((target, _)) = site.page_in_repository(remote, page, link) {
+                found.push((document, link, site.pages[target].file(), remote));
+            }
+        }
+    }
+
+    // One setting repairs them all, so there is only one note.
+    let Some((document, link, file, remote)) = found.first() else { return Vec::new() };
+    let links = match found.len() {
+        1 => format!("a link to the page `{file}` leads"),
+        count => format!("{count} links to pages such as `{file}` lead"),
+    };
+    let message = format!(
+        "{links} to the repository; to keep readers on the site, set `repo_url = \"{remote}\"` at the top of `site.toml`"
+    );
+    vec![document.warning("repository-link", link.span.clone(), message).note()]
+}

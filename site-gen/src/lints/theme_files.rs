@@ -1,0 +1,48 @@
+//! `copied-script` and `lfs-pointer`: one of a theme's static files may not work.
+
+use std::path::PathBuf;
+
+use crate::Diagnostic;
+use crate::base::files::path::displayed;
+use crate::base::web::asset_manifest::EXERCISE_SCRIPT;
+use crate::site::config::Config;
+use crate::site::publication::lfs;
+use crate::site::source::{Theme, is_built_in};
+
+/// `folders` has the template folder and the static folder of each theme, with the most specific one last.
+pub(crate) fn check(theme: &Theme, config: &Config, folders: &[(PathBuf, PathBuf)]) -> Vec<Diagnostic> {
+    let on_disk = |name: &str| {
+        let statics = folders.iter().rev().map(|(_, statics)| statics).filter(|folder| folder.is_dir());
+        statics.map(|folder| folder.join(name)).find(|file| file.is_file())
+    };
+    // The branding reports its own images.
+    let is_branding =
+        |file: &PathBuf| file.canonicalize().is_ok_and(|it| config.brand_assets.names.contains_key(&it));
+
+    let mut found = Vec::new();
+    for (name, bytes) in &theme.statics {
+        // A template may refer to the file, so it stays in the theme.
+        if lfs::is_pointer(bytes)
+            && let Some(file) = on_disk(name).filter(|file| !is_branding(file))
+        {
+            let message = "this file is a Git LFS pointer, so browsers cannot use it";
+            let problem = Diagnostic::warning("lfs-pointer", displayed(file), message);
+            found.push(problem.hint(lfs::HINT).one_of(lfs::CAUSE).note());
+        }
+
+        // The parts of this script call each other's private methods, which change between releases.
+        if EXERCISE_SCRIPT.sources.contains(&name.as_str())
+            && !config.exercises.is_empty()
+            && !is_built_in(name, bytes)
+            && let Some(file) = on_disk(name)
+        {
+            let message = "this file replaces a part of the exercise script, so exercises can break if it was copied \
+                           from another version of site-gen";
+            let hint = format!(
+                "after each upgrade, move it out of the site, run `site-gen template {name}`, and repeat your changes"
+            );
+            found.push(Diagnostic::warning("copied-script", displayed(file), message).hint(hint).note());
+        }
+    }
+    found
+}

@@ -1,0 +1,97 @@
+//! Writes a site's inferred order to a `SUMMARY.md`, unless that would change the site.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::PathBuf;
+
+use super::stages::{self, Linked};
+use super::template_copy::write_new;
+use crate::base::files::path::displayed;
+use crate::demos::packs::Loader;
+use crate::site::cache::Cache;
+use crate::{Build, BuildOptions, Diagnostic, Error, Progress};
+
+/// The result of [`write_summary`].
+#[derive(Debug)]
+pub enum SummaryOutcome {
+    /// The summary was written to this file.
+    Created(PathBuf),
+    /// Nothing was written, because `site.toml` needs these lines to keep the site's title and progress key.
+    NeedsSettings(Vec<String>),
+    /// Nothing was written, because these errors leave it unknown which pages are published.
+    Invalid(Vec<Diagnostic>),
+}
+
+/// Writes a `SUMMARY.md` that lists the site's pages in their current order.
+///
+/// # Errors
+/// Returns an error if the site already has a navigation, if a summary would change the site, or if the file cannot be
+/// written.
+pub fn write_summary(options: &BuildOptions, progress: &dyn Progress) -> Result<SummaryOutcome, Error> {
+    let cache = Cache::default();
+    let read = || -> Result<Linked, Error> {
+        let inputs =
+            stages::load(Build::new(options).discover()?, &mut Loader::default(), options, progress)?;
+        Ok(stages::link(stages::parse(inputs, progress, &cache), progress))
+    };
+    let before = read()?;
+    let Linked { context, site } = &before;
+    if context.is_incomplete {
+        return Ok(SummaryOutcome::Invalid(before.into_file_list().diagnostics));
+    }
+
+    let file = context.folders.content.join("SUMMARY.md");
+    let refuse = |reason: &str| {
+        Error::Environment(format!("`{}` was not written, because {reason}", displayed(&file)))
+    };
+    if file.symlink_metadata().is_ok() {
+        return Err(refuse("it already exists; edit it, or move it out of the site to get a new one"));
+    }
+    if site.has_written_navigation() {
+        return Err(refuse("another file already defines the navigation; set the order there"));
+    }
+    if site.inferred_entries().is_empty() {
+        return Err(refuse("the navigation has no pages to order"));
+    }
+    if !context.unpinned_settings.is_empty() {
+        return Ok(SummaryOutcome::NeedsSettings(context.unpinned_settings.clone()));
+    }
+
+    // Only a real build shows what the project's own rules make of the file.
+    write_new(&file, site.inferred_summary().as_bytes()).map_err(Error::io("write", &file))?;
+    let refusal = match read().map(|after| difference(&before, &after)) {
+        Ok(None) => return Ok(SummaryOutcome::Created(file)),
+        Ok(Some(change)) => {
+            refuse(&format!("{change}; to order pages without a summary, set `order` in their front matter"))
+        }
+        Err(error) => error,
+    };
+    fs::remove_file(&file).map_err(Error::io("remove", &file))?;
+    Err(refusal)
+}
+
+/// Describes the first change that a summary has caused, or the reason that it has no effect.
+fn difference(before: &Linked, after: &Linked) -> Option<String> {
+    let (old, new) = (&before.context.config, &after.context.config);
+    if (&old.title, &old.progress_key) != (&new.title, &new.progress_key) {
+        return Some(
+            "it would change the site's title or progress key, unless you set `title` and `progress_key`"
+                .to_owned(),
+        );
+    }
+    if !after.site.has_written_navigation() {
+        return Some("this project would ignore it".to_owned());
+    }
+
+    let [old, new] = [&before.site, &after.site]
+        .map(|site| BTreeSet::from_iter(site.pages.iter().map(|page| (page.file(), &page.url, &page.title))));
+    if let Some((file, ..)) = old.symmetric_difference(&new).next() {
+        return Some(format!("it would change the URL or title of `{file}`"));
+    }
+
+    let [old, new] = [&before.site, &after.site].map(|site| {
+        let entries = site.inferred_entries().into_iter();
+        (Vec::from_iter(entries.map(|(page, _)| &site.pages[page].url)), Vec::from_iter(site.files.keys()))
+    });
+    (old != new).then(|| "it would change the site's order or files".to_owned())
+}

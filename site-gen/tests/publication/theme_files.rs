@@ -1,0 +1,41 @@
+//! Tests that exclusions also apply to a `static/` folder that is part of the theme.
+
+use crate::support::Project;
+use crate::support::generated::files_with;
+use crate::support::program::run;
+use crate::support::site_in_memory::{assert_contains, built};
+
+#[test]
+fn what_jekyll_excludes_stays_unpublished_once_the_site_has_a_configuration() {
+    let private = [
+        ("static/answers.txt", "zzprivate"),
+        ("static/style.css", ".zzprivate { color: red }"),
+        ("static/robots.txt", "# zzprivate"),
+        ("static/exam.txt", "---\npublished: false\n---\nzzprivate"),
+        ("static/plan.md", "---\ndraft: true\n---\nzzprivate"),
+    ];
+    for (config, home) in [("", "index.md"), ("content = 'docs'", "docs/index.md")] {
+        let project = Project::of(&private);
+        project.write("_config.yml", "exclude: [static/answers.txt, static/style.css, static/robots.txt]");
+        project.write("site.toml", config);
+        project.write(home, "# Garden");
+        project.write("static/extra.css", ".beds { color: green }");
+
+        let site = project.built().passing_strict();
+        assert_eq!(files_with(&site.0, "zzprivate"), [""; 0]);
+        assert!(site.has_file("assets/extra-") && site.has_file("assets/style-"));
+        assert!(site.of_rule("ignored-setting").is_empty(), "{:#?}", site.problems());
+
+        let list = run(&project, "files", 0);
+        private.iter().for_each(|(name, _)| assert_contains(&list, &[&format!("withheld   {name} (")]));
+    }
+}
+
+#[test]
+fn withhold_covers_the_theme_only_inside_the_content_folder() {
+    for (content, home, is_published) in [(".", "README.md", false), ("content", "content/README.md", true)] {
+        let config = format!("content = '{content}'\nwithhold.notes = ['*.txt']");
+        let site = built(&[("site.toml", &config), (home, "# Garden"), ("static/answers.txt", "")]);
+        assert_eq!(site.has_file("answers"), is_published, "{content}");
+    }
+}
