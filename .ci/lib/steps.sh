@@ -278,7 +278,7 @@ step_accessibility() {
   for layout in book reference; do
     site_gen init --layout "$layout" "$scratch/starter-$layout"
     site_gen build --strict --demos built-in "$scratch/starter-$layout"
-    check node tests/html/axe.mjs "$scratch/starter-$layout/dist" --two-views --only '^(?!embed/|playground/)'
+    check node tests/html/axe.mjs "$scratch/starter-$layout/dist" --two-views --pages-only --only '^(?!embed/|playground/)'
   done
   check node tests/html/accessibility.mjs "$scratch/book"
 }

@@ -2,9 +2,9 @@
 // alive and every answer open, at the start and the end of each lesson; and what opens: the menus, search with and without results, the question before all
 // progress is cleared, a demo that plays, and each of its tabs. Whatever axe finds fails, however little it thinks of it.
 //
-//   node tests/html/axe.mjs DIST [--only REGEX] [--two-views]
+//   node tests/html/axe.mjs DIST [--only REGEX] [--two-views] [--pages-only]
 //
-// `--two-views` checks only light and wide, and dark and narrow.
+// `--two-views` checks only light and wide, and dark and narrow. `--pages-only` skips what opens, which needs the book's content.
 //
 // Needs Chromium ($CHROMIUM or /usr/bin/chromium) and, once, `npm ci --ignore-scripts` in this folder.
 
@@ -21,7 +21,11 @@ const SIZES = { wide: { width: 1280, height: 900 }, narrow: { width: 390, height
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
-  options: { only: { type: 'string', default: '' }, 'two-views': { type: 'boolean', default: false } },
+  options: {
+    only: { type: 'string', default: '' },
+    'two-views': { type: 'boolean', default: false },
+    'pages-only': { type: 'boolean', default: false },
+  },
 });
 if (positionals.length !== 1) {
   console.error('name one folder of a built site');
@@ -194,7 +198,7 @@ for (const colorScheme of ['light', 'dark']) {
       await check(page, name, `${colorScheme} ${size}`);
       checks += 1;
     }
-    for (const opened of STATES.filter((opened) => (opened.size ?? size) === size)) {
+    for (const opened of STATES.filter((opened) => !options['pages-only'] && (opened.size ?? size) === size)) {
       checks += await checkOpened(page, opened, `${colorScheme} ${size}`);
     }
     await context.close();
