@@ -93,7 +93,7 @@ function savedRun(manifest, attributes) {
   const other = Object.keys(attributes).find((name) => !["run", "predict", "caption"].includes(name));
   if (other) throw new Error(`“${other}” can’t be used with “run”, because a saved run includes its own settings.`);
   const state = /(?:^|#)demo:[^:\s]+:(seed=\S+)$/.exec(attributes.run?.trim() ?? "")?.[1];
-  if (!state) throw new Error("“run” is not a saved run. Play the demo, select Share, and paste the link.");
+  if (!state) throw new Error("“run” is not a saved run. Play the demo, select More and then Share, and paste the link.");
   // The player recognizes a saved run by its list of actions, which a drawing's link lacks.
   return manifest.isEditor ? `${state};do=` : state;
 }

@@ -28,9 +28,9 @@ function installClock() {
   }));
 }
 
-/** Runs in the page. Selects a control, and draws some frames. */
+/** Runs in the page. Selects a control, if one is given, and draws some frames. */
 async function tap(figure, { selector, frames }) {
-  figure.querySelector(selector)?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  if (selector) figure.querySelector(selector).dispatchEvent(new MouseEvent('click', { bubbles: true }));
   for (let count = 0; count < frames; count++) await window.frame();
 }
 
@@ -60,7 +60,7 @@ async function measure(browser, book, path, demo) {
   await page.locator(`#${demo} .demo-shell`).evaluate((shell) => shell.scrollIntoView({ behavior: 'instant' }));
   const figure = await page.waitForSelector(`#${demo}[data-live]`);
   await page.evaluate(() => document.fonts.ready);
-  await figure.evaluate(tap, { selector: 'nothing', frames: 30 });
+  await figure.evaluate(tap, { frames: 30 });
 
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
@@ -85,7 +85,8 @@ async function measure(browser, book, path, demo) {
   const firstTap = await costOfTap('.answers button, .choosing .node');
   const guided = await costOfFrames('guided', drawGuidedFrame);
   const enteringFreePlay = await costOfTap('.bar [data-do=free-play]');
-  await figure.evaluate(tap, { selector: '[data-do^="request:"]', frames: 1 });
+  // Some demos have no requests.
+  await figure.evaluate((figure) => figure.querySelector('[data-do^="request:"]')?.click());
   const free = await costOfFrames('free', drawFreeFrame);
 
   await page.close();
@@ -99,7 +100,7 @@ function medians(samples) {
 
 /** The folder of the module that has a demo's first figure. */
 function moduleWith(book, demo) {
-  const hasFigure = (name) => readFileSync(resolve(book, name, 'index.html'), 'utf8').includes(`<figure class="demo" id="${demo}"`);
+  const hasFigure = (name) => readFileSync(resolve(book, name, 'index.html'), 'utf8').includes(` id="${demo}" data-demo=`);
   const name = readdirSync(book).filter((name) => name.startsWith('module-')).find(hasFigure);
   if (!name) throw new Error(`no module of ${book} has the figure ${demo}`);
   return name;

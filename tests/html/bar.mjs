@@ -75,7 +75,7 @@ async function inEachPhase({ figure, send }, inspect) {
   return found;
 }
 
-test('in a page, the bar has only the controls that the moment needs', async (context) => {
+test('in a page, the bar has only the controls for the current phase', async (context) => {
   const demo = await open(context, LESSON, LAPTOP);
   assert.deepEqual(await inEachPhase(demo, () => labels(demo.figure)), {
     question: 'Skip and play, Free play, More, Full screen',
@@ -85,6 +85,20 @@ test('in a page, the bar has only the controls that the moment needs', async (co
     free: 'Pause, slider, Undo, Guided run, More, Full screen',
     partitioned: 'Pause, slider, Undo, Heal, Guided run, More, Full screen',
   });
+});
+
+test('the slider stays while it has the focus, also at the question', async (context) => {
+  const { figure, send } = await open(context, LESSON, LAPTOP);
+  await send('play');
+  await send('next-note');
+  await figure.locator('[data-do=seek]').press('Home');
+  assert.equal(await figure.locator('[data-phase=asking] [data-do=seek]:focus:visible').count(), 1);
+});
+
+test('a mission keeps Step, Wait and its clock', async (context) => {
+  const { figure, send } = await open(context, LESSON, LAPTOP);
+  await send('mission:old-value');
+  assert.equal(await labels(figure), 'Play, Step, Wait 1 s, slider, clock, Undo, Show solution, Free play, More, Full screen');
 });
 
 test('no control moves when Pause or Heal appears', async (context) => {

@@ -198,6 +198,17 @@ fn a_challenge_ends_with_the_run_that_it_continues() {
 }
 
 #[test]
+fn undo_brings_a_challenge_back_with_its_run() {
+    let figure = find_run("vector-clocks").unwrap();
+    let mut player = open(figure, figure.scenarios()[0].id);
+    try_it(&mut player);
+    player.handle("crash:1", "");
+    player.handle("vary:max", "false");
+    player.handle("undo", "");
+    assert!(has_challenge(&player));
+}
+
+#[test]
 fn a_challenge_about_a_new_run_survives_a_restart_and_a_reload() {
     let mut player = Player::new(find_run("lock").unwrap(), "f", Settings::default(), None).unwrap();
     try_it(&mut player);

@@ -424,7 +424,7 @@ fn migrate_links(options: &BuildOptions) -> Result<ExitCode, Error> {
         let outcome = match is_renewed {
             true => "updated; replay it to check the result before you publish",
             false => {
-                "could not be updated; recreate it in the demo, click \"Share\", and paste the new link here"
+                "could not be updated; recreate it in the demo, select More and then Share, and paste the new link here"
             }
         };
         eprintln!("{}:{line}: saved run of `{demo}`: {outcome}", displayed(file));

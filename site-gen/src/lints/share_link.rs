@@ -52,6 +52,6 @@ pub(super) fn check(
     let hint = error.and_then(|error| error.hint.as_deref());
     Some(warning(
         reason,
-        hint.unwrap_or("recreate the run in the demo, click \"Share\", and paste the link here"),
+        hint.unwrap_or("recreate the run in the demo, select More and then Share, and paste the link here"),
     ))
 }

@@ -87,14 +87,18 @@ impl Player {
         applies.then_some(suggestion)
     }
 
-    /// Ends the suggestion, unless it was also written for the run that is about to replace the current one.
-    pub(super) fn end_suggestion_before(&mut self, next: &DemoRun, settings: &Settings) {
+    /// Ends and returns the suggestion, unless it was also written for the run that is about to replace the current one.
+    pub(super) fn end_suggestion_before(
+        &mut self,
+        next: &DemoRun,
+        settings: &Settings,
+    ) -> Option<Suggestion> {
         let is_same_scenario = next.scenario() == self.run.scenario();
         let is_restart = *settings == self.settings;
         self.page.suggestion.take_if(|suggestion| {
             let is_replayed = suggestion.names_setting() || suggestion.asks_for_replay();
             !(is_same_scenario && is_replayed || is_restart && suggestion.asks_for_new_run())
-        });
+        })
     }
 
     /// Shows the settings that the suggestion names. Without any, restarts the run if the suggestion says “Replay”, and

@@ -2,6 +2,7 @@
 
 use std::mem::replace;
 
+use super::challenge::Suggestion;
 use super::command::Open;
 use super::compare::Comparison;
 use super::mode::{self, FreePlay, Mission, Mode, Showcase};
@@ -20,6 +21,8 @@ pub(super) struct StoredRun {
     pub(super) run: DemoRun,
     settings: Settings,
     mode: Box<dyn Mode>,
+    /// The suggestion that ended with the run.
+    suggestion: Option<Suggestion>,
     /// Whether changing the main option replaced the run, so that Undo returns to it.
     is_undoable: bool,
 }
@@ -230,9 +233,9 @@ impl Player {
     }
 
     pub(super) fn return_to(&mut self, index: usize) {
-        let StoredRun { run, settings, mode, .. } = self.earlier_runs.remove(index);
-        self.page.suggestion = None;
+        let StoredRun { run, settings, mode, suggestion, .. } = self.earlier_runs.remove(index);
         self.begin(run, settings);
+        self.page.suggestion = suggestion;
         self.mode = mode;
     }
 
@@ -280,7 +283,7 @@ impl Player {
     /// Makes `run` the current run, and resets the playback and input state. Every switch to another run uses this
     /// method.
     pub(super) fn begin(&mut self, run: DemoRun, settings: Settings) {
-        self.end_suggestion_before(&run, &settings);
+        let suggestion = self.end_suggestion_before(&run, &settings);
         let comparison = self.comparison.take().map(|comparison| (comparison, self.run.values().clone()));
         let mode = match self.mode.restarted() {
             Some(mode) if self.run.scenario() == run.scenario() => mode,
@@ -294,6 +297,7 @@ impl Player {
             run: replace(&mut self.run, run),
             settings: replace(&mut self.settings, settings),
             mode: replace(&mut self.mode, mode),
+            suggestion,
             is_undoable: false,
         };
         self.store(previous);

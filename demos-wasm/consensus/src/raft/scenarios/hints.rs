@@ -10,7 +10,7 @@ use demos_engine::sim::{Links, NodeId};
 pub(super) const START_A_WRITE: &str = "No client is waiting for a response. Select Write beside a client.";
 
 pub(super) fn await_the_commit(client: NodeId) -> String {
-    format!("{client} is waiting for a response. Select Step, under More, until the request is committed.")
+    format!("{client} is waiting for a response. Select Step until the request is committed.")
 }
 
 pub(super) fn block_the_response(client: NodeId) -> String {
@@ -69,7 +69,7 @@ pub(super) fn retried_write(now: &NowOf<'_, Raft>, links: &Links) -> String {
 pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
     let Some(&old) = leading(now).first() else { return "There is no leader at the moment.".to_owned() };
     let has_lease_reads = server(now, old).config.reads == Reads::Lease;
-    let advance = if has_lease_reads { "Select Step, under More," } else { "Wait" };
+    let advance = if has_lease_reads { "Select Step" } else { "Wait" };
 
     // A read can be stale only after another leader has been elected.
     if now.ghost.leaders().iter().all(|elected| elected.term <= server(now, old).term()) {

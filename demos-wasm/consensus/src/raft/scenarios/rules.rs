@@ -317,7 +317,7 @@ pub(super) const BROKEN_PROMISE: MissionOf<Raft> = Mission {
             "S1 will step down as soon as it hears of term 2. Select S1, then Isolate."
         } else if server(now, S2).term() < server(now, S3).term() {
             "S2 has not seen term 2 yet, but a reply from S3 would reveal it. Select the delayed request \
-             from S2 to S3, then Release. Select Step, under More, until the reply arrives."
+             from S2 to S3, then Release. Select Step until the reply arrives."
         } else {
             "S2 has seen the later term and can now vote for S3. Release the request from S3 to S2, and \
              then select Step until S3 is elected."

@@ -29,7 +29,7 @@ pub(in crate::player) struct Bar {
     pub(in crate::player) is_main_primary: bool,
     /// Whether the main button skips to the next note during playback. Pause then takes the place of Share.
     pub(in crate::player) can_skip: bool,
-    /// Back, or else a button that the short bar omits.
+    /// Back or Step. A mission keeps Step in the short bar, because its clock runs only on request.
     pub(in crate::player) second: Button<'static>,
     /// Whether Replay has a button besides the main one.
     pub(in crate::player) has_replay: bool,
@@ -68,9 +68,6 @@ impl Bar {
     /// omits it.
     pub(in crate::player) fn write_menu_items(self, player: &Player, html: &mut Html) {
         if player.is_in_control() {
-            // Hints say that Step is under More, so it is there beside every bar.
-            self.second.write(html);
-
             put!(html, "<div class=\"overflow\">");
             for Button { command, label, .. } in [self.switch].into_iter().chain(self.instead_of_share) {
                 button(html, command, label);
@@ -79,6 +76,9 @@ impl Bar {
         }
 
         put!(html, "<div class=\"extras\">");
+        if player.is_free() {
+            self.second.write(html);
+        }
         button(html, self.share, "Share");
         button(html, Toggle::Lab, "Lab");
         if player.is_free() {
@@ -99,8 +99,7 @@ impl Bar {
 
         let class = if self.is_main_primary && !is_running { "main primary" } else { "main" };
         Button { class, key: "main", ..self.main }.write(html);
-        Button { class: if player.is_in_control() { "second extra" } else { "second" }, ..self.second }
-            .write(html);
+        Button { class: if player.is_free() { "second extra" } else { "second" }, ..self.second }.write(html);
         if player.run.mission().is_some() && player.page.is_live {
             wait_button(player).write(html);
         }

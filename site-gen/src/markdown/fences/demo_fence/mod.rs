@@ -366,7 +366,7 @@ impl Reader<'_> {
     fn saved_run(&mut self, table: &DeTable<'_>, id: &str, saved: Option<SavedRun>) -> Option<String> {
         let place = value_place(table, "run");
         let Some(saved) = saved else {
-            let hint = "recreate the run in the demo, click \"Share\", and paste the link here";
+            let hint = "recreate the run in the demo, select More and then Share, and paste the link here";
             self.fault(place, format!("this is not a valid saved run of `{id}`"), Some(hint.to_owned()));
             return None;
         };
