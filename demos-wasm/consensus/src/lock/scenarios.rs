@@ -120,23 +120,38 @@ const OUTCOME: CueOf<Lock> = Cue {
     },
 };
 
+const TAKEOVER: CueOf<Lock> = Cue {
+    when: another_has_written,
+    act: |_| Vec::new(),
+    say: |now| format!("{}’s lease has expired. {}", paused_and_other(now)[0], takeover(now)),
+};
+
+/// Removes a cue's note. Playback fast-forwards to a run's first note, so the runs that build on the first one can
+/// skip what the reader has already watched.
+const fn skipped(cue: CueOf<Lock>) -> CueOf<Lock> {
+    cue.say(|_| String::new())
+}
+
 const LATE: &[CueOf<Lock>] = &[
-    NORMAL,
-    FREEZE,
-    Cue {
-        when: another_has_written,
-        act: |_| Vec::new(),
-        say: |now| {
-            let [frozen, other] = paused_and_other(now);
-            format!(
-                "{frozen}’s lease has expired. {other} has acquired the lock{} and saved its order.",
-                with_token(now, format!("{{{other}.token}}"))
-            )
-        },
-    },
+    skipped(NORMAL),
+    skipped(FREEZE),
+    TAKEOVER.say(|now| format!("{} {}", recap(now), takeover(now))),
     WAKE,
     OUTCOME,
 ];
+
+fn recap(now: &NowOf<'_, Lock>) -> String {
+    let [frozen, _] = paused_and_other(now);
+    let has_checked = lock_clients(now).any(|(_, checks, _)| checks);
+    let check = if has_checked { " and checked its lease" } else { "" };
+    format!("{frozen} read the file{check}, but paused before writing, and the lease expired.")
+}
+
+fn takeover(now: &NowOf<'_, Lock>) -> String {
+    let [_, other] = paused_and_other(now);
+    let token = with_token(now, format!("{{{other}.token}}"));
+    format!("{other} has acquired the lock{token} and saved its order.")
+}
 
 /// Builds a question about whether an order can be lost. `answers` must list the “no loss” answer first and the “loss”
 /// answer second.
@@ -235,7 +250,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
             writing.",
         now_try: "In a new run, crash the lock holder. What lets the other client continue?",
         options: &[Options::fencing.off(), Options::clock.named("ignores")],
-        cues: LATE,
+        cues: &[NORMAL, FREEZE, TAKEOVER, WAKE, OUTCOME],
         ..scenario("frozen", "A lock holder pauses")
     },
     Scenario {
@@ -283,7 +298,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
         now_try: "Turn on “Fence on reads”. What happens to the paused client’s write?",
         options: &[Options::reads.off()],
         cues: &[
-            NORMAL,
+            skipped(NORMAL),
             FREEZE,
             Cue {
                 when: another_has_read,

@@ -76,7 +76,7 @@ fn the_narration_mentions_the_lease_check_only_if_the_client_makes_one() {
         let mut run = open(scenario, 0, &[]);
         while run.is_guided() && run.forward() {}
         let mut notes = run.records().iter().filter_map(|record| record.note.as_deref());
-        assert_eq!(notes.any(|note| note.contains("checked that its lease")), has_check, "{scenario}");
+        assert_eq!(notes.any(|note| note.contains("checked")), has_check, "{scenario}");
     }
 }
 
