@@ -256,12 +256,11 @@ const STORM: ScenarioOf<UncertainCall> = Scenario {
             "Not while new orders keep arriving",
         ]),
         judge: |now, _, _| {
-            let wasted = now.ghost.in_vain;
-            if wasted >= STORM_THRESHOLD {
+            if now.ghost.in_vain >= STORM_THRESHOLD {
                 Judgement::answer(
                     2,
                     format!(
-                        "Orders fail while new ones keep arriving: the last {wasted} responses were too late. Payment works nonstop, and has charged {} customers for failed orders.",
+                        "Orders fail while new ones keep arriving: every response comes too late. Payment works nonstop, and has charged {} customers for failed orders.",
                         charged_for_failures(now)
                     ),
                 )

@@ -9,11 +9,11 @@ use demos_engine::scene::drawing::{
     Actor, Align, Color, Drawing, Icon, Line, MessageStyle, Part, Rect, Side, Silhouette, Style, Token, parts,
 };
 
-/// The time that one column of the chart covers, in milliseconds.
+/// The time that one column of the chart covers unless it is [zoomed out](zoom), in milliseconds.
 const COLUMN: u64 = 3 * NEXT_BUYER;
 const COLUMNS: u64 = 18;
 /// The maximum number of requests that fit in a column.
-const STACK_MAX: usize = 11;
+const STACK_MAX: i64 = 11;
 
 /// Draws the customers, the shop, and the payment service above the chart.
 pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>) {
@@ -81,10 +81,18 @@ fn backlog(drawing: &mut Drawing, moment: &View<'_>) {
     ));
 }
 
-/// Counts the orders that reached `stage` within the time span of one chart column.
-fn count(moment: &View<'_>, stage: Stage, column: u64) -> usize {
-    let recent = stages(moment).take_while(|(at, ..)| at / COLUMN >= column);
-    recent.filter(|(at, _, reached)| at / COLUMN == column && *reached == stage).count()
+/// Counts the orders that reached `stage` within one chart column, if each covers `span` milliseconds.
+fn count(moment: &View<'_>, stage: Stage, column: u64, span: u64) -> u64 {
+    let recent = stages(moment).take_while(|(at, ..)| at / span >= column);
+    recent.filter(|(at, _, reached)| at / span == column && *reached == stage).count() as u64
+}
+
+/// The factor by which the chart compresses time. It zooms out when an outage would scroll away, so that a recovery is
+/// seen beside its cause.
+fn zoom(moment: &View<'_>) -> u64 {
+    let first_column = (moment.log.now() / COLUMN).saturating_sub(COLUMNS - 1);
+    let outages = moment.log.outages(PAYMENT);
+    if outages.iter().any(|outage| outage.from.0 / COLUMN < first_column) { 2 } else { 1 }
 }
 
 /// The position and the scale of the chart's stacks.
@@ -92,6 +100,7 @@ fn count(moment: &View<'_>, stage: Stage, column: u64) -> usize {
 struct Grid {
     /// The number of the leftmost column, counted from the start of the simulation.
     first_column: u64,
+    zoom: u64,
     left: i64,
     /// The y coordinate of the bottom of the stacks.
     base: i64,
@@ -100,10 +109,15 @@ struct Grid {
 }
 
 impl Grid {
+    /// The time that one column covers, in milliseconds.
+    fn span(self) -> u64 {
+        COLUMN * self.zoom
+    }
+
     /// The x coordinate of a time in milliseconds. Times before the first column are at the left edge.
     fn x(self, at: u64) -> i64 {
-        let elapsed = at.saturating_sub(self.first_column * COLUMN);
-        self.left + i64::try_from(elapsed * self.column_width.unsigned_abs() / COLUMN).unwrap_or(0)
+        let elapsed = at.saturating_sub(self.first_column * self.span());
+        self.left + i64::try_from(elapsed * self.column_width.unsigned_abs() / self.span()).unwrap_or(0)
     }
 
     fn right(self) -> i64 {
@@ -114,19 +128,20 @@ impl Grid {
 /// Draws the load over time. Each column is a stack with one block per order or retry, above a badge that shows whether
 /// most of the orders that ended in that time succeeded.
 fn chart(drawing: &mut Drawing, moment: &View<'_>) {
-    let now = moment.log.now();
-    let first_column = (now / COLUMN).saturating_sub(COLUMNS - 1);
+    let zoom = zoom(moment);
+    let last_column = moment.log.now() / (COLUMN * zoom);
+    let first_column = last_column.saturating_sub(COLUMNS - 1);
     let Some(area) = drawing.area("chart") else { return };
 
     let left = drawing.pick(104, 62);
     let column_width = drawing.pick(42, 16);
     // The results and the time axis are below the stacks, and a label is above them.
     let base = area.bottom() - 42;
-    let block_height = (area.height - 64) / i64::try_from(STACK_MAX).unwrap_or(1);
-    let grid = Grid { first_column, left, base, column_width, block_height };
+    let block_height = (area.height - 64) / STACK_MAX;
+    let grid = Grid { first_column, zoom, left, base, column_width, block_height };
 
     hatch_outages(drawing, moment, grid);
-    for column in first_column..=now / COLUMN {
+    for column in first_column..=last_column {
         draw_column(drawing, moment, grid, column);
     }
 
@@ -155,7 +170,7 @@ fn chart(drawing: &mut Drawing, moment: &View<'_>) {
 /// Hatches each outage of the payment service, and labels the latest one.
 fn hatch_outages(drawing: &mut Drawing, moment: &View<'_>, grid: Grid) {
     let now = moment.log.now();
-    let top = grid.base - grid.block_height * i64::try_from(STACK_MAX).unwrap_or(0);
+    let top = grid.base - grid.block_height * STACK_MAX;
 
     let outages = moment.log.outages(PAYMENT);
     for (index, outage) in outages.iter().rev().enumerate() {
@@ -178,12 +193,13 @@ fn hatch_outages(drawing: &mut Drawing, moment: &View<'_>, grid: Grid) {
 /// Stacks a column's retries on top of its orders. If any orders ended in that time, adds a badge for their result.
 fn draw_column(drawing: &mut Drawing, moment: &View<'_>, grid: Grid, column: u64) {
     let Grid { base, column_width, block_height, .. } = grid;
-    let from = grid.x(column * COLUMN);
-    let orders = count(moment, Stage::Ordered, column);
-    let retries = count(moment, Stage::Retried, column);
+    let from = grid.x(column * grid.span());
+    let count = |stage| count(moment, stage, column, grid.span());
+    // A stack shows a rate, so that the capacity line holds at any zoom.
+    let orders = count(Stage::Ordered).div_ceil(grid.zoom);
+    let retries = count(Stage::Retried).div_ceil(grid.zoom);
 
-    let stack = (0..orders + retries).take(STACK_MAX);
-    for (level, index) in (1..).zip(stack) {
+    for (level, index) in (1..=STACK_MAX).zip(0..orders + retries) {
         let (color, style) =
             if index < orders { (Color::Gold, Style::Solid) } else { (Color::Purple, Style::Outline) };
         let block_top = base - block_height * level;
@@ -191,7 +207,7 @@ fn draw_column(drawing: &mut Drawing, moment: &View<'_>, grid: Grid, column: u64
         drawing.region(block, color, style);
     }
 
-    let result = match (count(moment, Stage::Confirmed, column), count(moment, Stage::Failed, column)) {
+    let result = match (count(Stage::Confirmed), count(Stage::Failed)) {
         (0, 0) => return,
         (confirmed, failed) if confirmed > failed => Token::badge(Icon::CHECK).color(Color::Green),
         _ => Token::badge(Icon::CROSS).color(Color::Red),
@@ -203,7 +219,7 @@ fn draw_column(drawing: &mut Drawing, moment: &View<'_>, grid: Grid, column: u64
 fn describe_rates(drawing: &mut Drawing, moment: &View<'_>) {
     if let Some(column) = (moment.log.now() / COLUMN).checked_sub(1) {
         let [orders, retries] =
-            [Stage::Ordered, Stage::Retried].map(|kind| count(moment, kind, column) as u64 * 1_000 / COLUMN);
+            [Stage::Ordered, Stage::Retried].map(|kind| count(moment, kind, column, COLUMN) * 1_000 / COLUMN);
         drawing.describe(format!(
             "The shop sends {orders} orders and {retries} retries per second, and Payment can process {}",
             1_000 / PROCESSING_TIME
