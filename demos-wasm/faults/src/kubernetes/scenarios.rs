@@ -48,6 +48,17 @@ fn placement(now: &NowOf<'_, Kubernetes>) -> String {
     format!("The payment service is running on {}.", nodes.join(" and "))
 }
 
+/// Names the first replacement pod. Its number is a revision, so readers would otherwise look for a missing pod 2.
+fn replacement_name(now: &NowOf<'_, Kubernetes>) -> String {
+    let is_deployment = !now.world.node(API).process.rules.is_named;
+    match running(now.world).into_iter().find(|(node, _)| *node != FIRST) {
+        Some((_, name)) if is_deployment => {
+            format!(" The replacement is {name}: a Deployment’s pod names are arbitrary.")
+        }
+        _ => String::new(),
+    }
+}
+
 /// Describes the pod counts, as in `Desired pods: 2; running: 1.`
 fn counts(now: &NowOf<'_, Kubernetes>) -> String {
     format!("Desired pods: {}; running: {}.", objects(now).wanted, running(now.world).len())
@@ -109,9 +120,9 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
                 Judgement::answer(
                     index,
                     format!(
-                        "It took {}. Node 1 never learned of the eviction. {}",
+                        "It took {}. Node 1 never learned of the eviction, so its pod still runs.{}",
                         duration(after),
-                        placement(now)
+                        replacement_name(now)
                     ),
                 )
             },
@@ -169,8 +180,9 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
                 _ => format!(
                     "After {} without a heartbeat, a replacement is running on node 2. Node 1 never \
                      learned of the eviction, so two pods are running, but only the new pod is in the \
-                     Service’s endpoints.",
-                    silence(now)
+                     Service’s endpoints.{}",
+                    silence(now),
+                    replacement_name(now)
                 ),
             },
         ),

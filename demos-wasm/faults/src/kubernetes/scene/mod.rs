@@ -330,7 +330,7 @@ fn remark(drawing: &Drawing, moment: &View<'_>) -> Option<Token> {
         }
         [id] => Some(Token::note(format!("{id} NotReady")).color(drawing.color_of(*id))),
         [_, _] => Some(Token::note("nodes NotReady")),
-        _ if has_gap && !is_stateful_set && objects.wanted > 1 => Some(Token::note("numbered by revision")),
+        _ if has_gap && !is_stateful_set => Some(Token::note("names are arbitrary")),
         _ => None,
     }
 }
