@@ -73,7 +73,7 @@ const MERGE_ANSWERS: &[&str] = &["[1,3,2]", "[2,3,1]", "[2,3,2]", "[3,3,2]"];
 const MERGE: ScenarioOf<VectorClocks> = Scenario {
     questions: &[Question {
         id: "after-the-merge",
-        text: "Each clock has one count for S1, one for S2, and one for S3. Later in this run, S3’s clock is [2,0,1] when she receives a message that carries [1,3,0]. What does her clock become?",
+        text: "A receiver keeps the larger value of each entry, and then adds 1 to its own entry. S3’s is the third. If her clock is [2,0,1] and she receives [1,3,0], what does it become?",
         choices: Choices::Answers(MERGE_ANSWERS),
         judge: |now, _, _| {
             let result = clock(now, CARA);

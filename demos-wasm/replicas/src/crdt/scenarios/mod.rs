@@ -230,7 +230,7 @@ const LIKES: ScenarioOf<Crdt> = Scenario {
     title: "Counting likes when messages arrive twice",
     questions: &[Question {
         id: "count-once",
-        text: "Each device accepts updates on its own, and the network delivers every message twice. What is the result after the devices sync?",
+        text: "Each device has a stack of likes per device, and a merge keeps the taller copy of each stack. If every message arrives twice, what is the result?",
         choices: AFTER_DUPLICATES,
         judge: |now, _, _| judge_duplicates(now),
     }],
