@@ -85,7 +85,7 @@ pub(super) const EXAMPLES: &[Example] = &[
             answers: &["a", "c", "g"],
             compared: &[(EventId(0), EventId(7)), (EventId(2), EventId(7)), (EventId(6), EventId(7))],
             judge: influence,
-            lesson: "An event can influence h if a path of lines and arrows leads from it to h. Events a, b, d, e, f and g have such a path. Event c doesn’t, even though it occurred before h in real time.",
+            lesson: "An event happened before h, and could have influenced it, only if a path of lines and arrows leads from it to h. No path joins c and h, so they are concurrent: Cara likes the photo without knowing that Ann has deleted it.",
             now_try: "Drag from event c to another line to send a message, so that c can influence h too.",
         },
     },
@@ -240,9 +240,18 @@ fn influence(drawing: &ClockDocument, answer: usize) -> Judgement {
     if let Some(judgment) = deleted_event_judgment(drawing, &[chosen, EFFECT]) {
         return judgment;
     }
-    let (is_cause, because) = reach(drawing, chosen, EFFECT);
+    let (is_cause, mut because) = reach(drawing, chosen, EFFECT);
     let other = ASKED.iter().position(|&event| !knows(&drawing.stamps, EFFECT, event));
     let right = if is_cause { other } else { Some(answer) };
+
+    if let Some(event) = right.map(|index| ASKED[index.min(2)])
+        && drawing.diagram().place(event).is_some()
+        && relation(&drawing.stamps, event, EFFECT) == Relation::Concurrent
+    {
+        because.push_str(&format!(
+            " Neither {event} nor {EFFECT} could have influenced the other: they are concurrent."
+        ));
+    }
     Judgement { right: right.map(Choice::Answer), because }
 }
 

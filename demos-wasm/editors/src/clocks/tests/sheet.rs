@@ -214,7 +214,12 @@ fn a_verdict_outlasts_edits_and_its_explanation_follows_them() {
     let mut sheet = sheet("order");
     act(&mut *sheet, &["choose:0"]);
     let way = "A path leads from event a to event h: along the line to b, by message to e, along the line to f, by message to h.";
-    says(&*sheet, "story", &format!("<p class=\"verdict is-wrong\"><strong>Not quite.</strong> {way}</p>"));
+    let pair = "Neither c nor h could have influenced the other: they are concurrent.";
+    says(
+        &*sheet,
+        "story",
+        &format!("<p class=\"verdict is-wrong\"><strong>Not quite.</strong> {way} {pair}</p>"),
+    );
     act(&mut *sheet, &["choose:1"]);
     says(
         &*sheet,
