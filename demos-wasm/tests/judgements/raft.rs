@@ -47,6 +47,9 @@ pub(super) const TRUTHS: &[Truth] = &[
     ("raft", "which-write", |run| first_if(cell(run, "S1", "log").contains("write of 2"))),
     ("raft", "returning-server", |run| first_if(leadership_count(run) == 1)),
     ("raft", "deaf-leader", |run| Choice::Answer(if leadership_count(run) > 1 { 0 } else { 2 })),
+    ("raft", "behind-candidate", |run| {
+        Choice::Answer(if leaders(run).2 == NodeId::read("S5") { 2 } else { 1 })
+    }),
     ("raft", "old-entry", |run| first_if(!cell(run, "S2", "log").contains("from term 3"))),
     ("raft", "when-to-answer", |run| match holders(run) {
         0 => UNKNOWN,

@@ -104,6 +104,12 @@ impl<'a> EventLog<'a> {
         self.view.last_pause > 0
     }
 
+    /// Whether a saved run is being drawn, to which the scenario's notes don't apply. Not a stable interface.
+    #[doc(hidden)]
+    pub fn shows_saved_run(&self) -> bool {
+        self.view.is_recorded
+    }
+
     /// The time shown, in milliseconds. It advances smoothly between steps.
     pub fn now(&self) -> u64 {
         self.cursor / 1_000

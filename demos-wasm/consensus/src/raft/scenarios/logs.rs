@@ -430,10 +430,13 @@ pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| leads(now, S1, 8),
             act: |_| vec![Intervention::Request(S1, requests::WRITE)],
-            say: |_| {
-                "S1 is the leader of term 8 and appends a write at index 11. A follower accepts the write \
-                 only if its own entry at index 10 matches."
-                    .to_owned()
+            say: |now| {
+                let check = if server(now, S1).config.rules.consistency_check {
+                    "A follower accepts the write only if its own entry at index 10 matches."
+                } else {
+                    "Without the consistency check, a follower doesn’t compare its own entry at index 10."
+                };
+                format!("S1 is the leader of term 8 and appends a write at index 11. {check}")
             },
         },
         Cue {

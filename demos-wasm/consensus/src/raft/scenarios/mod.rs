@@ -9,6 +9,7 @@ pub(super) mod manual;
 mod members;
 mod missions;
 mod quorum;
+mod restriction;
 mod rules;
 
 use super::demo::Raft;
@@ -36,6 +37,7 @@ pub(super) const ELECTION: &[ScenarioOf<Raft>] = &[
     elections::REJOIN,
     elections::ONE_WAY,
     logs::FIGURE_8,
+    restriction::OLD_LOG,
 ];
 /// The scenarios for `raft-log`.
 pub(super) const LOG: &[ScenarioOf<Raft>] =

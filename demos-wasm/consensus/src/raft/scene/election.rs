@@ -36,16 +36,57 @@ pub(super) struct Election<'a> {
     is_explained: bool,
 }
 
+/// The parts of the panel that a guided run has introduced so far. The write is always shown.
+struct Introduced {
+    heartbeats: bool,
+    timers: bool,
+    votes: bool,
+    headline: bool,
+}
+
+impl Introduced {
+    fn of(cluster: &Cluster<'_>) -> Self {
+        // A saved run has no narration to introduce anything.
+        if cluster.log.shows_saved_run() {
+            return Self { heartbeats: true, timers: true, votes: true, headline: true };
+        }
+
+        let has_had_leader = !cluster.ghost.leaders().is_empty();
+        let Some(first_note) = cluster.log.records().iter().position(|record| record.note.is_some()) else {
+            // A question is about the leader and its write, or else about the timeouts that will produce a leader.
+            return Self { heartbeats: false, timers: !has_had_leader, votes: false, headline: false };
+        };
+
+        // An election before the first note only set the stage.
+        let mut narrated = cluster.events().take_while(|logged| logged.step >= first_note);
+        Self {
+            heartbeats: has_had_leader || !cluster.is_split(),
+            timers: true,
+            votes: narrated.any(|logged| *logged.event == Event::Campaign),
+            headline: true,
+        }
+    }
+}
+
 /// The panel of a guided run: the bands above the headline. A narrow drawing has a row of server names instead of the
-/// band of heartbeats.
-pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>) -> Part {
+/// band of heartbeats. A band that the run hasn't introduced leaves its room empty, so that the others never move.
+pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>, width: i64) -> Part {
     let election = Election::new(drawing, cluster);
+    let introduced = Introduced::of(cluster);
+    let reserved = |band: Part, is_shown| {
+        if is_shown { band } else { Part::space().min_size((0, drawing.size_within(width, &band).1)) }
+    };
+
     let names = election.labeled("", election.slots(|server| name(cluster, server).into()));
-    let heading = drawing.pick(election.heartbeats(), names);
-    let bands = [heading, election.timers(), election.votes()].into_iter().chain(election.write());
+    let heading = drawing
+        .pick(reserved(election.heartbeats(), introduced.heartbeats), reserved(names, introduced.timers));
+    let timers = reserved(election.timers(), introduced.timers);
+    let votes = reserved(election.votes(), introduced.votes);
+    let bands = [heading, timers, votes].into_iter().chain(election.write());
 
     let headline_height = drawing.pick(42, 24);
-    let headline = Headline::of(cluster).map(|headline| headline.line(drawing));
+    let headline =
+        Headline::of(cluster).filter(|_| introduced.headline).map(|headline| headline.line(drawing));
     let headline = Part::from(headline).min_size((0, headline_height));
 
     // On a phone, the spare room goes above the bands, for the captions of the lowest servers.
@@ -277,6 +318,12 @@ impl<'a> Election<'a> {
         Part::from(ballot.faded(self.is_past())).held_by(tally.server.id)
     }
 
+    /// How `server` voted in an election that is open or has just been won, for the column beside the logs.
+    pub(super) fn current_vote(&self, server: &Server, scale: i64) -> Option<Token> {
+        let tally = self.tally.filter(|tally| tally.is_fresh || !tally.has_succeeded)?;
+        self.ballot(&tally, server, scale)
+    }
+
     /// The token for how `server` voted: a ballot if the candidate has counted it, the name of a rival that got the
     /// vote, or "no" for a denial. In a split vote, every slot names the server's choice. `None` leaves the slot blank.
     fn ballot(&self, tally: &Tally<'_>, server: &Server, scale: i64) -> Option<Token> {
@@ -297,8 +344,7 @@ impl<'a> Election<'a> {
         let is_same_election = tally.kind == Kind::Votes && server.term() == candidate.term();
         if is_same_election && let Some(choice) = server.persistent.voted_for {
             if choice == candidate.id && !is_split {
-                // The vote is late or lost, but an empty slot would say that the server never voted.
-                return if cluster.is_free { Some(Token::note("voted")) } else { None };
+                return self.uncounted_vote(tally, server);
             }
 
             let text = if cluster.is_free { choice.to_string() } else { format!("for\n{choice}") };
@@ -315,6 +361,18 @@ impl<'a> Election<'a> {
 
         let denial = if cluster.is_free { Token::text("no") } else { Token::chip("no") };
         Some(denial.color(Color::Gray).style(Style::Outline).key(format!("denial {}", server.id)))
+    }
+
+    /// The slot of a vote that is late or lost, where a blank would say that the server never voted. Until the election
+    /// is decided, a guided run keeps the slot open for the ballot that it shows in flight.
+    fn uncounted_vote(&self, tally: &Tally<'_>, voter: &Server) -> Option<Token> {
+        if self.cluster.is_free {
+            return Some(Token::note("voted"));
+        }
+
+        let mut flights = self.cluster.world.flights().iter();
+        let is_in_flight = flights.any(|flight| flight.from == voter.id && flight.message.grants());
+        tally.has_succeeded.then(|| Token::note(if is_in_flight { "on its\nway" } else { "voted" }))
     }
 
     /// The only write, which every server stores.

@@ -130,10 +130,9 @@ fn affects_election(
         return is_current && members::can_vote(voter, candidate);
     }
 
-    // In a split vote, every server asks every other, so the messages are shown only for three servers.
-    let is_crowded_split = cluster.is_split() && cluster.running().count() > 3;
-    if candidate.is_leader() || is_crowded_split {
-        return false;
+    // A vote that the winner didn't wait for explains why the voter's slot has no ballot.
+    if candidate.is_leader() {
+        return cluster.view == View::Votes && message.grants() && is_current;
     }
 
     // If the scene follows another candidate, only the votes that this one gets are shown.
@@ -149,7 +148,7 @@ fn affects_election(
 }
 
 /// Whether a delivered reply stays visible because it explains a count: a vote in an open, just won, or disputed
-/// election, a denial by the deciding voter, or an acknowledgment behind a fresh commit.
+/// election, a denial in an open election or by the deciding voter, or an acknowledgment behind a fresh commit.
 fn is_counted(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_>) -> bool {
     let Some(receiver) = cluster.running().find(|server| server.id == transit.to) else { return false };
     if transit.fate != Fate::Delivered || transit.message.term() != receiver.term() {
@@ -157,15 +156,14 @@ fn is_counted(cluster: &Cluster<'_>, tally: Option<Tally<'_>>, transit: &Sent<'_
     }
 
     // The tally matters only if it is the receiver's and includes the sender.
-    let tally = tally.filter(|tally| {
-        cluster.focus != Focus::Membership
-            && tally.server.id == receiver.id
-            && tally.members.has(transit.from)
-    });
+    let is_followed =
+        cluster.focus != Focus::Membership && tally.is_some_and(|tally| tally.server.id == receiver.id);
+    let tally = tally.filter(|tally| is_followed && tally.members.has(transit.from));
 
     match *transit.message {
         Message::Vote { granted: false, .. } => {
-            cluster.server(transit.from).is_some_and(|voter| members::is_deciding(cluster, voter))
+            (is_followed && cluster.focus == Focus::Elections && !receiver.is_leader())
+                || cluster.server(transit.from).is_some_and(|voter| members::is_deciding(cluster, voter))
         }
         Message::Vote { .. } => {
             let is_open_or_just_won = tally

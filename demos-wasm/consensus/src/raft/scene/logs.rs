@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::election::Election;
 use super::headline::Headline;
 use super::tally::{Kind as TallyKind, Tally};
 use super::view::label;
@@ -527,10 +528,17 @@ impl Table<'_> {
         })
     }
 
-    /// The columns after the logs: the recently deleted entries and, once a client has requested a read, the
-    /// value of x in each state machine.
+    /// The columns after the logs: the votes in an election that compares them, the recently deleted entries and, once
+    /// a client has requested a read, the value of x in each state machine.
     fn asides(&self) -> Vec<Column> {
         let cluster = self.cluster;
+        let election = Election::new(self.drawing, cluster);
+        let votes = self.column("vote", Token::note("vote"), |server| {
+            election
+                .current_vote(server, self.drawing.pick(130, 100))
+                .filter(|_| cluster.focus == Focus::Elections)
+        });
+
         let deleted =
             self.column("deleted", Token::note("deleted").color(Color::Red), |server| self.deletion(server));
 
@@ -541,7 +549,10 @@ impl Table<'_> {
             if has_read && cluster.world.is_up(server.id) { Some(value) } else { None }
         });
 
-        [deleted, state].into_iter().filter(|column| column.tokens.iter().any(Option::is_some)).collect()
+        [votes, deleted, state]
+            .into_iter()
+            .filter(|column| column.tokens.iter().any(Option::is_some))
+            .collect()
     }
 
     /// The entry that a server has recently deleted, or the number of such entries.

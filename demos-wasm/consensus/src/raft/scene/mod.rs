@@ -5,6 +5,7 @@
 //! | Blue, gold, purple, pink | The term of a vote, an entry, a heartbeat, or a server. Beside configurations, terms are blue, pink, or teal. Figure 7 also uses teal and ink |
 //! | Line in a log, `t2` after it | A change of term, and the term of the last entry |
 //! | Number in a box, `x=1` next to it | With manual elections, an entry's term and its command |
+//! | `↻` after an entry's value | A client's retry of a request that is earlier in the log |
 //! | Dot, hollow dot | A heartbeat, and its reply |
 //! | Dashed entry | Not committed |
 //! | Hollow entry | Committed, but this server doesn't know that yet. Only the demo with clients draws this distinction |
@@ -315,7 +316,7 @@ pub(super) fn draw<'a>(
     if cluster.is_free {
         slots::draw(&mut drawing, cluster, panel);
     } else if cluster.view == View::Votes {
-        drawing.arrange_in(panel, election::part(&drawing, cluster));
+        drawing.arrange_in(panel, election::part(&drawing, cluster, panel.width));
     } else {
         logs::draw(&mut drawing, cluster, panel);
     }

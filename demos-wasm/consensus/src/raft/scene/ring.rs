@@ -258,11 +258,9 @@ pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
     let shows_all_links = cluster.size() <= 5
         && cluster.focus == Focus::Elections
         && (is_waiting(cluster) || cluster.is_split());
-    // The votes that have just won an election stand out more without the other links.
-    let has_fresh_win = cluster.view == View::Votes && tally.is_some_and(|tally| tally.is_fresh);
 
     let uses = |from: NodeId, to: NodeId| match &world.node(from).process {
-        _ if has_fresh_win || !world.is_up(from) || !world.is_up(to) => false,
+        _ if !world.is_up(from) || !world.is_up(to) => false,
         Member::Client(client) => client.leader == to && client.requests.pending().is_some(),
         Member::Server(server) => {
             let is_latest_leader = cluster.leader().is_some_and(|leader| leader.id == from);

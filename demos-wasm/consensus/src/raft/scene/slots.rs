@@ -8,6 +8,7 @@ use super::logs::{self, cell};
 use super::{Cluster, Event, Focus, majorities, ring, set, terms, tokens, units};
 use crate::raft::node::log::{Entry, LogIndex, Payload, Term, count};
 use crate::raft::node::server::Server;
+use crate::raft::node::store::Operation;
 use crate::raft::requests::X;
 use demos_engine::check::linearizability::Kind;
 use demos_engine::order::in_order;
@@ -199,17 +200,33 @@ fn symbol(cluster: &Cluster<'_>, server: &Server, index: LogIndex, entry: &Entry
             let text = changed.iter().next().map(|id| format!("{sign}{}", id.number()));
             (text.unwrap_or_default(), "")
         }
-        Payload::Request(_) if logs::is_retry(cluster, server, index, entry) => ("=".to_owned(), "=: retry"),
-        Payload::Request(request) => match request.operation.kind {
-            Kind::Read => ("r".to_owned(), "r: read"),
-            _ if request.operation.key != X => ("y".to_owned(), "y: write to y"),
-            // A server learns the outcome only by applying the entry.
-            Kind::CompareAndSwap { .. } if server.commit_index < index => ("?".to_owned(), "?: swap"),
-            Kind::CompareAndSwap { .. } if logs::is_failed_swap(cluster, index) => {
-                ("×".to_owned(), "×: failed swap")
+        Payload::Request(request) => {
+            let (text, meaning) = operation_symbol(cluster, server, index, request.operation);
+            if logs::is_retry(cluster, server, index, entry) {
+                (text + "↻", "↻: retry")
+            } else {
+                (text, meaning)
             }
-            Kind::Write(value) | Kind::CompareAndSwap { to: value, .. } => (value.0.to_string(), ""),
-        },
+        }
+    }
+}
+
+/// Like [`symbol`], for a client's operation.
+fn operation_symbol(
+    cluster: &Cluster<'_>,
+    server: &Server,
+    index: LogIndex,
+    operation: Operation,
+) -> (String, &'static str) {
+    match operation.kind {
+        Kind::Read => ("r".to_owned(), "r: read"),
+        _ if operation.key != X => ("y".to_owned(), "y: write to y"),
+        // A server learns the outcome only by applying the entry.
+        Kind::CompareAndSwap { .. } if server.commit_index < index => ("?".to_owned(), "?: swap"),
+        Kind::CompareAndSwap { .. } if logs::is_failed_swap(cluster, index) => {
+            ("×".to_owned(), "×: failed swap")
+        }
+        Kind::Write(value) | Kind::CompareAndSwap { to: value, .. } => (value.0.to_string(), ""),
     }
 }
 

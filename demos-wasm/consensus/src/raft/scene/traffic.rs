@@ -22,14 +22,33 @@ pub(super) fn draw<'a>(
     let focus = guided::focus(cluster, &messages);
     let is_narrow = drawing.pick(false, true);
 
+    // On a phone, the short links of Figure 7 have room for one label. The notes are about the acknowledgments once
+    // there are any, and about the mismatches until then.
+    let is_acknowledgment = |transit: &Sent<'_>| {
+        matches!(transit.message, Message::Appended { agreement: Agreement::Matches(_), .. })
+    };
+    let shows_acknowledgment =
+        messages.iter().any(|transit| focus.contains(&transit.id) && is_acknowledgment(transit));
+    let labels_mismatches = !(is_cramped(cluster, is_narrow) && shows_acknowledgment && !cluster.is_free);
+
     drawing.messages(messages, 0, |transit| {
-        style(cluster, transit, is_narrow).in_focus(focus.contains(&transit.id))
+        style(cluster, transit, is_narrow, labels_mismatches).in_focus(focus.contains(&transit.id))
     });
+}
+
+/// Whether the labels of several messages would cover the links and each other.
+fn is_cramped(cluster: &Cluster<'_>, is_narrow: bool) -> bool {
+    is_narrow && cluster.focus == Focus::Terms
 }
 
 /// How a message is drawn. Heartbeats, most retransmissions, and their acknowledgments are routine dots. Other messages
 /// carry a token, such as an entry, a ballot, or a badge.
-fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageStyle {
+fn style(
+    cluster: &Cluster<'_>,
+    transit: &Sent<'_>,
+    is_narrow: bool,
+    labels_mismatches: bool,
+) -> MessageStyle {
     let term = transit.message.term();
     let scale = if is_narrow { 105 } else { 120 };
     let color = tokens::term_color(cluster, term);
@@ -59,7 +78,7 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
         Message::Appended { round, .. } if round.0 == 0 => {
             MessageStyle::reply(chip(format!("term {term}"), color))
         }
-        Message::Appended { .. } => refusal("mismatch"),
+        Message::Appended { .. } => refusal(if labels_mismatches { "mismatch" } else { "" }),
 
         Message::InstallSnapshot { .. } => {
             MessageStyle::payload(chip("snapshot".to_owned(), Color::Gray).key("snapshot"))
@@ -80,6 +99,9 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
         Message::PreVote { granted: true, .. } => {
             MessageStyle::reply(tokens::pre_vote(transit.from).message_label("pre-vote"))
         }
+        Message::Vote { .. } if !cluster.is_free && is_behind(cluster, transit.to, transit.from) => {
+            refusal("your log is behind")
+        }
         Message::Vote { .. } | Message::PreVote { .. } => refusal("denied"),
         Message::TimeoutNow { .. } => {
             MessageStyle::payload(Token::icon(Icon::CROWN).message_label("take over"))
@@ -99,6 +121,17 @@ fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageS
         }
         Message::Redirect { .. } => refusal("not leader"),
     }
+}
+
+/// Whether the election restriction makes `voter` refuse `candidate`, in a scene about elections.
+fn is_behind(cluster: &Cluster<'_>, candidate: NodeId, voter: NodeId) -> bool {
+    let (Some(candidate), Some(voter)) = (cluster.server(candidate), cluster.server(voter)) else {
+        return false;
+    };
+    let log = candidate.log();
+    cluster.focus == Focus::Elections
+        && voter.config.rules.up_to_date_check
+        && !voter.log().is_at_most_as_up_to_date_as(log.last_term(), log.last_index())
 }
 
 /// How an `AppendEntries` request is drawn. `color` is that of its term.
@@ -188,5 +221,6 @@ fn entries(cluster: &Cluster<'_>, from: NodeId, sent: &Entries, is_narrow: bool)
     }
 
     let row = Token::row([Token::block(7, 14).style(Style::Outline), token]).gap(2);
-    Some(row.color(tokens::entry_color(cluster, last)).message_label(count(length)))
+    let row = row.color(tokens::entry_color(cluster, last));
+    Some(if is_cramped(cluster, is_narrow) { row } else { row.message_label(count(length)) })
 }
