@@ -67,8 +67,8 @@ pub(super) const OLD_LOG: ScenarioOf<Raft> = Scenario {
             when: |now| knows_of_commit(now, S2) && knows_of_commit(now, S3),
             act: |_| vec![Intervention::Crash(S1), Intervention::Heal, Intervention::fire_timer(S5, None)],
             say: |_| {
-                "S1 crashes, and the partition heals. S5 asks for votes. Each request says where its log ends, \
-                 and its log is empty."
+                "S1 crashes, and the partition heals. S5 asks for votes, and reports where its log ends: it \
+                 has no entries."
                     .to_owned()
             },
         },

@@ -233,7 +233,8 @@ impl Table<'_> {
 
         let names = self.server_names();
         let asides = self.asides();
-        let room = panel_width - names.width - width(&asides);
+        let votes = self.votes();
+        let room = panel_width - names.width - width(votes.as_slice()) - width(&asides);
         let mut logs = self.logs(room);
 
         // Lay out a short log again with larger entries if there is room. The estimate uses a little more than
@@ -254,6 +255,7 @@ impl Table<'_> {
         for column in &logs {
             columns.push(self.column_part(column, &heights, true));
         }
+        columns.extend(votes.map(|votes| self.column_part(&votes, &heights, false)));
         columns.push(Part::from(headline_beside).grow(1));
         for column in &asides {
             columns.push(self.column_part(column, &heights, false));
@@ -528,17 +530,22 @@ impl Table<'_> {
         })
     }
 
-    /// The columns after the logs: the votes in an election that compares them, the recently deleted entries and, once
-    /// a client has requested a read, the value of x in each state machine.
+    /// The column of votes during an election, which is next to the logs because they decide it.
+    fn votes(&self) -> Option<Column> {
+        if self.cluster.focus != Focus::Elections {
+            return None;
+        }
+
+        let election = Election::new(self.drawing, self.cluster);
+        let scale = self.drawing.pick(130, 100);
+        let column = self.column("vote", Token::note("vote"), |server| election.current_vote(server, scale));
+        column.tokens.iter().any(Option::is_some).then_some(column)
+    }
+
+    /// The columns after the logs: the recently deleted entries and, once a client has requested a read, the
+    /// value of x in each state machine.
     fn asides(&self) -> Vec<Column> {
         let cluster = self.cluster;
-        let election = Election::new(self.drawing, cluster);
-        let votes = self.column("vote", Token::note("vote"), |server| {
-            election
-                .current_vote(server, self.drawing.pick(130, 100))
-                .filter(|_| cluster.focus == Focus::Elections)
-        });
-
         let deleted =
             self.column("deleted", Token::note("deleted").color(Color::Red), |server| self.deletion(server));
 
@@ -549,10 +556,7 @@ impl Table<'_> {
             if has_read && cluster.world.is_up(server.id) { Some(value) } else { None }
         });
 
-        [votes, deleted, state]
-            .into_iter()
-            .filter(|column| column.tokens.iter().any(Option::is_some))
-            .collect()
+        [deleted, state].into_iter().filter(|column| column.tokens.iter().any(Option::is_some)).collect()
     }
 
     /// The entry that a server has recently deleted, or the number of such entries.
