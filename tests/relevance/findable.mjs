@@ -20,6 +20,8 @@ const FURNITURE = [
   /(?<=<p class="exercise-title">[^<]*<\/p>).*?<\/section>/gs,
   /<details class="exercise-(?:hint|solution)">.*?<\/details>/gs,
   /<div class="exercise-backup".*?<\/div>/gs,
+  // A term's preview is found in the glossary.
+  /<template id="_term-.*?<\/template>/gs,
   /<svg.*?<\/svg>/gs,
   /<p class="moved" [^>]*hidden>.*?<\/p>/g,
   /<span class="label">Reading<\/span> <span class="value">about \d+ min<\/span>/g,
