@@ -207,13 +207,13 @@ globalThis.bookSay = (english, values = {}) => {
     return (loaded[feature] ??= Promise.all([append('link', { rel: 'stylesheet', href }), append('script', { src })]));
   };
 
-  // preview.js shows a footnote or a term in place. If it can't be loaded, the link is followed.
+  // link-preview.js shows a footnote or a term in place. If it can't be loaded, the link is followed.
   addEventListener('click', (event) => {
     const link = event.target.closest?.('a');
     const source = link?.showPopover && document.getElementById(link.dataset.preview ?? '');
     if (!source || !files.preview || hasModifier(event)) return;
     event.preventDefault();
-    load('preview').then(() => bookPreview(link, source, event), () => (location.href = link.href));
+    load('preview').then(() => bookPreview(link, source, event)).catch(() => (location.href = link.href));
   });
 
   // picture-dialog.js lets readers enlarge a picture that is scaled down or cut off. It is loaded when the page first has one.

@@ -62,7 +62,7 @@ fn empty_links(page: &Page) -> Vec<Diagnostic> {
 
         let destination = &document.links[*link].destination;
         let message = format!(
-            "the link to `{destination}` is invisible; give it a text, or link to a numbered figure or table"
+            "the link to `{destination}` is invisible; add link text, or link to a numbered figure or table"
         );
         notes
             .push(document.warning("link-syntax", span.clone(), message).note().one_of("links without text"));

@@ -48,6 +48,9 @@ fn hint(label: &str) -> Option<String> {
     }
     (!highlight::knows(label)).then(|| match highlight::nearest_label(label) {
         _ if label == WIDGET => "to show a widget, enable it with `[widgets.NAME]` in `site.toml`".to_owned(),
+        _ if label.trim_matches(['{', '}']) == "figure" => {
+            "MyST's directives are not supported; write `![Caption](a.png){#fig-name}`".to_owned()
+        }
         _ if label == EXERCISE => {
             "to show an exercise, enable it with `[exercises.NAME]` in `site.toml`".to_owned()
         }

@@ -1,5 +1,8 @@
 //! Writes the numbers of figures and tables, and the texts of references, into a page's Markdown copy.
 
+use std::ops::Range;
+
+use super::source::code::{Code, Nesting};
 use super::source::lines::{continued, prefix_length};
 use super::{Caption, Document, Edit, Reference, edited};
 
@@ -15,22 +18,34 @@ impl Document {
 
     /// Applies the same edits to the text of an include. They are found by their syntax, because their spans are unknown.
     pub(crate) fn with_numbers(&self, text: &str) -> String {
+        let code = Code::find(text, 0, Nesting::InComponents);
         let mut edits = Vec::new();
         for caption in self.captions.iter().filter(|caption| caption.span.is_empty()) {
             let label = format!("#{}", caption.id);
-            let mut places = whole_matches(text, &label).filter(|at| text[..*at].ends_with(['{', ' ']));
-            edits.extend(places.next().and_then(|at| {
+            for at in whole_matches(text, &label).filter(|at| text[..*at].ends_with(['{', ' '])) {
                 let line = text[..at].rfind('\n').map_or(0, |end| end + 1);
-                caption_edit(text, line + prefix_length(&text[line..at]), caption)
-            }));
+                let block = line + prefix_length(&text[line..at]);
+                // A code block's own label is on its first line. Any other label in code is an example.
+                let is_opening_fence =
+                    |code: &Range<usize>| code.start >= line && text[block..].starts_with(['`', '~']);
+                if code.around(at).is_none_or(is_opening_fence) {
+                    edits.extend(caption_edit(text, block, caption));
+                    break;
+                }
+            }
         }
 
         for reference in self.references.iter().filter(|reference| reference.span.is_empty()) {
             let link = || format!("[]({}", self.links[reference.link].destination);
             let written = reference.mention.clone().unwrap_or_else(link);
-            edits.extend(
-                whole_matches(text, &written).filter_map(|at| self.reference_edit(text, at, reference)),
-            );
+            for at in whole_matches(text, &written) {
+                let is_in_address = written.starts_with('@')
+                    && text[..at]
+                        .ends_with(|last: char| last.is_ascii_alphanumeric() || matches!(last, '/' | '\\'));
+                if !is_in_address && !code.contains(at) {
+                    edits.extend(self.reference_edit(text, at, reference));
+                }
+            }
         }
         edited(text, 0, &edits)
     }

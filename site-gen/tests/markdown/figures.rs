@@ -6,6 +6,7 @@ use crate::support::Project;
 use crate::support::generated::{
     all_rules, article, assert_shows, file_text, files_with, from_content_with, only, place, reported,
 };
+use crate::support::site_in_memory::assert_contains;
 
 const IMAGE: (&str, &str) = ("ring.svg", "<svg xmlns='http://www.w3.org/2000/svg' width='8' height='8'/>");
 const RING: &str = "![Five *servers*](ring.svg){#fig-ring}";
@@ -25,13 +26,6 @@ fn text(site: &Generated, url: &str) -> String {
     article(site, url).split('<').filter_map(|tag| Some(tag.split_once('>')?.1)).collect()
 }
 
-#[track_caller]
-fn assert_has(text: &str, parts: &[&str]) {
-    for part in parts {
-        assert!(text.contains(part), "no `{part}` in:\n{text}");
-    }
-}
-
 #[test]
 fn labeled_items_are_numbered_by_kind_and_references_show_their_numbers() {
     let references = "See [](#fig-box), @fig-ring, [@Fig-lock], and [](#tbl-votes).";
@@ -41,11 +35,11 @@ fn labeled_items_are_numbered_by_kind_and_references_show_their_numbers() {
 
     let shown =
         ["See Figure 3, Figure 1, Figure 2, and Table 1.", "Table 1. Votes in term 2", "Figure 2. A lock."];
-    assert_has(&text(&site, "index.html"), &shown);
-    assert_has(
+    assert_contains(&text(&site, "index.html"), &shown);
+    assert_contains(
         article(&site, "index.html"),
         &[
-            "<figure class=\"numbered\" id=\"fig-ring\"><link rel=\"stylesheet\" href=\"assets/figures-",
+            "<figure class=\"numbered\" id=\"fig-ring\"><link rel=\"stylesheet\" href=\"assets/numbered-figures-",
             "<img src=\"ring.svg\" alt=\"Figure 1\"",
             "<strong>Figure 1.</strong> Five <em>servers</em></figcaption>",
             "<strong>Figure 3.</strong> A &lt;box&gt;</figcaption>",
@@ -60,13 +54,28 @@ fn labeled_items_are_numbered_by_kind_and_references_show_their_numbers() {
 fn a_mention_ends_with_the_longest_label_that_it_has() {
     let figures = ["fig-2", "fig-2.1"].map(|label| RING.replace("fig-ring", label));
     let site = site(&["@fig-2. @fig-2.1. @fig-2-like @fig-21 図@fig-2を", &figures[0], &figures[1]], &[]);
-    assert_has(&text(&site, "index.html"), &["Figure 1. Figure 2. @fig-2-like @fig-21 図Figure 1を"]);
+    assert_contains(&text(&site, "index.html"), &["Figure 1. Figure 2. @fig-2-like @fig-21 図Figure 1を"]);
 }
 
 #[test]
 fn a_quarto_figure_block_is_reported_with_the_supported_syntax() {
     let site = site(&["::: {#fig-a}\n![A](ring.svg)\n\nFive\n:::"], &[]);
-    assert_has(only(&site.report, "unsupported").hint.as_ref().unwrap(), &["{#fig-name}"]);
+    assert_contains(only(&site.report, "unsupported").hint.as_ref().unwrap(), &["{#fig-name}"]);
+}
+
+#[test]
+fn two_labeled_images_in_a_paragraph_are_not_merged() {
+    let site = site(&["![A](ring.svg){#fig-a}\n![B](ring.svg){#fig-b}"], &[]);
+    assert_eq!(all_rules(&site), ["ignored-setting"; 2]);
+    assert!(files_with(&site, "figure 1").is_empty());
+}
+
+#[test]
+fn other_tools_blocks_get_usable_hints() {
+    let myst = site(&["```{figure} ring.svg\nFive\n```"], &[]);
+    assert_contains(only(&myst.report, "unknown-language").hint.as_ref().unwrap(), &["{#fig-name}"]);
+    let quarto = site(&["::: {.practice data-latex=\"\"}\nFive\n:::"], &[]);
+    assert_contains(only(&quarto.report, "unsupported").hint.as_ref().unwrap(), &["/practice.html"]);
 }
 
 #[test]
@@ -83,7 +92,7 @@ fn an_image_is_described_once() {
     ] {
         let site = site(&[markdown], &[]);
         assert_shows(&site, html);
-        assert_has(&text(&site, "index.html"), &[caption]);
+        assert_contains(&text(&site, "index.html"), &[caption]);
         assert!(!article(&site, "index.html").contains("title=\"Five"), "{markdown}");
     }
     only(&site(&["![](ring.svg){#fig-a}"], &[]).report, "image-alternative");
@@ -104,16 +113,16 @@ fn numbers_reach_other_pages_the_printable_page_search_and_the_markdown_copies()
     let site =
         site(&["[Log](log.md), @fig-ring, @fig-ring", RING, TABLE, "Table: Votes {#tbl-a}", &quoted], &[log]);
     let reference = "Recall Figure 1 in “Elections”.";
-    assert_has(&text(&site, "log/index.html"), &[reference]);
-    assert_has(&file_text(&site, "all/index.html"), &["-fig-ring\">Figure 1 in “Elections”</a>"]);
+    assert_contains(&text(&site, "log/index.html"), &[reference]);
+    assert_contains(&file_text(&site, "all/index.html"), &["-fig-ring\">Figure 1 in “Elections”</a>"]);
 
     for words in [reference, "Figure 1. Five servers", "Table 1. Votes", "Figure 2. A "] {
         let files = files_with(&site, &words.to_lowercase());
         assert!(files.iter().any(|file| file.starts_with("assets/search/")), "{words}: {files:?}");
     }
 
-    assert_has(&file_text(&site, "log/index.md"), &["[Figure 1 in “Elections”](../index.md#fig-ring)"]);
-    assert_has(
+    assert_contains(&file_text(&site, "log/index.md"), &["[Figure 1 in “Elections”](../index.md#fig-ring)"]);
+    assert_contains(
         &file_text(&site, "index.md"),
         &[
             "[Figure 1](#fig-ring), [Figure 1](#fig-ring)",
@@ -130,8 +139,8 @@ fn included_figures_are_numbered_in_the_page_and_in_its_copy() {
         "See @fig-a and [](#fig-ab).\n\n![A](ring.svg){{#fig-ab}}\n\n![B](ring.svg){{#fig-a}}\n\n{TABLE}\n\n: C {{#tbl-c}}\n"
     );
     let site = site(&[RING, "{{#include _part.md}}"], &[("_part.md", &part)]);
-    assert_has(&text(&site, "index.html"), &["See Figure 3 and Figure 2."]);
-    assert_has(
+    assert_contains(&text(&site, "index.html"), &["See Figure 3 and Figure 2."]);
+    assert_contains(
         &file_text(&site, "index.md"),
         &["See [Figure 3](", "and [Figure 2](", "Figure 2. ![A]", "Figure 3. ![B]", "Table 1. C"],
     );
@@ -142,8 +151,8 @@ fn names_are_in_the_language_of_their_page() {
     let page =
         ("de.md", "---\nlang: de\n---\n# Ring\n\n![Fünf](ring.svg){#fig-a}\n\n[](index.md#fig-ring)\n");
     let site = site(&[RING, "[Ring](de.md) [](de.md#fig-a)"], &[page]);
-    assert_has(&text(&site, "de/index.html"), &["Abbildung 1. Fünf", "Abbildung 1 in „Elections“"]);
-    assert_has(&text(&site, "index.html"), &["Figure 1 in “Ring”"]);
+    assert_contains(&text(&site, "de/index.html"), &["Abbildung 1. Fünf", "Abbildung 1 in „Elections“"]);
+    assert_contains(&text(&site, "index.html"), &["Figure 1 in “Ring”"]);
 }
 
 #[test]
@@ -155,7 +164,24 @@ fn a_reference_does_not_copy_the_title_of_a_protected_page() {
         ("content/staff/pay.md", &format!("# Salaries\n\n{}", DIAGRAM.replace("fig-box", "fig-pay"))),
     ]);
     let site = project.generate();
-    assert_has(&text(&site, "index.html"), &["See Figure 1 on another page."]);
+    assert_contains(&text(&site, "index.html"), &["See Figure 1 on another page."]);
+}
+
+#[test]
+fn a_reference_does_not_copy_the_title_of_an_unlisted_page() {
+    let page = format!("---\nunlisted: true\n---\n# Salaries\n\n{DIAGRAM}");
+    let site = site(&["See [](pay.md#fig-box)."], &[("pay.md", &page)]);
+    assert_contains(&text(&site, "index.html"), &["See Figure 1 on another page."]);
+}
+
+#[test]
+fn the_copy_of_an_include_keeps_code_and_addresses() {
+    let part = "```text\n![A](a.svg){#fig-a}\n```\n\n![B](ring.svg){#fig-a}\n\n@fig-a, `@fig-a`, me@fig-a\n";
+    let site = site(&["{{#include _part.md}}"], &[("_part.md", part)]);
+    assert_contains(
+        &file_text(&site, "index.md"),
+        &["text\n![A]", "Figure 1. ![B]", "), `@fig-a`, me@fig-a"],
+    );
 }
 
 #[test]
@@ -169,7 +195,7 @@ fn inserting_a_figure_updates_other_pages_in_an_incremental_build() {
     for (before, name) in [("", "Figure 1 in"), (DIAGRAM, "Figure 2 in")] {
         project.write("content/index.md", format!("# Elections\n\n{before}\n\n{RING}\n"));
         let warm = builder.generate(&project.options(), &Silent).unwrap();
-        assert_has(&text(&warm, "log/index.html"), &[name]);
+        assert_contains(&text(&warm, "log/index.html"), &[name]);
         assert!(warm.output == project.generate().output, "{name}");
     }
 }
@@ -189,7 +215,7 @@ fn text_that_only_resembles_a_reference_is_unchanged_and_unreported() {
     let site =
         site(&[RING, "me@fig-ring, \\@fig-ring, `@fig-ring`, @figure", "## [](#part)Part", "[](){#a}"], &[]);
     assert_eq!(site.report.diagnostics, []);
-    assert_has(&text(&site, "index.html"), &["me@fig-ring, @fig-ring, @fig-ring, @figure"]);
+    assert_contains(&text(&site, "index.html"), &["me@fig-ring, @fig-ring, @fig-ring, @figure"]);
 }
 
 #[test]
@@ -197,7 +223,9 @@ fn an_invisible_link_or_an_unnumbered_caption_gets_a_note() {
     for (markdown, rule) in [
         ("[](#elections)", "link-syntax"),
         ("![A[^n]](ring.svg){#fig-a}\n\n[^n]: B", "ignored-setting"),
-        ("Text ![A](ring.svg){#fig-a}, [](#fig-a)", "link-syntax"),
+        ("Text\n![A](ring.svg){#fig-a}", "ignored-setting"),
+        ("- ![A](ring.svg){#fig-a}", "ignored-setting"),
+        ("![A](ring.svg){#fig:a}", "ignored-setting"),
         (&format!("{TABLE}\n: Votes {{#tbl-a}}"), "ignored-setting"),
         (&format!(": Votes {{#tbl-a}}\n\n{TABLE}"), "ignored-setting"),
         ("![A](ring.svg)\n/// caption\nFive\n///", "ignored-setting"),
@@ -205,6 +233,6 @@ fn an_invisible_link_or_an_unnumbered_caption_gets_a_note() {
         let site = site(&[markdown], &[]);
         assert_eq!(all_rules(&site), [rule], "{markdown}");
         assert!(!site.report.failed(true) && files_with(&site, "figure 1").is_empty(), "{markdown}");
-        assert!(!site.output.files.keys().any(|name| name.starts_with("assets/figures-")));
+        assert!(!site.output.files.keys().any(|name| name.starts_with("assets/numbered-figures-")));
     }
 }

@@ -53,6 +53,29 @@ fn search_reading_times_and_markdown_copies_ignore_previews() {
 }
 
 #[test]
+fn a_reference_in_a_preview_names_the_glossary() {
+    let site = site("", "## Mulch\n\nSee @fig-bed.\n\n```text {#fig-bed title=\"A bed\"}\nbed\n```");
+    assert_shows(&site, "Figure 1 in “Terms”</a>");
+}
+
+#[test]
+fn an_entry_never_gets_the_text_below_a_nested_heading() {
+    for heading in ["<div>\n\n## Inner\n\n</div>", "<h2>Raw</h2>"] {
+        let site = site("", &format!("## Mulch\n\n{heading}\n\nzzother"));
+        assert!(!file_text(&site, "index.html").contains("zzother"), "{heading}");
+    }
+}
+
+#[test]
+fn a_preview_omits_trusted_html_that_is_invisible() {
+    let entries =
+        "## Mulch\n\nIt <span style=\"visibility: hidden\">zza</span> <template>zzb</template> covers soil.";
+    let site = from_content_with("trust_raw_html = true", &[HOME, ("help/terms.md", &glossary("", entries))]);
+    assert_shows(&site, "covers soil");
+    assert!(!file_text(&site, "index.html").contains("zz"));
+}
+
+#[test]
 fn a_preview_never_copies_a_private_glossary() {
     for front_matter in ["search: false", "unlisted: true"] {
         let site = site(front_matter, "## Mulch\n\nzzsecret");
@@ -105,7 +128,7 @@ fn a_heading_without_a_paragraph_has_no_preview() {
 fn only_a_site_with_footnotes_or_a_glossary_publishes_the_script() {
     for (page, is_used) in [("Text.", false), ("Text.[^a]\n\n[^a]: Note.", true)] {
         let site = from_content(&[("index.md", page)]);
-        assert_eq!(site.output.files.keys().any(|name| name.starts_with("assets/preview-")), is_used);
+        assert_eq!(site.output.files.keys().any(|name| name.starts_with("assets/link-preview-")), is_used);
         assert_eq!(file_text(&site, "index.html").contains("preview"), is_used);
     }
 }

@@ -42,6 +42,8 @@ impl<'e> Labeled<'e> {
                     contents(rest).len() + 2
                 }
                 Event::Start(Tag::Link { .. }) | Event::End(TagEnd::Link) | Event::SoftBreak => 1,
+                // A second label asks for a second figure, which needs a paragraph of its own.
+                Event::Text(text) if attributes::id(text).and_then(CaptionKind::of).is_some() => return None,
                 Event::Text(text)
                     if text.trim().is_empty() || attributes::length(text) == text.trim_end().len() =>
                 {
@@ -152,11 +154,26 @@ impl Walker<'_> {
         self.piece(Piece::Html(Piece::CAPTION_END.to_owned()));
     }
 
+    /// Reports an image's attribute list whose ID asks for a number, although the image is no figure.
+    pub(super) fn report_unnumbered_image(&mut self, list: &str, span: &Range<usize>) {
+        // Pandoc's filters write `fig:name`.
+        if attributes::id(list).is_some_and(|id| ["fig-", "fig:", "fig_"].iter().any(|it| id.starts_with(it)))
+        {
+            let message = "this image gets no number; put it alone in its paragraph, with a label such as `{#fig-name}`";
+            self.body
+                .problems
+                .push(Problem::warning("ignored-setting", span.clone(), message.to_owned()).note());
+        }
+    }
+
     /// Reports a label that is shown as text, because it follows neither an image nor a table.
     pub(super) fn report_stray_label(&mut self, text: &str, span: &Range<usize>) {
         let Some((_, list)) = attributes::split_trailing_braces(text) else { return };
         let message = match attributes::id(list).and_then(CaptionKind::of) {
             Some(_) if self.is_verbatim() => return,
+            Some(CaptionKind::Figure) if text.starts_with(':') => {
+                "this caption gets no number; a table's label starts with `tbl-`"
+            }
             Some(CaptionKind::Figure) => {
                 "this label is shown as text; put it after an image that is alone in its paragraph, \
                 and has no footnote in its caption"

@@ -83,6 +83,9 @@ impl<'a> Walker<'a> {
         if taken > 0 && (!follows_image || attributes::id(list).is_some()) {
             self.apply_attributes(list, span);
         }
+        if follows_image {
+            self.report_unnumbered_image(list, span);
+        }
         self.body.problems.extend(image_layout::size_after_url(text, span));
 
         // In a table cell, the attribute list comes at the end.

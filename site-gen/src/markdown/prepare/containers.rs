@@ -332,7 +332,7 @@ impl<'a> Scanner<'a> {
         // Quarto puts a figure or a table in a block with its label.
         let advice = match name.strip_prefix("{#").and_then(CaptionKind::of) {
             Some(_) => CAPTION_HINT.to_owned(),
-            None => definition_hint(name.trim_matches(['{', '}', '.'])),
+            None => definition_hint(name.split(' ').next().unwrap_or_default().trim_matches(['{', '}', '.'])),
         };
         let problem = problem.hint(&format!("its content is still shown; {advice}"));
         // The plural of a known name, such as `notes`, gets a warning instead of a note.

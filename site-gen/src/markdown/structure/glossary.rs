@@ -26,6 +26,8 @@ pub(in crate::markdown) fn definitions(pieces: &[Piece], unsearchable: &[usize])
             (Piece::HeadingStart(heading), _) => {
                 undefined = Some(*heading).filter(|heading| !unsearchable.contains(&(heading + 1)));
             }
+            // The text below a nested or raw heading belongs to that heading.
+            _ if pieces[block.start..block.end].iter().any(starts_heading) => undefined = None,
             (Piece::Markdown(Event::Start(Tag::Paragraph)), Some(heading)) => {
                 let pieces = visible(&pieces[block.start..block.end]);
                 // A paragraph may have only an anchor or an image.
@@ -38,6 +40,17 @@ pub(in crate::markdown) fn definitions(pieces: &[Piece], unsearchable: &[usize])
         }
     }
     definitions
+}
+
+fn starts_heading(piece: &Piece) -> bool {
+    let is_heading = |name: &str| matches!(name, "h1" | "h2" | "h3" | "h4" | "h5" | "h6");
+    match piece {
+        Piece::HeadingStart(_) => true,
+        Piece::Html(html) => html::tokens(html)
+            .iter()
+            .any(|(token, _)| matches!(token, Token::Open(tag) if is_heading(&tag.name))),
+        _ => false,
+    }
 }
 
 fn visible(paragraph: &[Piece]) -> Vec<Piece> {
@@ -59,6 +72,10 @@ fn is_hidden(html: &str) -> bool {
     html::tokens(html).iter().any(|(token, _)| {
         let Token::Open(tag) = token else { return false };
         let style = tag.attribute("style").unwrap_or_default().replace(' ', "");
-        tag.attribute("hidden").is_some() || style.contains("display:none") || html::hides_content(&tag.name)
+        let is_styled_away = style.contains("display:none") || style.contains("visibility:hidden");
+        is_styled_away
+            || tag.attribute("hidden").is_some()
+            || tag.name == "template"
+            || html::hides_content(&tag.name)
     })
 }

@@ -7,7 +7,7 @@ use crate::markdown::{Caption, Piece};
 use crate::render::html::text::escaped;
 
 /// The styles of numbered images, diagrams and tables.
-pub(in crate::render) const FIGURE_SHEET: &str = "figures.css";
+pub(in crate::render) const FIGURE_SHEET: &str = "numbered-figures.css";
 
 impl<'a> Writer<'a> {
     /// Returns the `<link>` to the figures' styles, unless it has been written.

@@ -15,12 +15,7 @@ impl Site {
             let Some(document) = &page.document else { continue };
             let words = || tables.of(&page.language);
             let names = Vec::from_iter(document.captions.iter().map(|it| it.kind.name(it.number, words())));
-            let texts = Vec::from_iter(
-                document
-                    .references
-                    .iter()
-                    .map(|it| self.reference_text(page, it, words()).unwrap_or_default()),
-            );
+            let texts = self.reference_texts(page, words());
             // A document is shared with the cache, so changing it makes a copy.
             if names.iter().chain(&texts).eq(document.generated_texts()) {
                 continue;
@@ -30,6 +25,18 @@ impl Site {
             document.captions.iter_mut().zip(names).for_each(|(caption, name)| caption.name = name);
             document.references.iter_mut().zip(texts).for_each(|(reference, text)| reference.text = text);
         }
+    }
+
+    /// Returns the text of each reference in a page, as seen from the page's URL.
+    pub(crate) fn reference_texts(&self, page: &Page, words: &Words) -> Vec<String> {
+        let references = page.document.iter().flat_map(|document| &document.references);
+        references.map(|reference| self.reference_text(page, reference, words).unwrap_or_default()).collect()
+    }
+
+    /// Whether other pages must not copy a page's title or text. In a native site, the flag only hides a page from navigation,
+    /// but its author may expect more.
+    pub(super) fn is_unlisted(&self, page: &Page) -> bool {
+        self.visibility(page) == Visibility::Unlisted || page.flag("unlisted") == Some(true)
     }
 
     /// Returns the text of a reference on the page `from`, or `None` if it doesn't lead to a caption.
@@ -42,7 +49,7 @@ impl Site {
 
         let pattern = if page.url == from.url {
             "{figure}"
-        } else if self.visibility(page) == Visibility::Unlisted || self.is_restricted(page) {
+        } else if self.is_unlisted(page) || self.is_restricted(page) {
             say(words, "{figure} on another page")
         } else {
             say(words, "{figure} in “{page}”")

@@ -20,7 +20,7 @@ impl Term<'_> {
 impl Site {
     /// Whether other pages may show a glossary's definitions. A preview copies text, as the search index does.
     pub(crate) fn may_preview(&self, glossary: &Page) -> bool {
-        self.is_searchable(glossary) && glossary.flag("unlisted") != Some(true)
+        self.is_searchable(glossary) && !self.is_unlisted(glossary)
     }
 
     /// Returns the entry that a link leads to, if it may be previewed.
