@@ -55,14 +55,10 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                     format!("link to `#{written}` does not match any demo in `{title}`"),
                     Some(share_hint(site, *page)),
                 ),
-                AnchorState::Dead if CaptionKind::of(written).is_some() => {
-                    let captions = target.document.iter().flat_map(|document| &document.captions);
-                    let nearest = guesses.nearest(&anchor.id, captions.map(|caption| caption.id.as_str()));
-                    (
-                        format!("link to `#{written}` does not match any label in `{title}`"),
-                        nearest.map(|nearest| format!("did you mean `#{nearest}`?")),
-                    )
-                }
+                AnchorState::Dead if CaptionKind::of(written).is_some() => (
+                    format!("link to `#{written}` does not match any label in `{title}`"),
+                    label_hint(target, &anchor.id, &mut guesses),
+                ),
                 AnchorState::Dead => {
                     let nearest = guesses
                         .nearest(&anchor.id, target.anchors())
@@ -94,9 +90,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                 count if owner.is_some() && count < COMMON_CAUSE_MIN || !is_advice && is_text => {
                     "links to headings on other pages".to_owned()
                 }
-                ..COMMON_CAUSE_MIN => {
-                    format!("links to `#{written}` in {}", name(site, target))
-                }
+                ..COMMON_CAUSE_MIN => format!("links to `#{written}` in {}", name(site, target)),
                 _ => format!("links to missing headings in {}", name(site, target)),
             };
 
@@ -109,6 +103,13 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         }
     }
     found
+}
+
+/// Suggests the label of a figure or a table in `page` that is nearest to `label`.
+fn label_hint(page: &Page, label: &str, guesses: &mut Guesses) -> Option<String> {
+    let captions = page.document.iter().flat_map(|document| &document.captions);
+    let nearest = guesses.nearest(label, captions.map(|caption| caption.id.as_str()))?;
+    Some(format!("did you mean `#{nearest}`?"))
 }
 
 /// Lists the missions that a link to this page can name.

@@ -94,21 +94,9 @@ pub(crate) fn parse_for_site(
         prepared.is_incomplete || prepared.problems.iter().chain(&body.problems).any(is_block);
     let copy = prepared.copy_edits(markdown_start, &body);
 
-    let has_late_h1 = body.has_late_h1 && body.title().is_some();
-    let written = if has_late_h1 { None } else { written_title(&mut body, has_raw_title) };
-    let has_html_title = has_raw_title && written.is_some() && options.dialect.tool.is_some();
-    let written = written.or_else(|| hero::title(&shown_keys(&front_matter, options.dialect)));
-    let title = front_matter.title.clone().or(written).unwrap_or_else(|| title_of_file(path));
-    if body.title_pieces.is_empty() {
-        body.title_pieces.push(Piece::Markdown(Event::Text(title.clone().into())));
-    }
-
-    let is_glossary = front_matter.extra.get("glossary").is_some_and(|value| *value == true);
-    let definitions = if is_glossary {
-        structure::glossary::definitions(&body.pieces, &body.unsearchable)
-    } else {
-        Vec::new()
-    };
+    let Title { text: title, has_html_title, has_late_h1 } =
+        Title::take(&mut body, path, &front_matter, options.dialect, has_raw_title);
+    let definitions = glossary_definitions(&front_matter, &body);
 
     let original_ids = body.aliases(options.dialect.syntax().heading_ids.unwrap_or(IdStyle::Trimmed));
     let fields = body.metadata.iter_mut().map(|field| &mut field.pieces);
@@ -158,6 +146,44 @@ pub(crate) fn parse_for_site(
         start: markdown_start,
         key: key(path, text, options, inputs, catalog),
     }
+}
+
+/// A page's title, and the two facts about its source that [`Document`] records.
+struct Title {
+    text: String,
+    has_html_title: bool,
+    has_late_h1: bool,
+}
+
+impl Title {
+    /// Takes the title from the front matter, the body, the hero or the file name, in that order.
+    fn take(
+        body: &mut body::Body,
+        path: &SourcePath,
+        front_matter: &FrontMatter,
+        dialect: Dialect,
+        has_raw_title: bool,
+    ) -> Self {
+        let has_late_h1 = body.has_late_h1 && body.title().is_some();
+        let written = if has_late_h1 { None } else { written_title(body, has_raw_title) };
+        let has_html_title = has_raw_title && written.is_some() && dialect.tool.is_some();
+
+        let written = written.or_else(|| hero::title(&shown_keys(front_matter, dialect)));
+        let text = front_matter.title.clone().or(written).unwrap_or_else(|| title_of_file(path));
+        if body.title_pieces.is_empty() {
+            body.title_pieces.push(Piece::Markdown(Event::Text(text.clone().into())));
+        }
+        Self { text, has_html_title, has_late_h1 }
+    }
+}
+
+/// Returns the definitions of a page with `glossary: true`. Other pages have none.
+fn glossary_definitions(
+    front_matter: &FrontMatter,
+    body: &body::Body,
+) -> Vec<structure::glossary::Definition> {
+    let is_glossary = front_matter.extra.get("glossary").is_some_and(|value| *value == true);
+    if is_glossary { structure::glossary::definitions(&body.pieces, &body.unsearchable) } else { Vec::new() }
 }
 
 /// Decides where an H1 can be the page's title. `opening` is the Markdown that the front matter puts before the text.
