@@ -13,7 +13,6 @@ use crate::base::files::path::real_path;
 use crate::markdown::front_matter_values;
 use crate::site::config::project::Mount;
 use crate::site::publication::Verdict;
-use crate::site::publication::host_files::is_host_file;
 use crate::site::publication::static_files::StaticFile;
 
 /// The number of bytes at the start of a file that are searched for front matter.
@@ -65,9 +64,8 @@ pub(super) fn withheld(source: &Source<'_>, verdict: Option<Verdict>, drafts: bo
     let is_draft = source.front_matter["draft"] == true && !drafts;
     let verdict = match verdict {
         _ if is_draft => Verdict::Draft,
-        // The documented place for `_headers` is this folder.
-        Some(Verdict::Ignored(_)) if is_outside(source) || is_host_file(source.path.name()) => return None,
-        Some(refusal @ (Verdict::Draft | Verdict::Withheld(_) | Verdict::Ignored(_))) => refusal,
+        // A generator's naming defaults don't apply, because a theme may have `_fonts/` or `_headers`.
+        Some(refusal @ (Verdict::Draft | Verdict::Withheld(_))) => refusal,
         _ => return None,
     };
     let reason = verdict.refusal()?.to_owned();

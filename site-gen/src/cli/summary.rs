@@ -15,14 +15,15 @@ pub(super) fn run(options: &BuildOptions) -> Result<ExitCode, Error> {
             ));
         }
         SummaryOutcome::NeedsSettings(lines) => print_stderr(&format!(
-            "Nothing was written, because a summary can change this site's inferred title, and the key of readers' \
-             progress.\nTo keep them, add this at the top of `{}`, and run `site-gen summary` again:\n\n{}",
+            "Nothing was written, because a summary can change this site's inferred title and progress \
+             key.\nTo keep them, add this at the top of `{}`, and run `site-gen summary` again:\n\n{}",
             displayed(&options.config),
             lines.join("\n")
         )),
         SummaryOutcome::Invalid(errors) => {
             print_diagnostics(&site_gen::diagnostic::for_people(&errors, false))
         }
+        _ => print_stderr("Nothing was written."),
     }
     Ok(ExitCode::from(CONTENT_FAULT))
 }

@@ -100,8 +100,10 @@ pub(super) fn spawn<'scope, T: Send + 'scope>(
 }
 
 /// Ends this thread's group because of `error`, and returns the group's first error.
-pub(super) fn fail(error: &Error) -> Error {
-    Error::Environment(current().end(error.to_string()).to_owned())
+pub(super) fn fail(error: Error) -> Error {
+    let (group, reason) = (current(), error.to_string());
+    let first = group.end(reason.clone());
+    if first == reason { error } else { Error::Environment(first.to_owned()) }
 }
 
 /// Runs two tasks in one group, without occupying Rayon's threads. If one fails, the other's tools are ended.
@@ -111,8 +113,8 @@ pub(crate) fn both<A, B: Send>(
 ) -> Result<(A, B), Error> {
     within(current(), || {
         thread::scope(|scope| {
-            let second = spawn(scope, || second().map_err(|error| fail(&error)));
-            let first = first().map_err(|error| fail(&error));
+            let second = spawn(scope, || second().map_err(fail));
+            let first = first().map_err(fail);
             let second = second.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
             Ok((first?, second?))
         })

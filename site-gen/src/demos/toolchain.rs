@@ -100,7 +100,7 @@ pub(super) fn remedy(folder: &Path, stderr: &str) -> Option<String> {
 /// Runs a tool and captures its output, which is shown only if the tool fails. A failure ends the other tools in its
 /// group, so that nothing delays the report.
 pub(super) fn run(command: &mut Command, failed: &str) -> Result<Output, Error> {
-    output_or_error(command, failed).map_err(|error| process_group::fail(&error))
+    output_or_error(command, failed).map_err(process_group::fail)
 }
 
 fn output_or_error(command: &mut Command, failed: &str) -> Result<Output, Error> {

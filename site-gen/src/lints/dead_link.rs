@@ -295,7 +295,7 @@ fn dead_link_diagnostic(
         Some(guess) if is_page => format!("{guess} {RENAMED}"),
         Some(guess) => guess,
         None if is_page => format!("{RENAMED}; {ELSEWHERE}"),
-        None => ELSEWHERE.to_owned(),
+        None => format!("correct the path, or add the file; {ELSEWHERE}"),
     };
     warning(&format!("is broken: `{path}` does not exist")).hint(hint)
 }

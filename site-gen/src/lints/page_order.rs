@@ -4,7 +4,7 @@ use crate::Diagnostic;
 use crate::site::Site;
 use crate::site::config::Config;
 
-/// The number of pages from which an order matters.
+/// The minimum number of pages that gets the note.
 const PAGES_MIN: usize = 6;
 
 /// `has_unpinned_settings` is true if a summary can change the site's title or progress key.
@@ -20,8 +20,9 @@ pub(crate) fn check(site: &Site, config: &Config, has_unpinned_settings: bool) -
     });
     let (count, folder) = counts.max().filter(|(count, _)| *count >= PAGES_MIN)?;
 
-    let message =
-        format!("{count} pages in this folder are sorted by name, because nothing sets their order");
+    let message = format!(
+        "{count} pages in this folder are sorted by name, because no summary, number, or list of relative links orders them"
+    );
     let mut hint =
         "to choose it, run `site-gen summary`, and edit the `SUMMARY.md` that it writes".to_owned();
     if has_unpinned_settings {

@@ -12,7 +12,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         for (link, target) in document.links.iter().zip(&page.targets) {
             let Target::File(file) = target else { continue };
             let Some(source) = source_of(site, file) else { continue };
-            // An author who offers both means both, as with slides and their notes.
+            // Linking to both is intentional, as with slides and their notes.
             if source == index || page.linked_pages().any(|linked| linked == source) {
                 continue;
             }

@@ -2,17 +2,20 @@
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::iter::successors;
 use std::path::PathBuf;
 
 use super::stages::{self, Linked};
 use super::template_copy::write_new;
 use crate::base::files::path::displayed;
 use crate::demos::packs::Loader;
+use crate::site::Site;
 use crate::site::cache::Cache;
 use crate::{Build, BuildOptions, Diagnostic, Error, Progress};
 
 /// The result of [`write_summary`].
 #[derive(Debug)]
+#[non_exhaustive]
 pub enum SummaryOutcome {
     /// The summary was written to this file.
     Created(PathBuf),
@@ -89,9 +92,20 @@ fn difference(before: &Linked, after: &Linked) -> Option<String> {
         return Some(format!("it would change the URL or title of `{file}`"));
     }
 
-    let [old, new] = [&before.site, &after.site].map(|site| {
-        let entries = site.inferred_entries().into_iter();
-        (Vec::from_iter(entries.map(|(page, _)| &site.pages[page].url)), Vec::from_iter(site.files.keys()))
-    });
+    let [old, new] =
+        [&before.site, &after.site].map(|site| (reading_order(site), Vec::from_iter(site.files.keys())));
     (old != new).then(|| "it would change the site's order or files".to_owned())
+}
+
+/// Returns the URL of each visible page, in every language, with that of the next one. Generated index pages are skipped,
+/// because a summary omits those that have only hidden pages.
+fn reading_order(site: &Site) -> BTreeSet<(&str, Option<&str>)> {
+    let is_visible = |index: &usize| site.pages[*index].document.is_some() && !site.pages[*index].is_hidden();
+    let url = |index: usize| site.pages[index].url.as_str();
+    let next_visible = |index: usize| {
+        let following = successors(Some(index), |index| site.neighbours(*index)[1]);
+        // A summary can list a page twice, which makes a cycle.
+        following.skip(1).take(site.pages.len()).find(is_visible)
+    };
+    (0..site.pages.len()).filter(is_visible).map(|index| (url(index), next_visible(index).map(url))).collect()
 }

@@ -97,6 +97,22 @@ fn nothing_is_written_until_an_inferred_title_and_progress_key_are_set() {
 }
 
 #[test]
+fn a_summary_that_would_reorder_a_translation_is_not_left_behind() {
+    let site = Project::of(&[
+        ("site.toml", "title = 'Pumps'\nprogress_key = 'pumps'"),
+        ("README.md", "# Pumps"),
+        ("a.md", "# A"),
+        ("b.md", "# B"),
+        ("de/README.md", "# Pumpen\n\n- [B](b.md)\n- [Nur](nur.md)\n- [A](a.md)\n"),
+        ("de/a.md", "# A"),
+        ("de/b.md", "# B"),
+        ("de/nur.md", "# Nur"),
+    ]);
+    assert_contains(&run(&site, "summary", 2), &["would change the site's order"]);
+    assert!(!site.join("SUMMARY.md").exists());
+}
+
+#[test]
 fn a_summary_that_would_change_a_title_or_replace_a_sidebar_is_not_left_behind() {
     for (file, reason) in [
         (("untitled.md", "---\nsidebar_label: Brief\n---\nText."), "title of `untitled.md`"),

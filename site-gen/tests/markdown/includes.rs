@@ -357,7 +357,7 @@ fn an_include_in_a_file_that_is_not_markdown_is_not_reported_as_missing() {
 }
 
 #[test]
-fn a_page_that_reads_too_much_to_select_parts_is_told_that_limit() {
+fn a_page_that_reads_too_much_to_select_parts_reports_that_limit() {
     let page = includes("../log.txt:1", 20);
     let site = native("", &page, &[("log.txt", &format!("{}\n", "x".repeat(999)).repeat(1_000))]);
     assert_contains(&site.problem("exceed the limit").message, &["16 MiB read"]);

@@ -110,6 +110,12 @@ fn a_placeholder_named_like_an_element_is_text_unless_it_is_closed() {
 }
 
 #[test]
+fn an_element_that_needs_no_end_tag_is_no_placeholder_inside_its_parent() {
+    let text = "# Logs\n\nSee <table><caption>Cap<tr><td>x</td></tr></table> and <video controls><source></video>.\n";
+    assert!(built(&[("README.md", text)]).of_rule("unknown-tag").is_empty());
+}
+
+#[test]
 fn images_share_a_row_unless_a_blank_line_separates_them() {
     let article = |text: &str| {
         home_article(&built(&[("README.md", &format!("# Beds\n\n{text}\n")), ("a.png", "")])).to_owned()

@@ -20,10 +20,12 @@ fn what_jekyll_excludes_stays_unpublished_once_the_site_has_a_configuration() {
         project.write("site.toml", config);
         project.write(home, "# Garden");
         project.write("static/extra.css", ".beds { color: green }");
+        project.write("static/_fonts/serif.woff2", "");
 
         let site = project.built().passing_strict();
         assert_eq!(files_with(&site.0, "zzprivate"), [""; 0]);
         assert!(site.has_file("assets/extra-") && site.has_file("assets/style-"));
+        assert!(site.has_file("assets/_fonts/serif-"), "the owner wrote no exclusion for it");
         assert!(site.of_rule("ignored-setting").is_empty(), "{:#?}", site.problems());
 
         let list = run(&project, "files", 0);
@@ -38,4 +40,12 @@ fn withhold_covers_the_theme_only_inside_the_content_folder() {
         let site = built(&[("site.toml", &config), (home, "# Garden"), ("static/answers.txt", "")]);
         assert_eq!(site.has_file("answers"), is_published, "{content}");
     }
+}
+
+#[test]
+fn a_withheld_logo_in_the_theme_is_listed_as_published() {
+    let config = "content = '.'\nlogo = 'static/logo.svg'\nwithhold.art = ['*.svg']";
+    let logo = "<svg xmlns='http://www.w3.org/2000/svg' width='8' height='8'/>";
+    let project = Project::of(&[("site.toml", config), ("README.md", "# Garden"), ("static/logo.svg", logo)]);
+    assert_contains(&run(&project, "files", 0), &["the site's branding uses it"]);
 }

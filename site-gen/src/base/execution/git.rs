@@ -1,4 +1,4 @@
-//! Asks Git about the repository that contains a folder. The answers are for hints and scaffolds; a site's output never
+//! Asks Git about the repository that contains a folder. The results are for hints and scaffolds; a site's output never
 //! depends on them.
 
 use std::path::Path;

@@ -116,12 +116,15 @@ fn in_commands(events: &[Event<'_>]) -> Vec<bool> {
     flags
 }
 
-/// Whether a text has an option, such as `-it` or `--watch`, or names one of [`PROGRAMS`].
+/// Whether a text has an option, such as `-it` or `--watch`, or one of [`PROGRAMS`] with a word before any `--`.
 fn is_command(text: &str) -> bool {
     // The first word may continue the previous event, as in "`etcd`-based".
     let mut options = text.split(' ').skip(1).filter_map(|word| word.strip_prefix('-'));
     options.any(|name| name.strip_prefix('-').unwrap_or(name).starts_with(|c: char| c.is_ascii_alphabetic()))
-        || text.split(' ').any(|word| PROGRAMS.contains(&word))
+        || text
+            .split(' ')
+            .zip(text.split(' ').skip(1))
+            .any(|(word, next)| PROGRAMS.contains(&word) && next != "--")
 }
 
 /// Returns the first character that a Markdown event adds to the line, or `None` if the event ends the line. Content

@@ -162,7 +162,7 @@ const END_OPTIONAL: &[&str] =
     &["p", "li", "dt", "dd", "td", "th", "tr", "tbody", "thead", "tfoot", "rt", "rp"];
 
 /// Elements whose names also stand for values in commands, as in `ping <address>`.
-const PLACEHOLDERS: &str = "address area article button caption data dialog dir figure footer header label main map menu \
+const PLACEHOLDERS: &str = "address area article button data dialog dir figure footer header label main map menu \
     output progress search section slot source table time track var";
 
 /// Whether an element's name may be a placeholder in a sentence.

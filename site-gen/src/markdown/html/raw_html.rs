@@ -338,7 +338,10 @@ impl Walker<'_> {
             return;
         }
 
-        let may_be_placeholder = !is_block && tag.is_bare() && html::may_be_placeholder(&tag.name);
+        // In these elements, `<source>`, `<track>` and `<area>` are real, although they have no end tags.
+        let is_in_media = ["audio", "map", "picture", "video"].iter().any(|name| self.is_inside(name));
+        let may_be_placeholder =
+            !is_block && tag.is_bare() && html::may_be_placeholder(&tag.name) && !is_in_media;
         match html::verdict(&tag.name) {
             Verdict::Text if self.is_component(tag) => self.component(tag, span, is_block),
             Verdict::Text => {
@@ -768,6 +771,6 @@ fn removal_warning(span: Range<usize>, message: &str, cause: Option<&'static str
         Problem { cause: cause.map(str::to_owned), ..Problem::warning("raw-html", span, message.to_owned()) };
     problem.hint(
         "to keep it, set `trust_raw_html = true` in `site.toml`; paths in HTML tags are then not resolved, \
-         and hidden elements are published",
+         so an image that only HTML refers to can go missing, and hidden elements are published",
     )
 }

@@ -26,6 +26,7 @@ use crate::demos::packs::{Loader, SiteDemos};
 use crate::demos::{LiveDemos, process_group};
 use crate::lints::policy::Problems;
 use crate::markdown::{Document, Included, PageInputs, ParseOptions};
+use crate::pipeline::files::mark_branding;
 use crate::site::cache::Cache;
 use crate::site::config::Config;
 use crate::site::languages::history;
@@ -160,7 +161,9 @@ impl Context {
     fn add_static_files(&mut self, site: &mut Site) {
         let files = std::mem::take(&mut self.static_files);
         self.problems.elsewhere.extend(lints::large_file::in_static_folders(&files));
-        self.inventory.extend(site.add_static_files(files, &self.config, &mut self.problems.elsewhere));
+        let mut entries = site.add_static_files(files, &self.config, &mut self.problems.elsewhere);
+        mark_branding(&mut entries, &self.config.brand_assets, &self.theme);
+        self.inventory.extend(entries);
     }
 }
 
