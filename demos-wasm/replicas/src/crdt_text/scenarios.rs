@@ -92,7 +92,10 @@ const BOTH_NAMES: QuestionOf<CrdtText> = Question {
                 _ if has_all_letters => 2,
                 _ => 0,
             },
-            shown(now),
+            format!(
+                "{} Each name is attached to a neighboring character’s ID, so neither overwrites the other.",
+                shown(now)
+            ),
         )
     },
 };

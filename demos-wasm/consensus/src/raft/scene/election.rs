@@ -4,7 +4,7 @@
 use super::headline::Headline;
 use super::tally::{Kind, Tally};
 use super::view::label;
-use super::{Cluster, Event, ring, tokens};
+use super::{Cluster, Event, View, ring, tokens};
 use crate::raft::node::server::Server;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Part, Style, Token};
 use demos_engine::sim::Intervention;
@@ -372,7 +372,9 @@ impl<'a> Election<'a> {
 
         let mut flights = self.cluster.world.flights().iter();
         let is_in_flight = flights.any(|flight| flight.from == voter.id && flight.message.grants());
-        tally.has_succeeded.then(|| Token::note(if is_in_flight { "on its\nway" } else { "voted" }))
+        // A band's slots are narrow, and the rows of the logs are low.
+        let pending = if self.cluster.view == View::Votes { "on its\nway" } else { "on its way" };
+        tally.has_succeeded.then(|| Token::note(if is_in_flight { pending } else { "voted" }))
     }
 
     /// The only write, which every server stores.
