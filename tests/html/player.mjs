@@ -67,7 +67,7 @@ async function lesson(context, id, viewport) {
 }
 
 test('a double tap acts once, and ignored presses do not prolong the wait', async (context) => {
-  const { figure, press } = await lesson(context, 'lock-2', { width: 390, height: 664 });
+  const { figure, press } = await lesson(context, 'lock', { width: 390, height: 664 });
   const labels = [];
   for (let count = 0; count < 7; count++) labels.push(await press(150));
   assert.deepEqual(labels, ['Skip', 'Skip', 'Skip', 'Continue', 'Continue', 'Continue', 'Skip']);
@@ -82,7 +82,7 @@ test('a double tap acts once, and ignored presses do not prolong the wait', asyn
 });
 
 test('steady clicking reaches the challenge, although the browser counts it as one series', async (context) => {
-  const { figure } = await lesson(context, 'lock-2', { width: 1366, height: 650 });
+  const { figure } = await lesson(context, 'lock', { width: 1366, height: 650 });
   const main = figure.locator('.bar > .main');
   for (let detail = 1; detail <= 14; detail++) {
     await main.dispatchEvent('click', { detail });

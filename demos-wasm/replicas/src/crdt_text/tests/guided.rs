@@ -86,7 +86,7 @@ fn without_the_rule_the_run_stops_where_the_words_are_shuffled() {
         player.handle("next", "");
     }
     let card = player.region("story").into_string();
-    assert!(card.contains("The guarantee “backward non-interleaving” is violated"), "{card}");
+    assert!(card.contains("The invariant “backward non-interleaving” is violated"), "{card}");
 }
 
 #[test]
