@@ -142,8 +142,8 @@ pub(super) const SPLIT_VOTE: ScenarioOf<Raft> = Scenario {
             act: nothing,
             say: |now| {
                 if ids(now).all(|id| matches!(server(now, id).role, Role::Candidate { .. })) {
-                    "All timers expired in the same millisecond. Each server has voted for itself, and a \
-                     server has only one vote per term."
+                    "All timers expired in the same millisecond. Each server has given its one vote for this \
+                     term to itself, and asks for the others’. The picture follows one candidate’s requests."
                         .to_owned()
                 } else {
                     "The timers no longer expire together, so one candidate can request votes before the \
@@ -157,8 +157,8 @@ pub(super) const SPLIT_VOTE: ScenarioOf<Raft> = Scenario {
             act: nothing,
             say: |now| match leader(now) {
                 None => {
-                    "Every vote request was denied, so no candidate has a majority. This is a split vote. \
-                     All servers now wait for the same timeout again."
+                    "Every request was denied, because every server had already voted. No candidate has a \
+                     majority: this is a split vote. All servers now wait for the same timeout again."
                         .to_owned()
                 }
                 Some(leader) => format!(
