@@ -248,7 +248,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
         answer: "The lock service can’t wait forever for a client that may have crashed, so the lease expires \
             and another client gets the lock. The lock service has no way to stop the paused client from \
             writing.",
-        now_try: "In a new run, crash the lock holder. What lets the other client continue?",
+        now_try: "In a new run, select the lock holder to crash it. What lets the other client continue?",
         options: &[Options::fencing.off(), Options::clock.named("ignores")],
         cues: &[NORMAL, FREEZE, TAKEOVER, WAKE, OUTCOME],
         ..scenario("frozen", "A lock holder pauses")
@@ -265,7 +265,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
         ],
         answer: "A client can pause between the check and the write. The pause only has to outlast the rest of the \
             lease and the next client’s write: a few hundred milliseconds.",
-        now_try: "In a new run, pause a client just after its read. Resume it once its lease expires. What does its check find?",
+        now_try: "In a new run, select and pause a client after its read. Resume it once its lease expires. What does its check find?",
         options: &[Options::fencing.off()],
         cues: LATE,
         ..scenario("looked", "Checking the lease before writing")

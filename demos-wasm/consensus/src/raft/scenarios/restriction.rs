@@ -22,7 +22,8 @@ fn logs_match(now: &NowOf<'_, Raft>) -> bool {
     up(now).all(|id| first_term(id).is_some() && first_term(id) == first_term(S2))
 }
 
-/// The timeouts are long, so that S4 and S5 start no election while they are cut off.
+/// The timeouts are long, so that S4 and S5 start no election while they are cut off. The notes count S5's votes, so the run
+/// requires those timeouts, and a network that loses nothing.
 pub(super) const OLD_LOG: ScenarioOf<Raft> = Scenario {
     id: "old-log",
     title: "A candidate with an old log",
@@ -35,7 +36,8 @@ pub(super) const OLD_LOG: ScenarioOf<Raft> = Scenario {
             if up(now).any(|id| has_write(now, id)) {
                 Judgement::answer(
                     1,
-                    "Only S4 and S5 voted for S5. S2 and S3 had x=1 and refused, so the write survived.",
+                    "S2 and S3 had x=1 and refused S5, so it got only its own vote and S4’s. A server that had x=1 won a \
+                     later election.",
                 )
             } else {
                 Judgement::answer(
@@ -51,6 +53,9 @@ pub(super) const OLD_LOG: ScenarioOf<Raft> = Scenario {
     options: &[options::NODES.is(5), options::TIMEOUT.is(3_000), options::SPREAD.is(500)],
     requires: &[
         options::NODES.is(5),
+        options::TIMEOUT.is(3_000),
+        options::SPREAD.is(500),
+        options::LOSS.is(0),
         options::NO_OP.off(),
         options::PRE_VOTE.off(),
         options::CHECK_QUORUM.off(),

@@ -20,6 +20,8 @@ pub(in crate::raft) enum Event {
     Campaign,
     /// The server's request for a vote or a pre-vote was denied by this server.
     Denied(NodeId),
+    /// The server that denied the vote has a write that this server lacks.
+    LackedWrite,
     /// The server won this term with these votes.
     Elected(Term, Servers),
     SteppedDown,
@@ -61,6 +63,9 @@ pub(in crate::raft) fn facts(
     {
         let mut record = |event| facts.push(fact(after.id, event));
         record_election(before, after, change, &mut record);
+        if is_denied_for_write(world, after, change) {
+            record(Event::LackedWrite);
+        }
         record_replication(before, after, change, &mut record);
         for entry in &ghost.erased().entries {
             record(Event::Deleted(entry.term, label(entry)));
@@ -107,6 +112,16 @@ fn record_election(before: &Server, after: &Server, change: &Change<Member>, rec
     if before.is_leader() && !after.is_leader() {
         record(Event::SteppedDown);
     }
+}
+
+/// Whether this step's message is a denial from a voter that has more writes than the candidate.
+fn is_denied_for_write(world: &World<Member>, candidate: &Server, change: &Change<Member>) -> bool {
+    let Some(received) = &change.envelope else { return false };
+    let Some(voter) = world.node(received.from).process.server() else { return false };
+
+    let writes =
+        |server: &Server| server.log().entries().iter().filter(|it| it.payload != Payload::NoOp).count();
+    is_denial(&received.message, candidate) && writes(voter) > writes(candidate)
 }
 
 /// Whether a message denies its receiver a vote in the current term, or a pre-vote while it is a pre-candidate.

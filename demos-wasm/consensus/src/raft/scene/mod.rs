@@ -238,12 +238,14 @@ impl<'a> Cluster<'a> {
 
     /// Whether the logs agree, and contain at most one write, which is short enough for a slot below a server's vote,
     /// such as `x=1`. A recently deleted write, or any violation other than two leaders, also needs the full logs.
+    /// Once a log has decided a vote, the logs stay, so that the picture keeps its layout to the end.
     fn has_trivial_logs(&self) -> bool {
         let is_write = |entry: &&Entry| entry.payload != Payload::NoOp;
         self.writes().nth(1).is_none()
             && self.writes().all(|entry| label(entry).len() <= 3)
             && self.servers().all(|server| server.log().entries().iter().filter(is_write).eq(self.writes()))
             && !self.recent().any(|logged| matches!(logged.event, Event::Deleted(_, text) if text != "no-op"))
+            && !self.events().any(|logged| *logged.event == Event::LackedWrite)
             && self.ghost.breaches().iter().all(|violation| matches!(violation, Breach::TwoLeaders { .. }))
     }
 

@@ -230,7 +230,7 @@ const LIKES: ScenarioOf<Crdt> = Scenario {
     title: "Counting likes when messages arrive twice",
     questions: &[Question {
         id: "count-once",
-        text: "Each device has a stack of likes per device, and a merge keeps the taller copy of each stack. If every message arrives twice, what is the result?",
+        text: "Each device stores every device’s stack of likes, and a merge keeps the taller copy of each. If every message arrives twice, what is the result?",
         choices: AFTER_DUPLICATES,
         judge: |now, _, _| judge_duplicates(now),
     }],
