@@ -58,14 +58,15 @@
   const showSlash = () => {
     for (const button of document.querySelectorAll('.search-button')) {
       button.setAttribute('aria-keyshortcuts', slash.checked ? '/ Control+K' : 'Control+K');
+      button.querySelector('kbd')?.style.setProperty('display', slash.checked ? '' : 'none');
     }
+  };
+  slash.onchange = () => {
+    showSlash();
+    localStorage.setItem('search-slash', slash.checked);
   };
   try {
     slash.checked = localStorage.getItem('search-slash') !== 'false';
-    slash.onchange = () => {
-      showSlash();
-      localStorage.setItem('search-slash', slash.checked);
-    };
     showSlash();
   } catch {
     // Without storage, the choice lasts until the page is closed.

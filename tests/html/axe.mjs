@@ -146,10 +146,11 @@ async function finish(figure) {
     await frame();
 
     const slider = element.querySelector('[data-do=seek]');
-    if (!slider) return;
+    if (!element.querySelector('.player')) return;
     slider.value = slider.max;
     slider.dispatchEvent(new Event('input', { bubbles: true }));
     await frame();
+    if (element.querySelector('[data-phase=asking], [data-phase=guided]')) throw new Error(`${element.id} did not reach its end`);
   });
 }
 

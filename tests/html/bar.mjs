@@ -29,17 +29,17 @@ function installClock() {
   }));
 }
 
-/** Opens the figure `raft-log`. */
-async function open(context, path, options) {
+/** Opens a figure, and waits until it is live. */
+async function open(context, path, options, id = 'raft-log') {
   const page = await browser.newPage(options);
   context.after(() => page.close());
   await page.addInitScript(installClock);
   await page.goto(pathToFileURL(resolve(process.argv[2], path, 'index.html')).href);
-  await page.locator('#raft-log .demo-shell').evaluate((shell) => shell.scrollIntoView({ behavior: 'instant' }));
-  await page.waitForSelector('#raft-log[data-live]');
+  await page.locator(`#${id} .demo-shell`).evaluate((shell) => shell.scrollIntoView({ behavior: 'instant' }));
+  await page.waitForSelector(`#${id}[data-live]`);
   await page.evaluate(() => document.fonts.ready);
 
-  const figure = page.locator('#raft-log');
+  const figure = page.locator(`#${id}`);
   /** Sends a command, and waits until a second one wouldn't be a double tap. */
   const send = (detail) => figure.locator('.player').evaluate(async (player, detail) => {
     player.dispatchEvent(new CustomEvent('command', { detail }));
@@ -150,6 +150,30 @@ for (const height of [256, 640, 900]) {
     }
   });
 }
+
+test('at 400% zoom, the focused main button stays in view through a lesson', async (context) => {
+  const { page, figure } = await open(context, LESSON, { viewport: { width: 320, height: 256 }, reducedMotion: 'reduce' }, 'lock-3');
+  const main = figure.locator('.bar > .main');
+  await main.focus();
+  for (let presses = 0; presses < 12 && await main.textContent() !== 'Try it'; presses++) {
+    await page.keyboard.press('Enter');
+    for (let frames = 0; frames < 40; frames++) await page.evaluate(() => window.frame(300));
+    const { y, height } = await main.boundingBox();
+    assert.ok(y >= 0 && y + height <= 257, `after ${presses + 1} presses, the button is at ${y}`);
+  }
+});
+
+test("at 400% zoom, an editor's bar doesn't cover its focused answer", async (context) => {
+  const options = { viewport: { width: 320, height: 256 }, reducedMotion: 'reduce' };
+  const { page, figure } = await open(context, 'module-5.1-what-makes-systems-distributed', options, 'clocks-2');
+  await figure.locator('.answers button').first().press('Enter');
+  for (let frames = 0; frames < 5; frames++) await page.evaluate(() => window.frame(300));
+
+  assert.ok(await figure.locator(':focus').evaluate((focused) => {
+    const { x, y, width, height } = focused.getBoundingClientRect();
+    return focused.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  }));
+});
 
 /** Returns the rendering work that an action causes, as trace events, and the action's result. */
 async function trace(page, action) {

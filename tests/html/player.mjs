@@ -190,9 +190,14 @@ test('the keyboard shows the shortcuts, passes over fields, and holds the slider
   assert.equal(await figure.getAttribute('data-time'), time);
 });
 
-test('typing in a scene does not bring the header back over it', async (context) => {
+test('typing in a scene neither scrolls the page nor brings the header back', async (context) => {
   const { page, figure } = await freePlay(context, 'deeper/crdt-catalog', 'crdt-text');
-  await figure.getByRole('textbox').first().pressSequentially('milk');
+  await figure.getByRole('textbox').first().click();
+  await frames(page, 3);
+  const before = await page.evaluate(() => scrollY);
+  await page.keyboard.type('milk');
+  await frames(page, 3);
+  assert.equal(await page.evaluate(() => scrollY), before);
   assert.ok((await page.locator('.site-header').boundingBox()).y < 0);
 });
 

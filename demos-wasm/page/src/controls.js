@@ -160,6 +160,18 @@ function stopOnSlider(root, send) {
 }
 
 /**
+ * Marks the page while a text box in the scene has the focus, so that typing doesn't scroll it; see demo.css.
+ * @param {HTMLElement} root
+ */
+function markTyping(root) {
+  for (const kind of ["focusin", "focusout"]) {
+    root.addEventListener(kind, ({ target }) => {
+      if (target instanceof HTMLTextAreaElement) document.documentElement.classList.toggle("demo-typing", kind === "focusin");
+    });
+  }
+}
+
+/**
  * Starts the pointer's features in a player that has menus. The players in earlier packs have none.
  * @param {Element} figure
  */
@@ -183,4 +195,5 @@ function operateControls(figure) {
   });
   followMenu(root);
   holdToDraw(root);
+  markTyping(root);
 }

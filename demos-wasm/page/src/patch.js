@@ -562,6 +562,9 @@ function demoWatch(root) {
   const follow = () => demoWatched === root && demoFit(root, first, behavior());
   const sizes = new ResizeObserver(() => requestAnimationFrame(follow));
   if (!root.matches(".player")) [picture, ...strip.children].forEach((part) => sizes.observe(part));
+  // In a window that is shorter than the player, longer words would push the focused button out of view.
+  const followFocus = () => demoWatched === root && root.querySelector(".bar > :focus-visible")?.scrollIntoView({ block: "nearest", behavior: "instant" });
+  if (root.matches(".player")) new ResizeObserver(followFocus).observe(root);
   // A run leaves its question some time after the click, and may then need more of the window.
   const followRun = ([{ oldValue }]) => oldValue === "asking" && root.dataset.phase !== oldValue && !root.dataset.lab && follow();
   new MutationObserver(followRun).observe(root, { attributeFilter: ["data-phase"], attributeOldValue: true });

@@ -167,6 +167,10 @@ fn the_button_of_a_single_request_becomes_start_over() {
 #[test]
 fn hints_teach_a_gesture_that_has_not_been_used() {
     let mut player = played(figure::<NO_FLAW>(), "play:100");
+    // The demo's summary is the only instruction until the first action.
+    assert!(player.region("tools").as_str().contains("<p class=\"hint\"></p>"));
+    player.handle("isolate:1", "");
+
     for (hint, command) in [
         ("send a request", "request:65:store"),
         ("Select a node", "pause:66"),
