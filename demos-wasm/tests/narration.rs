@@ -124,7 +124,7 @@ fn an_online_switch_is_narrated_as_a_change_to_its_device() {
 #[test]
 fn a_hint_names_an_unused_control_that_the_demo_has() {
     let has_hint = |demo, actions, hint| played(demo, actions).player.region("tools").as_str().contains(hint);
-    assert!(has_hint("crdt-text", "play:100", "Type in a text box"));
+    assert!(has_hint("crdt-text", "online:1", "Type in a text box"));
     assert!(has_hint("crdt", "request:1:more,online:1,online:1", "Select a node"));
     assert!(has_hint("crdt", "request:1:more,select:1,isolate:1", "Drag across"));
 }

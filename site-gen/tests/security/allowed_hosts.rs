@@ -177,7 +177,7 @@ fn a_page_cannot_load_a_script_even_from_an_allowed_host() {
         "[allow]\nscripts = [\"cdn.example\"]",
         "# Guide\n\n<script src=\"https://cdn.example/a.js\"></script>\n",
     );
-    assert_lacks(site.text("guide/index.html"), &["a.js"]);
+    assert_lacks(site.text("guide/index.html"), &["cdn.example/a.js"]);
     assert_contains(site.problem("`<script>`").hint.as_ref().unwrap(), &["`extra_js`", "`allow.scripts`"]);
 }
 

@@ -170,6 +170,7 @@ fn hints_teach_a_gesture_that_has_not_been_used() {
     // The demo's summary is the only instruction until the first action.
     assert!(player.region("tools").as_str().contains("<p class=\"hint\"></p>"));
     player.handle("isolate:1", "");
+    player.handle("heal", "");
 
     for (hint, command) in [
         ("send a request", "request:65:store"),
