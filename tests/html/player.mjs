@@ -98,6 +98,16 @@ test('the verdict of a comparison shows all of the second outcome in a tall wind
   assert.ok(await figure.locator('.other-story').evaluate((story) => story.scrollHeight - story.clientHeight) <= 2);
 });
 
+test('a comparison in free play shows all that it says about the second run', async (context) => {
+  const { figure } = await lesson(context, 'raft-election', { width: 1366, height: 650 });
+  await figure.locator('.player').evaluate((player) => {
+    for (const detail of ['free-play', 'compare:pre-vote', 'isolate:2']) player.dispatchEvent(new CustomEvent('command', { detail }));
+    window.pass(8000);
+  });
+  await figure.getByRole('button', { name: 'Go to the divergence' }).waitFor();
+  assert.ok(await figure.locator('.other-story').evaluate((story) => story.scrollHeight - story.clientHeight) <= 2);
+});
+
 test('a page that is opened without a link to a demo keeps its URL and its place', async (context) => {
   const page = await browser.newPage();
   context.after(() => page.close());
