@@ -248,7 +248,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
         answer: "The lock service can’t wait forever for a client that may have crashed, so the lease expires \
             and another client gets the lock. The lock service has no way to stop the paused client from \
             writing.",
-        now_try: "In a new run, select the lock holder to crash it. What lets the other client continue?",
+        now_try: "In a new run, select the lock holder and choose Crash. What lets the other client continue?",
         options: &[Options::fencing.off(), Options::clock.named("ignores")],
         cues: &[NORMAL, FREEZE, TAKEOVER, WAKE, OUTCOME],
         ..scenario("frozen", "A lock holder pauses")

@@ -256,7 +256,7 @@ const LEARN: ScenarioOf<FailureDetector> = Scenario {
     }],
     answer: "An adaptive detector needs no hand-tuned timeout, but the trade-off remains: once its timeout has \
         grown, a real crash takes longer to detect.",
-    now_try: "Select Payment to crash it. Which server suspects it first, the shop or Inventory?",
+    now_try: "Select Payment and choose Crash. Which server suspects it first, the shop or Inventory?",
     options: &[Options::detector.named("phi"), Options::slow.is(0)],
     cues: &[
         Cue {

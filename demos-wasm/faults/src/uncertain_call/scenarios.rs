@@ -181,7 +181,7 @@ const SILENCE: ScenarioOf<UncertainCall> = Scenario {
     }],
     answer: "A timeout doesn’t mean that the request failed. The request may be lost, in flight or queued, or \
         it may have succeeded while the response was lost or delayed. The outcome is unknown.",
-    now_try: "Select Payment to crash it, and place an order. The timeout is the same, but has this customer paid?",
+    now_try: "Select Payment, choose Crash, and place an order. The timeout is the same, but has this customer paid?",
     options: &[Options::buyers.is(5), Options::retry.named("never")],
     requires: &[Options::buyers.is(5), Options::retry.named("never")],
     cues: &[

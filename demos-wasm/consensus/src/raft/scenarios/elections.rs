@@ -224,7 +224,7 @@ pub(super) const LEADER_CRASH: ScenarioOf<Raft> = Scenario {
     answer: "Followers detect a crash only when heartbeats stop arriving. The new leader has every \
              committed write, because a majority stores each one and will not vote for a candidate that \
              lacks it.",
-    now_try: "Select two followers to crash them, and write. Can the cluster still commit if you crash a third?",
+    now_try: "Select two followers in turn, and choose Crash. Then write. Can the cluster still commit if you crash a third?",
     options: &[],
     requires: &[],
     opening: opened_with_one_entry,

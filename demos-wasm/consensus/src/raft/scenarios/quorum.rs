@@ -62,7 +62,7 @@ pub(super) const MAJORITY: ScenarioOf<Raft> = Scenario {
     }],
     answer: "As soon as a majority has stored the entry, the leader commits it, applies it, and responds. A slow \
              or crashed minority doesn’t delay the client.",
-    now_try: "When Ann has her OK, select S2 to crash it, and write again. Which server does the leader wait for now?",
+    now_try: "When Ann has her OK, select S2, choose Crash, and write again. Which server does the leader wait for now?",
     options: &[options::NODES.is(5), options::CLIENTS.is(1), options::TIMEOUT.is(3_000)],
     requires: &[options::NODES.is(5), options::START.named("empty")],
     opening: is_ready,
