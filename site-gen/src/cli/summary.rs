@@ -10,7 +10,8 @@ pub(super) fn run(options: &BuildOptions) -> Result<ExitCode, Error> {
     match write_summary(options, &ProgressLine::default())? {
         SummaryOutcome::Created(file) => {
             return print_success(&format!(
-                "created  {}\n\nMove its lines to reorder the pages, and add a line for each new page.\n",
+                "created  {}\n\nMove its lines to reorder the pages, and add a line for each new page.\n\
+                 The sidebar now lists every page. To collapse its groups, set `navigation.fold = true` in `site.toml`.\n",
                 displayed(file.strip_prefix(".").unwrap_or(&file))
             ));
         }

@@ -132,11 +132,11 @@ fn remedy_for_all_images(site: &Site) -> Option<String> {
 
     let list = Vec::from_iter(entries).join(", ");
     let place = if site.allow.is_empty() {
-        ""
+        "at the top of `site.toml`"
     } else {
-        " (replace any `images` list; below `[allow]`, omit `allow.`)"
+        "in `site.toml` (replace any `images` list; below `[allow]`, omit `allow.`)"
     };
-    Some(format!("{ALLOW_IMAGES} in `site.toml`{place}: `allow.images = [{list}]`"))
+    Some(format!("{ALLOW_IMAGES} {place}: `allow.images = [{list}]`"))
 }
 
 /// The role of an external image or media file that is not essential to readers.

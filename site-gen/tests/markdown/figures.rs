@@ -58,9 +58,11 @@ fn a_mention_ends_with_the_longest_label_that_it_has() {
 }
 
 #[test]
-fn a_quarto_figure_block_is_reported_with_the_supported_syntax() {
-    let site = site(&["::: {#fig-a}\n![A](ring.svg)\n\nFive\n:::"], &[]);
-    assert_contains(only(&site.report, "unsupported").hint.as_ref().unwrap(), &["{#fig-name}"]);
+fn another_tools_figure_block_is_reported_with_the_supported_syntax() {
+    for block in ["::: {#fig-a}\n![A](ring.svg)\n\nFive\n:::", ":::{figure} ring.svg\nFive\n:::"] {
+        let site = site(&[block], &[]);
+        assert_contains(only(&site.report, "unsupported").hint.as_ref().unwrap(), &["{#fig-name}"]);
+    }
 }
 
 #[test]
@@ -226,6 +228,7 @@ fn an_invisible_link_or_an_unnumbered_caption_gets_a_note() {
         ("Text\n![A](ring.svg){#fig-a}", "ignored-setting"),
         ("- ![A](ring.svg){#fig-a}", "ignored-setting"),
         ("![A](ring.svg){#fig:a}", "ignored-setting"),
+        (&format!("{TABLE}\n\n: Votes {{#tab-a}}"), "ignored-setting"),
         (&format!("{TABLE}\n: Votes {{#tbl-a}}"), "ignored-setting"),
         (&format!(": Votes {{#tbl-a}}\n\n{TABLE}"), "ignored-setting"),
         ("![A](ring.svg)\n/// caption\nFive\n///", "ignored-setting"),

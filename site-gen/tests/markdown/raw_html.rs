@@ -116,6 +116,12 @@ fn an_element_that_needs_no_end_tag_is_no_placeholder_inside_its_parent() {
 }
 
 #[test]
+fn the_hint_for_an_unclosed_script_does_not_suggest_trusting_it() {
+    let site = built(&[("README.md", "# Logs\n\nRun ./<script> first.\n")]);
+    assert_contains(site.problem("`<script>`").hint.as_ref().unwrap(), &["format it as `code`"]);
+}
+
+#[test]
 fn images_share_a_row_unless_a_blank_line_separates_them() {
     let article = |text: &str| {
         home_article(&built(&[("README.md", &format!("# Beds\n\n{text}\n")), ("a.png", "")])).to_owned()

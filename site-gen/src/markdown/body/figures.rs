@@ -169,9 +169,11 @@ impl Walker<'_> {
     /// Reports a label that is shown as text, because it follows neither an image nor a table.
     pub(super) fn report_stray_label(&mut self, text: &str, span: &Range<usize>) {
         let Some((_, list)) = attributes::split_trailing_braces(text) else { return };
-        let message = match attributes::id(list).and_then(CaptionKind::of) {
-            Some(_) if self.is_verbatim() => return,
-            Some(CaptionKind::Figure) if text.starts_with(':') => {
+        let Some(label) = attributes::id(list) else { return };
+        let is_table_caption = text.starts_with(": ");
+        let message = match CaptionKind::of(label) {
+            _ if self.is_verbatim() => return,
+            None | Some(CaptionKind::Figure) if is_table_caption => {
                 "this caption gets no number; a table's label starts with `tbl-`"
             }
             Some(CaptionKind::Figure) => {

@@ -419,6 +419,14 @@ impl Walker<'_> {
                     tag,
                 );
 
+                // With `trust_raw_html`, a tag that is never closed would hide the rest of the page.
+                let is_unclosed = tag.is_bare() && html::is_opaque(&tag.name) && !self.has_end_tag(&tag.name);
+                let problem = if is_unclosed {
+                    problem.hint("it has no closing tag; to show it as text, format it as `code`")
+                } else {
+                    problem
+                };
+
                 let has_fallback = self.written(&(0..span.start)).trim_end().ends_with("</noscript>");
                 // A removed script gets only a note if it merely supports components, which are reported where they are
                 // used, or if it has a `<noscript>` fallback.

@@ -329,10 +329,12 @@ impl<'a> Scanner<'a> {
 
         let place = self.at..self.at + 1;
         let problem = Problem::warning("unsupported", place, format!("unknown admonition type `{name}`"));
-        // Quarto puts a figure or a table in a block with its label.
-        let advice = match name.strip_prefix("{#").and_then(CaptionKind::of) {
-            Some(_) => CAPTION_HINT.to_owned(),
-            None => definition_hint(name.split(' ').next().unwrap_or_default().trim_matches(['{', '}', '.'])),
+        // Quarto puts a figure or a table in a block with its label, and MyST in a directive.
+        let is_directive = ["{figure}", "{table}", "{list-table}"].iter().any(|it| name.starts_with(it));
+        let advice = if is_directive || name.strip_prefix("{#").and_then(CaptionKind::of).is_some() {
+            CAPTION_HINT.to_owned()
+        } else {
+            definition_hint(name.split(' ').next().unwrap_or_default().trim_matches(['{', '}', '.']))
         };
         let problem = problem.hint(&format!("its content is still shown; {advice}"));
         // The plural of a known name, such as `notes`, gets a warning instead of a note.
