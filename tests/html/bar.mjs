@@ -163,17 +163,19 @@ test('at 400% zoom, the focused main button stays in view through a lesson', asy
   }
 });
 
-test("at 400% zoom, an editor's bar doesn't cover its focused answer", async (context) => {
-  const options = { viewport: { width: 320, height: 256 }, reducedMotion: 'reduce' };
-  const { page, figure } = await open(context, 'module-5.1-what-makes-systems-distributed', options, 'clocks-2');
-  await figure.locator('.answers button').first().press('Enter');
-  for (let frames = 0; frames < 5; frames++) await page.evaluate(() => window.frame(300));
+for (const [id, control] of [['clocks-2', '.answers button'], ['latency', '.bar button']]) {
+  test(`at 400% zoom, the focused button of the editor ${id} stays in view and uncovered`, async (context) => {
+    const options = { viewport: { width: 320, height: 256 }, reducedMotion: 'reduce' };
+    const { page, figure } = await open(context, 'module-5.1-what-makes-systems-distributed', options, id);
+    await figure.locator(control).first().press('Enter');
+    for (let frames = 0; frames < 5; frames++) await page.evaluate(() => window.frame(300));
 
-  assert.ok(await figure.locator(':focus').evaluate((focused) => {
-    const { x, y, width, height } = focused.getBoundingClientRect();
-    return focused.contains(document.elementFromPoint(x + width / 2, y + height / 2));
-  }));
-});
+    assert.ok(await figure.locator(':focus').evaluate((focused) => {
+      const { x, y, width, height } = focused.getBoundingClientRect();
+      return focused.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    }));
+  });
+}
 
 /** Returns the rendering work that an action causes, as trace events, and the action's result. */
 async function trace(page, action) {

@@ -39,7 +39,7 @@ function seekToEnd(slider) {
 }
 
 /** Opens a lesson, in a page whose frames come only from `pass`. */
-async function lesson(context, id, viewport) {
+async function lesson(context, id, viewport, path = LESSON) {
   const page = await browser.newPage({ viewport });
   context.after(() => page.close());
   await page.addInitScript(() => {
@@ -52,7 +52,7 @@ async function lesson(context, id, viewport) {
       }
     };
   });
-  await page.goto(pathToFileURL(resolve(process.argv[2], LESSON, 'index.html')).href);
+  await page.goto(pathToFileURL(resolve(process.argv[2], path, 'index.html')).href);
   await page.locator(`#${id}`).evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
 
   const figure = page.locator(`#${id}[data-live]`);
@@ -99,12 +99,12 @@ test('the verdict of a comparison shows all of the second outcome in a tall wind
 });
 
 test('a comparison in free play shows all that it says about the second run', async (context) => {
-  const { figure } = await lesson(context, 'raft-election', { width: 1366, height: 650 });
+  const { figure } = await lesson(context, 'crdt-2', { width: 1366, height: 650 }, 'module-5.3-eventual-consistency');
   await figure.locator('.player').evaluate((player) => {
-    for (const detail of ['free-play', 'compare:pre-vote', 'isolate:2']) player.dispatchEvent(new CustomEvent('command', { detail }));
-    window.pass(8000);
+    for (const detail of ['free-play', 'compare:max', 'request:1:more']) player.dispatchEvent(new CustomEvent('command', { detail }));
+    window.pass(14_000);
   });
-  await figure.getByRole('button', { name: 'Go to the divergence' }).waitFor();
+  await figure.locator('.other-story > .violation').waitFor();
   assert.ok(await figure.locator('.other-story').evaluate((story) => story.scrollHeight - story.clientHeight) <= 2);
 });
 
