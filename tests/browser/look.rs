@@ -425,6 +425,8 @@ fn a_line_drawn_over_the_picture_with_the_mouse_cuts_links() {
         open(&browser, &server, "raft-election").await;
         let gates = "document.querySelectorAll('.picture :is(.wall, .barrier)').length";
         assert_eq!(browser.script(&format!("return {gates}")).await, 0);
+        // The picture has a headline from the first step on.
+        browser.script("document.querySelector('.player').dispatchEvent(new CustomEvent('command', { detail: 'next' }))").await;
         // Drag from the picture's headline, across the cluster, to server S1 at the top.
         browser
             .drag(&format!("{FIGURE} .picture .conclusion"), &format!("{FIGURE} .node[data-key=S1]"), false)

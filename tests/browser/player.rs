@@ -19,6 +19,8 @@ const HELPERS: &str = r"
   const problems = [];
   const expectSeen = (when, selector) => {
     for (const part of figure.querySelectorAll(selector)) {
+      // Heal is hidden in its reserved place until a link breaks.
+      if (part.closest('[data-do=heal]:disabled')) continue;
       const isSeen = ({ left, right, top, bottom }) => bottom === top || [top + 3, bottom - 3].every((y) =>
         part.contains(document.elementFromPoint((left + Math.min(right, innerWidth)) / 2, y)));
       if (![...part.getClientRects()].every(isSeen))
