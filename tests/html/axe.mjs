@@ -136,7 +136,7 @@ async function check(page, name, state) {
   if (lessons.length > 0) await judge(page, `${name} finished ${state}`, 'figure[data-live]');
 }
 
-/** Plays a demo to the end of its lesson. A diagram editor has no slider, and only gets an answer. */
+/** Plays a demo to the end of its lesson. A showcase has no lesson, and a diagram editor only gets an answer. */
 async function finish(figure) {
   await figure.evaluate(async (element) => {
     const frame = () => new Promise(requestAnimationFrame);
@@ -145,8 +145,8 @@ async function finish(figure) {
     element.querySelector('.bar > .main')?.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
     await frame();
 
+    if (!element.querySelector('.player:not([data-phase=showcase])')) return;
     const slider = element.querySelector('[data-do=seek]');
-    if (!element.querySelector('.player')) return;
     slider.value = slider.max;
     slider.dispatchEvent(new Event('input', { bubbles: true }));
     await frame();
