@@ -11,7 +11,7 @@ pub(super) fn run(options: &BuildOptions) -> Result<ExitCode, Error> {
         SummaryOutcome::Created(file) => {
             return print_success(&format!(
                 "created  {}\n\nMove its lines to reorder the pages, and add a line for each new page.\n\
-                 The sidebar now lists every page. To collapse its groups, set `navigation.fold = true` in `site.toml`.\n",
+                 The sidebar lists every page, unless `site.toml` has `fold = true` under `[navigation]`.\n",
                 displayed(file.strip_prefix(".").unwrap_or(&file))
             ));
         }

@@ -21,7 +21,7 @@ pub(crate) fn check(site: &Site, config: &Config, has_unpinned_settings: bool) -
     let (count, folder) = counts.max().filter(|(count, _)| *count >= PAGES_MIN)?;
 
     let message = format!(
-        "{count} pages in this folder are sorted by name, because no summary, number, or list of relative links orders them"
+        "{count} pages in this folder are sorted by name, because no summary or list of relative links sets their order"
     );
     let mut hint =
         "to choose it, run `site-gen summary`, and edit the `SUMMARY.md` that it writes".to_owned();

@@ -214,8 +214,16 @@ fn a_missing_or_repeated_label_is_reported_on_its_line() {
 
 #[test]
 fn text_that_only_resembles_a_reference_is_unchanged_and_unreported() {
-    let site =
-        site(&[RING, "me@fig-ring, \\@fig-ring, `@fig-ring`, @figure", "## [](#part)Part", "[](){#a}"], &[]);
+    let site = site(
+        &[
+            RING,
+            "me@fig-ring, \\@fig-ring, `@fig-ring`, @figure",
+            "## [](#part)Part",
+            "[](){#a}",
+            "**Term**: a thing {#term}",
+        ],
+        &[],
+    );
     assert_eq!(site.report.diagnostics, []);
     assert_contains(&text(&site, "index.html"), &["me@fig-ring, @fig-ring, @fig-ring, @figure"]);
 }

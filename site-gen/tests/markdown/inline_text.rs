@@ -117,10 +117,11 @@ fn two_hyphens_in_a_command_are_not_a_dash() {
         "run *build* -- --watch",
         "tool -v *now* -- go",
     ];
-    let prose = "Rain -- at last\nrake -v\n\nA `pump`-based plan -- at last\n\nLearn git -- the basics";
+    let prose =
+        "Rain -- at last\nrake -v\n\nA `pump`-based plan -- at last\n\nWe use git daily -- and like it";
     let site = native("", &format!("{}\n\n{prose}", commands.join("\n\n")), &[]);
 
     let words = site.words("index.html");
     commands.iter().for_each(|command| assert_contains(&words, &[&command.replace('*', "")]));
-    assert_contains(&words, &["Rain – at last", "plan – at last", "git – the basics"]);
+    assert_contains(&words, &["Rain – at last", "plan – at last", "daily – and like it"]);
 }

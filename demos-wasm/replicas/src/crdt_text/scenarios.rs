@@ -104,7 +104,7 @@ const SAME_POSITION: ScenarioOf<CrdtText> = Scenario {
     id: "same-position",
     title: "Two words at the same position",
     questions: &[BOTH_NAMES],
-    answer: "Both names stay intact, and every replica has the same text. Concurrent edits have no inherent order, so the name whose author has the lower ID comes first.",
+    answer: "Both names stay intact, and every replica has the same text. Concurrent edits have no inherent order, so the editors’ IDs decide which name comes first.",
     now_try: "Switch Ann offline, type a word at the end in each editor, and go back online. Whose word is first?",
     options: &[],
     requires: &[],

@@ -116,15 +116,17 @@ fn in_commands(events: &[Event<'_>]) -> Vec<bool> {
     flags
 }
 
-/// Whether a text has an option, such as `-it` or `--watch`, or one of [`PROGRAMS`] with a word before any `--`.
+/// Whether a text has an option, such as `-it` or `--watch`, or starts with one of [`PROGRAMS`].
 fn is_command(text: &str) -> bool {
+    // Later in a sentence, `git` and `cargo` are ordinary words.
+    let first_word = text.split(' ').find(|word| !matches!(*word, "" | "$" | "sudo" | "run" | "Run"));
+    if first_word.is_some_and(|word| PROGRAMS.contains(&word)) {
+        return true;
+    }
+
     // The first word may continue the previous event, as in "`etcd`-based".
     let mut options = text.split(' ').skip(1).filter_map(|word| word.strip_prefix('-'));
     options.any(|name| name.strip_prefix('-').unwrap_or(name).starts_with(|c: char| c.is_ascii_alphabetic()))
-        || text
-            .split(' ')
-            .zip(text.split(' ').skip(1))
-            .any(|(word, next)| PROGRAMS.contains(&word) && next != "--")
 }
 
 /// Returns the first character that a Markdown event adds to the line, or `None` if the event ends the line. Content

@@ -170,7 +170,9 @@ impl Walker<'_> {
     pub(super) fn report_stray_label(&mut self, text: &str, span: &Range<usize>) {
         let Some((_, list)) = attributes::split_trailing_braces(text) else { return };
         let Some(label) = attributes::id(list) else { return };
-        let is_table_caption = text.starts_with(": ");
+        let starts_paragraph =
+            self.body.pieces.last() == Some(&Piece::Markdown(Event::Start(Tag::Paragraph)));
+        let is_table_caption = starts_paragraph && text.starts_with(": ");
         let message = match CaptionKind::of(label) {
             _ if self.is_verbatim() => return,
             None | Some(CaptionKind::Figure) if is_table_caption => {
