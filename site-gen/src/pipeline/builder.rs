@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use super::discover::{DiscoveredProject, discover};
 use super::stages::Findings;
-use super::{BuildReport, CacheMisses, Checked, EarlyPage, Generated, prepare, stages};
+use super::{BuildReport, CacheMisses, Checked, Generated, prepare, stages};
 use crate::base::diagnostic::rules::RuleId;
 use crate::base::output::{BuildSettings, Memory};
 use crate::demos::jobs::Jobs;
@@ -29,7 +29,7 @@ pub fn generate(options: &BuildOptions, progress: &dyn Progress) -> Result<Gener
 /// highlighted again, and only its diagrams are redrawn.
 #[derive(Debug, Default)]
 pub struct Builder {
-    cache: Cache,
+    pub(super) cache: Cache,
     pub(crate) files: Memory,
     /// The settings of the last build.
     pub(crate) settings: BuildSettings,
@@ -125,18 +125,6 @@ impl Builder {
         self.files.end_build();
         self.texts.iter().for_each(PageTexts::end_build);
         Ok((Generated { output, report, times }, checked))
-    }
-
-    /// Renders an edited page, or returns `None` unless all that has `changed` is that page's prose. `site` and
-    /// `published` are the results of the last build. `site` receives the edit, so a full build must follow.
-    pub(crate) fn early_page(
-        &self,
-        site: &mut Checked,
-        changed: &[PathBuf],
-        published: &Output,
-        options: &BuildOptions,
-    ) -> Option<EarlyPage> {
-        site.early_page(changed, published, options, self.texts.as_ref()?, &self.cache)
     }
 
     /// Returns the number of pages and blocks that the last build had to process because they were not cached.

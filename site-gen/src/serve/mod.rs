@@ -283,9 +283,8 @@ impl Session<'_> {
         // The old site is freed after the build, so that freeing it doesn't delay the new pages.
         let mut last_site = self.last_site.take();
         if let Some(site) = &mut last_site
-            && !batch.has_lost_events
-            && !self.watcher.has_lost_source(&batch.paths)
-            && let Some(page) = self.builder.early_page(site, &batch.paths, &self.server.site(), self.options)
+            && let Some(file) = batch.only_change()
+            && let Some(page) = self.builder.early_page(site, file, &self.server.site(), self.options)
         {
             self.server.publish_early(page);
         }

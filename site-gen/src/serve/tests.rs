@@ -277,17 +277,6 @@ fn an_editors_temporary_file_is_ignored_but_a_deleted_source_is_not() {
 }
 
 #[test]
-fn a_deleted_source_that_is_not_published_is_no_temporary_file() {
-    let files =
-        [LENIENT, ("content/c.md", "# C\n\n{{#include .part.txt}}\n"), ("content/.part.txt", "Included.")];
-    serve(&files, |author| {
-        fs::remove_file(author.content.join(".part.txt")).unwrap();
-        fs::write(author.content.join("a.md"), PROSE_EDITS[0](&author.read("a.md"))).unwrap();
-        assert_eq!(author.rebuild(&["a.md", ".part.txt"]), Early::Nothing);
-    });
-}
-
-#[test]
 fn a_page_whose_heading_stops_being_its_title_is_not_served_early() {
     let page = |prose: &str| format!("---\ndescription: C\n---\n\n{prose}\n\n# Title\n");
     serve(&[LENIENT, ("content/c.md", &page("Intro."))], |author| {

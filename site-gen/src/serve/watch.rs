@@ -45,6 +45,15 @@ impl Batch {
     pub(super) fn has_changes(&self) -> bool {
         self.has_lost_events || !self.paths.is_empty()
     }
+
+    /// Returns the saved file, if nothing else has changed. Many editors save `a.md` by writing a file such as `a.md.tmp`
+    /// and renaming it, so a file that is named after the saved one, and is gone again, doesn't count.
+    pub(super) fn only_change(&self) -> Option<&Path> {
+        let (saved, others) = self.paths.split_first()?;
+        let was_temporary =
+            |other: &PathBuf| displayed(other).starts_with(&displayed(saved)) && !other.exists();
+        (!self.has_lost_events && others.iter().all(was_temporary)).then_some(saved)
+    }
 }
 
 /// Sends an [`Event::Changed`] for every change to the sources of the latest build.
@@ -112,12 +121,6 @@ impl Watcher {
             snapshot: Some(Snapshot::default()),
             demos: workspace.map(|workspace| workspace.join("demos-wasm")),
         }
-    }
-
-    /// Whether one of `paths` is gone, and the last build had looked for it or for a file below it, such as an include.
-    pub(super) fn has_lost_source(&self, paths: &[PathBuf]) -> bool {
-        let sources = self.sources.read().unwrap_or_else(PoisonError::into_inner);
-        paths.iter().any(|path| !path.exists() && sources.entries().any(|source| source.starts_with(path)))
     }
 
     fn sources(&self) -> Sources {

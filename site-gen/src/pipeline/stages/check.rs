@@ -1,5 +1,7 @@
 //! The check stage, which runs the lints and adds what needs compiling.
 
+use std::path::Path;
+
 use super::{Context, Linked};
 use crate::base::catalog::Demo;
 use crate::base::files::path::displayed;
@@ -67,6 +69,12 @@ impl Checked {
             lacks_demos: options.demos != DemoMode::None && lacks_module,
             lacks_interpreter: self.lacks_interpreter,
         }
+    }
+
+    /// Returns the renderer's inputs. `templates` is the folder that template diagnostics refer to.
+    pub(super) fn job<'a>(&'a self, templates: &'a Path, cache: &'a Cache) -> render::Job<'a> {
+        let Self { context: Context { config, theme, .. }, site, live, .. } = self;
+        render::Job { site, config, theme, templates, live: live.as_ref(), cache }
     }
 
     /// Builds the outcome from a report and the number of withheld files.

@@ -4,7 +4,7 @@
 //! build would withhold. It should also have the same bytes, or else the browser reloads twice. So only an edit that
 //! leaves the rest of the site model valid gets an early page.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 
 use bytes::Bytes;
@@ -17,7 +17,7 @@ use crate::markdown::{Document, EXERCISE, WIDGET};
 use crate::site::PageIndex;
 use crate::site::cache::Cache;
 use crate::site::source::{PageTexts, needs_same_inputs};
-use crate::{BuildOptions, Output, render};
+use crate::{BuildOptions, Builder, Output, render};
 
 /// A page that was rendered ahead of its build.
 pub(crate) struct EarlyPage {
@@ -26,45 +26,26 @@ pub(crate) struct EarlyPage {
     pub(crate) html: Bytes,
 }
 
-impl Checked {
-    /// Renders an edited page with its new text, or returns `None` if the `changed` files need a full build. `published` is
-    /// this site's output.
-    pub(in crate::pipeline) fn early_page(
-        &mut self,
-        changed: &[PathBuf],
+impl Builder {
+    /// Renders the page in `file` with its new text, or returns `None` unless the edit changes only prose. `last` and
+    /// `published` are the results of the last build. `last` receives the edit, so a full build must follow.
+    pub(crate) fn early_page(
+        &self,
+        last: &mut Checked,
+        file: &Path,
         published: &Output,
         options: &BuildOptions,
-        texts: &PageTexts,
-        cache: &Cache,
     ) -> Option<EarlyPage> {
-        let sources = Vec::from_iter(changed.iter().filter(|file| !self.was_temporary(file, options)));
-        let [file] = sources[..] else { return None };
-        let (index, edited) = self.parse_edit(file, texts, cache)?;
-        self.site.pages[index].document = Some(edited);
+        let (index, edited) = last.parse_edit(file, self.texts.as_ref()?, &self.cache)?;
+        last.site.pages[index].document = Some(edited);
 
-        let Self { context: Context { config, theme, .. }, site, live, .. } = self;
-        let templates = &options.beside("templates");
-        let job = render::Job { site, config, theme, templates, live: live.as_ref(), cache };
-        let html = render::single_page(job, index, published)?;
-        Some(EarlyPage { url: site.pages[index].url.clone(), html })
+        let html =
+            render::single_page(last.job(&options.beside("templates"), &self.cache), index, published)?;
+        Some(EarlyPage { url: last.site.pages[index].url.clone(), html })
     }
+}
 
-    /// Returns the path of a file in the content folder.
-    fn source_path(&self, file: &Path) -> Option<SourcePath> {
-        let content = self.context.folders.content.canonicalize().ok()?;
-        Some(SourcePath::new(displayed(file.strip_prefix(content).ok()?)))
-    }
-
-    /// Whether a file is gone again, and played no part in this site. Many editors save by renaming such a file.
-    fn was_temporary(&self, file: &Path, options: &BuildOptions) -> bool {
-        let Some(path) = self.source_path(file) else { return false };
-        let was_source = self.context.page_inputs.contains_key(&path)
-            || self.site.is_named(path.as_str())
-            || self.site.folders.contains_key(path.as_str())
-            || file.file_name() == options.config.file_name();
-        !was_source && file.symlink_metadata().is_err()
-    }
-
+impl Checked {
     /// Loads and parses a page as the previous build did. Returns `None` unless the result can replace its document.
     fn parse_edit(
         &self,
@@ -78,7 +59,8 @@ impl Checked {
         if config.wiki_links {
             return None;
         }
-        let path = self.source_path(file)?;
+        let content = self.context.folders.content.canonicalize().ok()?;
+        let path = SourcePath::new(displayed(file.strip_prefix(content).ok()?));
         let index = self.site.page_of(&path)?;
         let old = self.site.pages[index].document.as_deref()?;
 

@@ -69,10 +69,10 @@ pub(super) fn render(
     pages_ready: impl FnOnce(&mut BuildReport, Vec<String>),
 ) -> BuildReport {
     progress.stage("rendering");
-    let Checked { context, site, live, .. } = checked;
-    let Context { config, folders, theme, components, texts_with_allow, .. } = context;
-    let templates = &options.beside("templates");
-    let job = render::Job { site, config, theme, templates, live: live.as_ref(), cache };
+    let Checked { context, site, .. } = checked;
+    let Context { config, folders, components, texts_with_allow, .. } = context;
+    let templates = options.beside("templates");
+    let job = checked.job(&templates, cache);
 
     let mut report = BuildReport { pages: site.pages.len(), ..BuildReport::default() };
     let mut late_problems = render::render(job, destination, |errors, printable_urls| {
