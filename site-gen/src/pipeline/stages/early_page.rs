@@ -96,11 +96,11 @@ impl Checked {
         let mut new = new.with_listed_title(Some(&old.title));
         copy_site_values(old, Arc::make_mut(&mut new));
 
-        let is_prose_edit = has_same_header(old, &new)
-            && has_same_outline(old, &new)
-            && has_same_links(old, &new)
-            && has_same_problems(old, &new);
-        is_prose_edit.then_some((index, new))
+        // Only the link stage converts these blocks, and adds their links.
+        let needs_conversion =
+            new.fences.iter().any(|fence| [WIDGET, EXERCISE].contains(&fence.label.as_str()));
+        let is_prose_edit = has_same_header(old, &new) && structure(old) == structure(&new);
+        (is_prose_edit && !needs_conversion).then_some((index, new))
     }
 }
 
@@ -133,33 +133,19 @@ fn header(document: &Document) -> &str {
     &text[..text.len() - rest.len()]
 }
 
-/// Whether the edit keeps the title, and everything that a link or a reference can lead to.
-fn has_same_outline(old: &Document, new: &Document) -> bool {
-    fn outline(page: &Document) -> impl PartialEq {
-        let headings = Vec::from_iter(page.headings.iter().map(|it| (it.level, &it.text, &it.id)));
-        let captions = Vec::from_iter(page.captions.iter().map(|it| (&it.id, it.number)));
-        let demos = page.fences.iter().filter(|fence| fence.demo.is_some());
-        let demos = Vec::from_iter(demos.map(|fence| &fence.demo_ids.id));
-        (&page.title, &page.title_id, &page.ids, headings, captions, demos)
-    }
-    outline(old) == outline(new)
-}
+/// Returns the parts of a page that the rest of the site model was derived from, without their positions in the text.
+fn structure(page: &Document) -> impl PartialEq {
+    // Links and references can lead to these.
+    let headings = Vec::from_iter(page.headings.iter().map(|it| (it.level, &it.text, &it.id)));
+    let captions = Vec::from_iter(page.captions.iter().map(|it| (&it.id, it.number)));
+    let demos = page.fences.iter().filter(|fence| fence.demo.is_some());
+    let demos = Vec::from_iter(demos.map(|fence| &fence.demo_ids.id));
 
-/// Whether the targets that were resolved for the old links are those of the new links.
-fn has_same_links(old: &Document, new: &Document) -> bool {
-    fn links(page: &Document) -> impl PartialEq {
-        let links = Vec::from_iter(page.links.iter().map(|it| (&it.destination, it.is_image, &it.folder)));
-        (links, Vec::from_iter(page.references.iter().map(|it| (it.link, &it.mention))))
-    }
-    // Only the link stage converts these blocks, and adds their links.
-    let needs_conversion = new.fences.iter().any(|fence| [WIDGET, EXERCISE].contains(&fence.label.as_str()));
-    !needs_conversion && links(old) == links(new)
-}
+    // The site holds the resolved targets of these.
+    let links = Vec::from_iter(page.links.iter().map(|it| (&it.destination, it.is_image, &it.folder)));
+    let references = Vec::from_iter(page.references.iter().map(|it| (it.link, &it.mention)));
 
-/// Whether the parser reports the same problems, wherever they now are.
-fn has_same_problems(old: &Document, new: &Document) -> bool {
-    fn problems(page: &Document) -> impl PartialEq {
-        Vec::from_iter(page.problems.iter().map(|it| (it.rule, it.severity, &it.message)))
-    }
-    problems(old) == problems(new)
+    // A new problem may fail the build.
+    let problems = Vec::from_iter(page.problems.iter().map(|it| (it.rule, it.severity, &it.message)));
+    (&page.title, &page.title_id, &page.ids, headings, captions, demos, links, references, problems)
 }
