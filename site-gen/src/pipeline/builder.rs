@@ -54,21 +54,13 @@ impl Builder {
     /// # Errors
     /// Returns an error if a problem in the environment, such as an unreadable file, prevents the build.
     pub fn generate(&mut self, options: &BuildOptions, progress: &dyn Progress) -> Result<Generated, Error> {
-        self.generate_found(discover(options)?, options, progress)
-    }
-
-    /// Like [`Builder::generate`], for a project that has already been discovered.
-    pub(super) fn generate_found(
-        &mut self,
-        found: DiscoveredProject,
-        options: &BuildOptions,
-        progress: &dyn Progress,
-    ) -> Result<Generated, Error> {
-        let (generated, _) = self.generate_in_steps(found, options, progress, |_| {}, |_, _, _| {})?;
+        let (generated, _) =
+            self.generate_in_steps(discover(options)?, options, progress, |_| {}, |_, _, _| {})?;
         Ok(generated)
     }
 
-    /// Like [`Builder::generate_found`], but also returns the site, for [`Builder::early_page`].
+    /// Like [`Builder::generate`], for a project that has already been discovered. Also returns the site, for
+    /// [`Builder::early_page`].
     ///
     /// Calls `content_read` with the individual files that the build looked for, whether or not they exist. Calls
     /// `pages_ready` before the search index, the Markdown copies and the printable pages are generated, with the URLs

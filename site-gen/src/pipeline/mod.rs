@@ -117,7 +117,10 @@ impl<'a> Build<'a> {
     /// Returns an error if a problem in the environment, such as an unreadable file, prevents the build.
     #[doc(hidden)]
     pub fn generate(&self, progress: &dyn Progress) -> Result<Generated, Error> {
-        Builder::default().generate_found(self.discover()?, self.options, progress)
+        let found = self.discover()?;
+        let (generated, _) =
+            Builder::default().generate_in_steps(found, self.options, progress, |_| {}, |_, _, _| {})?;
+        Ok(generated)
     }
 
     /// Reports the same diagnostics as [`Build::run`], but writes nothing.
