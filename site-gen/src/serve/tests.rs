@@ -5,13 +5,15 @@
 use std::fs;
 use std::sync::Mutex;
 
+use demos::sim::Rng;
+
 use super::*;
 use crate::{DemoMode, Output, Silent};
 
 /// Marks text that no page may show.
 const SECRET: &str = "zzsecret";
 
-const CONTENT: [(&str, &str); 8] = [
+const CONTENT: [(&str, &str); 10] = [
     (
         "README.md",
         "# Home\n\nPROSE A [term](terms.md#quorum), a [pay](staff/terms.md#pay) and [](a.md#fig-a).\n",
@@ -26,13 +28,17 @@ const CONTENT: [(&str, &str); 8] = [
         "staff/terms.md",
         "---\nglossary: true\n---\n# Staff\n\n## Pay\n\nzzsecret\n\n![B](../ring.svg){#fig-b}\n",
     ),
+    ("subheading.md", "## Head\n\nPROSE\n"),
+    ("untitled.md", "Intro.\n\nPROSE\n"),
     ("draft.md", "---\ndraft: true\n---\n# Draft\n\nPROSE zzsecret\n"),
     ("ring.svg", "<svg xmlns=\"http://www.w3.org/2000/svg\"/>"),
     ("../static/_redirects", "/staff/* 200! Role=staff\n/staff/* /login 401!\n"),
 ];
 
 /// The pages that the random edits apply to.
-const EDITED: [&str; 4] = ["README.md", "a.md", "b.md", "terms.md"];
+///
+/// The link stage titles the last two, from a subheading and from a summary.
+const EDITED: [&str; 6] = ["README.md", "a.md", "b.md", "terms.md", "subheading.md", "untitled.md"];
 
 /// An edit of a page's text.
 type Edit = fn(&str) -> String;
@@ -53,7 +59,8 @@ const OTHER_EDITS: [Edit; 12] = [
     |text| format!("<!-- A comment -->\n---\ndraft: true\n---\n{text}\nzzsecret\n"),
     |text| format!("---\ndraft: true\ntitle: a: b\n---\n{text}\nzzsecret\n"),
     |text| format!("---\ntitle: Renamed\n---\n{text}"),
-    |text| format!("{text}\n## New heading\n"),
+    // The skipped level changes the page's cached lint results.
+    |text| format!("{text}\n#### New heading\n"),
     |text| text.replace("PROSE", "PROSE [New](draft.md)"),
     |text| text.replace("PROSE", "![First](ring.svg){#fig-first}\n\nPROSE"),
     |text| format!("{text}\n| A |\n|---|\n| 1 |\n\n: Votes {{#tbl-votes}}\n"),
@@ -177,13 +184,10 @@ const LENIENT: (&str, &str) = ("site.toml", "[rules]\ndead-link = 'warning'\n");
 #[test]
 fn random_saves_give_the_results_of_cold_builds_and_only_prose_is_served_early() {
     let config = format!("one_page = true\n{}", LENIENT.1);
-    let mut state = 7_u64;
-    let mut below = |limit: usize| {
-        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        usize::try_from(state >> 33).unwrap() % limit
-    };
+    let mut rng = Rng::new(7);
+    let mut below = |limit: usize| usize::from(rng.bits().to_le_bytes()[0]) % limit;
 
-    serve(&[("site.toml", &config)], |author| {
+    serve(&[("site.toml", &config), ("content/SUMMARY.md", "- [Listed](untitled.md)\n")], |author| {
         for (step, other_edit) in OTHER_EDITS.iter().enumerate() {
             let page = EDITED[step % EDITED.len()];
             let text = PROSE_EDITS[below(PROSE_EDITS.len())](&author.read(page));
@@ -281,16 +285,6 @@ fn a_page_whose_heading_stops_being_its_title_is_not_served_early() {
     let page = |prose: &str| format!("---\ndescription: C\n---\n\n{prose}\n\n# Title\n");
     serve(&[LENIENT, ("content/c.md", &page("Intro."))], |author| {
         assert_eq!(author.save("c.md", &page(&"A long introduction.\n\n".repeat(100))), Early::Nothing);
-    });
-}
-
-#[test]
-fn a_page_titled_by_a_subheading_or_a_summary_is_served_early() {
-    let pages = [("content/c.md", "## Head\n\nPROSE\n"), ("content/d.md", "Intro.\n\nPROSE\n")];
-    serve(&[LENIENT, pages[0], pages[1], ("content/SUMMARY.md", "- [Listed](d.md)\n")], |author| {
-        for page in ["c.md", "d.md"] {
-            assert_eq!(author.save(page, &PROSE_EDITS[0](&author.read(page))), Early::Confirmed, "{page}");
-        }
     });
 }
 
