@@ -197,19 +197,28 @@ def serving(name: str, program: str, project: Path) -> Iterator[tuple[int, Calla
         server.wait()
 
 
-def until_served(name, program, project, edits, pause):
-    """The median of the seconds from saving a page until the program's server answers with it, and the mean CPU time of a save."""
-    with serving(name, program, project) as (pid, save):
-        time.sleep(pause)
-        wait_until_idle(pid)
-        times, cpu_before = [], cpu_seconds(pid)
+def time_saves(programs: dict[str, str], folder: Path, edits: int) -> dict[str, list[float]]:
+    """Serves each program's project in `folder`, and returns the median and the longest time until a save is served, and its mean
+    CPU time, in seconds. The servers take turns, so that a change in load affects them all."""
+    with contextlib.ExitStack() as stack:
+        servers = {}
+        for label, program in programs.items():
+            os.environ["SITE_GEN_CACHE"] = str(folder / label / ".cache")
+            servers[label] = stack.enter_context(serving("hugo" if label == "hugo" else "ours", program, folder / label))
+            wait_until_idle(servers[label][0])
+
+        # The first builds' files must not be flushed to disk during the measurement.
+        os.sync()
+        times = {label: [] for label in servers}
+        cpu_before = {label: cpu_seconds(pid) for label, (pid, _) in servers.items()}
         for number in range(edits):
-            # Until it has finished what it does after showing a page. A fixed pause would hit Hugo's timer at one phase every time.
-            time.sleep(pause + HUGO_TICK * (number + 0.5) / edits)
-            times.append(save())
-            wait_until_idle(pid)
-        time.sleep(pause)
-        return statistics.median(times), (cpu_seconds(pid) - cpu_before) / edits
+            # Spread the saves evenly over the period of Hugo's timer.
+            time.sleep(HUGO_TICK * (number + 0.5) / edits)
+            for label, (pid, save) in servers.items():
+                times[label].append(save())
+                wait_until_idle(pid, interval=0.05)
+        cpu = {label: (cpu_seconds(pid) - cpu_before[label]) / edits for label, (pid, _) in servers.items()}
+    return {label: [statistics.median(times[label]), max(times[label]), cpu[label]] for label in programs}
 
 
 def run(name, program, project):
@@ -245,7 +254,7 @@ def compare_starter(docs, folder, options):
         write(folder / name / "site.toml", config)
 
     samples = collections.defaultdict(lambda: {name: [] for name in configs})
-    for round_number in range(1, options.rounds + 1):
+    for _ in range(options.rounds):
         for name in configs:
             project = folder / name
             os.environ["SITE_GEN_CACHE"] = str(project / ".cache")
@@ -256,10 +265,11 @@ def compare_starter(docs, folder, options):
 
             edit(project / "content")
             samples["One page changed, CPU s"][name].append(run("ours", options.ours, project)["CPU"])
-            if options.edits and round_number == options.rounds:
-                latency, cpu = until_served("ours", options.ours, project, options.edits, pause=0.5)
-                samples["Save in `serve`, CPU s"][name].append(cpu)
-                samples["Save until served, s"][name].append(latency)
+
+    if options.edits:
+        for name, (latency, _, cpu) in time_saves(dict.fromkeys(configs, options.ours), folder, options.edits).items():
+            samples["Save in `serve`, CPU s"][name].append(cpu)
+            samples["Save until served, s"][name].append(latency)
 
     print("| The starter's settings | With `one_page` | Without | Ratio |\n|---|---|---|---|")
     for measure, values in samples.items():
@@ -285,9 +295,6 @@ def compare_peers(docs, folder, options):
         runs["nothing changed"].append(run("ours", options.ours, Path(folder, "ours")))
         edit(Path(folder, "ours/content"))
         runs["one page changed"].append(run("ours", options.ours, Path(folder, "ours")))
-    servers = ["ours", "hugo"] if "hugo" in programs and options.edits else []
-    pause = 2 + options.copies
-    served = [until_served(name, programs[name], Path(folder, name), options.edits, pause) for name in servers]
 
     print(f"{files} files of Markdown, {options.rounds} rounds; each ratio is the median of the rounds' ratios\n")
     measures = ["wall", "CPU", "peak memory", "output"]
@@ -298,36 +305,17 @@ def compare_peers(docs, folder, options):
         over, under = ("ours", name) if name in programs else (name, "ours")
         ratios = [statistics.median(a[measure] / b[measure] for a, b in zip(runs[over], runs[under])) for measure in measures]
         print(f"| {over} / {under} | ".replace("ours", "cold") + " | ".join(f"{ratio:.2f}" for ratio in ratios) + " |")
-    if served:
-        (ours, our_cpu), (hugo, hugo_cpu) = served
-        print(f"\nFrom a saved file to the new page: {ours * 1000:.0f} ms, {ours / hugo:.2f} of Hugo's {hugo * 1000:.0f} ms.")
-        print(f"CPU time of a save: {our_cpu * 1000:.0f} ms, against Hugo's {hugo_cpu * 1000:.0f} ms.")
+    if "hugo" in programs and options.edits:
+        print()
+        compare_saves(docs, Path(folder, "saves"), {name: programs[name] for name in ["ours", "hugo"]}, options.edits)
 
 
 def compare_saves(docs: Path, folder: Path, programs: dict[str, str], edits: int) -> None:
-    """Prints the latency and the CPU time of saves. The servers take turns, so that a change in load affects them all."""
-    with contextlib.ExitStack() as stack:
-        servers = {}
-        for label, program in programs.items():
-            name = "hugo" if label == "hugo" else "ours"
-            PROJECTS[name](docs, folder / label)
-            os.environ["SITE_GEN_CACHE"] = str(folder / label / ".cache")
-            servers[label] = stack.enter_context(serving(name, program, folder / label))
-            wait_until_idle(servers[label][0])
+    """Prints the latency and the CPU time of saves."""
+    for label in programs:
+        PROJECTS["hugo" if label == "hugo" else "ours"](docs, folder / label)
+    results = time_saves(programs, folder, edits)
 
-        # The first builds' files must not be flushed to disk during the measurement.
-        os.sync()
-        times = {label: [] for label in servers}
-        cpu_before = {label: cpu_seconds(pid) for label, (pid, _) in servers.items()}
-        for number in range(edits):
-            # Spread the saves evenly over the period of Hugo's timer.
-            time.sleep(HUGO_TICK * (number + 0.5) / edits)
-            for label, (pid, save) in servers.items():
-                times[label].append(save())
-                wait_until_idle(pid, interval=0.05)
-        cpu = {label: (cpu_seconds(pid) - cpu_before[label]) / edits for label, (pid, _) in servers.items()}
-
-    results = {label: [statistics.median(times[label]), max(times[label]), cpu[label]] for label in programs}
     print(f"| {len(pages(docs))} pages, {edits} saves | Median until served | Slowest | CPU time per save |\n|---|---|---|---|")
     for label, values in results.items():
         print(f"| {label} | " + " | ".join(f"{value * 1000:.0f} ms" for value in values) + " |")
