@@ -12,7 +12,8 @@ use crate::base::execution::parallel;
 use crate::base::output::Manifest;
 use crate::{BuildOptions, BuildReport, Diagnostic, Outcome, demos};
 
-/// The maximum number of output folders with a saved record.
+/// The maximum number of saved records. There is one for each executable and output folder, and the least recently used
+/// are evicted.
 const MAX_RECORDS: usize = 40;
 
 /// The record of the last build into an output folder, and the inputs of the current build.
@@ -25,8 +26,11 @@ pub(super) struct Record {
 
 #[derive(Default, Serialize, Deserialize)]
 struct CompletedBuild {
+    /// A hash of the build's inputs, or `None` if the next build must run in any case.
     inputs: Option<Key>,
+    /// See [`BuildReport::pages`].
     pages: usize,
+    /// See [`Outcome::withheld`].
     withheld: usize,
     files: Manifest,
     /// The whole report, which a skipped build repeats.
@@ -41,20 +45,27 @@ impl Record {
         let name = Parts::default().add(program()?).add(out.as_os_str().as_encoded_bytes()).key();
         let name = blake3::Hash::from(name).to_hex();
         let cache = DiskCache::new(&options.cache.as_ref()?.join("builds"), &name, MAX_RECORDS);
+        // A missing or damaged record matches no inputs, so it only costs a full build.
         let last = cache.read().and_then(|bytes| postcard::from_bytes(&bytes).ok()).unwrap_or_default();
-        Some(Self { cache, last, inputs: Self::key(options, inputs) })
+        Some(Self { cache, last, inputs: Self::hash_inputs(options, inputs) })
     }
 
-    /// Hashes the inputs of the output. Returns `None`, so that the build isn't skipped, if the state of the
-    /// demos or the widgets is unknown: a compiler may be missing, or a widget's package out of date.
-    fn key(options: &BuildOptions, inputs: &Inputs) -> Option<Key> {
-        let context = &inputs.context;
+    /// Hashes everything that decides the output and the report. Any new input of a build must be added here, or else
+    /// changing it won't cause a rebuild.
+    ///
+    /// Returns `None`, so that the build isn't skipped, if it is unknown what compiling the demos or widgets would produce.
+    fn hash_inputs(options: &BuildOptions, inputs: &Inputs) -> Option<Key> {
+        let Inputs { context, tree, selection, dates, static_files, problems, .. } = inputs;
         let mut parts = Parts::default();
-        parts.add(format!("{options:?}")).add(format!("{:?}", context.config));
-        parts.add(format!("{:?}", context.folders));
-        // Include the diagnostics in the key, because the saved report repeats their file names as the user sees them.
-        parts.add(format!("{:?}{:?}", inputs.problems.content, inputs.problems.outside_content));
 
+        // The settings. `Debug` text may differ between executables, but those never share a record.
+        parts.add(format!("{options:?}"));
+        parts.add(format!("{:?}", context.config));
+        parts.add(format!("{:?}", context.folders));
+        // The saved report repeats these diagnostics, with their file names as the user sees them.
+        parts.add(format!("{:?}{:?}", problems.content, problems.outside_content));
+
+        // The theme: its interface strings, templates, style sheets and scripts.
         parts.add(format!("{:?}", context.theme.words));
         for (name, text) in &context.theme.templates {
             parts.add(name).add(text);
@@ -63,31 +74,43 @@ impl Record {
             parts.add(name).add(bytes);
         }
 
-        // The labels keep the items of one list from being taken for those of the next.
-        parts.add(format!("{:?}", inputs.dates));
-        parts.add(context.demos.catalog.key()).add("pages");
-        let pages = parallel::map(&inputs.tree.pages, |(path, text)| key(&[path.as_str(), text]));
-        parts.add(pages.concat()).add(context.components.key());
-        parts.add_value(&context.page_inputs).add("files");
-        for (path, bytes) in &inputs.tree.files {
+        // What pages show from elsewhere: the dates of their last commits, and the demos of the site's packs.
+        parts.add(format!("{dates:?}"));
+        parts.add(context.demos.catalog.key());
+
+        // The labels "pages" and "files" keep the items of one list from being taken for those of the next.
+        parts.add("pages");
+        let page_hashes = parallel::map(&tree.pages, |(path, text)| key(&[path.as_str(), text]));
+        parts.add(page_hashes.concat());
+        parts.add(context.components.key());
+        // These hold the text of the files that pages include.
+        parts.add_value(&context.page_inputs);
+
+        parts.add("files");
+        for (path, bytes) in &tree.files {
             parts.add(path.as_str()).add(bytes);
         }
 
-        // The build date affects the output only through the selection of pages.
-        parts.add(format!("{:?}", inputs.selection));
-        for file in &inputs.static_files {
+        // The build date is not hashed, because it affects the output only through the selection of pages.
+        parts.add(format!("{selection:?}"));
+        for file in static_files {
             parts.add(format!("{:?}{}{:?}", file.source, file.url, file.bytes.as_ref().err()));
             parts.add(file.bytes.as_deref().unwrap_or_default());
         }
 
-        // Finding the demos' state runs the compiler, which a site without demos may not have. Only the pages' own text is
-        // searched, not the files that they include.
+        // Identifying the demos' sources and compiler may run `rustc`, which a site without demos need not have. The pages
+        // aren't parsed yet, so any "demo" counts as a demo block. The files that they include are not searched.
         let has_exercises = !context.config.exercises.is_empty();
-        let may_need_demos = has_exercises || inputs.tree.pages.values().any(|text| text.contains("demo"));
+        let may_need_demos = has_exercises || tree.pages.values().any(|text| text.contains("demo"));
         if may_need_demos {
-            parts.add(demos::state(options, context.folders.statics.as_deref())?);
+            // Unknown if the compiler is missing, for example.
+            let demo_toolchain = demos::state(options, context.folders.statics.as_deref())?;
+            parts.add(demo_toolchain);
         }
-        parts.add(demos::widget::state(&context.config, options)?);
+
+        // Unknown if a widget's package is invalid or out of date.
+        let widget_packages = demos::widget::state(&context.config, options)?;
+        parts.add(widget_packages);
         Some(parts.key())
     }
 
@@ -103,7 +126,8 @@ impl Record {
         Some(Outcome { report, withheld: *withheld, times: Vec::new() })
     }
 
-    /// Takes the list of files that the last build wrote.
+    /// Takes the list of files that the last build wrote, for staging the next one. [`Self::unchanged_outcome`] needs that
+    /// list, so call it first.
     pub(super) fn take_files(&mut self) -> Manifest {
         std::mem::take(&mut self.last.files)
     }
