@@ -48,6 +48,8 @@ pub(super) fn find(
 
 /// Returns the files that sites in subfolders keep outside their content folders, if the build has no configuration.
 /// An author who has configured the outer site decides about such files there.
+///
+/// For example, if `course/site.toml` has its pages in `course/content/`, the result has `course/answers.md`.
 pub(super) fn outside_nested_content(
     found: &DiscoveredProject,
     selection: &Selection,
@@ -59,6 +61,7 @@ pub(super) fn outside_nested_content(
     let root = real_path(&found.folders.content);
     let configs =
         selection.verdicts.keys().filter(|path| path.name() == SITE_TOML && !path.folder().is_empty());
+    // Each site's folder, relative to `root`, with its canonical content folder.
     let sites = Vec::from_iter(configs.map(|config| {
         let nested = discover_leniently(&BuildOptions::new(root.join(config.as_str())));
         (config.folder(), real_path(&nested.folders.content))
@@ -68,9 +71,9 @@ pub(super) fn outside_nested_content(
     let mut outside = BTreeSet::new();
     for path in selection.verdicts.keys().filter(|path| selection.allows(path)) {
         let enclosing = sites.iter().filter(|(folder, _)| Path::new(path.as_str()).starts_with(folder));
-        if let Some((_, content)) = enclosing.max_by_key(|(folder, _)| folder.len())
-            && !real_path(&root.join(path.folder())).starts_with(content)
-        {
+        let Some((_, content)) = enclosing.max_by_key(|(folder, _)| folder.len()) else { continue };
+        let is_content = real_path(&root.join(path.folder())).starts_with(content);
+        if !is_content {
             outside.insert(path.clone());
         }
     }
@@ -78,6 +81,9 @@ pub(super) fn outside_nested_content(
 }
 
 /// Makes a `site.toml` at the top of the content folder depend on a link, because it may name private files.
+///
+/// The build's own `site.toml` is never content. This is another one, such as `docs/site.toml` in a Jekyll site that is
+/// built from the parent of `docs/`.
 pub(super) fn skip_unapplied_config(selection: &mut Selection) {
     if let Some(verdict @ Verdict::File) = selection.verdicts.get_mut(&SourcePath::new(SITE_TOML))
         && selection.other_configs.iter().any(|other| other.file.ends_with(SITE_TOML))
@@ -86,6 +92,7 @@ pub(super) fn skip_unapplied_config(selection: &mut Selection) {
     }
 }
 
+/// Whether the build has a configuration of its own: a `site.toml`, or another generator's.
 fn is_configured(found: &DiscoveredProject, options: &BuildOptions) -> bool {
     options.config.exists() || found.config.project.is_migrated()
 }
@@ -151,6 +158,7 @@ impl Search<'_> {
         }
 
         let other = self.site_in(folder)?;
+        // A hidden folder between the two separates them, because the outer build does not read it.
         let contains_this_content = is_open(&other.content, &self.content);
         let is_inside_this_content = is_open(&self.content, &other.content);
         if !contains_this_content && !is_inside_this_content {
@@ -182,36 +190,47 @@ impl Search<'_> {
 
     /// Whether this build's configuration comes from `folder`.
     fn has_own_config(&self, folder: &Path) -> bool {
+        // For example, `website/docusaurus.config.js` configures a build that runs in the repository's root.
         let uses_config_in_subfolder =
             !self.options.config.exists() && self.found.config.project.layout.tool_folder.is_some();
         !uses_config_in_subfolder && folder == real_path(self.options.root())
     }
 
-    /// Discovers the site whose configuration is in `folder`, as a build of that site would.
+    /// Discovers the site whose configuration is in `folder`, as a build of that site would. Returns `None` if the folder
+    /// has no configuration, or if that build wouldn't read it.
     fn site_in<'a>(&self, folder: &'a Path) -> Option<OtherSite<'a>> {
         let file = self.config_file(folder)?;
-        // Another generator may read the pages beside its folder only if it is built from their common parent.
+
+        // A site is built from the folder of its configuration, with one exception. Another generator in `website/` may
+        // read the pages in `docs/` beside it only if it is built from their common parent.
         let is_sibling = folder != self.content && folder.parent() == self.content.parent();
-        let is_built_from_parent = is_sibling && !file.ends_with(SITE_TOML);
+        let is_other_generator = !file.ends_with(SITE_TOML);
+        let is_built_from_parent = is_sibling && is_other_generator;
         let root = if is_built_from_parent { folder.parent()? } else { folder };
 
+        // The other site gets this build's `--drafts`, so that the drafts that the user asked for are no conflict.
         let defaults = BuildOptions::new(self.as_typed(&root.join(SITE_TOML)));
         let mut options = BuildOptions { config_required: false, drafts: self.options.drafts, ..defaults };
         let mut project = discover_leniently(&options);
 
-        // If its content folder is missing, it has probably been renamed to this unconfigured subfolder.
+        // Suppose that `course/site.toml` names a content folder that is gone, and this build reads `course/pages/` without
+        // a configuration. The folder has probably been renamed, so that site's `withhold` must still protect it.
         let lacks_content = project.config.content.is_some() && !project.folders.content.exists();
-        if lacks_content && !self.is_configured() && self.content.parent() == Some(folder) {
+        let may_be_its_content = !self.is_configured() && self.content.parent() == Some(folder);
+        if lacks_content && may_be_its_content {
             options.content = Some(self.content.clone());
             project = discover_leniently(&options);
         }
 
-        // A build from the parent may choose another configuration, which says nothing about this one.
-        let reads_file =
-            project.config.project.is_migrated() && project.files.iter().any(|read| real_path(read) == file);
-        if is_built_from_parent && !reads_file {
-            return None;
+        // A build from the parent may choose another configuration than `file`, and then says nothing about this one.
+        if is_built_from_parent {
+            let reads_file = project.config.project.is_migrated()
+                && project.files.iter().any(|read| real_path(read) == file);
+            if !reads_file {
+                return None;
+            }
         }
+
         let content = real_path(&project.folders.content);
         Some(OtherSite { project, folder, file, root: options.root().to_owned(), content })
     }
@@ -247,7 +266,9 @@ impl Search<'_> {
 
         let mut tree = SourceTree::read(&other.content, &skipped).ok()?;
         tree.apply_layout(&folders.content, &other.root, &config.project).ok()?;
-        let selected = rules.select(&tree, &folders.content, None, config, self.clock);
+        // `static_paths` takes the theme's static folder as a whole, so it needs no decisions about its files.
+        let theme_static = None;
+        let selected = rules.select(&tree, &folders.content, theme_static, config, self.clock);
         let is_valid = selected.diagnostics.iter().all(|problem| problem.severity != Severity::Error);
         is_valid.then_some(selected)
     }
@@ -256,7 +277,7 @@ impl Search<'_> {
     /// of [`Self::select`].
     fn verdicts_for_shared_files(&self, other: &OtherSite<'_>, selected: Option<&Selected>) -> Verdicts {
         // If `--content` names the other site's folder, the author probably meant that site, so everything that it leaves
-        // out counts as withheld.
+        // out counts as withheld. The folder that this build runs in is no other site.
         let is_named = self.options.content.is_some()
             && other.folder == self.content
             && other.folder != real_path(self.options.root());
@@ -282,8 +303,10 @@ impl Search<'_> {
                     Some(selected) => selected.selection.verdicts.get(&SourcePath::new(displayed(inside))),
                     None => Some(&if_unevaluated),
                 };
-                verdicts
-                    .extend(verdict.map(|verdict| (path.clone(), as_constraint(verdict, requires_links))));
+                // The other site has no verdict for a file that it doesn't read as content, such as a template.
+                if let Some(verdict) = verdict {
+                    verdicts.insert(path.clone(), as_constraint(verdict, requires_links));
+                }
             } else if is_named && file != other.file {
                 verdicts.insert(path.clone(), verdict_outside_content(&file, &statics));
             }
@@ -293,11 +316,18 @@ impl Search<'_> {
 
     /// Makes a canonical path relative to the working directory, unless the user gave the site's absolute path.
     fn as_typed(&self, path: &Path) -> PathBuf {
-        let current = real_path(Path::new("."));
-        let relative = current.ancestors().enumerate().find_map(|(steps, parent)| {
-            Some(Path::new(&"../".repeat(steps)).join(path.strip_prefix(parent).ok()?))
-        });
-        relative.filter(|_| self.options.config.is_relative()).unwrap_or_else(|| path.to_owned())
+        if self.options.config.is_absolute() {
+            return path.to_owned();
+        }
+        // Go up to the nearest common ancestor. From `/course/content`, `/course/site.toml` is `../site.toml`.
+        let working_directory = real_path(Path::new("."));
+        for (steps_up, ancestor) in working_directory.ancestors().enumerate() {
+            if let Ok(below) = path.strip_prefix(ancestor) {
+                return Path::new(&"../".repeat(steps_up)).join(below);
+            }
+        }
+        // Paths on different Windows drives have no common ancestor.
+        path.to_owned()
     }
 }
 
