@@ -38,8 +38,8 @@ impl DiscoveredProject {
         let Err(error) = self.folders.content.metadata() else { return Ok(()) };
 
         let text = text::read(&options.config).unwrap_or_default();
-        let index = text.lines().position(|line| line.split('=').next().map(str::trim) == Some("content"));
-        let line = index.map(|index| format!(":{}", index + 1)).unwrap_or_default();
+        let key_line = text.lines().position(|line| line.split('=').next().map(str::trim) == Some("content"));
+        let line = key_line.map(|index| format!(":{}", index + 1)).unwrap_or_default();
 
         let reason =
             format!("{error}; if it has moved, change `content` in {}{line}", displayed(&options.config));
@@ -73,13 +73,14 @@ impl Folders {
 
     /// Checks that a site can be written to `out` without replacing its sources or becoming one of them.
     pub(crate) fn check_output(&self, out: &Path, options: &BuildOptions) -> Result<(), Error> {
+        // A build replaces the folder, so it must not hold sources or someone else's files.
         output::refuse_foreign(out, &[self.content.clone(), options.config.clone()])?;
 
         let real_out =
             canonical_as_far_as_it_exists(&std::path::absolute(out).map_err(Error::io("find", out))?);
         let theme_static = self.theme.as_ref().map(|theme| theme.join("static"));
         for folder in self.statics.iter().chain(&theme_static) {
-            // A hidden subfolder is not published, so it may hold the output.
+            // Everything in a static folder is published, except hidden subfolders. Those may hold the output.
             let publishes_output = folder.canonicalize().is_ok_and(|folder| is_open(&folder, &real_out));
             if publishes_output {
                 return Err(Error::Environment(format!(
@@ -94,6 +95,9 @@ impl Folders {
 }
 
 /// Resolves the symbolic links in the part of an `absolute` path that exists, and appends the rest unchanged.
+///
+/// [`real_path`] also resolves `..` in the rest. If `new` doesn't exist, it turns `/site/new/../out` into `/site/out`,
+/// whereas this function keeps the `..`.
 fn canonical_as_far_as_it_exists(absolute: &Path) -> PathBuf {
     for ancestor in absolute.ancestors() {
         if let (Ok(real), Ok(rest)) = (ancestor.canonicalize(), absolute.strip_prefix(ancestor)) {
@@ -109,6 +113,7 @@ fn canonical_as_far_as_it_exists(absolute: &Path) -> PathBuf {
 /// Returns an error if `site.toml` cannot be read. A missing file is an error only if it is required.
 /// Also returns an error if the content or theme folder is a file, or if the site is the output of a build.
 pub(crate) fn discover(options: &BuildOptions) -> Result<DiscoveredProject, Error> {
+    // This comes first, so that a required file that is missing is reported as such, even in an output folder.
     let (config, diagnostics) = site_toml(options)?;
     refuse_generated(options)?;
     let found = complete(options, config, diagnostics);
@@ -125,13 +130,17 @@ pub(crate) fn discover(options: &BuildOptions) -> Result<DiscoveredProject, Erro
     Ok(found)
 }
 
-/// Refuses to infer a site from the Markdown copies in an output folder.
+/// Refuses to infer a site in an output folder, or in one of its subfolders.
+///
+/// A folder of Markdown files is a site even without a `site.toml`, and a build publishes a Markdown copy of its pages.
+/// So after `cd dist`, a command would otherwise take those copies for the sources.
 fn refuse_generated(options: &BuildOptions) -> Result<(), Error> {
     let is_inferred = options.content.is_none() && !options.config.exists();
     if !is_inferred {
         return Ok(());
     }
 
+    // An export of demos has the marker too, but no `index.html`.
     let is_built_site =
         |folder: &&Path| [output::MARKER, "index.html"].iter().all(|name| folder.join(name).is_file());
     match real_path(options.root()).ancestors().find(is_built_site) {
@@ -179,6 +188,7 @@ fn complete(options: &BuildOptions, config: Config, mut diagnostics: Vec<Diagnos
     project.includes.root = config.content_keys.resolve_include_root(options.root(), &mut diagnostics);
 
     // Record where the content is, as seen from the top of what pages may include, and from the top of the repository.
+    // Each is a path such as `website/docs`, or `None` if the content is outside that folder.
     let (root, content) = (real_path(options.root()), real_path(&folders.content));
     let include_root = project.includes.root.as_deref().unwrap_or(&root);
     let git_root = content.ancestors().find(|folder| folder.join(".git").exists()).unwrap_or(&root);
@@ -207,6 +217,7 @@ fn folders(options: &BuildOptions, config: &Config, project: &Project, content: 
     not_content.extend(
         [&theme, &project.layout.tool_templates, &templates, &statics].into_iter().flatten().cloned(),
     );
+    // Widgets, exercises and packs have their own loaders, which decide what is published from their folders.
     not_content.extend(config.widgets.values().map(|widget| options.beside(&widget.path)));
     not_content.extend(config.exercises.values().map(|exercise| options.beside(&exercise.path)));
     not_content.extend(config.packs.iter().map(|pack| options.beside(&pack.path)));

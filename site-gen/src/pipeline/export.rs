@@ -44,7 +44,10 @@ pub fn export_demos(
     let (out, found) = (options.out_dir(), discover(options)?);
 
     // An export replaces the folder, so it must not hold sources, someone else's files, or a whole site.
+    // `Folders::check_output` would also refuse `static/demos`, which is where an export usually belongs: a site publishes
+    // it from there. An export copies no static files, so unlike a build, it can't contain the previous one.
     output::refuse_foreign(&out, &[found.folders.content.clone(), options.config.clone()])?;
+    // A built site and an export have the same marker.
     let is_earlier_export = out.join(embed::SCRIPT).is_file();
     if out.join(output::MARKER).is_file() && !is_earlier_export {
         let message =
@@ -68,9 +71,12 @@ pub fn export_demos(
     }
 
     progress.stage("building demos");
-    let bundle = available.bundle(&demos, options, None, progress)?;
+    // An export takes nothing from the site's theme: it has the built-in loader script, templates and style sheets.
+    let site_statics = None;
+    let bundle = available.bundle(&demos, options, site_statics, progress)?;
     let live = LiveDemos { bundle, demos };
-    let output = match embed::export(&live, Theme::read_all(&[])?) {
+    let built_in_theme = Theme::read_all(&[])?;
+    let output = match embed::export(&live, built_in_theme) {
         Ok(output) => output,
         Err(diagnostics) => return Ok(Export { diagnostics, ..Export::default() }),
     };
