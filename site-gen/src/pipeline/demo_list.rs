@@ -4,7 +4,7 @@ use demos::pack::provider::{Manifest, Request};
 
 use super::discover::{DiscoveredProject, discover};
 use crate::base::catalog::Demo;
-use crate::demos::packs::{Loader, SiteDemos};
+use crate::demos::packs::{Loader, Purpose, SiteDemos};
 use crate::{BuildOptions, Diagnostic, Error, Progress, Severity};
 
 /// The result of [`list_demos`].
@@ -23,18 +23,22 @@ pub struct DemoList {
 /// # Errors
 /// Returns an error if the configuration cannot be read or the toolchain cannot be run.
 pub fn list_demos(options: &BuildOptions, progress: &dyn Progress) -> Result<DemoList, Error> {
-    let (demos, diagnostics) = load_demos(discover(options)?, &mut Loader::default(), options, progress)?;
-    let demos = demos.catalog.demos().iter().map(manifest_with_nodes).collect();
+    let (demos, diagnostics) =
+        load_demos(discover(options)?, &mut Loader::new(Purpose::Generate), options, progress)?;
+    let demos = demos.catalog.demos().iter().map(complete_manifest).collect();
     Ok(DemoList { demos, diagnostics })
 }
 
-fn manifest_with_nodes(demo: &Demo) -> Manifest {
-    let mut manifest = demo.manifest().clone();
+/// Returns a demo's manifest with what the author of a script needs: the nodes that a script can name, and the options
+/// that have another default in a script.
+fn complete_manifest(demo: &Demo) -> Manifest {
+    // The stored manifest lacks both, because listing the nodes starts a run. Validation supplies them on request.
     let mut request = Request::new(demo.id());
     request.lists_nodes = true;
-
     // A demo that fails to start is still listed. A build reports the failure where the demo is used.
     let validation = demo.provider().validate(&request).unwrap_or_default();
+
+    let mut manifest = demo.manifest().clone();
     manifest.nodes = validation.nodes;
     for option in &mut manifest.options {
         let default = validation.script_defaults.iter().find(|(name, _)| *name == option.name);
@@ -52,8 +56,13 @@ pub(super) fn load_demos(
 ) -> Result<(SiteDemos, Vec<Diagnostic>), Error> {
     let mut diagnostics = Vec::new();
     let demos = packs.load(&found.config.packs, options, progress, &mut diagnostics)?;
-    let file = options.config.display().to_string();
-    let is_relevant = |problem: &Diagnostic| problem.severity == Severity::Error && problem.file == file;
-    diagnostics.extend(found.diagnostics.into_iter().filter(is_relevant));
+
+    // Packs are declared only in `site.toml`, so no other file's error can keep one from loading.
+    let site_toml = options.config.display().to_string();
+    for problem in found.diagnostics {
+        if problem.severity == Severity::Error && problem.file == site_toml {
+            diagnostics.push(problem);
+        }
+    }
     Ok((demos, diagnostics))
 }

@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 use std::path::Path;
 
 use super::{Build, stages};
-use crate::demos::packs::Loader;
+use crate::demos::packs::{Loader, Purpose};
 use crate::site::branding::BrandAssets;
 use crate::site::cache::Cache;
 use crate::site::publication::inventory::{FileEntry, FileStatus};
@@ -36,7 +36,8 @@ impl Build<'_> {
     /// # Errors
     /// Returns an error if a problem in the environment, such as an unreadable file, prevents the listing.
     pub fn files(&self, progress: &dyn Progress) -> Result<FileList, Error> {
-        let inputs = stages::load(self.discover()?, &mut Loader::default(), self.options, progress)?;
+        let inputs =
+            stages::load(self.discover()?, &mut Loader::new(Purpose::Generate), self.options, progress)?;
         let parsed = stages::parse(&inputs, progress, &Cache::default());
         Ok(stages::link(inputs, parsed, progress).into_file_list())
     }
@@ -44,8 +45,9 @@ impl Build<'_> {
 
 /// Corrects the status of the files that are not copied as content, but are published as a logo, style sheet or the like.
 pub(super) fn mark_branding(files: &mut [FileEntry], assets: &BrandAssets, theme: &Theme) {
-    // An asset's URL has the hash of its processed contents, so only processing the assets reveals it.
-    let urls = LazyCell::new(|| {
+    // An asset's URL has the hash of its processed contents, so only processing the assets reveals it. That waits until a
+    // withheld file turns out to be an asset.
+    let urls_by_name = LazyCell::new(|| {
         let branding =
             assets.names.values().filter_map(|name| Some((name.clone(), theme.statics.get(name)?.clone())));
         render::assets::add(&branding.collect(), &mut Output::default())
@@ -53,11 +55,12 @@ pub(super) fn mark_branding(files: &mut [FileEntry], assets: &BrandAssets, theme
 
     for entry in files.iter_mut().filter(|entry| entry.status == FileStatus::Withheld) {
         let file = Path::new(&entry.file);
-        // Compare the names first, because a repository can have thousands of withheld files.
+        // Compare the file names before asking the file system, because a repository can have thousands of withheld files.
         let asset = assets.names.iter().find(|(source, _)| {
             source.file_name() == file.file_name() && file.canonicalize().is_ok_and(|real| real == **source)
         });
-        if let Some(url) = asset.and_then(|(_, name)| urls.get(name)) {
+        let Some((_, name_in_theme)) = asset else { continue };
+        if let Some(url) = urls_by_name.get(name_in_theme) {
             *entry = FileEntry::published(entry.file.clone(), "the site's branding uses it", url);
         }
     }

@@ -1,4 +1,6 @@
 //! Updates saved runs after a demo has changed.
+//!
+//! A saved run is a share link in a `demo` block, such as `run = "#demo:raft:seed=5;do=3.5.c1"`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -10,7 +12,7 @@ use crate::base::catalog::{Catalog, Failure};
 use crate::base::diagnostic::Place;
 use crate::base::files::path::displayed;
 use crate::base::formats::text;
-use crate::demos::packs::Loader;
+use crate::demos::packs::{Loader, Purpose};
 use crate::markdown::{Document, Fence};
 use crate::pipeline::discover::discover;
 use crate::pipeline::stages;
@@ -44,7 +46,7 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
         ));
     }
 
-    let inputs = stages::load(found, &mut Loader::default(), options, progress)?;
+    let inputs = stages::load(found, &mut Loader::new(Purpose::Generate), options, progress)?;
     if let Some(failure) = inputs.context.demos.catalog.failures().first() {
         return Err(Error::Environment(format!("{}; run `site-gen check` for details", failure.message)));
     }
@@ -60,6 +62,8 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
 }
 
 /// Updates the outdated saved runs of the page in `file`, and returns them.
+///
+/// Only `file` is rewritten, although `document` also has the blocks of the files that it includes.
 fn renew_page(document: &Document, file: &Path, catalog: &Catalog) -> Result<Vec<Renewal>, Error> {
     let mut renewals = Vec::new();
     let mut new_links = BTreeMap::new();
@@ -82,7 +86,7 @@ fn renew_page(document: &Document, file: &Path, catalog: &Catalog) -> Result<Vec
                 new_links.insert(link, format!("#{fragment}"));
                 true
             }
-            // No equivalent run was found.
+            // `Migration::Failed`: no equivalent run was found. The enum is non-exhaustive.
             _ => false,
         };
         renewals.push(Renewal { file: file.to_owned(), line, demo, is_renewed });
@@ -94,7 +98,7 @@ fn renew_page(document: &Document, file: &Path, catalog: &Catalog) -> Result<Vec
     Ok(renewals)
 }
 
-/// Rewrites a file, replacing each key of `links` with its value.
+/// Rewrites a file, replacing each key of `links` with its value. The file keeps its encoding and line endings.
 fn replace_links(file: &Path, links: &BTreeMap<String, String>) -> Result<(), Error> {
     let bytes = fs::read(file).map_err(Error::io("read", file))?;
     // Use reverse order, so that a link is replaced before any shorter link that is its prefix.
@@ -110,6 +114,7 @@ struct SavedRun {
 }
 
 impl SavedRun {
+    /// Returns `None` unless `fence` is a `demo` block with valid TOML and both settings.
     fn of(fence: &Fence) -> Option<Self> {
         if !fence.is_demo() {
             return None;

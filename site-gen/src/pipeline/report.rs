@@ -46,7 +46,7 @@ pub struct Outcome {
     pub report: BuildReport,
     /// The number of source files that are not published.
     pub withheld: usize,
-    /// The estimated duration of each lesson that declares a duration. Only a check returns these estimates.
+    /// The estimated duration of each course module that declares one. Only a check returns these estimates.
     pub times: Vec<ModuleTime>,
 }
 
@@ -57,7 +57,7 @@ pub struct Generated {
     pub output: Output,
     /// The build report, with no files written yet.
     pub report: BuildReport,
-    /// The estimated duration of each module that declares one.
+    /// The estimated duration of each course module that declares one.
     pub times: Vec<ModuleTime>,
 }
 

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use super::stages::{self, Linked};
 use super::template_copy::write_new;
 use crate::base::files::path::displayed;
-use crate::demos::packs::Loader;
+use crate::demos::packs::{Loader, Purpose};
 use crate::site::Site;
 use crate::site::cache::Cache;
 use crate::{Build, BuildOptions, Diagnostic, Error, Progress};
@@ -33,8 +33,12 @@ pub enum SummaryOutcome {
 pub fn write_summary(options: &BuildOptions, progress: &dyn Progress) -> Result<SummaryOutcome, Error> {
     let cache = Cache::default();
     let read = || -> Result<Linked, Error> {
-        let inputs =
-            stages::load(Build::new(options).discover()?, &mut Loader::default(), options, progress)?;
+        let inputs = stages::load(
+            Build::new(options).discover()?,
+            &mut Loader::new(Purpose::Generate),
+            options,
+            progress,
+        )?;
         let parsed = stages::parse(&inputs, progress, &cache);
         Ok(stages::link(inputs, parsed, progress))
     };
@@ -48,6 +52,7 @@ pub fn write_summary(options: &BuildOptions, progress: &dyn Progress) -> Result<
     let refuse = |reason: &str| {
         Error::Environment(format!("`{}` was not written, because {reason}", displayed(&file)))
     };
+    // Unlike `exists`, this also finds a dangling symbolic link.
     if file.symlink_metadata().is_ok() {
         return Err(refuse("it already exists; edit it, or move it out of the site to get a new one"));
     }
@@ -57,6 +62,7 @@ pub fn write_summary(options: &BuildOptions, progress: &dyn Progress) -> Result<
     if site.inferred_entries().is_empty() {
         return Err(refuse("the navigation has no pages to order"));
     }
+    // The title and the progress key may be inferred from the first page, which a summary can change.
     if !unpinned_settings.is_empty() {
         return Ok(SummaryOutcome::NeedsSettings(unpinned_settings.clone()));
     }
@@ -88,21 +94,28 @@ fn difference(before: &Linked, after: &Linked) -> Option<String> {
     }
 
     // A page that only one of the sites has counts as changed too.
-    let [old, new] = [&before.site, &after.site]
+    let [old_pages, new_pages] = [&before.site, &after.site]
         .map(|site| BTreeSet::from_iter(site.pages.iter().map(|page| (page.file(), &page.url, &page.title))));
-    if let Some((file, ..)) = old.symmetric_difference(&new).next() {
+    if let Some((file, ..)) = old_pages.symmetric_difference(&new_pages).next() {
         return Some(format!("it would change the URL or title of `{file}`"));
     }
 
-    let [old, new] =
-        [&before.site, &after.site].map(|site| (reading_order(site), Vec::from_iter(site.files.keys())));
-    (old != new).then(|| "it would change the site's order or files".to_owned())
+    let has_same_order = reading_order(&before.site) == reading_order(&after.site);
+    let has_same_files = before.site.files.keys().eq(after.site.files.keys());
+    if !has_same_order || !has_same_files {
+        return Some("it would change the site's order or files".to_owned());
+    }
+    None
 }
 
 /// Returns the URL of each visible page, in every language, with that of the next one. Generated index pages are skipped,
 /// because a summary omits those that have only hidden pages.
 fn reading_order(site: &Site) -> BTreeSet<(&str, Option<&str>)> {
-    let is_visible = |index: &usize| site.pages[*index].document.is_some() && !site.pages[*index].is_hidden();
+    let is_visible = |index: &usize| {
+        let page = &site.pages[*index];
+        let is_generated = page.document.is_none();
+        !is_generated && !page.is_hidden()
+    };
     let url = |index: usize| site.pages[index].url.as_str();
     let next = |index: &usize| {
         let [_previous, next] = site.neighbours(*index);

@@ -31,15 +31,18 @@ pub fn copy_template(options: &BuildOptions, name: &str) -> Result<PathBuf, Erro
         if is_static { ("static", folders.statics) } else { ("templates", folders.templates) };
     let mut candidates: Vec<PathBuf> =
         at_root.into_iter().chain(folders.theme.map(|theme| theme.join(folder_name))).collect();
-    // The copy goes into the first candidate. An author who passes `--theme` means that folder.
+    // The copy goes into the first candidate, which is normally the root's folder. An author who passes `--theme` means
+    // that folder instead.
     if options.theme.is_some() {
         candidates.reverse();
     }
 
+    // Check both folders: the theme's file overrides the root's, so one of two copies would have no effect.
     let mut overrides = candidates.iter().map(|folder| folder.join(&file_name));
     if let Some(existing) = overrides.find(|file| file.symlink_metadata().is_ok()) {
         let existing = displayed(existing);
-        // A renamed style sheet would be published, and a renamed template would define its components twice.
+        // Don't suggest renaming it: a style sheet would still be published, and a template would define its components
+        // twice.
         let message = format!("`{existing}` already exists; move it out of the site to get a new copy");
         return Err(Error::Environment(message));
     }
