@@ -70,6 +70,7 @@ impl Site {
         let mut problems = Vec::new();
         site.drop_drafts_and_withheld_snippets(&mut documents, config, &mut problems);
         documents = with_widgets_and_exercises(documents, config, &mut problems);
+        // The 404 page and the summaries are documents, but they don't become entries of `pages`.
         problems.extend(site.take_not_found_page(&mut documents, config));
         let mut navigations = site.take_navigations(&mut documents, config, &mut problems);
 
@@ -195,7 +196,9 @@ impl Site {
         if project.pages.public_folder {
             self.finish_public_folder();
         }
+        // This warns about unlinked files, so it must see them before they are removed.
         problems.extend(self.unread_pages());
+        // An image from elsewhere in the project is published only if it is used.
         self.drop_unlinked_files(|selection, path| {
             let is_outside_content = path.starts_with(OUTSIDE);
             is_outside_content || selection.verdict(path) == Some(&Verdict::IfLinked)
@@ -218,7 +221,8 @@ impl Site {
         navigations: &Navigations,
         config: &Config,
     ) -> Vec<Diagnostic> {
-        // Assign the documents to languages. A language's home is its root folder.
+        // Give each document its place: its path in the site, which for a translation starts with its language's root
+        // folder. That folder is the language's home.
         let (placed, homes) = languages::placed(documents, &self.publication.selection, config);
         let default_language = homes.iter().find(|(_, tag)| tag.eq_ignore_ascii_case(&config.language));
         self.default_language_root = default_language.map(|(home, _)| home.clone()).unwrap_or_default();
@@ -228,7 +232,7 @@ impl Site {
             self.page_data.opening_with_section = titles::opening_with_section(&placed);
         }
 
-        // Create the folders and their pages, starting at the root.
+        // Create the folders and their pages.
         let mut problems = Vec::new();
         let mut grouped =
             folders::group_by_folder(placed, &self.publication.selection.includers, config, &mut problems);
@@ -236,14 +240,18 @@ impl Site {
         if config.project.is_migrated() {
             self.promote_translated_home_pages(&mut grouped);
         }
+        // A category file, such as `_category_.json`, has the label and position that its folder is created with.
         problems.extend(self.take_categories(&mut grouped));
-        self.add_folder("", &IndexLinks::default(), config, navigations, &mut grouped);
+        // This recurses from the root, which has no parent whose index could order it.
+        let (root, parent_links) = ("", IndexLinks::default());
+        self.add_folder(root, &parent_links, config, navigations, &mut grouped);
 
         // Follow the conventions of the project's original generator.
         if config.project.navigation.theme_builds_menu {
             self.list_hidden_sections();
         }
-        // A URL conflict is an error only in a site that was written for this generator.
+        // A URL conflict is an error only in a site that was written for this generator. A migrated site wasn't, and
+        // neither was a plain folder of Markdown files.
         if config.project.is_foreign() {
             self.deduplicate_urls();
         }
@@ -311,6 +319,7 @@ impl Site {
         let link_index = links::LinkIndex::of(self, &config.project);
         let targets: Vec<Vec<Target>> =
             parallel::map(&self.pages, |page| links::targets(self, page, config, &link_index));
+        // A move comes from `moved_from` in a page's front matter, and forwards the anchors that another page has lost.
         let (moves, invalid_moves) = moved_content::read(self, config, &link_index);
         let mut menus = Menus::resolve(self, config, &link_index);
         // Like the menus' diagnostics, those of redirects refer to a configuration file.
@@ -319,6 +328,7 @@ impl Site {
             self.not_found.as_ref().map(|page| links::targets(self, page, config, &link_index));
 
         // Resolve the anchors of navigation entries that link to sections. An entry with no anchor leads to the top.
+        // The entries are copied, because the index still borrows the site.
         let mut listed = self.navigation.listed.clone();
         for (page, id) in listed.values_mut().flatten().filter_map(|entry| entry.section.as_mut()) {
             *id = link_index.anchor(self, *page, id).map(|anchor| anchor.id).unwrap_or_default();

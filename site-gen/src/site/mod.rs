@@ -167,14 +167,19 @@ impl Site {
     /// Returns the file at this path. Composed and decomposed accented letters are treated as equal.
     #[must_use]
     pub fn file_of(&self, path: &str) -> Option<&str> {
-        let exact = self.files.get_key_value(path).map(|(path, _)| path);
-        let similar = || self.files.keys().find(|file| same_name(file, path)).filter(|_| !path.is_ascii());
-        exact.or_else(similar).map(String::as_str)
+        if let Some((exact, _)) = self.files.get_key_value(path) {
+            return Some(exact.as_str());
+        }
+        if path.is_ascii() {
+            return None;
+        }
+        self.files.keys().map(String::as_str).find(|file| same_name(file, path))
     }
 
     /// Whether a file didn't become a page because another took its place, as its folder's index or as the 404 page.
     pub(crate) fn is_superseded(&self, file: &str) -> bool {
         let path = SourcePath::new(file);
+        // If a folder has both `index.md` and `README.md`, both map to its index page, which shows only one.
         if let Some(page) = self.page_data.by_source.get(&path) {
             return self.pages[*page].file() != file;
         }
@@ -220,12 +225,13 @@ impl Site {
     /// Returns the same page in the language whose root folder is `home`.
     #[must_use]
     pub fn translation(&self, page: &Page, home: &str) -> Option<PageIndex> {
+        // Swap the language's folder at the start of the page's place: `de/guide/setup` becomes `fr/guide/setup`.
         let below = |folder: &str| if folder.is_empty() { String::new() } else { format!("{folder}/") };
         let rest = page.place.strip_prefix(&below(self.home(&page.folder)))?;
         self.page_data.by_place.get(&format!("{}{rest}", below(home))).copied()
     }
 
-    /// Returns the same page in the default language.
+    /// Returns the same page in the default language. A single-language site has no originals.
     #[must_use]
     pub fn original(&self, page: &Page) -> Option<PageIndex> {
         self.translation(page, &self.default_language_root).filter(|_| !self.homes.is_empty())
