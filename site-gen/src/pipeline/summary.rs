@@ -33,12 +33,8 @@ pub enum SummaryOutcome {
 pub fn write_summary(options: &BuildOptions, progress: &dyn Progress) -> Result<SummaryOutcome, Error> {
     let cache = Cache::default();
     let read = || -> Result<Linked, Error> {
-        let inputs = stages::load(
-            Build::new(options).discover()?,
-            &mut Loader::new(Purpose::Generate),
-            options,
-            progress,
-        )?;
+        let found = Build::new(options).discover()?;
+        let inputs = stages::load(found, &mut Loader::new(Purpose::Generate), options, progress)?;
         let parsed = stages::parse(&inputs, progress, &cache);
         Ok(stages::link(inputs, parsed, progress))
     };
