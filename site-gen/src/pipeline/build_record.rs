@@ -55,22 +55,22 @@ impl Record {
     ///
     /// Returns `None`, so that the build isn't skipped, if it is unknown what compiling the demos or widgets would produce.
     fn hash_inputs(options: &BuildOptions, inputs: &Inputs) -> Option<Key> {
-        let Inputs { context, tree, selection, dates, static_files, problems, .. } = inputs;
+        let Inputs { context, config, theme, tree, selection, dates, static_files, problems, .. } = inputs;
         let mut parts = Parts::default();
 
         // The settings. `Debug` text may differ between executables, but those never share a record.
         parts.add(format!("{options:?}"));
-        parts.add(format!("{:?}", context.config));
+        parts.add(format!("{config:?}"));
         parts.add(format!("{:?}", context.folders));
         // The saved report repeats these diagnostics, with their file names as the user sees them.
         parts.add(format!("{:?}{:?}", problems.content, problems.outside_content));
 
         // The theme: its interface strings, templates, style sheets and scripts.
-        parts.add(format!("{:?}", context.theme.words));
-        for (name, text) in &context.theme.templates {
+        parts.add(format!("{:?}", theme.words));
+        for (name, text) in &theme.templates {
             parts.add(name).add(text);
         }
-        for (name, bytes) in &context.theme.statics {
+        for (name, bytes) in &theme.statics {
             parts.add(name).add(bytes);
         }
 
@@ -100,7 +100,7 @@ impl Record {
 
         // Identifying the demos' sources and compiler may run `rustc`, which a site without demos need not have. The pages
         // aren't parsed yet, so any "demo" counts as a demo block. The files that they include are not searched.
-        let has_exercises = !context.config.exercises.is_empty();
+        let has_exercises = !config.exercises.is_empty();
         let may_need_demos = has_exercises || tree.pages.values().any(|text| text.contains("demo"));
         if may_need_demos {
             // Unknown if the compiler is missing, for example.
@@ -109,7 +109,7 @@ impl Record {
         }
 
         // Unknown if a widget's package is invalid or out of date.
-        let widget_packages = demos::widget::state(&context.config, options)?;
+        let widget_packages = demos::widget::state(config, options)?;
         parts.add(widget_packages);
         Some(parts.key())
     }

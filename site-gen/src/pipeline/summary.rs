@@ -78,7 +78,7 @@ pub fn write_summary(options: &BuildOptions, progress: &dyn Progress) -> Result<
 
 /// Describes the first change that a summary has caused, or the reason that it has no effect.
 fn difference(before: &Linked, after: &Linked) -> Option<String> {
-    let (old, new) = (&before.context.config, &after.context.config);
+    let (old, new) = (&before.config, &after.config);
     if (&old.title, &old.progress_key) != (&new.title, &new.progress_key) {
         return Some(
             "it would change the site's title or progress key, unless you set `title` and `progress_key`"

@@ -13,13 +13,18 @@ use crate::lints::policy::Problems;
 use crate::pipeline::{BuildReport, Outcome};
 use crate::site::Site;
 use crate::site::cache::Cache;
+use crate::site::config::Config;
 use crate::site::languages::history;
 use crate::site::publication::inventory::FileStatus;
+use crate::site::source::Theme;
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, ModuleTime, Progress, lints, render};
 
 /// A site that is ready to be rendered.
 pub(crate) struct Checked {
     pub(super) context: Context,
+    pub(super) config: Config,
+    /// The theme without the scripts and style sheets of widgets and exercises, which `site` has if it uses them.
+    theme: Theme,
     pub(super) site: Site,
     /// The compiled demos, or `None` if the site has at most static previews.
     pub(super) live: Option<LiveDemos>,
@@ -43,7 +48,7 @@ impl Checked {
     /// Returns the settings that distinguish a site for publishing from a preview. They are stored in the output folder,
     /// so that `serve` doesn't replace a site with a worse one.
     pub(in crate::pipeline) fn settings(&self, options: &BuildOptions, packs: &Loader) -> BuildSettings {
-        let config = &self.context.config;
+        let config = &self.config;
         let shows_demo = self.site.pages.iter().any(render::has_demo);
         let has_own_code =
             !config.packs.is_empty() || !config.exercises.is_empty() || !config.widgets.is_empty();
@@ -73,7 +78,7 @@ impl Checked {
 
     /// Returns the renderer's inputs. `templates` is the folder that template diagnostics refer to.
     pub(super) fn job<'a>(&'a self, templates: &'a Path, cache: &'a Cache) -> render::Job<'a> {
-        let Self { context: Context { config, theme, .. }, site, live, .. } = self;
+        let Self { config, theme, site, live, .. } = self;
         render::Job { site, config, theme, templates, live: live.as_ref(), cache }
     }
 
@@ -92,32 +97,35 @@ pub(in crate::pipeline) fn check(
 ) -> Result<(Checked, Findings), Error> {
     progress.stage("checking");
     let Linked {
-        mut context, mut site, static_files, mut inventory, unpinned_settings, mut problems, ..
+        context,
+        config,
+        mut theme,
+        mut site,
+        static_files,
+        mut inventory,
+        unpinned_settings,
+        mut problems,
+        ..
     } = linked;
-    let (config, folders, demos) = (&context.config, &context.folders, &context.demos);
+    let Context { folders, demos, .. } = &context;
 
     // A translation is outdated if the Git history shows that its original has changed since.
-    let is_final = history::mark_outdated(&mut site, &folders.content, config);
+    let is_final = history::mark_outdated(&mut site, &folders.content, &config);
     let (mut times, wrong_times) = lints::check_reading_times(&site, cache);
     times.iter_mut().for_each(|module| module.file = displayed(folders.content.join(&module.file)));
 
-    site.resolve_repository_links(config);
+    site.resolve_repository_links(&config);
     problems.content.extend(lints::check(&site, cache));
     problems.content.extend(wrong_times);
-    problems.content.extend(lints::page_order::check(&site, config, !unpinned_settings.is_empty()));
-    problems.content.extend(lint_with_context(&site, &context, cache));
+    problems.content.extend(lints::page_order::check(&site, &config, !unpinned_settings.is_empty()));
+    problems.content.extend(lint_with_context(&site, &context, &config, &theme, cache));
     let config_file = options.config.display().to_string();
-    problems.outside_content.extend(lints::large_file::outside_content(
-        &site,
-        config,
-        &context.theme,
-        &config_file,
-    ));
+    problems.outside_content.extend(lints::large_file::outside_content(&site, &config, &theme, &config_file));
 
     problems.outside_content.extend(demos::widget::add(
         &mut site,
-        &mut context.theme,
-        config,
+        &mut theme,
+        &config,
         options,
         &demos.jobs,
         progress,
@@ -127,26 +135,32 @@ pub(in crate::pipeline) fn check(
     let (live, runtime) = compile(&site, &context, published, options, progress)?;
     let lacks_interpreter = runtime.as_ref().is_some_and(|runtime| !runtime.has_interpreter);
     site.place_exercises();
-    demos::exercise_assets::add(&mut site, &mut context.theme, runtime);
+    demos::exercise_assets::add(&mut site, &mut theme, runtime);
 
     // Static files get only the URLs that are still free, and the host's rules are checked against all URLs.
-    inventory.extend(super::link::add_static_files(&mut site, static_files, &context, &mut problems));
-    problems.outside_content.extend(site.apply_host_rules(config, &context.theme));
-    problems.outside_content.extend(site.misplaced_passwords(&folders.content, &context.theme));
+    inventory.extend(super::link::add_static_files(&mut site, static_files, &config, &theme, &mut problems));
+    problems.outside_content.extend(site.apply_host_rules(&config, &theme));
+    problems.outside_content.extend(site.misplaced_passwords(&folders.content, &theme));
 
     let withheld = inventory.iter().filter(|file| file.status == FileStatus::Withheld).count();
-    Ok((Checked { context, site, live, lacks_interpreter, withheld, is_final }, Findings { problems, times }))
+    let checked = Checked { context, config, theme, site, live, lacks_interpreter, withheld, is_final };
+    Ok((checked, Findings { problems, times }))
 }
 
 /// Runs the remaining checks of the content. Most need the configuration, the theme or the renderer, which [`lints::check`]
 /// doesn't receive.
-fn lint_with_context(site: &Site, context: &Context, cache: &Cache) -> Vec<Diagnostic> {
-    let Context { config, theme, template_keys, .. } = context;
+fn lint_with_context(
+    site: &Site,
+    context: &Context,
+    config: &Config,
+    theme: &Theme,
+    cache: &Cache,
+) -> Vec<Diagnostic> {
     let mut found = render::check_diagrams(site, cache);
     found.extend(render::unknown_tokens(site, theme));
     found.extend(lints::unused_not_found::check(site, theme));
     found.extend(lints::absolute_link::check(site, config));
-    found.extend(lints::ignored_front_matter::check(site, config, template_keys));
+    found.extend(lints::ignored_front_matter::check(site, config, &context.template_keys));
     found.extend(lints::question_answers::check(site, config, &theme.words, cache));
     found.extend(render::machine_readable::markdown::unexpanded_includes(site, config));
     found.extend(render::theme::translations::missing(site, theme));

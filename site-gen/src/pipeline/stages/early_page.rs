@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 
-use super::{Checked, Context};
+use super::{Checked, Context, parse_options};
 use crate::base::diagnostic::rules::RuleId;
 use crate::base::execution::guard;
 use crate::base::files::path::{SourcePath, displayed};
@@ -53,8 +53,8 @@ impl Checked {
         texts: &PageTexts,
         cache: &Cache,
     ) -> Option<(PageIndex, Arc<Document>)> {
-        let Context { config, components, demos, template_keys, page_inputs, definitions, .. } =
-            &self.context;
+        let config = &self.config;
+        let Context { components, demos, template_keys, page_inputs, definitions, .. } = &self.context;
         // The targets of wiki links depend on all pages, so `page_inputs` doesn't have them.
         if config.wiki_links {
             return None;
@@ -82,7 +82,7 @@ impl Checked {
         }
 
         let inputs = page_inputs.get(&path)?;
-        let options = self.context.parse_options();
+        let options = parse_options(config);
         let parse = |text| {
             guard::catch_panic(|| cache.document_for_site(&path, text, options, inputs, &demos.catalog))
         };

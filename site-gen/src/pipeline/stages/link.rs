@@ -23,6 +23,9 @@ use crate::{Diagnostic, Progress, Severity, lints};
 /// The site with its links resolved.
 pub(in crate::pipeline) struct Linked {
     pub(in crate::pipeline) context: Context,
+    /// The configuration, with the values that are inferred from the pages.
+    pub(in crate::pipeline) config: Config,
+    pub(super) theme: Theme,
     pub(in crate::pipeline) site: Site,
     /// The files in the project's static folders, which the site doesn't have yet.
     pub(super) static_files: Vec<StaticFile>,
@@ -51,26 +54,35 @@ struct Omissions {
 pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn Progress) -> Linked {
     progress.stage("resolving links");
     let Inputs {
-        mut context, mut tree, mut selection, dates, static_files, mut problems, is_incomplete, ..
+        context,
+        config,
+        theme,
+        mut tree,
+        mut selection,
+        dates,
+        static_files,
+        mut problems,
+        is_incomplete,
+        ..
     } = inputs;
     let mut documents = parsed.documents;
     problems.content.extend(parsed.problems);
 
     // Remove what is never published.
     let mut omissions =
-        Omissions { refused: remove_refused_files(&mut tree, &context.config), ..Omissions::default() };
+        Omissions { refused: remove_refused_files(&mut tree, &config), ..Omissions::default() };
     selection.refused = omissions.refused.iter().map(|problem| problem.file.clone()).collect();
-    if context.config.project.pages.skips_non_documentation {
+    if config.project.pages.skips_non_documentation {
         omissions.non_pages.extend(site::remove_non_documentation(&mut documents));
     }
 
     // Earlier versions published the files of nested sites, so those still count for the progress key.
     let progress_key_pages = pages_for_progress_key(&documents, &parsed.progress_key_documents);
-    selection.skip_nested_files(&mut documents, &context.config);
-    let inferred =
-        infer_config(context.config, &context.theme, &documents, progress_key_pages, &mut problems);
-    context.config = inferred.config;
-    let Context { config, components, template_keys, .. } = &context;
+    selection.skip_nested_files(&mut documents, &config);
+    let inferred = infer_config(config, &theme, &documents, progress_key_pages, &mut problems);
+    let config = &inferred.config;
+    let Context { components, template_keys, .. } = &context;
+    let linker = Linker { context: &context, config, theme: &theme };
 
     // A file that another page includes may not be a page itself, or may be as private as the pages that include it.
     omissions.non_pages.extend(site::remove_partials(&mut documents, &tree.brought, config));
@@ -81,27 +93,38 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
 
     // The hidden text includes the drafts, so it is collected before the site drops them.
     let hidden = site::hidden_texts(&documents, &components.originals(), config);
+    // The site consumes the selection, but the other configurations are checked against the finished site.
     let other_configs = std::mem::take(&mut selection.other_configs);
     let mut site;
     (site, omissions.assembly) = Site::of_selection(documents, tree.files, selection, config);
     site.page_data.dates = dates;
-    apply_theme_and_settings(&mut site, &context, is_incomplete, &mut problems);
-    problems.content.extend(withhold_files(&mut site, &context, &hidden, &other_configs, &mut omissions));
+    linker.apply_theme_and_settings(&mut site, is_incomplete, &mut problems);
+    problems.content.extend(linker.withhold_files(&mut site, &hidden, &other_configs, &mut omissions));
 
     // The inventory lists every omission, so it comes before they are filtered.
-    let inventory = take_inventory(&site, &context, &omissions, &problems);
-    report_omissions(&mut site, &context, omissions, &mut problems);
+    let inventory = linker.take_inventory(&site, &omissions, &problems);
+    linker.report_omissions(&mut site, omissions, &mut problems);
     problems.content.extend(inferred.lost_progress);
     problems.outside_content.extend(inferred.unread_sidebar);
     problems.outside_content.extend(site.missing_entries(&config.contents));
 
-    let conflicts = check_withholding(&site, &context, &other_configs);
+    let conflicts = linker.check_withholding(&site, &other_configs);
     let is_incomplete =
         is_incomplete || conflicts.iter().any(|conflict| conflict.severity == Severity::Error);
     problems.outside_content.extend(conflicts);
 
-    let unpinned_settings = inferred.unpinned_settings;
-    Linked { context, site, static_files, inventory, unpinned_settings, problems, is_incomplete }
+    let Inferred { config, unpinned_settings, .. } = inferred;
+    Linked {
+        context,
+        config,
+        theme,
+        site,
+        static_files,
+        inventory,
+        unpinned_settings,
+        problems,
+        is_incomplete,
+    }
 }
 
 /// Removes the files that could run scripts, and Git LFS pointers. Returns a warning for each.
@@ -150,103 +173,103 @@ fn infer_config(
     Inferred { config, unpinned_settings, unread_sidebar, lost_progress }
 }
 
-/// Translates names, handles a generated home page, and sets the grammars, the URL style and the repository. Also reports the
-/// menus' problems.
-fn apply_theme_and_settings(
-    site: &mut Site,
-    context: &Context,
-    is_incomplete: bool,
-    problems: &mut Problems,
-) {
-    let Context { config, folders, theme, .. } = context;
-    site.translate_names(config, &theme.words);
+/// The steps of the link stage that follow the completion of the configuration.
+struct Linker<'a> {
+    context: &'a Context,
+    config: &'a Config,
+    theme: &'a Theme,
+}
 
-    // A generated home page only lists pages, unless the site's own template gives it content. An incomplete
-    // configuration loads no pages, so advice about the home page would be wrong.
-    if !is_incomplete && !theme.has_own_template("index.html") {
-        site.start_at_only_page();
-        problems.content.extend(site.home_note());
+impl Linker<'_> {
+    /// Translates names, handles a generated home page, and sets the grammars, the URL style and the repository. Also reports the
+    /// menus' problems.
+    fn apply_theme_and_settings(&self, site: &mut Site, is_incomplete: bool, problems: &mut Problems) {
+        let Self { context: Context { folders, .. }, config, theme } = *self;
+        site.translate_names(config, &theme.words);
+
+        // A generated home page only lists pages, unless the site's own template gives it content. An incomplete
+        // configuration loads no pages, so advice about the home page would be wrong.
+        if !is_incomplete && !theme.has_own_template("index.html") {
+            site.start_at_only_page();
+            problems.content.extend(site.home_note());
+        }
+
+        site.settings.syntaxes = config.syntaxes.clone();
+        site.urls.url_style = config.effective_url_style();
+        site.links.repository = Repository::new(config, &folders.content);
+        problems.outside_content.append(&mut site.menus.problems);
     }
 
-    site.settings.syntaxes = config.syntaxes.clone();
-    site.urls.url_style = config.effective_url_style();
-    site.links.repository = Repository::new(config, &folders.content);
-    problems.outside_content.append(&mut site.menus.problems);
-}
+    /// Removes the files that lack a required link, and the attachments that only `hidden` text refers to, and downgrades the
+    /// omissions about those attachments. Returns the notes about unpublished files and draft indexes.
+    fn withhold_files(
+        &self,
+        site: &mut Site,
+        hidden: &[HiddenText],
+        other_configs: &[OtherConfig],
+        omissions: &mut Omissions,
+    ) -> Vec<Diagnostic> {
+        let Self { context: Context { folders, .. }, config, theme } = *self;
+        let mut notes = Vec::new();
 
-/// Removes the files that lack a required link, and the attachments that only `hidden` text refers to, and downgrades the
-/// omissions about those attachments. Returns the notes about unpublished files and draft indexes.
-fn withhold_files(
-    site: &mut Site,
-    context: &Context,
-    hidden: &[HiddenText],
-    other_configs: &[OtherConfig],
-    omissions: &mut Omissions,
-) -> Vec<Diagnostic> {
-    let Context { config, folders, theme, .. } = context;
-    let mut notes = Vec::new();
+        let needs_links = folders.needs_links(config);
+        if needs_links {
+            site.keep_linked_files();
+            // Authors often expect PDFs and slides to be published without a link.
+            notes.extend(site.unlinked_handouts_note(hidden, other_configs, config));
+        }
+        notes.extend(site.withhold_private_files(hidden, config, theme));
+        notes.extend(site.nested_file_notes(needs_links));
+        notes.extend(site.draft_index_notes());
 
-    let needs_links = folders.needs_links(config);
-    if needs_links {
-        site.keep_linked_files();
-        // Authors often expect PDFs and slides to be published without a link.
-        notes.extend(site.unlinked_handouts_note(hidden, other_configs, config));
+        // A problem in a draft's attachment must not fail the build. If files need links, these diagnostics are already only
+        // notes, or are dropped.
+        if !needs_links {
+            let problems = omissions.refused.iter_mut().chain(&mut omissions.assembly);
+            policy::downgrade_attachments(problems, hidden, site, config);
+        }
+        notes
     }
-    notes.extend(site.withhold_private_files(hidden, config, theme));
-    notes.extend(site.nested_file_notes(needs_links));
-    notes.extend(site.draft_index_notes());
 
-    // A problem in a draft's attachment must not fail the build. If files need links, these diagnostics are already only
-    // notes, or are dropped.
-    if !needs_links {
-        let problems = omissions.refused.iter_mut().chain(&mut omissions.assembly);
-        policy::downgrade_attachments(problems, hidden, site, config);
+    /// Returns the status of each file in the content folder. A diagnostic about an omitted file supplies the reason.
+    fn take_inventory(&self, site: &Site, omissions: &Omissions, problems: &Problems) -> Vec<FileEntry> {
+        const UNREADABLE: [RuleId; 3] = [RuleId::Encoding, RuleId::Symlink, RuleId::Unreadable];
+        let Self { context: Context { folders, .. }, config, theme } = *self;
+
+        let unreadable =
+            problems.content.iter().filter(|problem| UNREADABLE.iter().any(|rule| problem.is(*rule)));
+        // A chapter that its summary doesn't list is still published.
+        let assembly = omissions.assembly.iter().filter(|problem| !problem.is(RuleId::UnlistedChapter));
+        let reasons = assembly.chain(unreadable).chain(&omissions.refused).chain(&omissions.non_pages);
+
+        let mut inventory = site.inventory(&folders.content, config, reasons);
+        mark_branding(&mut inventory, &config.brand_assets, theme);
+        inventory
     }
-    notes
-}
 
-/// Returns the status of each file in the content folder. A diagnostic about an omitted file supplies the reason.
-fn take_inventory(
-    site: &Site,
-    context: &Context,
-    omissions: &Omissions,
-    problems: &Problems,
-) -> Vec<FileEntry> {
-    const UNREADABLE: [RuleId; 3] = [RuleId::Encoding, RuleId::Symlink, RuleId::Unreadable];
-    let Context { config, folders, theme, .. } = context;
+    /// Adds the omissions that matter to `problems`.
+    fn report_omissions(&self, site: &mut Site, omissions: Omissions, problems: &mut Problems) {
+        let Self { context: Context { folders, .. }, config, .. } = *self;
+        let Omissions { mut refused, non_pages, assembly } = omissions;
+        policy::retain_linked(&mut refused, site, folders.needs_links(config));
 
-    let unreadable =
-        problems.content.iter().filter(|problem| UNREADABLE.iter().any(|rule| problem.is(*rule)));
-    // A chapter that its summary doesn't list is still published.
-    let assembly = omissions.assembly.iter().filter(|problem| !problem.is(RuleId::UnlistedChapter));
-    let reasons = assembly.chain(unreadable).chain(&omissions.refused).chain(&omissions.non_pages);
+        // These files have their own diagnostics, so a dead link to one is only advice.
+        let undecodable =
+            Vec::from_iter(problems.content.iter().filter(|it| it.is(RuleId::Encoding)).cloned());
+        site.mark_reported(&refused);
+        site.mark_reported(&undecodable);
 
-    let mut inventory = site.inventory(&folders.content, config, reasons);
-    mark_branding(&mut inventory, &config.brand_assets, theme);
-    inventory
-}
+        problems.add_omitted(refused, site, config, &folders.content);
+        problems.add_assembly(assembly, site, config);
+        problems.content.extend(non_pages);
+    }
 
-/// Adds the omissions that matter to `problems`.
-fn report_omissions(site: &mut Site, context: &Context, omissions: Omissions, problems: &mut Problems) {
-    let Context { config, folders, .. } = context;
-    let Omissions { mut refused, non_pages, assembly } = omissions;
-    policy::retain_linked(&mut refused, site, folders.needs_links(config));
-
-    // These files have their own diagnostics, so a dead link to one is only advice.
-    let undecodable = Vec::from_iter(problems.content.iter().filter(|it| it.is(RuleId::Encoding)).cloned());
-    site.mark_reported(&refused);
-    site.mark_reported(&undecodable);
-
-    problems.add_omitted(refused, site, config, &folders.content);
-    problems.add_assembly(assembly, site, config);
-    problems.content.extend(non_pages);
-}
-
-/// Checks the site against `withhold`, and against the other configurations that cover its pages.
-fn check_withholding(site: &Site, context: &Context, other_configs: &[OtherConfig]) -> Vec<Diagnostic> {
-    let mut reports = Vec::from_iter(other_configs.iter().filter_map(|other| other.report(site)));
-    reports.extend(withhold::check(site, &context.config, &context.config_file));
-    reports
+    /// Checks the site against `withhold`, and against the other configurations that cover its pages.
+    fn check_withholding(&self, site: &Site, other_configs: &[OtherConfig]) -> Vec<Diagnostic> {
+        let mut reports = Vec::from_iter(other_configs.iter().filter_map(|other| other.report(site)));
+        reports.extend(withhold::check(site, self.config, &self.context.config_file));
+        reports
+    }
 }
 
 /// Adds the files in the static folders to the site, and returns their status. Static files are not linted, and any other
@@ -254,12 +277,13 @@ fn check_withholding(site: &Site, context: &Context, other_configs: &[OtherConfi
 pub(super) fn add_static_files(
     site: &mut Site,
     files: Vec<StaticFile>,
-    context: &Context,
+    config: &Config,
+    theme: &Theme,
     problems: &mut Problems,
 ) -> Vec<FileEntry> {
     problems.outside_content.extend(lints::large_file::in_static_folders(&files));
-    let mut entries = site.add_static_files(files, &context.config, &mut problems.outside_content);
-    mark_branding(&mut entries, &context.config.brand_assets, &context.theme);
+    let mut entries = site.add_static_files(files, config, &mut problems.outside_content);
+    mark_branding(&mut entries, &config.brand_assets, theme);
     entries
 }
 
@@ -267,9 +291,16 @@ impl Linked {
     /// Returns the status of each source file.
     pub(in crate::pipeline) fn into_file_list(self) -> FileList {
         let Self {
-            context, mut site, static_files, inventory: mut files, mut problems, is_incomplete, ..
+            config,
+            theme,
+            mut site,
+            static_files,
+            inventory: mut files,
+            mut problems,
+            is_incomplete,
+            ..
         } = self;
-        files.extend(add_static_files(&mut site, static_files, &context, &mut problems));
+        files.extend(add_static_files(&mut site, static_files, &config, &theme, &mut problems));
         files.sort_by(|left, right| left.file.cmp(&right.file));
 
         let is_config_note = |it: &&Diagnostic| it.is(RuleId::Config) && it.severity == Severity::Note;
@@ -278,7 +309,7 @@ impl Linked {
             notes: problems.outside_content.iter().filter(is_config_note).cloned().collect(),
             // Other problems are for `check` to report, because they don't affect the list.
             diagnostics: if is_incomplete { problems.outside_content } else { Vec::new() },
-            progress_key: context.config.progress_key.unwrap_or_default(),
+            progress_key: config.progress_key.unwrap_or_default(),
             inferred_withhold: site.nested_file_patterns(),
         }
     }

@@ -25,6 +25,9 @@ use crate::{BuildOptions, Diagnostic, Error, Progress, Severity, lints};
 /// Everything that a build reads.
 pub(in crate::pipeline) struct Inputs {
     pub(in crate::pipeline) context: Context,
+    /// The configuration, without the values that are inferred from the pages.
+    pub(in crate::pipeline) config: Config,
+    pub(in crate::pipeline) theme: Theme,
     /// The pages and files of the content folder.
     pub(in crate::pipeline) tree: SourceTree,
     /// The project's decision on whether to publish each source file.
@@ -235,7 +238,7 @@ impl PartialInputs {
         self.dates = last_updated::dates(pages, &self.folders.content, &self.config, &mut self.diagnostics);
     }
 
-    /// Separates what every stage reads from what the link stage consumes.
+    /// Separates what never changes from what later stages complete or consume.
     fn finish(mut self, demos: SiteDemos, options: &BuildOptions) -> Inputs {
         let problems =
             Problems { content: std::mem::take(&mut self.tree.problems), outside_content: self.diagnostics };
@@ -244,10 +247,8 @@ impl PartialInputs {
         texts_with_allow.extend(lints::pages_with_allow_comments(&self.components.originals()));
 
         let context = Context {
-            config: self.config,
             config_file: displayed(&options.config),
             folders: self.folders,
-            theme: self.theme,
             components: self.components,
             demos,
             page_inputs: self.page_inputs,
@@ -257,6 +258,8 @@ impl PartialInputs {
         };
         Inputs {
             context,
+            config: self.config,
+            theme: self.theme,
             tree: self.tree,
             selection: self.selection,
             dates: self.dates,

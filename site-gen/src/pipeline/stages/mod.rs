@@ -27,17 +27,17 @@ use crate::lints::policy::Problems;
 use crate::markdown::{PageInputs, ParseOptions};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
-use crate::site::source::{Definitions, SiteComponents, Theme};
+use crate::site::source::{Definitions, SiteComponents};
 use crate::{BuildOptions, Error, Progress, lints, render};
 
-/// What every stage may read about the project. Only two things change: the link stage completes the
-/// configuration, and the check stage adds the assets of widgets and exercises to the theme.
+/// What the load stage has found out about the project. No later stage changes it.
+///
+/// The configuration and the theme are not here, because the link stage returns a completed configuration, and the check
+/// stage a theme without the files that it has published itself.
 pub(super) struct Context {
-    pub(super) config: Config,
     /// The path of `site.toml`, for diagnostics.
     config_file: String,
     pub(super) folders: Folders,
-    pub(super) theme: Theme,
     pub(super) components: SiteComponents,
     pub(super) demos: SiteDemos,
     /// The included files, values and settings that each page is parsed with.
@@ -50,10 +50,8 @@ pub(super) struct Context {
     texts_with_allow: BTreeMap<SourcePath, String>,
 }
 
-impl Context {
-    fn parse_options(&self) -> ParseOptions {
-        ParseOptions { trust_raw_html: self.config.trust_raw_html, dialect: self.config.dialect }
-    }
+fn parse_options(config: &Config) -> ParseOptions {
+    ParseOptions { trust_raw_html: config.trust_raw_html, dialect: config.dialect }
 }
 
 /// Renders the pages, and returns the report of all diagnostics, including the `problems` of the earlier stages.
@@ -69,8 +67,8 @@ pub(super) fn render(
     pages_ready: impl FnOnce(&mut BuildReport, Vec<String>),
 ) -> BuildReport {
     progress.stage("rendering");
-    let Checked { context, site, .. } = checked;
-    let Context { config, folders, components, texts_with_allow, .. } = context;
+    let Checked { context, config, site, .. } = checked;
+    let Context { folders, components, texts_with_allow, .. } = context;
     let templates = options.beside("templates");
     let job = checked.job(&templates, cache);
 
@@ -95,15 +93,15 @@ pub(super) fn render(
 
 /// Writes the files that depend on all pages at once: the search index and the Markdown copies.
 pub(super) fn index(
-    Checked { context, site, .. }: &Checked,
+    Checked { config, site, .. }: &Checked,
     progress: &dyn Progress,
     cache: &Cache,
     destination: &dyn Destination,
 ) {
     progress.stage("indexing");
     rayon::join(
-        || render::search::add(site, &context.config.language, cache, destination),
-        || render::machine_readable::markdown::add(site, &context.config, destination),
+        || render::search::add(site, &config.language, cache, destination),
+        || render::machine_readable::markdown::add(site, config, destination),
     );
 }
 

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::{Context, Inputs};
+use super::{Context, Inputs, parse_options};
 use crate::base::execution::{guard, parallel};
 use crate::base::files::path::SourcePath;
 use crate::markdown::{Document, Included, PageInputs};
 use crate::site::FilesByName;
 use crate::site::cache::Cache;
+use crate::site::config::Config;
 use crate::site::links::allow_comments::keep_allowed_wiki_links;
 use crate::{Diagnostic, Progress};
 
@@ -27,21 +28,21 @@ pub(in crate::pipeline) struct Parsed {
 /// Parses all pages in parallel. If parsing a page panics, the panic is reported and the other pages are unaffected.
 pub(in crate::pipeline) fn parse(inputs: &Inputs, progress: &dyn Progress, cache: &Cache) -> Parsed {
     progress.stage("parsing");
-    let Inputs { context, tree, selection, .. } = inputs;
-    let parser = Parser { context, cache };
+    let Inputs { context, config, tree, selection, .. } = inputs;
+    let parser = Parser { context, config, cache };
     let mut pages = parallel::map(&tree.pages, |(path, text)| parser.parse(path, text, parser.inputs(path)));
 
     let mut parsed = Parsed::default();
     for ParsedPage { document, .. } in &pages {
-        let notes = context.config.private_include_notes(document, parser.inputs(&document.path), selection);
+        let notes = config.private_include_notes(document, parser.inputs(&document.path), selection);
         parsed.problems.extend(notes);
     }
 
     // A wiki link's target and label depend on the drafts and languages, which are known only now.
-    if context.config.wiki_links {
+    if config.wiki_links {
         parsed.problems.extend(pages.iter().filter_map(|page| page.crash.clone()));
         let documents = Vec::from_iter(pages.into_iter().map(|page| page.document));
-        let files = FilesByName::of_documents(&documents, selection, &context.config);
+        let files = FilesByName::of_documents(&documents, selection, config);
         pages = parallel::map(&documents, |document| parser.resolve_wiki_links(document, &files));
     }
 
@@ -63,6 +64,7 @@ struct ParsedPage {
 
 struct Parser<'a> {
     context: &'a Context,
+    config: &'a Config,
     cache: &'a Cache,
 }
 
@@ -73,12 +75,12 @@ impl Parser<'_> {
 
     /// Parses a page, and marks it as a draft if it has a flag such as `private: true`.
     fn parse(&self, path: &SourcePath, text: &Arc<str>, inputs: &PageInputs) -> ParsedPage {
-        let Context { config, demos, template_keys, .. } = self.context;
-        let options = self.context.parse_options();
+        let Context { demos, template_keys, .. } = self.context;
+        let options = parse_options(self.config);
         let parse = || self.cache.document_for_site(path, text, options, inputs, &demos.catalog);
 
         let (document, crash) = match guard::guarded(path.as_str(), parse) {
-            Ok(document) => (config.apply_privacy_flags(document, template_keys), None),
+            Ok(document) => (self.config.apply_privacy_flags(document, template_keys), None),
             // Substitute an empty page, so that links to the failed page are not also reported.
             Err(crash) => {
                 (self.cache.document(path, &Arc::default(), options, &Included::new()), Some(*crash))
@@ -97,7 +99,8 @@ impl Parser<'_> {
         let mut parsed = self.parse(&page.path, &page.text, &inputs);
 
         // The progress key is inferred from the pages only if the site has no title.
-        if self.context.config.title.is_empty() {
+        if self.config.title.is_empty() {
+            // `freeze` resets the targets to those of version 0.7.
             let reads_differently = files.freeze(&page.path, &mut inputs.wiki_targets);
             if reads_differently {
                 parsed.for_progress_key = Some(self.parse(&page.path, &page.text, &inputs).document);
