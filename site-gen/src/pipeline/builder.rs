@@ -1,4 +1,4 @@
-//! Builds into memory, for `check`, `serve` and callers of the library.
+//! Builds into memory, for `serve` and callers of the library.
 
 use std::path::PathBuf;
 
@@ -77,7 +77,7 @@ impl Builder {
         self.run(found, options, progress, content_read, pages_ready)
     }
 
-    /// Runs all stages but the last, and then evicts what they didn't use from the caches.
+    /// Runs all stages but `write`, and then evicts what they didn't use from the caches.
     fn run(
         &mut self,
         found: DiscoveredProject,
