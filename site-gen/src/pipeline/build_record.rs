@@ -53,7 +53,7 @@ impl Record {
     /// Hashes everything that decides the output and the report. Any new input of a build must be added here, or else
     /// changing it won't cause a rebuild.
     ///
-    /// Returns `None`, so that the build isn't skipped, if it is unknown what compiling the demos or widgets would produce.
+    /// Returns `None`, so that the build isn't skipped, if the inputs of the demos or widgets can't be identified.
     fn hash_inputs(options: &BuildOptions, inputs: &Inputs) -> Option<Key> {
         let Inputs { context, config, theme, tree, selection, dates, static_files, problems, .. } = inputs;
         let mut parts = Parts::default();
@@ -74,7 +74,7 @@ impl Record {
             parts.add(name).add(bytes);
         }
 
-        // What pages show from elsewhere: the dates of their last commits, and the demos of the site's packs.
+        // The date of each page's last commit, and the catalog of demos.
         parts.add(format!("{dates:?}"));
         parts.add(context.demos.catalog.key());
 
@@ -83,7 +83,7 @@ impl Record {
         let page_hashes = parallel::map(&tree.pages, |(path, text)| key(&[path.as_str(), text]));
         parts.add(page_hashes.concat());
         parts.add(context.components.key());
-        // These hold the text of the files that pages include.
+        // `page_inputs` holds the text of the files that pages include.
         parts.add_value(&context.page_inputs);
 
         parts.add("files");
@@ -98,14 +98,14 @@ impl Record {
             parts.add(file.bytes.as_deref().unwrap_or_default());
         }
 
-        // Identifying the demos' sources and compiler may run `rustc`, which a site without demos need not have. The pages
-        // aren't parsed yet, so any "demo" counts as a demo block. The files that they include are not searched.
+        // Identifying the demos' sources and compiler may run `rustc`, which a site without demos need not have. The
+        // pages aren't parsed yet, so any "demo" counts as a demo block. Included files are not searched.
         let has_exercises = !config.exercises.is_empty();
         let may_need_demos = has_exercises || tree.pages.values().any(|text| text.contains("demo"));
         if may_need_demos {
             // Unknown if the compiler is missing, for example.
-            let demo_toolchain = demos::state(options, context.folders.statics.as_deref())?;
-            parts.add(demo_toolchain);
+            let demo_inputs = demos::state(options, context.folders.statics.as_deref())?;
+            parts.add(demo_inputs);
         }
 
         // Unknown if a widget's package is invalid or out of date.
@@ -126,8 +126,8 @@ impl Record {
         Some(Outcome { report, withheld: *withheld, times: Vec::new() })
     }
 
-    /// Takes the list of files that the last build wrote, for staging the next one. [`Self::unchanged_outcome`] needs that
-    /// list, so call it first.
+    /// Takes the list of files that the last build wrote, for staging the next one. [`Self::unchanged_outcome`] needs
+    /// that list, so call it first.
     pub(super) fn take_files(&mut self) -> Manifest {
         std::mem::take(&mut self.last.files)
     }

@@ -30,7 +30,7 @@ pub fn list_demos(options: &BuildOptions, progress: &dyn Progress) -> Result<Dem
 }
 
 /// Returns a demo's manifest with what the author of a script needs: the nodes that a script can name, and the options
-/// that have another default in a script.
+/// that have a different default in a script.
 fn complete_manifest(demo: &Demo) -> Manifest {
     // The stored manifest lacks both, because listing the nodes starts a run. Validation supplies them on request.
     let mut request = Request::new(demo.id());
@@ -57,7 +57,7 @@ pub(super) fn load_demos(
     let mut diagnostics = Vec::new();
     let demos = packs.load(&found.config.packs, options, progress, &mut diagnostics)?;
 
-    // Packs are declared only in `site.toml`, so no other file's error can keep one from loading.
+    // Packs are declared only in `site.toml`, so errors in other configuration files don't affect them.
     let site_toml = options.config.display().to_string();
     for problem in found.diagnostics {
         if problem.severity == Severity::Error && problem.file == site_toml {

@@ -80,7 +80,7 @@ impl Folders {
             canonical_as_far_as_it_exists(&std::path::absolute(out).map_err(Error::io("find", out))?);
         let theme_static = self.theme.as_ref().map(|theme| theme.join("static"));
         for folder in self.statics.iter().chain(&theme_static) {
-            // Everything in a static folder is published, except hidden subfolders. Those may hold the output.
+            // A static folder is copied into the site without its hidden subfolders, so only those may hold the output.
             let publishes_output = folder.canonicalize().is_ok_and(|folder| is_open(&folder, &real_out));
             if publishes_output {
                 return Err(Error::Environment(format!(

@@ -44,8 +44,8 @@ pub fn export_demos(
     let (out, found) = (options.out_dir(), discover(options)?);
 
     // An export replaces the folder, so it must not hold sources, someone else's files, or a whole site.
-    // `Folders::check_output` would also refuse `static/demos`, which is where an export usually belongs: a site publishes
-    // it from there. An export copies no static files, so unlike a build, it can't contain the previous one.
+    // `Folders::check_output` would also refuse `static/demos`, which is where an export usually belongs: a site
+    // publishes it from there. An export copies no static files, so unlike a build, it can't contain the previous one.
     output::refuse_foreign(&out, &[found.folders.content.clone(), options.config.clone()])?;
     // A built site and an export have the same marker.
     let is_earlier_export = out.join(embed::SCRIPT).is_file();

@@ -45,8 +45,8 @@ impl Build<'_> {
 
 /// Corrects the status of the files that are not copied as content, but are published as a logo, style sheet or the like.
 pub(super) fn mark_branding(files: &mut [FileEntry], assets: &BrandAssets, theme: &Theme) {
-    // An asset's URL has the hash of its processed contents, so only processing the assets reveals it. That waits until a
-    // withheld file turns out to be an asset.
+    // An asset's URL has the hash of its processed contents, so only processing the assets reveals it. That is deferred
+    // until a withheld file turns out to be an asset.
     let urls_by_name = LazyCell::new(|| {
         let branding =
             assets.names.values().filter_map(|name| Some((name.clone(), theme.statics.get(name)?.clone())));
@@ -55,7 +55,7 @@ pub(super) fn mark_branding(files: &mut [FileEntry], assets: &BrandAssets, theme
 
     for entry in files.iter_mut().filter(|entry| entry.status == FileStatus::Withheld) {
         let file = Path::new(&entry.file);
-        // Compare the file names before asking the file system, because a repository can have thousands of withheld files.
+        // Compare the file names before resolving the path, because a repository can have thousands of withheld files.
         let asset = assets.names.iter().find(|(source, _)| {
             source.file_name() == file.file_name() && file.canonicalize().is_ok_and(|real| real == **source)
         });

@@ -181,6 +181,7 @@ impl Search<'_> {
         Some(OtherConfig {
             file: self.as_typed(&other.file),
             folder: displayed(&other.root),
+            // Without a configuration of its own, the hint suggests creating a separate site instead.
             bypass: self.is_configured().then(|| bypass(self.options, self.progress.arguments())),
             is_own,
             withholds_all,
@@ -196,8 +197,8 @@ impl Search<'_> {
         !uses_config_in_subfolder && folder == real_path(self.options.root())
     }
 
-    /// Discovers the site whose configuration is in `folder`, as a build of that site would. Returns `None` if the folder
-    /// has no configuration, or if that build wouldn't read it.
+    /// Discovers the site whose configuration is in `folder`, as a build of that site would. Returns `None` if the
+    /// folder has no configuration, or if that build wouldn't read it.
     fn site_in<'a>(&self, folder: &'a Path) -> Option<OtherSite<'a>> {
         let file = self.config_file(folder)?;
 
@@ -208,13 +209,13 @@ impl Search<'_> {
         let is_built_from_parent = is_sibling && is_other_generator;
         let root = if is_built_from_parent { folder.parent()? } else { folder };
 
-        // The other site gets this build's `--drafts`, so that the drafts that the user asked for are no conflict.
+        // The other site inherits `--drafts`, so that the drafts that the user asked for aren't reported as withheld.
         let defaults = BuildOptions::new(self.as_typed(&root.join(SITE_TOML)));
         let mut options = BuildOptions { config_required: false, drafts: self.options.drafts, ..defaults };
         let mut project = discover_leniently(&options);
 
-        // Suppose that `course/site.toml` names a content folder that is gone, and this build reads `course/pages/` without
-        // a configuration. The folder has probably been renamed, so that site's `withhold` must still protect it.
+        // Suppose that `course/site.toml` names a content folder that is gone, and this build reads `course/pages/`
+        // without a configuration. The folder has probably been renamed, so that site's `withhold` must still apply.
         let lacks_content = project.config.content.is_some() && !project.folders.content.exists();
         let may_be_its_content = !self.is_configured() && self.content.parent() == Some(folder);
         if lacks_content && may_be_its_content {
@@ -222,7 +223,7 @@ impl Search<'_> {
             project = discover_leniently(&options);
         }
 
-        // A build from the parent may choose another configuration than `file`, and then says nothing about this one.
+        // A build from the parent may choose a configuration other than `file`, and then says nothing about `file`.
         if is_built_from_parent {
             let reads_file = project.config.project.is_migrated()
                 && project.files.iter().any(|read| real_path(read) == file);
@@ -277,7 +278,7 @@ impl Search<'_> {
     /// of [`Self::select`].
     fn verdicts_for_shared_files(&self, other: &OtherSite<'_>, selected: Option<&Selected>) -> Verdicts {
         // If `--content` names the other site's folder, the author probably meant that site, so everything that it leaves
-        // out counts as withheld. The folder that this build runs in is no other site.
+        // out counts as withheld. This build's own root doesn't count as another site's folder.
         let is_named = self.options.content.is_some()
             && other.folder == self.content
             && other.folder != real_path(self.options.root());

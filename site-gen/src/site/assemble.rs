@@ -70,7 +70,7 @@ impl Site {
         let mut problems = Vec::new();
         site.drop_drafts_and_withheld_snippets(&mut documents, config, &mut problems);
         documents = with_widgets_and_exercises(documents, config, &mut problems);
-        // The 404 page and the summaries are documents, but they don't become entries of `pages`.
+        // The 404 page, and any document that only defines a navigation, don't become entries of `pages`.
         problems.extend(site.take_not_found_page(&mut documents, config));
         let mut navigations = site.take_navigations(&mut documents, config, &mut problems);
 
@@ -319,7 +319,7 @@ impl Site {
         let link_index = links::LinkIndex::of(self, &config.project);
         let targets: Vec<Vec<Target>> =
             parallel::map(&self.pages, |page| links::targets(self, page, config, &link_index));
-        // A move comes from `moved_from` in a page's front matter, and forwards the anchors that another page has lost.
+        // Moves come from `moved_from` in front matter. They forward a page's former anchors and share links.
         let (moves, invalid_moves) = moved_content::read(self, config, &link_index);
         let mut menus = Menus::resolve(self, config, &link_index);
         // Like the menus' diagnostics, those of redirects refer to a configuration file.

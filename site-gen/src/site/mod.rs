@@ -179,7 +179,7 @@ impl Site {
     /// Whether a file didn't become a page because another took its place, as its folder's index or as the 404 page.
     pub(crate) fn is_superseded(&self, file: &str) -> bool {
         let path = SourcePath::new(file);
-        // If a folder has both `index.md` and `README.md`, both map to its index page, which shows only one.
+        // If a folder has both `index.md` and `README.md`, both may map to its index page, which shows only one.
         if let Some(page) = self.page_data.by_source.get(&path) {
             return self.pages[*page].file() != file;
         }
@@ -231,7 +231,7 @@ impl Site {
         self.page_data.by_place.get(&format!("{}{rest}", below(home))).copied()
     }
 
-    /// Returns the same page in the default language. A single-language site has no originals.
+    /// Returns the same page in the default language, or `None` if there is none or the site has only one language.
     #[must_use]
     pub fn original(&self, page: &Page) -> Option<PageIndex> {
         self.translation(page, &self.default_language_root).filter(|_| !self.homes.is_empty())
