@@ -35,6 +35,11 @@ impl Suggestion {
         !self.names_setting() && self.text.contains("Replay")
     }
 
+    /// Whether the reader follows it in another guided run, rather than in free play.
+    fn repeats_guided_run(&self) -> bool {
+        self.names_setting() || self.asks_for_replay()
+    }
+
     /// Whether the reader follows it from the start of the scenario, rather than from the end of its guided run.
     fn asks_for_new_run(&self) -> bool {
         self.text.starts_with("In a new run")
@@ -52,8 +57,8 @@ impl Player {
 
     /// The suggestion, if a guided run has ended with the settings that it was written for.
     pub(super) fn offered_suggestion(&self) -> Option<Suggestion> {
-        (self.phase() == Phase::Answered && guided::changed_options(self).is_empty())
-            .then(|| self.suggestion())?
+        let is_offered = self.phase() == Phase::Answered && guided::changed_options(self).is_empty();
+        if is_offered { self.suggestion() } else { None }
     }
 
     /// The suggestion that the reader is following, if its settings are shown below the scene.
@@ -66,9 +71,10 @@ impl Player {
     pub(super) fn current_challenge(&self) -> Option<&Suggestion> {
         let suggestion = self.page.suggestion.as_ref()?;
         let applies = match self.phase() {
-            Phase::Asking | Phase::Guided => suggestion.names_setting() || suggestion.asks_for_replay(),
+            Phase::Asking | Phase::Guided => suggestion.repeats_guided_run(),
+            // A replay is complete at the end of the run, but a setting can be changed again.
             Phase::Answered => suggestion.names_setting(),
-            Phase::Free => !suggestion.names_setting() && !suggestion.asks_for_replay(),
+            Phase::Free => !suggestion.repeats_guided_run(),
             Phase::Mission | Phase::Recorded | Phase::Example | Phase::Showcase => false,
         };
         applies.then_some(suggestion)
@@ -83,9 +89,8 @@ impl Player {
         let is_same_scenario = next.scenario() == self.run.scenario();
         let is_restart = *settings == self.settings;
         self.page.suggestion.take_if(|suggestion| {
-            let is_replayed = suggestion.names_setting() || suggestion.asks_for_replay();
-            let still_applies =
-                (is_same_scenario && is_replayed) || (is_restart && suggestion.asks_for_new_run());
+            let still_applies = (is_same_scenario && suggestion.repeats_guided_run())
+                || (is_restart && suggestion.asks_for_new_run());
             !still_applies
         })
     }
@@ -104,7 +109,7 @@ impl Player {
         } else {
             if suggestion.asks_for_new_run() {
                 self.reopen(self.settings.clone());
-                self.mode.choose(&self.run, None);
+                self.withdraw_prediction();
             }
             self.run.intervene(self.shown_time().tick(), Intervention::TakeOver);
             self.playback.unpause();
@@ -121,11 +126,13 @@ impl Player {
         if !self.reopen(settings) {
             return;
         }
-        self.mode.choose(&self.run, None);
+        self.withdraw_prediction();
+        // The Lab needs exact timing, so it never plays automatically.
         if !self.panels.lab {
             self.playback.play();
         }
 
+        // A restart with the same settings keeps the earlier outcome, if there is one.
         let is_first_replay =
             self.experiment().is_some_and(|experiment| experiment.earlier_outcome.is_none());
         if self.settings != previous || is_first_replay {
@@ -158,6 +165,8 @@ impl Player {
             fits_options && fits_start
         });
 
+        // A link doesn't record the earlier outcome. Use that of the scenario's own options or, if only the seed has
+        // changed, that of the page's seed.
         if !changed.is_empty() {
             self.compare_outcome_with(&self.original_settings());
         } else if self.settings.seed != self.page.settings.seed
@@ -191,6 +200,7 @@ fn outcome(mut run: DemoRun, question: &str) -> Option<String> {
     guided::describe_outcome(&run, question)
 }
 
+/// Whether a word other than the first starts with “seed”, as in “Try other seeds”.
 fn names_seed(text: &str) -> bool {
     text.contains(" seed")
 }
@@ -241,6 +251,7 @@ pub(crate) fn ineffective_change(figure: &dyn Figure, settings: &Settings) -> Op
         if values.is_empty() {
             values = spec.kind.others(current);
         }
+        // Combine each variant so far with each value of this option.
         for variant in std::mem::take(&mut variants) {
             variants.extend(values.iter().map(|value| variant.with_option(spec.name, value.clone())));
         }

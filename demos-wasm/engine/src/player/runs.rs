@@ -1,4 +1,13 @@
 //! Replaces the current run with another, and keeps earlier runs so that the reader can return to them.
+//!
+//! Each of these methods builds on the previous one:
+//!
+//! - `begin` switches to a run that is already open.
+//! - `reopen` opens a run in its scenario's own mode, such as a guided run or a mission.
+//! - `restart_free_play` reopens, and then cancels the scenario's cues.
+//!
+//! `restart` reopens a run in the way that keeps the reader in free play or in an experiment. If the settings are invalid,
+//! `reopen` and its callers keep the current run and show a notice, so a caller with nothing more to do ignores the result.
 
 use std::mem::replace;
 
@@ -34,45 +43,68 @@ pub(super) fn has_actions(run: &DemoRun) -> bool {
 impl Player {
     /// Executes a command that restarts the run or opens another. `value` is the text of the command's form field.
     pub(super) fn open(&mut self, open: Open<'_>, value: &str) -> PageRequest {
-        // These commands ask for another lesson, which the suggestion's settings must not affect.
-        if matches!(open, Open::Scenario | Open::GuidedRun | Open::FreePlay | Open::Mission(_)) {
+        // Leaving a suggestion restores the options that it changed, so it comes before `self.settings` is read.
+        let opens_another_lesson =
+            matches!(open, Open::Scenario | Open::GuidedRun | Open::FreePlay | Open::Mission(_));
+        if opens_another_lesson {
             self.leave_suggestion();
         }
 
-        let seeded = |seed| Settings { seed, ..self.settings.clone() };
+        let with_seed = |seed| Settings { seed, ..self.settings.clone() };
         let next_seed = self.settings.seed.wrapping_add(1);
         match open {
+            // These restart what the reader is doing: free play stays free play.
             Open::Reset => self.restart(self.settings.clone()),
-            Open::NewSeed => self.restart(seeded(next_seed)),
-            Open::Again => {
-                self.reopen(seeded(next_seed));
-                self.mode.choose(&self.run, None);
-            }
+            Open::NewSeed => self.restart(with_seed(next_seed)),
             Open::Seed => match value.parse() {
-                Ok(seed) => self.restart(seeded(seed)),
+                Ok(seed) => self.restart(with_seed(seed)),
                 Err(_) => self.say("The seed must be an integer from 0 to 18446744073709551615."),
             },
-            Open::Scenario => _ = self.reopen(self.settings.with_scenario(value)),
             Open::Option(name) => self.restart(self.settings_with(name, value)),
-            Open::Vary(name) => self.vary(self.settings_with(name, value)),
-            // Start from the default settings, because a mission defines its own option values.
-            Open::Mission(id) => _ = self.reopen(Settings::default().with_scenario(id)),
-            Open::Solution => self.show_solution(),
-            Open::Suggestion => self.try_suggestion(),
-            Open::FreePlay => self.continue_or_enter_free_play(),
             Open::StartOver if self.run.mission().is_some() => self.restart(self.settings.clone()),
-            Open::RestartFreePlay | Open::StartOver => _ = self.restart_free_play(self.automatic_settings()),
+
+            // These lead to free play.
+            Open::StartOver | Open::RestartFreePlay => _ = self.restart_free_play(self.automatic_settings()),
+            Open::Vary(name) => self.vary(self.settings_with(name, value)),
+            Open::FreePlay => self.continue_or_enter_free_play(),
+
+            // These open a lesson, or its next part.
+            Open::Again => {
+                self.reopen(with_seed(next_seed));
+                self.withdraw_prediction();
+            }
+            Open::Scenario => _ = self.reopen(self.settings.with_scenario(value)),
             Open::GuidedRun => {
+                // Otherwise, the reader's comparison would carry over to the author's run.
                 self.comparison = None;
                 self.input.selection = Selection::None;
                 self.open_authors_run();
             }
-            Open::Import => self.import(value),
-            Open::EarlierRun(index) if index < self.earlier_runs.len() => self.return_to(index),
-            Open::EarlierRun(_) => {}
-        }
+            Open::Suggestion => self.try_suggestion(),
+            Open::Mission(id) => {
+                // Start from the default settings, because a mission defines its own option values.
+                self.reopen(Settings::default().with_scenario(id));
+                return PageRequest::Look;
+            }
+            Open::Solution => {
+                self.show_solution();
+                return PageRequest::Look;
+            }
 
-        if matches!(open, Open::Mission(_) | Open::Solution) { PageRequest::Look } else { PageRequest::None }
+            // These restore a run that was played before.
+            Open::Import => self.import(value),
+            Open::EarlierRun(index) => {
+                // A program can send any index.
+                if index < self.earlier_runs.len() {
+                    self.return_to(index);
+                }
+            }
+        }
+        PageRequest::None
+    }
+
+    pub(super) fn withdraw_prediction(&mut self) {
+        self.mode.choose(&self.run, None);
     }
 
     /// Opens the page's saved run or script, or else the guided run. A saved run comes first, because its link also restores its
@@ -85,6 +117,7 @@ impl Player {
             self.start_example(example);
         } else {
             self.reopen(self.settings_to_return_to());
+            // The author chose the comparison for the page's scenario, and the reader may be returning to another.
             if let Some(text) = &self.page.comparison
                 && self.settings.scenario == self.page.settings.scenario
             {
@@ -93,7 +126,8 @@ impl Player {
         }
     }
 
-    /// The current settings, without manual elections.
+    /// The current settings, but in the demo's scenario for free play if this run has manual elections, which only a script
+    /// or the reader starts.
     pub(super) fn automatic_settings(&self) -> Settings {
         match self.figure.free_play() {
             Some(scenario) if self.run.has_manual_elections() => self.settings.with_scenario(scenario),
@@ -107,6 +141,7 @@ impl Player {
         let value = match (kind, value.parse()) {
             (Some(OptionKind::Integer { .. }), Ok(number)) => Value::Integer(number),
             (Some(OptionKind::Flag { .. }), _) => Value::Flag(value == "true"),
+            // A choice is text. So is a malformed number, which opening the run then rejects with a notice.
             _ => Value::Text(value.to_owned()),
         };
         self.settings.with_option(name, value)
@@ -168,6 +203,7 @@ impl Player {
         }
 
         self.take_over(Box::new(FreePlay { guided }));
+        // Taking over has started the clock. Stop it, and keep the reader's next action from starting it.
         if was_paused {
             self.playback.stop();
             self.playback.pause();
@@ -260,7 +296,8 @@ impl Player {
     fn show_solution(&mut self) {
         let Some(mission) = self.run.mission() else { return };
         // The solution's link replaces the mode, so first take the challenger's score from it.
-        let mode = Mission::of_link(&self.mode.link_fields(), true);
+        let is_solution_shown = true;
+        let mode = Mission::of_link(&self.mode.link_fields(), is_solution_shown);
 
         if let Solution::Run(state) = mission.solution {
             let version = self.figure.version();
@@ -277,9 +314,11 @@ impl Player {
         self.mode = mode;
     }
 
-    /// Restarts with these settings, staying in free play if the player is in that mode. An experiment plays at once.
+    /// Restarts with these settings, staying in free play if the player is in that mode. An example also
+    /// restarts as free play. An experiment plays at once.
     fn restart(&mut self, settings: Settings) {
-        if self.mode.guided_settings().is_some() {
+        let has_left_guided_run = self.mode.guided_settings().is_some();
+        if has_left_guided_run {
             self.restart_free_play(settings);
         } else if self.experiment().is_some() {
             self.replay_with(settings);
@@ -301,8 +340,10 @@ impl Player {
     /// Makes `run` the current run, and resets the playback and input state. Every switch to another run uses this
     /// method.
     pub(super) fn begin(&mut self, run: DemoRun, settings: Settings) {
+        // These need both the current run and the next one, so they come before the switch.
         let suggestion = self.end_suggestion_before(&run, &settings);
         let comparison = self.comparison.take().map(|comparison| (comparison, self.run.values().clone()));
+        // A mission that starts again keeps its challenger's score.
         let mode = match self.mode.restarted() {
             Some(mode) if self.run.scenario() == run.scenario() => mode,
             _ => mode::initial(&run),
@@ -356,6 +397,11 @@ impl Player {
 
     /// Rewrites a scenario's refusal of an option with the title and the labels that readers see. Returns `None` for
     /// any other error.
+    ///
+    /// ```text
+    /// `split` can't be played with `wait = false` (hint: it needs `wait = true`; …)
+    /// “Split brain” can't be played with “Commit wait” set to off. It needs “Commit wait” set to on; …
+    /// ```
     ///
     /// This parses the text of `Values::check_requirements`, because the error arrives through the public `Figure`
     /// trait, and a new field in [`SettingsError`] would break code that constructs one.
