@@ -157,6 +157,7 @@ commands! {
         /// Continues a showcase as free play.
         "all-controls" => AllControls,
         "share" => Share,
+        /// Copies a link that challenges another reader to this mission.
         "challenge" => Challenge,
         "download" => Download,
     }
@@ -181,6 +182,7 @@ commands! {
         "scenario" => Scenario,
         "option" => Option(name: &'a str),
         "mission" => Mission(id: &'a str),
+        /// Plays the mission's solution.
         "show" => Solution,
         "free-play" => FreePlay,
         /// Restarts free play, with automatic elections.
@@ -193,6 +195,7 @@ commands! {
         "vary" => Vary(name: &'a str),
         /// Leaves free play and returns to the author's run, or else to the guided run.
         "guided-run" => GuidedRun,
+        /// Opens the link or trace that the reader pasted.
         "import" => Import,
         "return" => EarlierRun(index: usize),
     }
@@ -265,8 +268,16 @@ fn parse_with<'a>(
     parse: fn(&mut std::str::Split<'a, char>) -> Option<Command<'a>>,
 ) -> Option<Command<'a>> {
     let mut words = text.strip_prefix(verb)?.split(':');
-    words.next().filter(|rest| rest.is_empty())?;
-    parse(&mut words).filter(|_| words.all(str::is_empty))
+    // `player` starts with `play`, but is another word.
+    let rest_of_verb = words.next()?;
+    if !rest_of_verb.is_empty() {
+        return None;
+    }
+
+    let command = parse(&mut words)?;
+    // Trailing colons are allowed.
+    let has_extra_argument = words.any(|word| !word.is_empty());
+    if has_extra_argument { None } else { Some(command) }
 }
 
 fn write_words(verb: &str, arguments: &[&str], formatter: &mut Formatter<'_>) -> fmt::Result {
@@ -300,6 +311,7 @@ const INTERVENTIONS: [(&str, &str); 22] = [
     ("resume", "a"),
 ];
 
+/// Parses a command by rewriting it in the syntax of links: `cut:1:2` becomes `x1-2`.
 pub(super) fn parse_intervention(text: &str) -> Option<Intervention> {
     let (verb, arguments) = text.split_once(':').unwrap_or((text, ""));
     let (_, letter) = INTERVENTIONS.iter().find(|(known, _)| *known == verb)?;

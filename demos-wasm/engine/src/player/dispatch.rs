@@ -19,14 +19,18 @@ impl Player {
     /// Executes a command. `value` is the value of the form field that sent it, if any. An invalid command shows a notice,
     /// and leaves the run as it is.
     pub fn handle(&mut self, command: &str, value: &str) -> PageRequest {
-        let request = Command::parse(command).and_then(|command| match self.mode.translate(command) {
-            Some(command) => self.execute(command, value),
-            None => Some(PageRequest::None),
-        });
-        if request.is_none() && !command.is_empty() {
+        if let Some(parsed) = Command::parse(command) {
+            // A command that the mode ignores is still valid, so it gets no notice.
+            let Some(translated) = self.mode.translate(parsed) else { return PageRequest::None };
+            if let Some(request) = self.execute(translated, value) {
+                return request;
+            }
+        }
+
+        if !command.is_empty() {
             self.say(&format!("The player doesn’t understand the command “{command}”."));
         }
-        request.unwrap_or(PageRequest::None)
+        PageRequest::None
     }
 
     /// Handles a key press while the demo has the focus. Returns `None` if the page should handle the key instead.
@@ -73,6 +77,7 @@ impl Player {
             "c" => Action::CrashOrRestart(selected?).into(),
             "i" => Action::Isolate(selected?).into(),
             "m" => Action::SwitchSides(selected?).into(),
+            // A digit selects the server with that number.
             _ => {
                 let server = NodeId::parse_word(key).filter(|id| id.index() < self.run.nodes())?;
                 Action::PickNode(server).into()
@@ -95,6 +100,7 @@ impl Player {
         }
         self.playback.release_pointer();
 
+        // Close the menu now, so that `update_menu` can tell whether the command has opened one.
         let before = Before {
             menu: self.input.menu.take(),
             selection: self.input.selection,
@@ -152,16 +158,22 @@ impl Player {
         if let Command::Action(_) | Command::Intervene(_) | Command::Edit(_) = command {
             self.resume();
         }
+        // A showcase limits the time for which an action disables its main button.
         if self.run.is_showcase {
             self.plan_speedup();
         }
     }
 
     fn dispatch(&mut self, command: Command<'_>, value: &str) -> Option<PageRequest> {
+        // Any command other than typing ends a series of keystrokes that is undone as one.
         let last_edited_node = self.input.last_edited_node.take();
         match command {
-            Command::Transport(transport) if self.step_in_ending(transport) => {}
-            Command::Transport(transport) => self.transport(transport, value)?,
+            Command::Transport(transport) => {
+                let has_stepped_in_ending = self.step_in_ending(transport);
+                if !has_stepped_in_ending {
+                    self.transport(transport, value)?;
+                }
+            }
             Command::Intervene(what) => self.intervene(what),
             Command::Action(action) => self.act(action, value)?,
             Command::Select(select) => self.select(select, value),
@@ -229,6 +241,7 @@ impl Player {
             Select::Event(step) if self.input.event == Some(step) => self.input.event = None,
             Select::Event(step) => {
                 self.input.event = Some(step);
+                // Steps count from 0, so position `step + 1` is the first at which this one has happened.
                 if step < self.run.records().len() {
                     self.transport(Transport::GoTo(step + 1), "");
                 }

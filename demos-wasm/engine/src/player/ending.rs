@@ -33,8 +33,13 @@ impl Player {
     pub(super) fn step_in_ending(&mut self, transport: Transport) -> bool {
         use Transport::{Back, Continue, Next, PlayOrPause, Previous};
 
-        self.input.has_read_outcome = match (self.ending(), transport) {
-            _ if self.playback.is_playing() => return false,
+        let ending = self.ending();
+        if self.playback.is_playing() {
+            return false;
+        }
+
+        // Moving forward from the outcome shows the conclusion, and moving back from there shows the outcome again.
+        self.input.has_read_outcome = match (ending, transport) {
             (Ending::Outcome, PlayOrPause | Continue | Next) => true,
             (Ending::Conclusion, Back | Previous) => false,
             _ => return false,

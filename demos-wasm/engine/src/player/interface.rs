@@ -198,7 +198,11 @@ impl Widget for Player {
 
     fn checkpoint(&self) -> usize {
         let is_free = Self::phase(self) == Phase::Free;
-        self.episode().filter(|it| is_free && !it.is_open()).map_or(0, |it| it.latest_beat)
+        match self.episode() {
+            // In free play, an outcome is an episode that has ended. The step of its last beat identifies it.
+            Some(episode) if is_free && !episode.is_open() => episode.latest_beat,
+            _ => 0,
+        }
     }
 
     fn set_arrangement(&mut self, arrangement: Arrangement) {

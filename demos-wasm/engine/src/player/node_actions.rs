@@ -39,6 +39,7 @@ impl Player {
         let is_running = is_up && !run.is_paused(id);
         let mut actions = Vec::new();
         let mut add = |group, command, label: &str| {
+            // Replace IDs such as `S1` with the demo's names for its nodes.
             let label = self.figure.names().put(label.to_owned());
             let is_enabled = match group {
                 Group::Disk => !is_up,
@@ -60,7 +61,8 @@ impl Player {
             (FaultTool::PowerFailure, is_up),
             (FaultTool::Timeout, is_running),
         ] {
-            if let ((Some(what), label), true) = (fault.on_node(run, id), is_possible) {
+            let (intervention, label) = fault.on_node(run, id);
+            if is_possible && let Some(what) = intervention {
                 add(Group::Fault(fault), what.into(), label);
             }
         }
@@ -98,11 +100,14 @@ impl Player {
         }
 
         let wires = self.run.layout(self.shown_time(), Arrangement::Wide)?.wires;
+        // A client belongs to the server if it has a wire, and all its wires lead there.
         let is_own = |client: &NodeId| {
             let mut ends = wires.iter().filter(|(a, b)| a == client || b == client).peekable();
             ends.peek().is_some() && ends.all(|(a, b)| *a == server || *b == server)
         };
         let mut own = self.nodes().filter(|id| id.is_client()).filter(is_own);
-        own.next().filter(|_| own.next().is_none())
+        let client = own.next()?;
+        let is_only_one = own.next().is_none();
+        if is_only_one { Some(client) } else { None }
     }
 }

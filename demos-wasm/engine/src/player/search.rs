@@ -55,6 +55,7 @@ impl Player {
     fn closest_hint(&self, rule: &str) -> Option<&'static Hint> {
         let is_current = |(name, value): &&(&str, i64)| self.run.values().find(name) == Some(*value);
         let hints = self.figure.hints().iter().filter(|hint| hint.rule == rule);
+        // Among equals, `min_by_key` returns the first, and `max_by_key` the last.
         hints.min_by_key(|hint| Reverse(hint.options.iter().filter(is_current).count()))
     }
 
@@ -121,7 +122,9 @@ impl Player {
 
     /// Returns the rule that the search disabled, if the current run is that search's counterexample.
     pub(super) fn disabled_rule(&self) -> Option<&'static str> {
-        let (rule, _) = self.search.as_ref().filter(|_| self.mode.is_recorded())?;
-        (self.run.values().find(rule) == Some(0)).then_some(*rule)
+        let (rule, _) = self.search.as_ref()?;
+        // A rule is a flag, whose value is 0 when it is off. A search for a stall may have an empty rule, which has no value.
+        let is_counterexample = self.mode.is_recorded() && self.run.values().find(rule) == Some(0);
+        if is_counterexample { Some(rule) } else { None }
     }
 }

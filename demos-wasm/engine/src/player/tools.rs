@@ -144,12 +144,16 @@ impl Player {
     fn pick_request(&mut self, request: CommandId) {
         let tool = Tool::Request(request);
         let accepting = nodes_accepting(&self.run, request);
-        match (self.selected_node(), &accepting[..]) {
-            (Some(selected), _) if accepting.contains(&selected) => self.apply_to_node(tool, selected),
-            // No node accepts it, so let the selected one explain why.
-            (Some(selected), []) => self.apply_to_node(tool, selected),
-            (_, &[only]) => self.apply_to_node(tool, only),
-            _ => self.await_target(tool),
+
+        // If no node accepts the request, let the selected one explain why.
+        if let Some(selected) = self.selected_node()
+            && (accepting.contains(&selected) || accepting.is_empty())
+        {
+            self.apply_to_node(tool, selected);
+        } else if let [only] = accepting[..] {
+            self.apply_to_node(tool, only);
+        } else {
+            self.await_target(tool);
         }
     }
 
@@ -192,10 +196,9 @@ impl Player {
     /// Applies the Partition tool to a link, or selects the link.
     pub(super) fn pick_link(&mut self, a: NodeId, b: NodeId) {
         let roster = self.run.roster();
-        if roster.has(a)
-            && roster.has(b)
-            && self.input.tool.take_if(|tool| *tool == Tool::Fault(FaultTool::Partition)).is_some()
-        {
+        let is_cutting = self.input.tool == Some(Tool::Fault(FaultTool::Partition));
+        if is_cutting && roster.has(a) && roster.has(b) {
+            self.input.tool = None;
             self.cut_or_restore(a, b);
             // Unlike selecting a node, selecting a link is not among the commands after which playback resumes.
             return self.resume();
@@ -252,6 +255,7 @@ impl Player {
         }
     }
 
+    /// Restores a link that is cut in both directions. Cuts any other, including one that works in only one direction.
     fn cut_or_restore(&mut self, a: NodeId, b: NodeId) {
         let is_up = self.run.links().get(a, b).up || self.run.links().get(b, a).up;
         self.both_ways(if is_up { Intervention::Cut } else { Intervention::Mend }, a, b);

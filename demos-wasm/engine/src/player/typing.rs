@@ -46,9 +46,11 @@ impl Player {
             self.send_typing(id, Typing::Value { value: &without_selection, caret: start, is_new: true });
             self.send_typing(id, typing(false));
         } else {
-            // A change of several characters, such as a paste, is undone separately from earlier typing.
+            // A change of several characters, such as a paste, is undone separately from earlier typing. These requests are
+            // only counted, not sent.
             let (requests, _) = self.run.on_text_input(id, typing(false));
-            self.send_typing(id, typing(requests.len() > 1 || !continues_typing));
+            let starts_undo_step = requests.len() > 1 || !continues_typing;
+            self.send_typing(id, typing(starts_undo_step));
         }
 
         self.input.last_edited_node = Some(id);
