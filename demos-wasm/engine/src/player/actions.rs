@@ -17,7 +17,7 @@ const REFUSAL_LIFETIME: RealTime = RealTime::from_millis(3_000);
 pub(super) const SEPARATED: u8 = 1;
 
 /// A preset partition: its name, and a function that maps a server's index and the number of servers to that server's
-/// group.
+/// group. Clients stay in group 0, which is also the majority.
 type Preset = (&'static str, fn(usize, usize) -> usize);
 
 pub(super) const PRESETS: [Preset; 4] = [
@@ -98,6 +98,7 @@ impl Player {
     /// takes control of it, which cancels its remaining cues.
     pub(super) fn try_intervene(&mut self, intervention: Intervention) -> bool {
         let at = self.shown_time().tick();
+        // Leaving an example changes the mode, so it comes before the mode is read.
         self.leave_example_for(at, intervention);
 
         let must_take_over = self.run.is_guided() || (self.mode.is_recorded() && self.run.follows_script());
@@ -182,8 +183,9 @@ impl Player {
             self.both_ways(Intervention::Mend, id, *other);
         }
 
+        // Separate the node and its new group from the nodes of its old group.
         let roster = self.run.roster();
-        let mut groups = Partition::alone(roster.position(id));
+        let mut groups = Partition::default().with(roster.position(id), SEPARATED);
         for other in &others {
             groups = groups.with(roster.position(*other), SEPARATED);
         }
@@ -229,6 +231,7 @@ impl Player {
         }
     }
 
+    /// Moves the node at this position in the roster to a group of the Lab's partition. `None` selects the next group.
     pub(super) fn assign_group(&mut self, position: usize, group: Option<u8>) {
         let next = (self.input.groups.of(position) + 1) % Groups::COUNT;
         self.input.groups = self.input.groups.with(position, group.unwrap_or(next));
@@ -281,6 +284,7 @@ impl Player {
         // Acting at an earlier position, or switching branches, may have removed the interventions of an undo point.
         self.input.undo_points.retain(|point| *point < count);
         let index = match self.input.undo_points.pop().or(count.checked_sub(1)) {
+            // A run can have an intervention but no action, because entering free play is not one.
             Some(index) if self.can_undo() => index,
             _ => return self.say("There is nothing to undo."),
         };
@@ -318,6 +322,7 @@ impl Player {
     fn reconnect(&mut self, id: NodeId) {
         let view = &self.run.view;
         let links = self.run.links();
+        // Healing the network leaves a node in `switched_off`, so check its links too.
         let is_off = |other: &NodeId| view.switched_off.contains(other) && links.is_isolated(*other);
         let peers: Vec<NodeId> = self.nodes().filter(|other| *other != id && !is_off(other)).collect();
 

@@ -134,7 +134,8 @@ impl Comparison {
 
     /// Plays both runs ahead until they diverge or the look-ahead limit is reached.
     fn look_ahead(&mut self, first: &DemoRun) {
-        // Ignore interventions that come well after a known difference, because they can't affect it.
+        // Ignore interventions that come well after a known difference, because they can't affect it. The margin is the
+        // one that `check_next_steps` waits for before it reports a difference.
         let time_limit = self.difference.as_ref().map_or(u64::MAX, |found| found.at.0 + 2 * TIME_TOLERANCE);
         let relevant_count = |run: &DemoRun| {
             run.interventions().partition_point(|intervention| intervention.at.0 <= time_limit)
@@ -149,7 +150,7 @@ impl Comparison {
         }
 
         // Round the limit to a multiple of `AHEAD`, so that opening a link to this position finds the same difference
-        // as playing up to it.
+        // as playing up to it. The division rounds down, so it takes two more multiples to look at least `AHEAD` steps ahead.
         let step_limit = (first.position() / AHEAD + 2) * AHEAD;
         while self.difference.is_none() && self.examined < step_limit {
             self.check_next_steps();
@@ -202,7 +203,8 @@ fn known_before(run: &DemoRun) -> u64 {
     run.next_at().map_or(u64::MAX, |next| next.0)
 }
 
-/// Returns the first significant event in `ours` after `since` that has no counterpart in `theirs`.
+/// Returns the first significant event in `ours` after `since` that has no counterpart in `theirs`. A counterpart
+/// occurs within [`TIME_TOLERANCE`] on the same node, has the same sentence, and agrees on whether there is a violation.
 fn only_in<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option<&'run Record> {
     let has_match = |our: &Record| {
         let first = theirs.partition_point(|their| their.at.0 + TIME_TOLERANCE < our.at.0);
@@ -229,6 +231,7 @@ fn describe(run: &DemoRun, event: Option<&Record>, other: Option<&Record>, at: T
         // The event is the same in both runs, and the only difference is whether it violates an invariant.
         None if is_shared => "No invariant is violated.".to_owned(),
         None => event.sentence.clone(),
+        // The last argument adds the violation's evidence, which takes the place of the shared sentence.
         Some(violation) if is_shared => run.describe_violation(violation, LAB_NOUN, true),
         Some(violation) => {
             format!("{} {}", event.sentence, run.describe_violation(violation, LAB_NOUN, false))
@@ -316,6 +319,7 @@ impl Player {
             Some(value) if !is_flag => vec![parse_value(value)],
             _ => option.kind.others(self.run.values().get(name)),
         };
+        // Opening a comparison clears the notice, so a refusal remains only if every candidate is refused.
         for candidate in candidates {
             match self.open_comparison(option, candidate) {
                 Ok(()) => break,
@@ -368,7 +372,7 @@ impl Player {
         }
     }
 
-    /// Whether the reader has added no intervention since opening the comparison.
+    /// Whether the reader has added no intervention since opening the comparison. They may have removed some.
     pub(super) fn can_undo_comparison(&self) -> bool {
         let came_from = self.comparison.as_ref().and_then(|comparison| comparison.previous_place.as_ref());
         came_from.is_some_and(|place| place.interventions.starts_with(self.run.interventions()))

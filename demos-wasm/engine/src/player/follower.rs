@@ -54,6 +54,7 @@ impl Follower {
 
         // An action that doesn't apply here, such as dropping a message that was never sent, is skipped.
         self.run.intervene(at, intervention.what);
+        // The intervention replaces this run's later events, so they must be compared again.
         self.same = self.same.min(intervention.step);
         self.followed.push(*intervention);
     }
@@ -67,6 +68,8 @@ impl Follower {
         }
 
         let is_same = self.extend_common_prefix(first) >= position;
+        // Several steps can share an instant. While the runs are identical, `position` says how many of those at `time` have
+        // happened. Once they differ, it means nothing in this run, which plays them all.
         let has_happened = |at: Tick| if is_same { at.time() < time } else { at.time() <= time };
         // Jump as far as the recorded events reach, and then play the rest.
         let known = self.run.records().partition_point(|record| has_happened(record.at));

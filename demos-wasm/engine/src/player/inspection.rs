@@ -32,6 +32,7 @@ pub(crate) fn inspect(
 ) -> Result<Inspection, SettingsError> {
     let mut player = Player::new(figure, "", settings.clone(), None)?;
     if let Some(saved) = saved {
+        // The fragment of a saved run is `run:ELEMENT:STATE`, and this player's element ID is empty.
         player.restore(&format!("run::{saved}"));
     }
 
@@ -79,6 +80,7 @@ fn inspect_run(
 
 /// Describes the first difference between two runs that were played to the same position.
 fn difference(one: &DemoRun, other: &DemoRun) -> Option<String> {
+    // The digest is a hash of the state after the step, which can differ even if the event looks the same.
     let step = |run: &'_ DemoRun, index: usize| {
         let record = run.records().get(index)?;
         Some((

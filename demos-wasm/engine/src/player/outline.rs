@@ -106,6 +106,7 @@ fn main_requests(
     };
 
     let candidates = offers.iter().filter(|offer| is_needed(offer) || is_main(offer));
+    // `false` sorts first, so the order is: needed, then as declared, then the most often offered.
     let mut chosen =
         in_order(candidates, |offer| (!is_needed(offer), declared_index(offer), Reverse(offer.count)));
 
@@ -165,6 +166,7 @@ impl Outline {
         let room = if current.mission().is_some() { REQUESTS_MAX } else { declared.len().max(REQUESTS_MAX) };
 
         run.seek(run.opening());
+        // Lay out the scene as in free play, because it has its buttons only while it shows controls.
         run.view.shows_controls = true;
         let layout = run.layout(run.now().time(), Arrangement::Wide);
         let selection_hint = layout.as_ref().and_then(|layout| layout.selection_hint);

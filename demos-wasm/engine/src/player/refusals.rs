@@ -124,6 +124,7 @@ fn latest_attempt(run: &DemoRun) -> Option<Vec<&MessageRecord>> {
         _ => None,
     })?;
 
+    // Messages are in the order of `sent_by`, which is the step that sent them.
     let sent_before = |position| run.flights().partition_point(|flight| flight.sent_by < position);
     let since_request = &run.flights()[sent_before(requested_at)..sent_before(position)];
     let last = since_request.iter().rfind(|flight| flight.from == client)?;

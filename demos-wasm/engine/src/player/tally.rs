@@ -50,6 +50,7 @@ impl Tally {
 
         let mut tally = Self::default();
         for series in run.interventions().chunk_by(is_one_partition) {
+            // Every intervention is a series of its own, except for the cuts of one partition.
             let kind = if let [single] = series { Kind::of(single.what) } else { Some(Kind::Partition) };
             if let Some(kind) = kind {
                 tally.0[kind as usize] += 1;
