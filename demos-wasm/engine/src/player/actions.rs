@@ -17,7 +17,7 @@ const REFUSAL_LIFETIME: RealTime = RealTime::from_millis(3_000);
 pub(super) const SEPARATED: u8 = 1;
 
 /// A preset partition: its name, and a function that maps a server's index and the number of servers to that server's
-/// group. Clients stay in group 0, which is also the majority.
+/// group. Clients stay in group 0.
 type Preset = (&'static str, fn(usize, usize) -> usize);
 
 pub(super) const PRESETS: [Preset; 4] = [

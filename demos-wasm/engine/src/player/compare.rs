@@ -150,7 +150,7 @@ impl Comparison {
         }
 
         // Round the limit to a multiple of `AHEAD`, so that opening a link to this position finds the same difference
-        // as playing up to it. The division rounds down, so it takes two more multiples to look at least `AHEAD` steps ahead.
+        // as playing up to it. The division rounds down, so add 2 to look at least `AHEAD` steps ahead.
         let step_limit = (first.position() / AHEAD + 2) * AHEAD;
         while self.difference.is_none() && self.examined < step_limit {
             self.check_next_steps();
@@ -204,7 +204,8 @@ fn known_before(run: &DemoRun) -> u64 {
 }
 
 /// Returns the first significant event in `ours` after `since` that has no counterpart in `theirs`. A counterpart
-/// occurs within [`TIME_TOLERANCE`] on the same node, has the same sentence, and agrees on whether there is a violation.
+/// occurs within [`TIME_TOLERANCE`] on the same node, has the same sentence, and agrees on whether there is a
+/// violation.
 fn only_in<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option<&'run Record> {
     let has_match = |our: &Record| {
         let first = theirs.partition_point(|their| their.at.0 + TIME_TOLERANCE < our.at.0);

@@ -68,8 +68,8 @@ impl Follower {
         }
 
         let is_same = self.extend_common_prefix(first) >= position;
-        // Several steps can share an instant. While the runs are identical, `position` says how many of those at `time` have
-        // happened. Once they differ, it means nothing in this run, which plays them all.
+        // Several steps can share an instant. While the runs are identical, `position` selects among the steps at
+        // `time`. Once they differ, their positions don't correspond, so this run plays all of those steps.
         let has_happened = |at: Tick| if is_same { at.time() < time } else { at.time() <= time };
         // Jump as far as the recorded events reach, and then play the rest.
         let known = self.run.records().partition_point(|record| has_happened(record.at));

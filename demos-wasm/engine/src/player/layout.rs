@@ -4,7 +4,7 @@
 ///
 /// A style sheet could find the same with `:has()`, but then browsers would restyle the player whenever the scene changes.
 pub(crate) fn layout_attribute(region: &str, html: &str) -> Option<(&'static str, &'static str)> {
-    // Whether the first element whose tag begins with `start` has a class. `None` if there is no such element.
+    // Whether the first element whose tag begins with `start` has `class`. `None` if there is no such element.
     let has_class = |start: &str, class: &str| {
         let classes = html.split_once(start).and_then(|(_, rest)| rest.split_once('"'));
         classes.map(|(classes, _)| classes.contains(class))

@@ -6,8 +6,8 @@
 //! - `reopen` opens a run in its scenario's own mode, such as a guided run or a mission.
 //! - `restart_free_play` reopens, and then cancels the scenario's cues.
 //!
-//! `restart` reopens a run in the way that keeps the reader in free play or in an experiment. If the settings are invalid,
-//! `reopen` and its callers keep the current run and show a notice, so a caller with nothing more to do ignores the result.
+//! `restart` reopens a run in the way that keeps the reader in free play or in an experiment. If the settings are
+//! invalid, `reopen` keeps the current run and shows a notice, so a caller with nothing more to do ignores the result.
 
 use std::mem::replace;
 
@@ -43,7 +43,8 @@ pub(super) fn has_actions(run: &DemoRun) -> bool {
 impl Player {
     /// Executes a command that restarts the run or opens another. `value` is the text of the command's form field.
     pub(super) fn open(&mut self, open: Open<'_>, value: &str) -> PageRequest {
-        // Leaving a suggestion restores the options that it changed, so it comes before `self.settings` is read.
+        // The suggestion's settings must not affect another lesson. Leaving the suggestion restores the options that it
+        // changed, so it comes before `self.settings` is read.
         let opens_another_lesson =
             matches!(open, Open::Scenario | Open::GuidedRun | Open::FreePlay | Open::Mission(_));
         if opens_another_lesson {
@@ -94,7 +95,7 @@ impl Player {
             // These restore a run that was played before.
             Open::Import => self.import(value),
             Open::EarlierRun(index) => {
-                // A program can send any index.
+                // The index comes from the command's text, so it may be out of range.
                 if index < self.earlier_runs.len() {
                     self.return_to(index);
                 }
@@ -126,8 +127,8 @@ impl Player {
         }
     }
 
-    /// The current settings, but in the demo's scenario for free play if this run has manual elections, which only a script
-    /// or the reader starts.
+    /// The current settings, with automatic elections. If only a script or the reader starts elections in this run, the
+    /// demo's scenario for free play replaces the current one.
     pub(super) fn automatic_settings(&self) -> Settings {
         match self.figure.free_play() {
             Some(scenario) if self.run.has_manual_elections() => self.settings.with_scenario(scenario),
@@ -343,7 +344,7 @@ impl Player {
         // These need both the current run and the next one, so they come before the switch.
         let suggestion = self.end_suggestion_before(&run, &settings);
         let comparison = self.comparison.take().map(|comparison| (comparison, self.run.values().clone()));
-        // A mission that starts again keeps its challenger's score.
+        // When the same scenario starts again, a guided run keeps its prediction, and a mission its challenger's score.
         let mode = match self.mode.restarted() {
             Some(mode) if self.run.scenario() == run.scenario() => mode,
             _ => mode::initial(&run),

@@ -123,7 +123,8 @@ impl Player {
     /// Returns the rule that the search disabled, if the current run is that search's counterexample.
     pub(super) fn disabled_rule(&self) -> Option<&'static str> {
         let (rule, _) = self.search.as_ref()?;
-        // A rule is a flag, whose value is 0 when it is off. A search for a stall may have an empty rule, which has no value.
+        // A rule is a flag, whose value is 0 when it is off. A search for a stall may have an empty rule, which has
+        // no value.
         let is_counterexample = self.mode.is_recorded() && self.run.values().find(rule) == Some(0);
         if is_counterexample { Some(rule) } else { None }
     }

@@ -76,6 +76,7 @@ impl Tally {
     /// A sentence that compares the reader's result with the challenger's.
     pub(super) fn against(self, rival: Self) -> &'static str {
         match self.total().cmp(&rival.total()) {
+            // Such a challenge states no count, so there is nothing to compare with.
             _ if rival.total() == 0 => "",
             Ordering::Less => " You needed fewer actions than your challenger.",
             Ordering::Equal => " You tied with your challenger.",

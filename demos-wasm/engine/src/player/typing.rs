@@ -46,8 +46,8 @@ impl Player {
             self.send_typing(id, Typing::Value { value: &without_selection, caret: start, is_new: true });
             self.send_typing(id, typing(false));
         } else {
-            // A change of several characters, such as a paste, is undone separately from earlier typing. These requests are
-            // only counted, not sent.
+            // A change of several characters, such as a paste, is undone separately from earlier typing. These
+            // requests are only counted, not sent.
             let (requests, _) = self.run.on_text_input(id, typing(false));
             let starts_undo_step = requests.len() > 1 || !continues_typing;
             self.send_typing(id, typing(starts_undo_step));
