@@ -339,7 +339,7 @@ impl Player {
 
     /// Whether the run has the picture, the clock and the episodes of free play.
     fn shows_episodes(&self) -> bool {
-        self.is_in_control() || self.phase() == Phase::Example
+        self.mode.shows_episodes(self)
     }
 
     fn is_choosing(&self) -> bool {
@@ -378,7 +378,7 @@ impl Player {
         self.drop_vanished_selection();
 
         // This can end an example, which changes the mode for the rest.
-        self.follow_example();
+        self.synchronize_mode();
         self.mode.judge(&mut self.run, &self.page.question);
         if self.phase() != Phase::Answered {
             self.input.has_read_outcome = false;

@@ -15,7 +15,7 @@ pub(super) use bookmark::Bookmark;
 
 pub(super) struct Example {
     pub(super) settings: Settings,
-    interventions: Vec<TimedIntervention>,
+    pub(super) interventions: Vec<TimedIntervention>,
     steps: Vec<Step>,
     /// Every violation up to the end, in order.
     violations: Vec<Violation>,

@@ -4,20 +4,12 @@ use std::rc::Rc;
 
 use super::Example;
 use crate::player::Player;
-use crate::player::mode::{ExampleMode, FreePlay};
-use crate::player::playback::{PlaybackClock, Playhead};
+use crate::player::mode::{ExampleMode, FreePlay, Trigger};
+use crate::player::playback::Playhead;
 use crate::sim::{Intervention, Tick};
 use crate::time::SimTime;
 
 impl Player {
-    /// The example that is being played. The page's own example remains in `self.page` after the reader has left it.
-    pub(in crate::player) fn current_example(&self) -> Option<Rc<Example>> {
-        match self.clock() {
-            PlaybackClock::Example(example) => Some(example),
-            PlaybackClock::Planned | PlaybackClock::Steady => None,
-        }
-    }
-
     /// Makes an example the page's own, and shows its opening. The current run must have the example's settings.
     pub(in crate::player) fn start_example(&mut self, example: Rc<Example>) {
         // Record the whole example first, because its clock and its text read ahead in the records.
@@ -53,51 +45,38 @@ impl Player {
         self.go_to(playhead);
     }
 
-    /// Continues an example as free play from the playhead, without its remaining actions.
-    fn leave_example(&mut self, example: &Example) {
-        self.page.bookmark = Some(self.bookmark(example));
+    /// Continues the run as free play from the playhead, without its remaining actions, if the mode says that `trigger`
+    /// ends it. Returns whether it did.
+    fn hand_over(&mut self, trigger: Trigger) -> bool {
+        let Some(handover) = self.mode.handover(self, trigger) else { return false };
+        self.page.bookmark = handover.bookmark;
         self.run.truncate_future();
         self.mode = Box::new(FreePlay { guided: Some(self.settings.clone()) });
         self.release_example_clock();
+        true
     }
 
-    /// Leaves the current example, if any, for an intervention by the reader. One that will be refused doesn't end it.
+    /// Lets the mode hand its run over to free play before an intervention by the reader.
     pub(in crate::player) fn leave_example_for(&mut self, at: Tick, intervention: Intervention) {
-        if let Some(example) = self.current_example()
-            && self.run.can(at, intervention)
-        {
-            self.leave_example(&example);
-        }
+        self.hand_over(Trigger::Intervention(at, intervention));
     }
 
-    /// Handles the Free play button: continues an example where it is, and otherwise starts a new run.
+    /// Handles the Free play button: continues the run if the mode hands it over, and otherwise starts a new one.
     pub(in crate::player) fn continue_or_enter_free_play(&mut self) {
-        match self.current_example() {
-            // The Lab can rewind an example to before it took over from the scenario, whose cues would then play.
-            Some(example) if self.run.is_own() => {
-                self.leave_example(&example);
-                self.resume();
-            }
-            _ => self.enter_free_play_with(self.figure.free_play_options(self.run.values())),
+        if self.hand_over(Trigger::FreePlayButton) {
+            self.resume();
+        } else {
+            self.enter_free_play_with(self.figure.free_play_options(self.run.values()));
         }
     }
 
-    /// Updates the view for the current step. Undo and the Lab's branches change the run, which ends the example.
-    pub(in crate::player) fn follow_example(&mut self) {
+    /// Ends a mode that no longer matches the run, and then lets the current mode update the view.
+    pub(in crate::player) fn synchronize_mode(&mut self) {
+        // Only a mode with pauses sets this again. `switched_off` stays, because free play continues with those switches.
         self.run.view.last_pause = 0;
-        let Some(example) = self.current_example() else { return };
-        if example.interventions != self.run.interventions() {
-            self.leave_example(&example);
-            // A further Undo reverts another of the author's actions.
-            self.page.bookmark = None;
-            return;
-        }
+        self.hand_over(Trigger::Update);
 
-        let pauses = example.step_ends().chain([example.opening()]);
-        let passed = pauses.filter(|pause| *pause <= self.playhead());
-        self.run.view.last_pause = passed.map(|pause| pause.position).max().unwrap_or(0);
-
-        let step = example.step_at(self.playhead());
-        self.run.view.switched_off = step.map(|step| step.switched_off.clone()).unwrap_or_default();
+        let playhead = self.playhead();
+        self.mode.update_view(&mut self.run.view, playhead);
     }
 }

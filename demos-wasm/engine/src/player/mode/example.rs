@@ -2,18 +2,20 @@
 
 use std::rc::Rc;
 
-use super::{FREE_PLAY, Mode, Phase};
+use super::{FREE_PLAY, Handover, Mode, Phase, TextVersion, Trigger};
 use crate::figure::Settings;
 use crate::player::Player;
 use crate::player::command::{Command, Open, Transport};
 use crate::player::example::{Bookmark, Example};
-use crate::player::playback::PlaybackClock;
+use crate::player::playback::{PlaybackClock, Playhead};
+use crate::player::preview::stages;
 use crate::player::regions::bar::Bar;
 use crate::player::regions::controls::Button;
 use crate::player::regions::lesson::heading;
 use crate::player::regions::{episode, story};
 use crate::put;
 use crate::run::DemoRun;
+use crate::sim::ViewState;
 use crate::view::Html;
 
 pub(in crate::player) struct ExampleMode(pub(in crate::player) Rc<Example>);
@@ -33,6 +35,39 @@ impl Mode for ExampleMode {
 
     fn clock(&self, _: &Player) -> PlaybackClock {
         PlaybackClock::Example(Rc::clone(&self.0))
+    }
+
+    /// An example looks like free play, although its author is in control.
+    fn shows_episodes(&self, _: &Player) -> bool {
+        true
+    }
+
+    fn update_view(&self, view: &mut ViewState, playhead: Playhead) {
+        // The scene no longer draws the messages that were delivered before the latest pause.
+        let pauses = self.0.step_ends().chain([self.0.opening()]);
+        let passed = pauses.filter(|pause| *pause <= playhead);
+        view.last_pause = passed.map(|pause| pause.position).max().unwrap_or(0);
+
+        let step = self.0.step_at(playhead);
+        view.switched_off = step.map(|step| step.switched_off.clone()).unwrap_or_default();
+    }
+
+    fn handover(&self, player: &Player, trigger: Trigger) -> Option<Handover> {
+        let run = &player.run;
+        match trigger {
+            // An intervention that will be refused doesn't end the example.
+            Trigger::Intervention(at, intervention) if run.can(at, intervention) => {
+                Some(Handover { bookmark: self.bookmark(player) })
+            }
+            // The Lab can rewind an example to before it took over from the scenario, whose cues would then play.
+            Trigger::FreePlayButton if run.is_own() => Some(Handover { bookmark: self.bookmark(player) }),
+            // Undo or a branch in the Lab has changed the run. Without a bookmark, a further Undo reverts another of the
+            // author's actions.
+            Trigger::Update if self.0.interventions != run.interventions() => {
+                Some(Handover { bookmark: None })
+            }
+            _ => None,
+        }
     }
 
     /// The reader's first action discards the interventions that the example has yet to play.
@@ -130,5 +165,13 @@ impl Mode for ExampleMode {
             bar.main = Button::new(Transport::NextNote, "Next");
         }
         bar.write(player, html);
+    }
+
+    fn text_version(&self) -> TextVersion {
+        TextVersion::Steps(Rc::clone(&self.0))
+    }
+
+    fn printed_stops(&self, stages_max: usize) -> Vec<usize> {
+        stages::printed_stops(&self.0, stages_max)
     }
 }

@@ -7,15 +7,18 @@ mod mission;
 mod recorded;
 mod showcase;
 
+use std::rc::Rc;
+
 use super::Player;
 use super::command::Command;
-use super::example::Bookmark;
-use super::playback::PlaybackClock;
+use super::example::{Bookmark, Example};
+use super::playback::{PlaybackClock, Playhead};
 use super::regions::bar::Bar;
 use super::regions::{story, toolbar};
 use crate::figure::Settings;
 use crate::lesson::Choice;
 use crate::run::DemoRun;
+use crate::sim::{Intervention, Tick, ViewState};
 use crate::view::Html;
 use crate::view::ring::Overlay;
 pub(super) use example::ExampleMode;
@@ -56,6 +59,16 @@ pub(super) trait Mode {
     /// The rule by which time passes at the current position.
     fn clock(&self, player: &Player) -> PlaybackClock {
         if player.is_in_control() { PlaybackClock::Steady } else { PlaybackClock::Planned }
+    }
+    /// Whether the run has the picture, the clock and the episodes of free play.
+    fn shows_episodes(&self, player: &Player) -> bool {
+        player.is_in_control()
+    }
+    /// Sets the parts of the scene's view that the mode controls.
+    fn update_view(&self, _view: &mut ViewState, _playhead: Playhead) {}
+    /// How free play continues the run from the playhead, if `trigger` ends this mode.
+    fn handover(&self, _player: &Player, _trigger: Trigger) -> Option<Handover> {
+        None
     }
     /// The number of interventions that Undo keeps, if the reader acts now.
     fn undo_point(&self, run: &DemoRun) -> usize {
@@ -132,6 +145,41 @@ pub(super) trait Mode {
     }
     /// Writes the playback bar.
     fn bar(&self, player: &Player, html: &mut Html);
+
+    /// What the text version of a static preview lists.
+    fn text_version(&self) -> TextVersion {
+        TextVersion::Notes
+    }
+    /// The stops of the page's example whose pictures replace the player on paper, as at most `stages_max` indexes.
+    fn printed_stops(&self, _stages_max: usize) -> Vec<usize> {
+        Vec::new()
+    }
+}
+
+/// An event that can make a mode hand its run over to free play.
+#[derive(Clone, Copy)]
+pub(super) enum Trigger {
+    /// The reader is about to make this intervention.
+    Intervention(Tick, Intervention),
+    FreePlayButton,
+    /// A command or a frame has ended, and may have changed the run.
+    Update,
+}
+
+/// The transition from a mode to free play in the same run.
+pub(super) struct Handover {
+    /// The place that the reader can return to.
+    pub(super) bookmark: Option<Bookmark>,
+}
+
+/// The content of a static preview's text version.
+pub(super) enum TextVersion {
+    /// The scenario's question, notes and conclusion.
+    Notes,
+    /// Each event's sentence, up to the first violation.
+    Events,
+    /// An author's steps and notes.
+    Steps(Rc<Example>),
 }
 
 /// The mode that a run opens in.

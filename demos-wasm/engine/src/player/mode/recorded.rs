@@ -1,6 +1,6 @@
 //! A run that an author saved or a search found. The scenario's notes and questions don't apply to it.
 
-use super::{Mission, Mode, Phase};
+use super::{Mission, Mode, Phase, TextVersion};
 use crate::player::Player;
 use crate::player::command::Open;
 use crate::player::regions::bar::Bar;
@@ -79,5 +79,9 @@ impl Mode for Recorded {
             bar.offer_skip(player, player.is_paused_between_stops());
         }
         bar.write(player, html);
+    }
+
+    fn text_version(&self) -> TextVersion {
+        TextVersion::Events
     }
 }

@@ -1,7 +1,7 @@
 //! The static preview, which a page shows until its script has loaded, or if scripts are unavailable.
 
 use super::editor::EditorPlayer;
-use super::mode::guided;
+use super::mode::{TextVersion, guided};
 use super::outline::{pauses, play_to_end};
 use super::{Part, Place, Player, Widget, layout_attribute};
 use crate::editor::{DemoEntry, Editor};
@@ -175,20 +175,23 @@ fn story(mut player: Player, predict: Option<&str>) -> Html {
     let mut steps = Html::new();
     let mut question = predict;
     let mut conclusion = None;
-    let example = player.current_example();
-    if example.is_some() || (player.page.saved_run.is_some() && player.is_free()) {
-        if let Some(example) = example {
+    match player.mode.text_version() {
+        TextVersion::Steps(example) => {
             example.write_text(&player.run, &mut steps);
+            // A run without notes or actions only sets up a state.
+            if steps.as_str().is_empty() {
+                write_state(&player, &mut steps);
+            }
         }
-        // A run without notes or actions only sets up a state.
-        if steps.as_str().is_empty() {
-            put!(steps, "<li>{}</li>", player.run.describe());
+        TextVersion::Events => conclusion = write_recorded_steps(&player, &mut steps),
+        // Saved free play without an action also only sets up a state.
+        TextVersion::Notes if player.page.saved_run.is_some() && player.is_free() => {
+            write_state(&player, &mut steps)
         }
-    } else if player.mode.is_recorded() {
-        conclusion = write_recorded_steps(&player, &mut steps);
-    } else {
-        question = predict.or(guided::question(&player).map(|question| question.text));
-        conclusion = write_guided_steps(&mut player, &mut steps);
+        TextVersion::Notes => {
+            question = predict.or(guided::question(&player).map(|question| question.text));
+            conclusion = write_guided_steps(&mut player, &mut steps);
+        }
     }
 
     let mut html = Html::new();
@@ -199,6 +202,11 @@ fn story(mut player: Player, predict: Option<&str>) -> Html {
         put!(html, "<p class=\"answer\">{}</p>", conclusion);
     }
     html
+}
+
+/// Writes the state of the run as the only step.
+fn write_state(player: &Player, html: &mut Html) {
+    put!(html, "<li>{}</li>", player.run.describe());
 }
 
 /// Writes the notes of a guided run. Returns its conclusion, unless that was written for other options.

@@ -48,15 +48,21 @@ pub(in crate::player) fn of_editor(editor: &EditorPlayer) -> String {
     inert(html.as_str())
 }
 
-/// The result is empty unless the player shows an example.
+/// Renders a stage for each stop that the mode prints. A saved run can take the place of the page's example, and then
+/// there are none.
 fn of_example(player: &mut Player, stages_max: usize) -> String {
-    let Some(example) = player.current_example() else { return String::new() };
+    let Some(example) = player.page.example.clone() else { return String::new() };
+    let stops = player.mode.printed_stops(stages_max);
+    if stops.is_empty() {
+        return String::new();
+    }
+
     // Stories about manual elections are told by comparing logs, so their stages are side by side, four to a page.
     let is_half_width = player.run.has_manual_elections();
     player.page.arrangement = Some(if is_half_width { Arrangement::Narrow } else { Arrangement::Wide });
 
     let mut html = Html::new();
-    for index in printed_stops(&example, stages_max) {
+    for index in stops {
         player.go_to_stop(&example, index);
         player.synchronize();
         // In earlier packs, a `demo-result` has no `data-stage`, and is printed in addition to the player.
@@ -71,7 +77,7 @@ fn of_example(player: &mut Player, stages_max: usize) -> String {
 }
 
 /// Returns the index of each stage's first stop. Consecutive notes share a stage, because they have the same picture.
-fn printed_stops(example: &Example, stages_max: usize) -> Vec<usize> {
+pub(in crate::player) fn printed_stops(example: &Example, stages_max: usize) -> Vec<usize> {
     let stops = &example.stops;
     let is_later_note = |stop: &Stop| stop.at > example.opening() && !stop.note.is_empty();
     let last = stops.iter().rposition(is_later_note).unwrap_or(stops.len() - 1);
