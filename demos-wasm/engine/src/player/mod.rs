@@ -4,7 +4,8 @@
 //! HTML of a fixed list of [regions](REGIONS). A [preview](preview()) renders the same regions at build time.
 //!
 //! `ENGINE.md` defines the engine's terms. Here, a *step* is one event of the simulator unless it is an example's, and a *position* is
-//! a number of steps. An *action* is one gesture of the reader, which can make several interventions.
+//! a number of steps. An *action* is one gesture of the reader, which can make several interventions. The *Lab* is the
+//! advanced view, with the timeline, the event log and all settings.
 
 mod actions;
 mod challenge;
@@ -119,6 +120,7 @@ enum Menu {
 struct Input {
     /// The playing time for which the reason for a refusal remains. Zero if the notice is not such a reason.
     refusal_left: RealTime,
+    // Each of the next three flags dismisses the hint that teaches its gesture.
     /// Whether the reader has dragged across the picture.
     has_dragged: bool,
     /// Whether the reader has opened the menu of a node.
@@ -177,7 +179,8 @@ pub struct Player {
     timeline: RunView,
     /// The second run of a side-by-side comparison, if one is open. A comparison is possible in any mode.
     comparison: Option<Comparison>,
-    /// A search for a counterexample, and the rule that it disables.
+    /// A search for a counterexample, and the rule that it disables. The rule is empty in a search for a stall that
+    /// disables none.
     search: Option<(&'static str, CounterexampleSearch)>,
     /// Runs that were replaced, oldest first.
     earlier_runs: Vec<StoredRun>,
@@ -270,6 +273,7 @@ impl Player {
 
     /// The ID of the latest message sent, if any.
     pub fn newest_message(&self) -> Option<u32> {
+        // IDs count from zero, in sending order. After a rewind, the flights include those of later steps.
         let sent = self.run.flights().iter().filter(|flight| flight.sent_by < self.run.position()).count();
         u32::try_from(sent).ok()?.checked_sub(1)
     }
@@ -380,6 +384,7 @@ impl Player {
         // This can end an example, which changes the mode for the rest.
         self.synchronize_mode();
         self.mode.judge(&mut self.run, &self.page.question);
+        // A reader who reaches the ending again starts with its outcome.
         if self.phase() != Phase::Answered {
             self.input.has_read_outcome = false;
         }
@@ -412,6 +417,7 @@ impl Player {
         }
     }
 
+    /// Closes the menu, and clears the selection.
     fn close_menu(&mut self) {
         self.input.menu = None;
         self.input.selection = Selection::None;

@@ -195,6 +195,7 @@ impl PlanInput<'_> {
             let hold =
                 |duration| PlaybackInterval::new(IntervalKind::Hold(step), step + 1, time, time, duration);
             if is_stop(record, self.is_told) {
+                // The interval only takes the step. The reader decides how long the stop lasts.
                 intervals.push(hold(RealTime::ZERO));
                 return intervals;
             }
@@ -226,6 +227,7 @@ impl PlanInput<'_> {
     /// Only important steps qualify. Among the reactions to one broadcast, only the first does, because the others are similar.
     fn deserves_hold(&self, step: usize) -> bool {
         let record = &self.records[step];
+        // A step without a sentence would leave nothing to read during the hold.
         if record.weight == Weight::Routine || record.sentence.is_empty() {
             return false;
         }
@@ -266,22 +268,22 @@ impl PlanInput<'_> {
         // The index in `plan` at which the current routine period starts.
         let mut period_start = 0;
         for interval in intervals {
-            let is_unimportant = is_prologue
-                || !traffic
+            let has_important_message = !is_prologue
+                && traffic
                     .throughout(interval.start(), interval.end())
                     .any(|flight| self.is_important(flight));
-            let is_routine = interval.show == IntervalKind::Flow && is_unimportant && !self.is_calm(played);
+            let is_routine =
+                interval.show == IntervalKind::Flow && !has_important_message && !self.is_calm(played);
             played += interval.duration();
 
+            // An interval that isn't routine ends the period before it.
             if !is_routine {
                 let period = total_duration(&plan[period_start..]);
                 if period > pace.routine_max {
-                    merge(
-                        &mut plan,
-                        period_start,
-                        (period / pace.speedup_max).clamp(FAST_FORWARD_MIN, longest),
-                    );
+                    let shortened = (period / pace.speedup_max).clamp(FAST_FORWARD_MIN, longest);
+                    merge(&mut plan, period_start, shortened);
                 }
+                // The next period starts after this interval, which is pushed below.
                 period_start = plan.len() + 1;
             }
             plan.push(interval);
@@ -337,6 +339,7 @@ fn lengthen_calm_period(intervals: &mut [PlaybackInterval]) {
     let duration = total_duration(&intervals[..count]).micros();
     if duration > 0 && duration < CALM {
         for interval in &mut intervals[..count] {
+            // Rounding down could leave the total short of `CALM`.
             interval.lasts = (interval.lasts * CALM).div_ceil(duration);
         }
     }

@@ -35,7 +35,8 @@ pub(crate) fn playing_time(
 }
 
 impl Player {
-    /// The index of the stop at the playhead. Among consecutive notes, it is the one that was reached last.
+    /// The index of the stop at the playhead. Among consecutive notes, it is the one that was reached last, or the first
+    /// if the playhead came here in another way.
     pub(in crate::player) fn current_stop(&self, example: &Example) -> Option<usize> {
         let is_here =
             |index: &usize| example.stops.get(*index).is_some_and(|stop| stop.at == self.playhead());
@@ -52,6 +53,7 @@ impl Player {
 
     /// Stops, or continues to the next stop. After the last, returns to the first.
     pub(super) fn play_or_pause_example(&mut self, example: &Example) {
+        // The next Play starts at once, without the rest of the delay between two steps.
         self.playback.delay = RealTime::ZERO;
 
         if let Some(current) = self.current_stop(example) {
@@ -82,8 +84,10 @@ impl Player {
             return self.go_to(end);
         }
 
+        // Between two stops, this goes to the earlier one. At a stop, it goes to the one before, which can have the same playhead.
         let passed = example.stops.iter().filter(|stop| stop.at < playhead).count();
-        self.go_to_stop(example, self.current_stop(example).unwrap_or(passed).saturating_sub(1));
+        let current_or_next = self.current_stop(example).unwrap_or(passed);
+        self.go_to_stop(example, current_or_next.saturating_sub(1));
     }
 
     /// Keeps a seek within the example, and shows the note at its position. Only the Lab reaches the steps before the opening.

@@ -80,7 +80,7 @@ pub(super) struct Playback {
     destination: Option<Playhead>,
     /// The index of the example's stop that was reached last. It distinguishes consecutive notes, which have the same playhead.
     last_stop: usize,
-    /// The time until an example's next step starts.
+    /// The time at 1× until an example's next step starts. It counts down while the previous step's outcome is shown.
     delay: RealTime,
     plan: PlaybackPlan,
     steady: FreePlayClock,
@@ -226,6 +226,7 @@ impl Player {
         }
 
         // A plan starts from the shown time, which a seek or the steady clock may change before the plan is used again.
+        // The steady clock runs whenever the reader is in control.
         if !self.playback.is_playing() || self.is_in_control() {
             self.playback.plan.discard();
         }

@@ -69,6 +69,7 @@ impl Player {
                 return;
             }
 
+            // The interval uses as much time as it has left. The rest carries over to the next one.
             let plan = &mut self.playback.plan;
             let spent = (plan.spent + remaining).min(interval.duration());
             remaining -= spent - plan.spent;
@@ -82,6 +83,7 @@ impl Player {
                 }
             }
 
+            // The plan itself took these steps, so it is still valid.
             self.playback.plan.key = PlanKey::of(&self.run);
             if spent < interval.duration() {
                 return;

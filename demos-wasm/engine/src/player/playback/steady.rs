@@ -76,6 +76,7 @@ impl FreePlayClock {
 
     fn lifetimes(&self, shown_time: SimTime) -> Lifetimes {
         // While the clock slows down, the last moments of real time cover more simulated time than the next will.
+        // After a seek, the recent slices don't lead to the shown time, and say nothing about it.
         let is_current = self.recent.last().is_some_and(|slice| slice.to == shown_time);
         let covered = match self.recent.first() {
             Some(oldest) if is_current => shown_time - oldest.from,
@@ -83,6 +84,7 @@ impl FreePlayClock {
         };
 
         let flight_min = self.at_current_speed(FLIGHT_MIN).max(covered);
+        // A lost message moves for as long as a typical message, but no shorter than any other is drawn.
         let travel = flight_min.max(self.flight.simulated);
         Lifetimes { flight_min, loss: travel + self.at_constant_speed(LOSS_MARK) }
     }
@@ -94,6 +96,7 @@ impl FreePlayClock {
         }
 
         self.recent.push(slice);
+        // Drop the oldest slice for as long as the others still cover `FLIGHT_MIN`.
         while self.recent[1..].iter().map(|slice| slice.duration).sum::<RealTime>() >= FLIGHT_MIN {
             self.recent.remove(0);
         }
@@ -132,6 +135,7 @@ impl Player {
     /// Takes the steps up to a time, unless one of them stops playback. Playback also stops at its destination or, if it has
     /// none, when nothing moves anymore.
     fn play_until(&mut self, time: SimTime) {
+        // Steps after the destination can have its time, so its position is a limit too.
         let destination = self.playback.destination;
         let end_time = destination.map_or(time, |it| time.min(it.time));
         let end_position = destination.map_or(usize::MAX, |it| it.position);
@@ -206,6 +210,7 @@ impl Player {
         }
 
         let Playback { shown_time, steady, .. } = &self.playback;
+        // While the reader reads what their latest action did, unrelated steps don't take the focus.
         let (_, past_actions) = self.run.logged();
         let reading_time = steady.at_constant_speed(READING_TIME);
         let is_reading =

@@ -25,7 +25,7 @@ impl Transport {
 }
 
 impl Player {
-    /// Returns `None` if the value is invalid.
+    /// Executes a playback command. `value` is the argument of `Aim`, `Speed` and `Seek`. Returns `None` if it is invalid.
     pub(in crate::player) fn transport(&mut self, transport: Transport, value: &str) -> Option<()> {
         // An explicit command overrides a suspension, but the pointer can move by accident while the reader types.
         if transport != Transport::Aim {
@@ -34,6 +34,7 @@ impl Player {
 
         let (speed, fastest) = (self.playback.speed, SPEEDS.len() - 1);
         match (transport, self.clock()) {
+            // The commands that depend on the clock come first. The arms below apply to all other clocks.
             (Transport::PlayOrPause | Transport::Continue, PlaybackClock::Example(example)) => {
                 self.play_or_pause_example(&example);
             }
@@ -106,6 +107,7 @@ impl Player {
 
     /// Whether the reader has paused a guided or recorded run on the way to an explanation.
     pub(in crate::player) fn is_paused_between_stops(&self) -> bool {
+        // Time can pass before the first step after the opening, while the phase is still `Asking`.
         let has_started = self.phase() != Phase::Asking || self.playback.shown_time > self.opening_time();
         self.playback.is_paused() && has_started && !self.is_at_stop()
     }
@@ -205,6 +207,7 @@ impl Player {
     /// Takes one step. Returns `false` if there is no next step, or if the step sent a message that the selected tool
     /// can act on. In the latter case, playback stops with that message in flight.
     pub(super) fn forward_unless_intercepted(&mut self) -> bool {
+        // The number of messages sent is also the ID of the next one.
         let first_new_id = self.run.cluster().messages_sent();
         if !self.run.forward() {
             return false;
