@@ -24,7 +24,8 @@ impl ExampleMode {
     /// The note at the current point, and its index.
     fn note(&self, player: &Player) -> Option<(usize, &str)> {
         let index = player.current_stop(&self.0)?;
-        Some((index, &*self.0.stops[index].note)).filter(|(_, note)| !note.is_empty())
+        let note = &self.0.stops[index].note;
+        if note.is_empty() { None } else { Some((index, note)) }
     }
 }
 
@@ -115,24 +116,27 @@ impl Mode for ExampleMode {
 
     fn prompt(&self, player: &Player, html: &mut Html) {
         if let Some(question) = &player.page.predict {
-            heading(
-                if player.playhead() <= self.0.opening() { "Predict" } else { "Question" },
-                question,
-                html,
-            );
+            let kicker = if player.playhead() <= self.0.opening() { "Predict" } else { "Question" };
+            heading(kicker, question, html);
         }
     }
 
     fn narrate(&self, player: &Player, html: &mut Html) {
         let point = player.playhead();
-        if let Some(step) = self.0.step_at(point).filter(|_| point != self.0.opening()) {
+        let note = self.note(player);
+        let has_authors_text = note.is_some() || player.page.predict.is_some();
+
+        // A step that ends at the opening only set the example up.
+        if point != self.0.opening()
+            && let Some(step) = self.0.step_at(point)
+        {
             episode::step_panel(player, step, html);
-        } else if self.note(player).is_none() && player.page.predict.is_none() && point < self.0.end() {
+        } else if !has_authors_text && point < self.0.end() {
             put!(html, "<p class=\"invitation\">Select Play to watch this example.</p>");
         }
 
         // `data-verbatim` keeps the demo's display names from replacing IDs such as “S1” in the author's text.
-        if let Some((index, note)) = self.note(player) {
+        if let Some((index, note)) = note {
             put!(
                 html,
                 "<p class=\"note\" data-key=\"note {}\" dir=\"auto\" data-verbatim>{}</p>",
@@ -151,6 +155,7 @@ impl Mode for ExampleMode {
         let last = self.0.stops.len() - 1;
         let mut bar = Bar::new(player);
         bar.positions = Some(self.0.opening().position..=self.0.end().position);
+        // The second button is Back.
         bar.second.is_enabled = stop != Some(0);
         if self.0.note_count() > 0 {
             bar.offer_skip(player, stop.is_none());

@@ -59,7 +59,7 @@ impl Mode for FreePlay {
     }
 
     fn more_controls(&self, player: &Player, html: &mut Html) {
-        // Replay already returns to the first note.
+        // `Note(None)` is the end of the page's example. Index 0 needs no button, because Replay returns to the first note.
         match player.return_command() {
             Some(command @ Transport::Note(Some(index @ 1..))) => {
                 button(html, command, &format!("Back to note {}", index + 1))
@@ -69,12 +69,15 @@ impl Mode for FreePlay {
         }
 
         wait_button(player).write(html);
+        // Both commands restart free play with automatic elections, so only the second is a reset to the same settings.
         if player.run.has_manual_elections() {
             button(html, Open::StartOver, "Start over");
         } else {
             button(html, Open::RestartFreePlay, "Reset");
         }
-        if let Some(spec) = main_option(player.figure).filter(|_| player.comparison.is_none()) {
+        if player.comparison.is_none()
+            && let Some(spec) = main_option(player.figure)
+        {
             let name = player.figure.compared_option(player.run.values()).unwrap_or(spec.name);
             button(html, Compare::Option(name), "Compare runs");
         }

@@ -1,4 +1,7 @@
 //! A guided run: the reader's prediction, its verdict, and the conclusion.
+//!
+//! An *experiment* is a guided run in which the reader follows the scenario's suggestion to change a setting. Its outcome is
+//! compared with the previous one, instead of with a prediction.
 
 use std::cell::OnceCell;
 
@@ -41,7 +44,7 @@ impl Guided {
         self.prediction.and(self.outcome(run))
     }
 
-    /// Writes the outcome and the conclusion, or the one that the reader has reached.
+    /// Writes the outcome and the conclusion or, below a narrow scene, the one that the reader has reached.
     fn write_ending(&self, player: &Player, html: &mut Html) {
         let ending = player.ending();
         put!(html, "<div class=\"ending\">");
@@ -50,7 +53,9 @@ impl Guided {
             self.write_outcome(player, html);
             put!(html, "</div>");
         }
-        if let Some(conclusion) = self.conclusion(player).filter(|_| ending != Ending::Outcome) {
+        if ending != Ending::Outcome
+            && let Some(conclusion) = self.conclusion(player)
+        {
             story::paragraph(player, "answer", &conclusion, html);
         }
         put!(html, "</div>");
@@ -60,7 +65,7 @@ impl Guided {
     fn write_outcome(&self, player: &Player, html: &mut Html) {
         let run = &player.run;
         let is_experiment = player.experiment().is_some();
-        let verdict = self.verdict(run).filter(|_| !is_experiment);
+        let verdict = if is_experiment { None } else { self.verdict(run) };
         // The reader may have played past the last note.
         let is_at_note = story::latest_event(run).is_some_and(|record| record.note.is_some());
         if is_experiment && is_at_note {
@@ -74,7 +79,22 @@ impl Guided {
             story::narration(player, true, html);
         }
         if let Some(judgment) = verdict {
+            // `right` is the correct choice, if the run has one.
             lesson::judgment(judgment.right == self.prediction, &judgment.because, html);
+        }
+    }
+
+    /// Writes the changed settings and their outcome. The suggestion was written for a run without changes.
+    fn write_changes_or_suggestion(&self, player: &Player, html: &mut Html) {
+        let changes = self.changed_settings(player, "set to");
+        if !changes.is_empty() {
+            put!(html, "<div class=\"conclusion\">");
+            put!(html, "<p class=\"changed\">This run was played with {}.</p>", changes);
+            self.report_outcome(player, html);
+            put!(html, "</div>");
+        } else if player.panels.lab {
+            // The Lab's bar has no Try it button.
+            story::suggestion(player, html);
         }
     }
 
@@ -132,6 +152,7 @@ impl Guided {
 
 impl Mode for Guided {
     fn phase(&self, run: &DemoRun) -> Phase {
+        // Past the opening, an earlier action makes the run free play, whether or not cues remain.
         match run.position() {
             position if position <= run.opening() => Phase::Asking,
             position if run.interventions().iter().any(|action| action.step < position) => Phase::Free,
@@ -215,7 +236,9 @@ impl Mode for Guided {
         let text =
             player.page.authors_question(player.run.scenario()).or(question.map(|question| question.text));
         put!(html, "</p><p class=\"question\">{}</p>", text.unwrap_or("What will happen?"));
-        if let Some(Choices::Server { hint, .. }) = choices.filter(|_| player.is_choosing()) {
+        if let Some(Choices::Server { hint, .. }) = choices
+            && player.is_choosing()
+        {
             put!(html, "<p class=\"hint\">{}</p>", hint);
         }
     }
@@ -251,8 +274,10 @@ impl Mode for Guided {
 
         if phase != Phase::Answered {
             // Omit a violation's details once the notes explain it.
-            story::violations(player, run, phase == Phase::Asking, html);
-            story::narration(player, phase != Phase::Asking, html);
+            let has_notes = phase != Phase::Asking;
+            let with_evidence = !has_notes;
+            story::violations(player, run, with_evidence, html);
+            story::narration(player, has_notes, html);
         } else if let Some(before) = player.experiment().and_then(|it| it.earlier_outcome.as_ref()) {
             // The last note would repeat the outcome.
             let now = self.outcome(run).map(|judgment| &judgment.because).or_else(|| last_note(run));
@@ -265,27 +290,20 @@ impl Mode for Guided {
 
     fn follow_up(&self, player: &Player, html: &mut Html) {
         let is_experiment = player.experiment().is_some();
-        match (player.phase(), question(player)) {
-            (Phase::Answered, _) if is_experiment => story::missions(player, html),
-            (Phase::Asking, Some(question)) if !is_experiment => {
-                let chosen =
-                    if let Some(Choice::Answer(index)) = self.prediction { Some(index) } else { None };
-                lesson::answers(question.text, question.choices, chosen, None, html);
+        let phase = player.phase();
+
+        // An experiment shows its own settings and outcomes, so it needs neither the answers nor the list of changes.
+        if phase == Phase::Asking
+            && !is_experiment
+            && let Some(question) = question(player)
+        {
+            let chosen = if let Some(Choice::Answer(index)) = self.prediction { Some(index) } else { None };
+            lesson::answers(question.text, question.choices, chosen, None, html);
+        } else if phase == Phase::Answered {
+            if !is_experiment {
+                self.write_changes_or_suggestion(player, html);
             }
-            (Phase::Answered, _) => {
-                let changes = self.changed_settings(player, "set to");
-                if !changes.is_empty() {
-                    put!(html, "<div class=\"conclusion\">");
-                    put!(html, "<p class=\"changed\">This run was played with {}.</p>", changes);
-                    self.report_outcome(player, html);
-                    put!(html, "</div>");
-                } else if player.panels.lab {
-                    // The Lab's bar has no Try it button.
-                    story::suggestion(player, html);
-                }
-                story::missions(player, html);
-            }
-            _ => {}
+            story::missions(player, html);
         }
     }
 
@@ -351,6 +369,7 @@ fn step_counter(player: &Player, html: &mut Html) {
     let step = if is_at_note { reached } else { reached + 1 };
 
     if !pauses.is_empty() {
+        // Cues can remain after the last note, but they are no further step for the reader.
         put!(html, "<p class=\"step\">Step {} of {}</p>", step.clamp(1, pauses.len()), pauses.len());
     }
 }

@@ -28,7 +28,7 @@ pub(in crate::player) struct Mission {
 impl Mission {
     pub(super) const UNCHALLENGED: Self = Self { rival: None, is_solution_shown: false };
 
-    /// Creates the mode for a link's fields, which may include a challenge.
+    /// Creates the mode for a link's fields, which may include a challenge. The field `beat` is the score to beat.
     pub(in crate::player) fn of_link(state: &str, is_solution_shown: bool) -> Box<dyn Mode> {
         Box::new(Self { rival: share::field(state, "beat").and_then(Tally::read), is_solution_shown })
     }
@@ -75,6 +75,7 @@ impl Mode for Mission {
         match run.standing() {
             Some(MissionStatus::Done { because, .. }) => {
                 let tally = Tally::of(run);
+                // Without crashes, partitions or requests, the sentence is just “Mission complete.”
                 let with = if tally == Tally::default() { "" } else { " with " };
                 let because = because + self.rival.map_or("", |rival| tally.against(rival));
                 return lesson::verdict(true, &format!("Mission complete{with}{tally}."), &because, html);
@@ -86,6 +87,7 @@ impl Mode for Mission {
             }
             None => {}
         }
+        // `Solution::Nobody` marks an impossible mission. The reader gets to try it before learning why.
         let has_failed = !run.cluster().violations().is_empty() || run.interventions().len() >= TRIES;
         if let Some(Solution::Nobody(why)) = run.mission().map(|mission| mission.solution)
             && (self.is_solution_shown || has_failed)
@@ -102,6 +104,7 @@ impl Mode for Mission {
         }
     }
 
+    /// Offers the options that the solution changes, so that the reader can do the same.
     fn options(&self, player: &Player, html: &mut Html) {
         let Some(mission) = player.run.mission().filter(|_| player.page.is_live) else { return };
         for spec in player.figure.options().iter().filter(|spec| mission.solution.sets(spec.name)) {

@@ -16,6 +16,7 @@ pub(in crate::player) struct Recorded {
 }
 
 impl Mode for Recorded {
+    /// At the opening, the reader is asked the author's question, or just what will happen.
     fn phase(&self, run: &DemoRun) -> Phase {
         if run.position() <= run.opening() { Phase::Asking } else { Phase::Recorded }
     }
@@ -34,26 +35,24 @@ impl Mode for Recorded {
     }
 
     fn prompt(&self, player: &Player, html: &mut Html) {
+        // A search for a stall can leave all rules enabled, and then names none.
+        let has_found_stall =
+            player.search.as_ref().is_some_and(|(rule, search)| rule.is_empty() && search.found().is_some());
+
         if let Some(rule) = player.disabled_rule() {
             heading("Counterexample", &format!("Without the rule “{}”", player.label(rule)), html);
-        } else if player
-            .search
-            .as_ref()
-            .is_some_and(|(rule, search)| rule.is_empty() && search.found().is_some())
-        {
+        } else if has_found_stall {
             heading("Counterexample", "A run that stops making progress", html);
         } else {
             let kicker = if player.phase() == Phase::Asking { "Predict" } else { "Question" };
-            heading(
-                kicker,
-                player.page.authors_question(player.run.scenario()).unwrap_or("What will happen?"),
-                html,
-            );
+            let question = player.page.authors_question(player.run.scenario());
+            heading(kicker, question.unwrap_or("What will happen?"), html);
         }
     }
 
     /// Offers the mission that disables the same rule as this run.
     fn follow_up(&self, player: &Player, html: &mut Html) {
+        // A rule is a flag, whose value is 0 when it is disabled.
         let is_off = |name: &str| player.run.values().find(name) == Some(0);
         let Some(rule) = player.figure.options().iter().find(|spec| spec.is_rule() && is_off(spec.name))
         else {
