@@ -48,6 +48,7 @@ pub(super) struct Stop {
 impl NamedAction {
     /// Names the action whose last intervention led to `position`, with the first beat of its episode.
     pub(super) fn ending_at(run: &DemoRun, position: usize) -> Self {
+        // A resumed episode belongs to an earlier action.
         let episode = run.episodes_before(position).find(|it| it.action().is_some() && !it.is_resumed());
         let text = episode.and_then(|it| it.beats.first()).map(|beat| beat.words().to_owned());
         Self { position, text: capital(text.unwrap_or_default()) }
@@ -133,7 +134,8 @@ impl Example {
         self.steps.iter().map(|step| step.end)
     }
 
-    /// The step that has led to a point, or is in progress there.
+    /// The step that has led to a point, or is in progress there. `None` after the last step, and until a step's first
+    /// action has happened.
     pub(super) fn step_at(&self, point: Playhead) -> Option<&Step> {
         let step = self.steps.iter().find(|step| point <= step.end)?;
         (step.actions.first()?.position <= point.position).then_some(step)

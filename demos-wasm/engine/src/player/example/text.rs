@@ -16,6 +16,7 @@ impl Example {
         };
 
         let mut notes = self.stops.iter().filter(|stop| !stop.note.is_empty()).peekable();
+        // A step is labeled with its start: the time of the first intervention, and then the end of the previous step.
         let mut time = run.interventions().first().map_or(Tick(0), |first| first.at);
         for step in &self.steps {
             while let Some(stop) = notes.next_if(|stop| stop.at < step.end) {
@@ -29,6 +30,7 @@ impl Example {
 
     /// The violations during a step. An event can cause several, but its record has only the first.
     fn violations_in(&self, step: &Step, run: &DemoRun) -> &[Violation] {
+        // The violations before a position are those that precede the next recorded one, or all of them if there is none.
         let count_before = |position: usize| {
             let next = run.records()[position..].iter().find_map(|record| record.violation.as_ref());
             self.violations.iter().take_while(|violation| Some(*violation) != next).count()
@@ -125,7 +127,8 @@ fn all_beats<'a>(step: &Step, episode: &'a Episode, run: &'a DemoRun) -> Vec<&'a
     beats
 }
 
-/// The last state of each episode that describes what a step led to, in order.
+/// The last state of each episode that describes what a step led to, in order. The history saves a *state* of an episode
+/// whenever the episode changes.
 fn episodes_of<'a>(step: &Step, run: &'a DemoRun) -> Vec<&'a Episode> {
     let end = step.end.position;
     let count_states_since =
@@ -135,11 +138,11 @@ fn episodes_of<'a>(step: &Step, run: &'a DemoRun) -> Vec<&'a Episode> {
 
     let mut episodes: Vec<&Episode> = Vec::new();
     let latest_first = run.episodes_before(end).take(count_states_since(step.start));
-    for (age, state) in latest_first.enumerate() {
+    for (later_state_count, state) in latest_first.enumerate() {
         // What a fault led to is out of date after the step's next action, but a request's result is not.
         let is_own_request = matches!(state.action(), Some(Intervention::Request(..)))
             && step.actions.iter().any(|action| action.position == state.start() + 1);
-        let is_current = age < states_since_last_action || is_own_request;
+        let is_current = later_state_count < states_since_last_action || is_own_request;
 
         // An earlier request that only resumes waiting is no result of this step.
         let is_still_waiting = state.is_resumed() && state.is_open();

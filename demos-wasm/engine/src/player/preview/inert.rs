@@ -42,6 +42,7 @@ fn inert_tag(tag: &str) -> String {
         // Only shapes lose their keys, so that a control keeps its focus when the live player takes over.
         "g" | "line" => remove_attribute(&mut result, "data-key"),
         "button" | "select" | "input" if !has_flag(tag, "disabled") => {
+            // An attribute can't follow the slash of a self-closing tag.
             result = result.trim_end_matches('/').to_owned() + " disabled";
         }
         _ => {}

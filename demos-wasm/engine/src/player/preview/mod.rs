@@ -58,6 +58,7 @@ pub fn preview(
     };
     let mut player = Player::new(figure, "", settings.clone(), predict)?;
     if let Some(run) = run {
+        // The fragment is `run:ELEMENT:FIELDS`, and a preview's element ID is empty.
         player.restore(&format!("run::{run}"));
     }
     player.ask(ask.unwrap_or_default());
@@ -128,6 +129,7 @@ fn stage(widget: &dyn Widget) -> String {
                 "class=\"demo-shell player\" data-revision=\"4\" data-phase=\"{phase}\" data-fits=\"2\" data-concise"
             )
         }
+        // An editor has no phase.
         None => "class=\"demo-shell sheet\" data-concise".to_owned(),
     };
 

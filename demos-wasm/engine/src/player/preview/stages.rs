@@ -79,6 +79,7 @@ fn of_example(player: &mut Player, stages_max: usize) -> String {
 /// Returns the index of each stage's first stop. Consecutive notes share a stage, because they have the same picture.
 pub(in crate::player) fn printed_stops(example: &Example, stages_max: usize) -> Vec<usize> {
     let stops = &example.stops;
+    // The stages end at the last note. If all notes are at the opening, or there are none, they end with the example.
     let is_later_note = |stop: &Stop| stop.at > example.opening() && !stop.note.is_empty();
     let last = stops.iter().rposition(is_later_note).unwrap_or(stops.len() - 1);
 
@@ -88,6 +89,7 @@ pub(in crate::player) fn printed_stops(example: &Example, stages_max: usize) -> 
         return indexes;
     }
 
+    // Keep the first and the last, and space the others evenly. `stages_max` must be at least 2.
     (0..stages_max).map(|stage| indexes[stage * (indexes.len() - 1) / (stages_max - 1)]).collect()
 }
 
