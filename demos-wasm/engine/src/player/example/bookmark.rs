@@ -34,7 +34,7 @@ impl Player {
         let interventions =
             example.interventions.iter().zip(linked).take_while(|(own, other)| own == other).count();
 
-        // The runs fork at the first intervention that only one of them has, or else at the link's position.
+        // The runs fork at the first intervention in which they differ, or at the link's position if that is earlier.
         let differing = example.interventions.get(interventions).into_iter().chain(linked.get(interventions));
         let fork = differing.map(|action| action.step).fold(self.position(), usize::min);
         let stop = example.stops.iter().rposition(|stop| stop.at.position <= fork)?;

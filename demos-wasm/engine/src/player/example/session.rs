@@ -72,7 +72,8 @@ impl Player {
 
     /// Ends a mode that no longer matches the run, and then lets the current mode update the view.
     pub(in crate::player) fn synchronize_mode(&mut self) {
-        // Only a mode with pauses sets this again. `switched_off` stays, because free play continues with those switches.
+        // Only an example sets `last_pause` again. `switched_off` is not reset, because free play continues with the
+        // same nodes switched off.
         self.run.view.last_pause = 0;
         self.hand_over(Trigger::Update);
 

@@ -30,7 +30,8 @@ impl Example {
 
     /// The violations during a step. An event can cause several, but its record has only the first.
     fn violations_in(&self, step: &Step, run: &DemoRun) -> &[Violation] {
-        // The violations before a position are those that precede the next recorded one, or all of them if there is none.
+        // The violations before a position are those that precede the next recorded one, or all of them if there
+        // is none.
         let count_before = |position: usize| {
             let next = run.records()[position..].iter().find_map(|record| record.violation.as_ref());
             self.violations.iter().take_while(|violation| Some(*violation) != next).count()
@@ -127,8 +128,8 @@ fn all_beats<'a>(step: &Step, episode: &'a Episode, run: &'a DemoRun) -> Vec<&'a
     beats
 }
 
-/// The last state of each episode that describes what a step led to, in order. The history saves a *state* of an episode
-/// whenever the episode changes.
+/// The last state of each episode that describes what a step led to, in order. The history saves a *state* of an
+/// episode whenever the episode changes.
 fn episodes_of<'a>(step: &Step, run: &'a DemoRun) -> Vec<&'a Episode> {
     let end = step.end.position;
     let count_states_since =

@@ -62,8 +62,8 @@ impl Mode for ExampleMode {
             }
             // The Lab can rewind an example to before it took over from the scenario, whose cues would then play.
             Trigger::FreePlayButton if run.is_own() => Some(Handover { bookmark: self.bookmark(player) }),
-            // Undo or a branch in the Lab has changed the run. Without a bookmark, a further Undo reverts another of the
-            // author's actions.
+            // Undo or a branch in the Lab has changed the run. Without a bookmark, a further Undo reverts another of
+            // the author's actions.
             Trigger::Update if self.0.interventions != run.interventions() => {
                 Some(Handover { bookmark: None })
             }
@@ -126,7 +126,7 @@ impl Mode for ExampleMode {
         let note = self.note(player);
         let has_authors_text = note.is_some() || player.page.predict.is_some();
 
-        // A step that ends at the opening only set the example up.
+        // A step that ends at the opening is only the example's setup, so it has no panel.
         if point != self.0.opening()
             && let Some(step) = self.0.step_at(point)
         {

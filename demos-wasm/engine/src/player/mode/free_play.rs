@@ -59,7 +59,8 @@ impl Mode for FreePlay {
     }
 
     fn more_controls(&self, player: &Player, html: &mut Html) {
-        // `Note(None)` is the end of the page's example. Index 0 needs no button, because Replay returns to the first note.
+        // `Note(None)` is the end of the page's example. Index 0 needs no button, because Replay returns to the
+        // first note.
         match player.return_command() {
             Some(command @ Transport::Note(Some(index @ 1..))) => {
                 button(html, command, &format!("Back to note {}", index + 1))
@@ -69,7 +70,8 @@ impl Mode for FreePlay {
         }
 
         wait_button(player).write(html);
-        // Both commands restart free play with automatic elections, so only the second is a reset to the same settings.
+        // Both commands restart free play with automatic elections. After manual elections, that changes the settings,
+        // so the button isn't labeled Reset.
         if player.run.has_manual_elections() {
             button(html, Open::StartOver, "Start over");
         } else {

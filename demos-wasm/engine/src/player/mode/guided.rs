@@ -1,7 +1,7 @@
 //! A guided run: the reader's prediction, its verdict, and the conclusion.
 //!
-//! An *experiment* is a guided run in which the reader follows the scenario's suggestion to change a setting. Its outcome is
-//! compared with the previous one, instead of with a prediction.
+//! An *experiment* is a guided run in which the reader follows the scenario's suggestion to change a setting. Its
+//! outcome is compared with the previous one, instead of with a prediction.
 
 use std::cell::OnceCell;
 
@@ -369,7 +369,7 @@ fn step_counter(player: &Player, html: &mut Html) {
     let step = if is_at_note { reached } else { reached + 1 };
 
     if !pauses.is_empty() {
-        // Cues can remain after the last note, but they are no further step for the reader.
+        // Cues can remain after the last note, but they don't count as another step.
         put!(html, "<p class=\"step\">Step {} of {}</p>", step.clamp(1, pauses.len()), pauses.len());
     }
 }

@@ -35,8 +35,8 @@ pub(crate) fn playing_time(
 }
 
 impl Player {
-    /// The index of the stop at the playhead. Among consecutive notes, it is the one that was reached last, or the first
-    /// if the playhead came here in another way.
+    /// The index of the stop at the playhead. Among consecutive notes, it is the one that was reached last, or the
+    /// first if the playhead came here in another way.
     pub(in crate::player) fn current_stop(&self, example: &Example) -> Option<usize> {
         let is_here =
             |index: &usize| example.stops.get(*index).is_some_and(|stop| stop.at == self.playhead());
@@ -84,7 +84,8 @@ impl Player {
             return self.go_to(end);
         }
 
-        // Between two stops, this goes to the earlier one. At a stop, it goes to the one before, which can have the same playhead.
+        // Between two stops, this goes to the earlier one. At a stop, it goes to the one before, which can have the
+        // same playhead.
         let passed = example.stops.iter().filter(|stop| stop.at < playhead).count();
         let current_or_next = self.current_stop(example).unwrap_or(passed);
         self.go_to_stop(example, current_or_next.saturating_sub(1));

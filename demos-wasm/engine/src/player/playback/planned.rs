@@ -69,7 +69,7 @@ impl Player {
                 return;
             }
 
-            // The interval uses as much time as it has left. The rest carries over to the next one.
+            // Any time beyond the end of this interval carries over to the next one.
             let plan = &mut self.playback.plan;
             let spent = (plan.spent + remaining).min(interval.duration());
             remaining -= spent - plan.spent;

@@ -66,7 +66,8 @@ impl Player {
         self.playback.speedup =
             if has_ended { Speedup { duration, remaining: duration } } else { Speedup::default() };
 
-        // Undo the rehearsal, and discard the steps that it recorded. `go_to` stops playback, so the state is restored last.
+        // Undo the rehearsal, and discard the steps that it recorded. `go_to` stops playback, so the state is
+        // restored last.
         self.go_to(start);
         self.run.truncate_future();
         self.playback.steady.reset();

@@ -76,7 +76,7 @@ impl FreePlayClock {
 
     fn lifetimes(&self, shown_time: SimTime) -> Lifetimes {
         // While the clock slows down, the last moments of real time cover more simulated time than the next will.
-        // After a seek, the recent slices don't lead to the shown time, and say nothing about it.
+        // After a seek, the recent slices no longer end at the shown time, so they are ignored.
         let is_current = self.recent.last().is_some_and(|slice| slice.to == shown_time);
         let covered = match self.recent.first() {
             Some(oldest) if is_current => shown_time - oldest.from,
@@ -84,7 +84,7 @@ impl FreePlayClock {
         };
 
         let flight_min = self.at_current_speed(FLIGHT_MIN).max(covered);
-        // A lost message moves for as long as a typical message, but no shorter than any other is drawn.
+        // A lost message travels for the typical flight time, and for at least `flight_min`.
         let travel = flight_min.max(self.flight.simulated);
         Lifetimes { flight_min, loss: travel + self.at_constant_speed(LOSS_MARK) }
     }

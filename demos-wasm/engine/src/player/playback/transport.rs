@@ -25,7 +25,8 @@ impl Transport {
 }
 
 impl Player {
-    /// Executes a playback command. `value` is the argument of `Aim`, `Speed` and `Seek`. Returns `None` if it is invalid.
+    /// Executes a playback command. `value` is the argument of `Aim`, `Speed` and `Seek`. Returns `None` if the value
+    /// is invalid.
     pub(in crate::player) fn transport(&mut self, transport: Transport, value: &str) -> Option<()> {
         // An explicit command overrides a suspension, but the pointer can move by accident while the reader types.
         if transport != Transport::Aim {
@@ -34,7 +35,7 @@ impl Player {
 
         let (speed, fastest) = (self.playback.speed, SPEEDS.len() - 1);
         match (transport, self.clock()) {
-            // The commands that depend on the clock come first. The arms below apply to all other clocks.
+            // The arms for a specific clock must precede those that match any clock.
             (Transport::PlayOrPause | Transport::Continue, PlaybackClock::Example(example)) => {
                 self.play_or_pause_example(&example);
             }

@@ -76,7 +76,8 @@ impl Wait {
         // In the middle, the boost is half the length per ramp, and it adds to the constant speed, which is 1.
         let peak_speed = self.length().micros() / clock.at_constant_speed(RAMP * 2).micros().max(1) + 1;
 
-        // The factor is 1 for up to `DOUBLINGS_MAX` doublings. With twice as many, it is 2, so each takes half the time.
+        // The factor is 1 for up to `DOUBLINGS_MAX` doublings. With twice as many, it is 2, so each takes half
+        // the time.
         let doublings = u64::from(peak_speed.ilog2()).max(DOUBLINGS_MAX);
         to_nearer_end * doublings / DOUBLINGS_MAX
     }
@@ -87,8 +88,8 @@ fn is_notable(run: &DemoRun, step: usize) -> bool {
     is_notable_with(run, step, |message| !message.mark.is_routine())
 }
 
-/// Whether a step of a run that is already recorded is more than periodic traffic and messages that never arrive. A message is
-/// marked as lost only by the step that loses it, which can come later.
+/// Whether a step of a run that is already recorded is more than periodic traffic and messages that never arrive.
+/// A message is marked as lost only by the step that loses it, which can come later.
 fn is_change(run: &DemoRun, step: usize) -> bool {
     is_notable_with(run, step, |message| !message.mark.is_routine() && !message.lost)
 }
@@ -212,7 +213,8 @@ impl Player {
         }
     }
 
-    /// Searches the next [`AHEAD_PER_SLICE`] steps in the copy of the run, but no further than [`AHEAD_MAX`] past the position.
+    /// Searches the next [`AHEAD_PER_SLICE`] steps in the copy of the run, but no further than [`AHEAD_MAX`] past
+    /// the position.
     fn search_lookahead(&mut self, mut search: Search, ends_wait: EndsWait) -> Search {
         let Some(future) = self.playback.lookahead.follow(self.figure, &self.settings, &self.run) else {
             return search;
@@ -225,7 +227,7 @@ impl Player {
                 future.seek(step + 1);
             }
 
-            // The run has no such step, so nothing ends the wait.
+            // If the run ends before this step, nothing ends the wait.
             let Some(record) = future.records().get(step) else { break };
             if ends_wait(future, step) {
                 search.wait = Some(Wait { start: self.playback.shown_time, end: record.at.time() });

@@ -48,8 +48,7 @@ pub(in crate::player) fn of_editor(editor: &EditorPlayer) -> String {
     inert(html.as_str())
 }
 
-/// Renders a stage for each stop that the mode prints. A saved run can take the place of the page's example, and then
-/// there are none.
+/// Renders a stage for each stop that the mode prints. The result is empty unless the player shows an example.
 fn of_example(player: &mut Player, stages_max: usize) -> String {
     let Some(example) = player.page.example.clone() else { return String::new() };
     let stops = player.mode.printed_stops(stages_max);
