@@ -41,6 +41,7 @@ pub(in crate::player) struct Bar {
     pub(in crate::player) has_replay: bool,
     /// A button that takes the place of Share, and stays in the short bar.
     pub(in crate::player) instead_of_share: Option<Button<'static>>,
+    /// The command of the Share button. A completed mission shares a challenge instead of the run.
     pub(in crate::player) share: General<'static>,
     /// The button that leads to another mode.
     pub(in crate::player) switch: Button<'static>,
@@ -96,6 +97,7 @@ impl Bar {
 
     pub(in crate::player) fn write(mut self, player: &Player, html: &mut Html) {
         let (is_running, is_lab) = (player.is_running(), player.panels.lab);
+        // The mode's main button gives way to Skip or Pause during playback, and to Play in the Lab.
         if is_running && self.can_skip {
             self.main = Button::new(Transport::NextNote, "Skip");
             self.instead_of_share =
@@ -151,15 +153,16 @@ impl Bar {
 pub(in crate::player) fn step_button(player: &Player) -> Button<'static> {
     let command =
         if player.panels.lab || player.input.tool.is_some() { Transport::Step } else { Transport::NextBeat };
-    Button::new(command, "Step").enabled(
-        player.run.next_at().is_some() || player.run.latest_episode_shown_from() > player.shown_time(),
-    )
+    // After the last event, an episode may still be waiting for its turn to be shown.
+    let has_queued_episode = || player.run.latest_episode_shown_from() > player.shown_time();
+    Button::new(command, "Step").enabled(player.run.next_at().is_some() || has_queued_episode())
 }
 
 /// Writes the slider's marks: one for each instant at which the reader acted. They are outside the bar, which is
 /// redrawn in every frame.
 pub(super) fn slider_marks(player: &Player, html: &mut Html) {
     put!(html, "<datalist id=\"{}--actions\">", player.page.element_id);
+    // A mark is at the position after its instant's last action. If there are too many, the latest are kept.
     let instants = player.run.interventions().chunk_by(|a, b| a.at == b.at).filter_map(<[_]>::last);
     for action in instants.rev().filter(|action| action.what != Intervention::TakeOver).take(MARKS_MAX) {
         put!(html, "<option value=\"{}\"></option>", action.step + 1);
@@ -192,6 +195,7 @@ fn clock(player: &Player, html: &mut Html) {
 /// end where the run will end.
 fn recorded_positions(player: &Player) -> RangeInclusive<usize> {
     let first = match player.run.interventions().first() {
+        // The range must include the current position, even if the reader has rewound further.
         Some(take_over) if player.is_free() => (take_over.step + 1).min(player.run.position()),
         _ => player.run.opening(),
     };

@@ -128,7 +128,7 @@ fn label_with_unit(player: &Player, html: &mut Html, spec: &OptionSpec) {
     }
 }
 
-/// Writes a field for an option's value.
+/// Writes a field for an option's value: the number itself, 0 or 1 for a flag, or the index of a choice.
 pub(in crate::player) fn field<'a>(
     player: &Player,
     html: &mut Html,
@@ -165,6 +165,7 @@ pub(in crate::player) fn field<'a>(
 /// An option's value in a run as readers see it, such as `on` or `300 ms`.
 pub(in crate::player) fn value_label(player: &Player, option: &OptionSpec, run: &DemoRun) -> String {
     let value = run.values().get(option.name);
+    // A negative value is not the index of a choice, so it must find no label.
     let index = usize::try_from(value).unwrap_or(usize::MAX);
     if let Some(label) = OptionLabel::of_choice(player.figure.labels(), option.name, index) {
         return label.to_owned();

@@ -55,8 +55,9 @@ pub(in crate::player) fn panel(player: &Player, html: &mut Html) {
 /// Writes a selected token's caption. A scene can divide it into beats with “ › ”, the last of which is its outcome.
 fn selection(player: &Player, caption: &str, html: &mut Html) {
     let last = caption.matches(" › ").count();
+    let is_divided = last > 0;
     for (index, text) in caption.split(" › ").enumerate() {
-        let class = if last == 0 {
+        let class = if !is_divided {
             "said"
         } else if index == last {
             "beat is-outcome"
@@ -80,6 +81,7 @@ pub(super) fn invitation(player: &Player) -> Option<&'static str> {
 
 /// Writes a step of an example: all of its actions as the first beat, and then what has followed from them.
 pub(in crate::player) fn step_panel(player: &Player, step: &Step, html: &mut Html) {
+    // The title is empty until the step's first action has happened.
     let title = step.title(player.position());
     if title.is_empty() || player.run.selection_caption().is_some() {
         return panel(player, html);
@@ -100,6 +102,7 @@ pub(in crate::player) fn step_panel(player: &Player, step: &Step, html: &mut Htm
         }
 
         if player.run.has_manual_elections() {
+            // Refusals fill the places that are free before the last one. A wait reduces them by one.
             let room = LEADING_PLACES - usize::from(episode.wait.is_some());
             add_refusals(player, step, room, &mut shown);
         }
@@ -122,18 +125,23 @@ fn queued_outcome<'a>(player: &'a Player, step: &Step) -> Option<&'a Beat> {
 /// The episode to show during a step. An earlier request that is still waiting doesn't replace a manual election.
 fn step_episode<'a>(player: &'a Player, step: &Step) -> Option<&'a Episode> {
     let current = player.episode()?;
-    if !(current.is_resumed() && current.is_open() && player.run.has_manual_elections()) {
+    let is_earlier_request = current.is_resumed() && current.is_open();
+    if !is_earlier_request || !player.run.has_manual_elections() {
         return Some(current);
     }
 
-    let own = player.run.visible_episodes().find(|episode| episode.start() >= step.start);
-    own.filter(|episode| matches!(episode.action(), Some(Intervention::Hurry(..)))).or(Some(current))
+    // A manual election starts with Force timeout, whose intervention is `Hurry`.
+    match player.run.visible_episodes().find(|episode| episode.start() >= step.start) {
+        Some(own) if matches!(own.action(), Some(Intervention::Hurry(..))) => Some(own),
+        _ => Some(current),
+    }
 }
 
 /// Adds the step's essential beats that the episode doesn't show, until there are `room` beats. In an election, they say who
 /// refused a vote.
 fn add_refusals(player: &Player, step: &Step, room: usize, shown: &mut Vec<Beat>) {
-    for words in player.run.essential_beats(step.start..player.position(), true) {
+    let includes_named = true;
+    for words in player.run.essential_beats(step.start..player.position(), includes_named) {
         if shown.len() < room && shown.iter().all(|beat| beat.words() != words) {
             shown.push(Beat::new(words));
         }
@@ -162,6 +170,8 @@ fn beat(player: &Player, class: &str, key: &str, text: &str, html: &mut Html) {
     put!(html, "</p>");
 }
 
+/// Writes what the episode is waiting for, with a countdown if it has a deadline. A provisional outcome is also stored as a wait,
+/// but is written as an outcome.
 fn wait(player: &Player, wait: &Beat, html: &mut Html) {
     if wait.looks_final() || wait.words().is_empty() {
         return statement(player, "status", wait, html);

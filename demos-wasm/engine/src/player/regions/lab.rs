@@ -44,6 +44,7 @@ pub(super) fn timeline(player: &Player, html: &mut Html) {
 
     for (step, label) in omitted.neighbors.into_iter().zip(["Earlier events", "Later events"]) {
         if let Some(step) = step {
+            // `step` is a zero-based index, so the position at which it has happened is one more.
             Button { key: label, ..Button::new(Transport::GoTo(step + 1), label) }.write(html);
         }
     }
@@ -152,6 +153,7 @@ pub(super) fn scenario(player: &Player, html: &mut Html) {
         Command::from(Open::Scenario)
     );
 
+    // A superseded run remains only for the links and pages that name it, so it is listed only while it is open.
     let is_listed = |id| id == player.run.scenario() || !player.figure.superseded_runs().contains(&id);
     for scenario in player.figure.scenarios().into_iter().filter(|scenario| is_listed(scenario.id)) {
         choice(html, &scenario.id, scenario.id == player.run.scenario(), scenario.title);
@@ -239,6 +241,7 @@ fn liveness(player: &Player, html: &mut Html) {
         property.within,
         property.claim
     );
+    // Without the name of a rule to disable, the search looks for a stall.
     button(html, General::Find(""), "Find a stall");
     put!(html, "</li>");
 

@@ -22,10 +22,12 @@ pub(in crate::player) fn answer(choices: Choices, choice: Choice) -> Option<Stri
             answers.get(index).map(|answer| (*answer).to_owned())
         }
         (Choices::Marks(_), Choice::Answer(0)) => Some("None".to_owned()),
-        (Choices::Marks(items), Choice::Answer(marks)) => (marks < (1 << items.len())).then(|| {
+        // A bit beyond the last item is set.
+        (Choices::Marks(items), Choice::Answer(marks)) if marks >= (1 << items.len()) => None,
+        (Choices::Marks(items), Choice::Answer(marks)) => {
             let marked = (0..items.len()).filter(|index| is_marked(marks, *index));
-            marked.map(|index| items[index]).collect::<Vec<_>>().join(", ")
-        }),
+            Some(marked.map(|index| items[index]).collect::<Vec<_>>().join(", "))
+        }
         (Choices::Percent, Choice::Answer(percent)) => (percent <= 100).then(|| format!("{percent}%")),
         (Choices::Server { .. }, Choice::Answer(_)) => None,
     }
@@ -54,7 +56,9 @@ pub(in crate::player) fn answers(
     put!(html, "<div class=\"{}\" role=\"group\" aria-label=\"{}\">", class, question);
     let is_multiple = matches!(choices, Choices::Marks(_));
     let marks = chosen.unwrap_or(0);
-    for (index, item) in items.iter().chain(is_multiple.then_some(&"None")).enumerate() {
+    // A multiple selection ends with a button that clears every mark.
+    let none_button = if is_multiple { Some(&"None") } else { None };
+    for (index, item) in items.iter().chain(none_button).enumerate() {
         // In a multiple selection, each command holds the complete answer that results from pressing the button.
         let (answer, is_on) = if !is_multiple {
             (index, chosen == Some(index))
@@ -64,11 +68,12 @@ pub(in crate::player) fn answers(
             (0, chosen == Some(0))
         };
 
-        let (class, symbol) = match is_right.filter(|_| is_on) {
-            Some(true) => ("right", "✓ "),
-            Some(false) => ("wrong", "✗ "),
-            None => ("", ""),
+        let (class, symbol) = match is_right {
+            Some(true) if is_on => ("right", "✓ "),
+            Some(false) if is_on => ("wrong", "✗ "),
+            _ => ("", ""),
         };
+        // Those commands change with every press, so the buttons need keys to keep the focus.
         let key = if is_multiple { index.to_string() } else { String::new() };
         let label = format!("{symbol}{item}");
         Button { class, key: &key, ..Button::new(Select::Answer(Some(answer)), &label) }

@@ -23,8 +23,10 @@ const RATES: [u16; 5] = [50, 90, 100, 110, 200];
 /// Writes the open menu, if there is one. `data-anchor` is the command of the element that it belongs to.
 pub(super) fn menu(player: &Player, html: &mut Html) {
     let Some(menu) = player.input.menu else { return };
+    // A node, a link, and a message each have a short menu, and a complete one behind “More…”.
     let is_complete = menu == Menu::AllActions || player.panels.lab;
 
+    // The first three menus don't depend on the selection. Without a selection, the others fall back to the More menu.
     let mut items = Html::new();
     let (anchor, title): (Command<'_>, String) = match (menu, player.input.selection) {
         (Menu::Stack(from, to), _) => {
@@ -85,6 +87,7 @@ pub(super) fn menu(player: &Player, html: &mut Html) {
 pub(super) fn message_buttons(player: &Player, html: &mut Html, is_wanted: &dyn Fn(NodeId, NodeId) -> bool) {
     let mut messages = player.selectable_messages();
     messages.retain(|(_, from, to)| is_wanted(*from, *to));
+    // `false` sorts first, so periodic traffic comes last, and is the first to be omitted.
     let messages = crate::order::in_order(messages, |(id, ..)| !player.is_worth_stopping_for(*id));
     for (id, from, to) in messages.iter().take(MESSAGES_MAX) {
         let label = player.run.flights().get(id.index()).map_or("", |flight| &flight.mark.label);
@@ -152,18 +155,20 @@ fn node_actions(player: &Player, html: &mut Html, id: NodeId, is_complete: bool)
         put!(html, "<p>Has unsynced writes that a power failure would lose</p>");
     }
 
+    // The short menu has the clock and disk faults only if the mission's solution uses one of them.
     let is_rare =
         |what| matches!(what, Intervention::Rate(..) | Intervention::Skew(..) | Intervention::Wipe(_));
     let has_rare = is_complete || solution(run).iter().any(|action| is_rare(action.what));
     let actions = player.node_actions(id);
-    let requests = actions.iter().filter(|action| matches!(action.group, Group::Request(_))).count();
+    let request_count = actions.iter().filter(|action| matches!(action.group, Group::Request(_))).count();
     for action in &actions {
         let is_listed = match action.group {
             // These have their own row.
             Group::ClockOffset => false,
             _ if is_complete => true,
             Group::Request(request) => {
-                requests <= REQUESTS_MAX || player.outline().requests.iter().any(|(main, _)| *main == request)
+                request_count <= REQUESTS_MAX
+                    || player.outline().requests.iter().any(|(main, _)| *main == request)
             }
             Group::Fault(FaultTool::Crash) | Group::Network => true,
             // For a paused node, this is the Resume button.
@@ -260,11 +265,14 @@ fn message_actions(player: &Player, html: &mut Html, message: MessageId, is_comp
         return;
     }
     button(html, Intervention::Deliver(message), "Deliver now");
+
+    // A message moves by swapping places with its neighbor in the receiver's order of arrival.
     let Some((_, to)) = player.run.cluster().flight(message) else { return };
     let row = player.run.scheduler().arrivals(to);
     let Some(place) = row.iter().position(|&id| id == message) else { return };
     for (label, neighbor) in [("Move earlier", place.checked_sub(1)), ("Move later", Some(place + 1))] {
         let neighbor = neighbor.and_then(|place| row.get(place));
+        // At either end, the button is disabled, so its command is only a placeholder.
         let swap = Intervention::Swap(message, neighbor.copied().unwrap_or(message));
         Button::new(swap, label).enabled(neighbor.is_some()).write(html);
     }

@@ -12,6 +12,7 @@ use crate::view::Html;
 /// The drop targets for dragged messages, other than cards and receivers. Each is a command verb and a label.
 const PLACES: [(&str, &str); 3] = [("hold", "Delay"), ("duplicate", "Duplicate"), ("drop", "Drop")];
 
+/// Writes the cards, if the demo sets [`Demo::CARDS`](crate::figure::Demo::CARDS).
 pub(super) fn messages(player: &Player, html: &mut Html) {
     if !player.figure.cards() {
         return;

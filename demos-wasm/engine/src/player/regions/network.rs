@@ -68,6 +68,7 @@ fn splitter(player: &Player, html: &mut Html) {
         button(html, Select::Preset(index), name);
     }
 
+    // By default, all nodes are in one group, so there is nothing to separate.
     let apply = Button { class: "primary", ..Button::new(Action::PartitionGroups, "Partition the groups") };
     apply.enabled(player.input.groups != Partition::default()).write(html);
     put!(html, "</div></div>");

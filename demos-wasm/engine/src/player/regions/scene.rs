@@ -16,7 +16,9 @@ pub(super) fn picture(player: &Player, html: &mut Html) {
 
     let (run, selected, overlay) = (&player.run, player.selected_node(), overlay(player));
     let is_live = player.page.is_live;
-    if is_live && player.input.tool.is_some_and(|tool| !tool.targets_messages()) {
+    // While a tool waits for a node, messages must not take the click.
+    let awaits_node = player.input.tool.is_some_and(|tool| !tool.targets_messages());
+    if is_live && awaits_node {
         let context = run.context(player.shown_time(), selected, is_live, &overlay);
         run.draw(context, player.page.arrangement.unwrap_or(Arrangement::Wide), Usage::NodePicker, html);
         return;
@@ -59,7 +61,7 @@ fn callout(player: &Player) -> Option<Callout> {
     let record = player.last_record()?;
     let is_now = player.run.position() > player.run.opening() && player.shown_time() == record.at.time();
     let is_important = record.weight != Weight::Routine && !record.sentence.is_empty();
-    // A step with a note needs no callout, because the narration already explains it.
+    // A step with a note needs no callout, because the narration already explains it. Notes don't apply to a recorded run.
     let is_explained = record.note.is_some() && !player.mode.is_recorded();
     if !is_now || !is_important || is_explained {
         return None;

@@ -60,12 +60,14 @@ pub(in crate::player) fn paragraph(player: &Player, class: &str, text: &str, htm
 /// Writes text with each actor's name in that actor's color. Names match whole words, and the longest match wins.
 pub(super) fn with_actors(player: &Player, text: &str, html: &mut Html) {
     let names = player.figure.names();
+    // Replace node IDs such as `S1` first, because the search below is for display names.
     let text = names.put(text.to_owned());
     let mut actors = Vec::new();
     for &(id, color) in player.figure.colors() {
         actors.extend([(capital(names.of(id)), color), (names.of(id), color)]);
     }
 
+    // `text[..written]` is already in the HTML.
     let mut written = 0;
     let mut is_in_word = false;
     for (start, letter) in text.char_indices() {
@@ -93,7 +95,8 @@ pub(in crate::player) fn latest_event(run: &DemoRun) -> Option<&Record> {
     let records = run.records().get(..run.position())?;
     let (facts, interventions) = run.logged();
     let past = Past { records, flights: run.flights(), facts, interventions };
-    records.get(past.focus(run.follows_script(), &run.view).filter(|step| *step >= run.opening())?)
+    let step = past.focus(run.follows_script(), &run.view)?;
+    if step >= run.opening() { records.get(step) } else { None }
 }
 
 /// The step that the narration describes: the one that the `step` command led to, or else the one in focus.
@@ -114,6 +117,7 @@ pub(in crate::player) fn narration(player: &Player, has_notes: bool, html: &mut 
     }
 
     let Some(record) = record else {
+        // A showcase counts as free. Free play itself shows episodes instead of this narration.
         if player.is_free() {
             let summary = player.figure.info().summary;
             put!(html, "<p class=\"invitation\">{}</p>", first_sentence(summary));
@@ -220,6 +224,7 @@ fn search_report(player: &Player, html: &mut Html) {
     let progress = search.progress();
 
     put!(html, "<p class=\"quest\" role=\"status\">");
+    // A search for a stall disables no rule.
     if rule.is_empty() {
         put!(html, "Liveness: ");
     } else {

@@ -79,7 +79,7 @@ fn options(player: &Player, html: &mut Html) {
     }
 }
 
-/// Whether the clock is stopped in free play or in an unfinished mission.
+/// Whether the clock is stopped in an unfinished mission, or in free play that has moved on from its opening.
 fn is_paused(player: &Player) -> bool {
     if player.run.mission().is_some() {
         !player.playback.is_playing() && !player.is_mission_complete()
@@ -148,7 +148,9 @@ fn unused_gesture(player: &Player) -> &'static str {
     let outline = player.outline();
     if has_crashed_node(player) && is_unused(|action| matches!(action, Restart(_))) {
         "Select a crashed node to restart it."
-    } else if let Some(hint) = outline.selection_hint.filter(|_| !player.input.has_selected_token) {
+    } else if let Some(hint) = outline.selection_hint
+        && !player.input.has_selected_token
+    {
         hint
     } else if outline.has_drag_areas && !player.input.has_dragged {
         "Drag from one node to another to send a message."
@@ -159,6 +161,7 @@ fn unused_gesture(player: &Player) -> &'static str {
     } else if !player.input.has_selected_node && is_unused(|action| matches!(action, Crash(_) | Pause(_))) {
         "Select a node to crash or disconnect it."
     } else if !outline.has_drag_areas && !player.input.has_dragged {
+        // With drag areas, the same gesture sends a request instead.
         "Drag across the links to cut them."
     } else if is_unused(|action| matches!(action, Drop(_) | Hold(_) | Duplicate(_))) {
         "Select a message to drop or delay it."
