@@ -30,6 +30,7 @@ pub(super) fn take_script(
     let Some(script) = steps::take(settings, editor.options()) else { return Ok(None) };
     let fields = read(&script, settings)?;
 
+    // An option that the author set takes precedence over the script's default.
     let mut defaults = parse_settings(&fields);
     defaults.options.retain(|(name, _)| settings.options.iter().all(|(given, _)| given != name));
     settings.options.append(&mut defaults.options);
@@ -53,6 +54,7 @@ impl EditorPlayer {
         // The state ends with `LINK_FLAG` only once this is set.
         self.is_authored = true;
         self.authored = self.state();
+        // `reopen` announced a new drawing, but this is the one that the page opens with.
         self.page.notice.clear();
         self.reveal_if_no_question();
         true

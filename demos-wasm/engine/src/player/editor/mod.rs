@@ -45,7 +45,7 @@ pub(super) struct EditorPlayer {
     authored: Option<String>,
     /// Whether that drawing is open, with or without the reader's edits.
     is_authored: bool,
-    /// The index of the reader's answer.
+    /// The reader's answer: an index or, for a multiple selection, one bit for each item.
     choice: Option<usize>,
     outcome: Option<Outcome>,
     /// Whether the reader skipped the question.
@@ -161,7 +161,7 @@ impl EditorPlayer {
     }
 
     /// Executes one of the player's own commands. Any other is passed to the document, as its first three
-    /// colon-separated words.
+    /// colon-separated words. Opening a mission or its solution asks the page to scroll the drawing into view.
     fn execute(&mut self, text: &str, value: &str) -> PageRequest {
         let example = |id: &str| Settings::default().with_scenario(id);
         match Command::parse(text) {
@@ -192,6 +192,7 @@ impl EditorPlayer {
                 self.page.report_import(is_loaded);
             }
             Some(Command::Select(Select::Answer(answer))) => self.choose(answer),
+            // Playing the animation reveals the answer, so it skips the question.
             Some(Command::Transport(Transport::PlayOrPause)) if self.choices().is_some() => {
                 self.skip_question()
             }
@@ -261,7 +262,7 @@ impl EditorPlayer {
         self.outcome = Some(Outcome { is_right, answer, because: self.document.judge(answer).because });
     }
 
-    /// Plays the document's animation, whose result may decide the question.
+    /// Plays the document's animation, whose result may decide the question. `elapsed` is in real microseconds.
     fn advance_document(&mut self, elapsed: u64) {
         let reply = self.document.advance(elapsed);
         self.handle_reply(reply);
@@ -298,6 +299,7 @@ impl EditorPlayer {
 impl Widget for EditorPlayer {
     fn part(&self, index: usize) -> Option<Part> {
         let layout = self.editor.layout();
+        // The regions in reading order. The player writes those named here, and the document writes those of its layout.
         let groups: [(&[&'static str], Place); 8] = [
             (&["ask"], Place::Front),
             (layout.layers, Place::Drawing),
@@ -377,6 +379,7 @@ impl Widget for EditorPlayer {
     }
 
     fn restore(&mut self, fragment: &str) -> bool {
+        // `run:` marks the drawing that the author saved in the page, and `demo:` a reader's link.
         if let Some(state) = self.page.state_in("run:", fragment) {
             return self.set_authored(state);
         }

@@ -18,6 +18,7 @@ impl EditorPlayer {
                 None => lesson::heading("Example", &self.document.describe(), html),
             };
         }
+        // The reader has replaced the example, not only edited it, so its question no longer applies.
         if !self.document.is_opening() {
             return lesson::heading("Your version", &self.document.describe(), html);
         }
@@ -74,12 +75,13 @@ impl EditorPlayer {
         put!(html, "</div>");
 
         // An author's question is never judged, so there is nothing to wait for.
+        let is_unjudged = self.author_question().is_some();
         let is_finished = match status {
             Some(status) => matches!(status, MissionStatus::Done { .. }),
             None => self.shown_outcome().is_some(),
         };
         let missions = DemoEntry::Editor(self.editor).missions();
-        if (is_finished || self.author_question().is_some()) && !missions.is_empty() {
+        if (is_finished || is_unjudged) && !missions.is_empty() {
             lesson::missions(missions, &self.page.solved, html);
         }
     }

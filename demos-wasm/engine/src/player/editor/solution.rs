@@ -11,6 +11,7 @@ const STEP_TIME: RealTime = RealTime::from_millis(1_500);
 pub(super) struct SolutionPlayback {
     /// The steps that are yet to be shown, in the format of [`Opening::mission`](crate::editor::Opening::mission).
     remaining: &'static str,
+    /// The number of steps shown so far, which the player reports to the page as its position.
     pub(super) shown_count: usize,
     since_last_step: RealTime,
     /// Whether the drawing's state comes from the solution, so that the reader gets no credit for it.
