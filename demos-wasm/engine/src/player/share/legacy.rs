@@ -99,6 +99,7 @@ fn cart(number: u8) -> Option<String> {
 
 /// Decodes a CRDT request number from an unversioned link. Small numbers are indexes into the data type's list of
 /// updates; 33 to 58 add the elements `a` to `z`. Types 0 and 1 are counters, 2 to 5 are sets, and 6 and 7 are registers.
+/// The first counter and the first set are grow-only, so they have no decrement or removal.
 fn crdt(data_type: i64, number: u8) -> Option<String> {
     let (verb, element) = match (data_type, number) {
         (0 | 1, 0) => return Some("more".to_owned()),

@@ -57,6 +57,7 @@ pub fn parse_settings(text: &str) -> Settings {
         match key {
             "seed" => settings.seed = value.parse().unwrap_or(0),
             "scenario" => settings.scenario = Some(value.to_owned()),
+            // These describe the run rather than its settings; see the table at the top of this file.
             "v" | "fp" | "at" | "t" | "do" | "beat" | "beside" => {}
             _ => settings.options.push((key.to_owned(), parse_value(value))),
         }
@@ -111,6 +112,8 @@ pub(super) fn actions_in(state: &str) -> Vec<TimedIntervention> {
 
 /// Parses interventions. An intervention that omits its step and time is placed one step after the previous
 /// intervention, at the same time.
+///
+/// For example, `7.74.o,p64` is the intervention `o` at step 7 and 74 ms, and then `p64` at step 8 and 74 ms.
 pub(super) fn parse_actions(text: &str) -> Vec<TimedIntervention> {
     let mut interventions: Vec<TimedIntervention> = Vec::new();
     for text in text.split(',') {
@@ -136,7 +139,8 @@ fn actions_text(actions: &[TimedIntervention]) -> String {
     let mut last: Option<&TimedIntervention> = None;
     for action in actions {
         text.push_str(if last.is_none() { "" } else { "," });
-        if last.is_none_or(|last| (last.step + 1, last.at) != (action.step, action.at)) {
+        let follows_directly = last.is_some_and(|last| action.step == last.step + 1 && action.at == last.at);
+        if !follows_directly {
             text.push_str(&format!("{}.{}.", action.step, action.at.0));
         }
         text.push_str(&format!("{}", action.what));
@@ -197,12 +201,14 @@ impl Player {
         }
 
         let Some(state) = self.page.state_in("demo:", fragment) else { return false };
-        let recorded_settings = self.mode.is_recorded().then(|| self.settings.clone());
+        // Opening the link replaces the mode and the settings, so read them first.
+        let recorded_settings = if self.mode.is_recorded() { Some(self.settings.clone()) } else { None };
         let recorded_end = self.mode.recorded_end();
         let Some(replay) = self.open_link(state) else { return false };
 
         // A link from a recorded run stays in that mode, even with further actions, unless it is to free play.
         let has_same_settings = recorded_settings.as_ref() == Some(&self.settings);
+        // Of the modes that `open_link` can choose, only free play has guided settings.
         let is_free_play = self.mode.guided_settings().is_some();
         if has_same_settings && replay != Replay::Guided && !is_free_play {
             self.mode = Box::new(Recorded { end: recorded_end });
@@ -268,7 +274,8 @@ impl Player {
             }
         };
 
-        // The link's comparison replaces the current one, even if the link has none.
+        // The link's comparison replaces the current one, even if the link has none. Clear it first, or `begin` would carry
+        // it over to the new run.
         self.comparison = None;
         self.begin(run, settings);
         self.comparison = comparison;
@@ -277,7 +284,8 @@ impl Player {
             self.show_opening_time();
         } else {
             if self.run.mission().is_some() {
-                self.mode = Mission::of_link(state, false);
+                let is_solution_shown = false;
+                self.mode = Mission::of_link(state, is_solution_shown);
             }
             self.show_linked_time(time_in(state), replay);
         }
@@ -320,6 +328,7 @@ impl Player {
             self.restore_suggestion(is_free_play);
         }
 
+        // Entering free play opens a new run. A link with actions already has its run, so only the mode changes.
         if is_free_play && self.run.interventions().is_empty() {
             self.enter_free_play();
         } else if is_free_play && self.run.mission().is_none() {

@@ -63,6 +63,7 @@ pub(super) fn is_old(figure: &dyn Figure, state: &str) -> bool {
         && version(state) != Some(figure.version())
 }
 
+/// The demo's version in a link, or `None` if the link has none. An unreadable version counts as 0.
 fn version(state: &str) -> Option<u32> {
     field(state, "v").map(|text| text.parse().unwrap_or(0))
 }
@@ -74,6 +75,7 @@ fn version(state: &str) -> Option<u32> {
 pub(super) fn fingerprint(run: &DemoRun) -> String {
     let steps = run.interventions().last().map_or(0, |action| action.step + 1).max(run.position());
     let fingerprint = run.fingerprint(steps);
+    // The low half of the event hash, and then the high half of the state hash.
     format!("{:016x}", (fingerprint.events << 32) | (fingerprint.states >> 32))
 }
 
@@ -105,6 +107,7 @@ pub(super) fn replay(figure: &dyn Figure, state: &str) -> Result<Replayed, Refus
     run.replay(actions);
     run.seek(position);
 
+    // Parsing and translating skip an invalid action, and replaying stops at one, so count the actions in the link's text.
     let action_count = written.split(',').filter(|action| !action.is_empty()).count();
     let is_complete = run.interventions().len() == action_count;
     let replay = match (is_complete, is_old) {
@@ -120,7 +123,9 @@ pub(super) fn replay(figure: &dyn Figure, state: &str) -> Result<Replayed, Refus
 /// exists.
 fn translate(figure: &dyn Figure, run: &DemoRun, action: &mut TimedIntervention) -> bool {
     let Intervention::Request(_, command) = &mut action.what else { return true };
-    legacy::command(figure.info().id, run.values(), *command).map(|word| *command = word).is_some()
+    let Some(named) = legacy::command(figure.info().id, run.values(), *command) else { return false };
+    *command = named;
+    true
 }
 
 fn is_same(figure: &dyn Figure, state: &str, run: &DemoRun) -> bool {
@@ -192,9 +197,12 @@ impl Replayed {
 
     /// Opens the link's comparison. An outdated link's may be invalid, and its notice already says that the demo has changed.
     pub(super) fn comparison(&self, figure: &dyn Figure, link: &str) -> Result<Option<Comparison>, Refusal> {
-        match field(link, "beside").map(|text| Comparison::read(figure, &self.settings, text)).transpose() {
-            Err(_) if matches!(self.replay, Replay::Changed | Replay::Guided) => Ok(None),
-            result => result.map_err(Refusal::Settings),
+        let Some(text) = field(link, "beside") else { return Ok(None) };
+        let is_outdated = matches!(self.replay, Replay::Changed | Replay::Guided);
+        match Comparison::read(figure, &self.settings, text) {
+            Ok(comparison) => Ok(Some(comparison)),
+            Err(_) if is_outdated => Ok(None),
+            Err(problem) => Err(Refusal::Settings(problem)),
         }
     }
 }

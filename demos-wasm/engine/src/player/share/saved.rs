@@ -77,8 +77,11 @@ pub fn migrate_link(figure: &'static dyn Figure, text: &str) -> Option<String> {
         let mut rules_off = parse_settings(state).options;
         rules_off.retain(|(name, value)| *value == Value::Flag(false) && is_rule(name));
         let violates = |player: &Player| player.run.records().iter().any(|record| record.violation.is_some());
-        let player = replayed(figure, state).filter(|player| rules_off.is_empty() || violates(player));
-        link = player.or_else(|| counterexample(figure, rules_off)).map(|player| player.fragment());
+        let player = match replayed(figure, state) {
+            Some(player) if rules_off.is_empty() || violates(&player) => Some(player),
+            _ => counterexample(figure, rules_off),
+        };
+        link = player.map(|player| player.fragment());
         link.is_some()
     });
     link
@@ -100,6 +103,8 @@ fn replayed(figure: &'static dyn Figure, state: &str) -> Option<Player> {
     matches!(player.open_link(state)?, Replay::Same | Replay::Changed).then_some(player)
 }
 
+/// Searches for a violation with all of `rules_off` disabled, guided by the demo's hint for the first of them. Returns `None` if no
+/// rule is disabled, or the search finds nothing.
 fn counterexample(figure: &'static dyn Figure, rules_off: Vec<(String, Value)>) -> Option<Player> {
     let rule = rules_off.first()?.0.clone();
     let settings = Settings { options: rules_off, ..Settings::default() };
