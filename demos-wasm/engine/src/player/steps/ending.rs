@@ -58,18 +58,22 @@ fn play_to_outcome(run: &mut DemoRun, start: usize) {
         let own = run.episodes_before(run.position()).find(|it| it.action().is_some() && it.start() >= start);
         let after_last_beat = match own {
             Some(episode) if episode.is_open() => episode.latest_beat + 1,
+            // The episode has its outcome, or the step began none.
             _ => return,
         };
 
         if run.position() == after_actions + EVENTS_AHEAD || !run.forward() {
+            // The last beat may come from an action that isn't the step's last. The step still includes them all.
             return run.seek(after_actions.max(after_last_beat));
         }
     }
 }
 
-/// Lets the messages in flight arrive, and their replies too, unless the exchange never ends, as in a token ring.
+/// Lets the messages in flight arrive, and their replies too, unless the exchange never ends, as in a token ring. In that
+/// case, the step ends when the last of the original messages has arrived or been lost.
 fn deliver_messages(run: &mut DemoRun) {
     let start = run.position();
+    // Message IDs count up in order of sending, so every message now in flight has a lower one than this.
     let first_reply = run.cluster().messages_sent();
     let mut awaited: Vec<MessageId> = run.cluster().flights().iter().map(|(id, ..)| *id).collect();
     let mut end_without_replies = start;

@@ -45,6 +45,7 @@ impl Player {
         let is_request = |action: &NodeAction| matches!(action.group, Group::Request(_));
         let mut nodes = Vec::from_iter(player.nodes().map(|id| (id, player.choices(id))));
         for (id, labels) in &mut nodes {
+            // Send each opening request, and then add those that are new in the node's menu.
             let mut known = Vec::new();
             for action in player.node_actions(*id).into_iter().filter(is_request) {
                 player.execute(action.command, "");
@@ -61,6 +62,7 @@ impl Player {
 
     /// Plays a script from the start of free play.
     pub(in crate::player) fn interpret(&mut self, script: &str) -> Result<Example, SettingsError> {
+        // Parse every line first, so that a syntax error is reported before any mistake that depends on the run.
         let mut parsed = Vec::new();
         for (number, text) in lines(script)? {
             parsed.push((number, syntax::line(text).map_err(|mistake| mistake.at(number))?));
@@ -121,6 +123,7 @@ impl Player {
         Ok(())
     }
 
+    /// Performs one action, and names it for the narration. A wait is named from its start, and any other action once it has happened.
     fn perform(&mut self, instruction: &Instruction<'_>) -> Result<NamedAction, Mistake> {
         let position = self.run.position();
         match *instruction {
@@ -209,13 +212,18 @@ impl Player {
         if self.run.position() > position { Ok(()) } else { Err(self.refused(id, label)) }
     }
 
+    /// The command of the item in a node's menu that has this label. An exact match wins, because two labels can have the same
+    /// [normalized] form.
     fn command_labeled(&self, id: NodeId, label: &str) -> Option<Command<'static>> {
         let wanted = normalized(label);
         let actions = self.node_actions(id);
         let is_similar = |it: &&NodeAction| {
             // `Pause` is short for `Pause node`.
-            let short = it.label.strip_suffix(" node").filter(|_| matches!(it.group, Group::Fault(_)));
-            normalized(short.unwrap_or(&it.label)) == wanted || normalized(&full_label(it)) == wanted
+            let short = match it.label.strip_suffix(" node") {
+                Some(verb) if matches!(it.group, Group::Fault(_)) => verb,
+                _ => &it.label,
+            };
+            normalized(short) == wanted || normalized(&full_label(it)) == wanted
         };
         let exact = actions.iter().find(|it| it.label == label);
         exact.or_else(|| actions.iter().find(is_similar)).map(|action| action.command)

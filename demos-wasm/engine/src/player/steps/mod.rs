@@ -36,7 +36,8 @@ pub fn encode(script: &str) -> String {
     ESCAPES.iter().fold(script.to_owned(), |text, (plain, escaped)| text.replace(plain, escaped))
 }
 
-/// Reverses the replacements in a table of plain and escaped text, whose first entry is the escape character.
+/// Reverses the replacements in a table of plain and escaped text, whose first entry is the escape character. That one is
+/// restored last, so that `%253B` becomes `%3B` and not `;`.
 fn unescape(text: &str, escapes: &[(&str, &str)]) -> String {
     escapes.iter().rfold(text.to_owned(), |text, (plain, escaped)| text.replace(escaped, plain))
 }
@@ -59,6 +60,7 @@ pub fn lines(script: &str) -> Result<Vec<(usize, &str)>, SettingsError> {
     let mut length = 0;
     let mut notes = 0;
     for (number, line) in (1..).zip(script.split('\n')) {
+        // Count the newline before every line but the first.
         length += line.len() + usize::from(number > 1);
         let line = line.trim();
         let note = syntax::note(line);

@@ -23,7 +23,7 @@ impl Player {
         Some(unescape(content.strip_prefix('\n').unwrap_or(content), &ENTITIES))
     }
 
-    /// Inserts text into a box whose content is `current`.
+    /// Inserts text into a box whose content is `current`: after the first occurrence of `insertion.after`, or else at the end.
     pub(super) fn insert(&mut self, id: NodeId, current: &str, insertion: &Insertion) -> Result<(), Mistake> {
         let after = insertion.after.as_deref().unwrap_or(current);
         let Some((before, rest)) = current.split_once(after) else {
@@ -32,7 +32,9 @@ impl Player {
         };
 
         let typed = [before, after, &insertion.text].concat();
-        self.edit(Edit::Type(id, Some(typed.chars().count()), None), &(typed + rest), None);
+        let caret = typed.chars().count();
+        self.edit(Edit::Type(id, Some(caret), None), &(typed + rest), None);
+        // The player reports a refused edit with a notice.
         if self.page.notice.is_empty() { Ok(()) } else { Err(self.refused(id, "type")) }
     }
 }
