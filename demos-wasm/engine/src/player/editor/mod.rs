@@ -299,7 +299,8 @@ impl EditorPlayer {
 impl Widget for EditorPlayer {
     fn part(&self, index: usize) -> Option<Part> {
         let layout = self.editor.layout();
-        // The regions in reading order. The player writes those named here, and the document writes those of its layout.
+        // The regions in reading order. The player writes those named here, and the document writes those of its
+        // layout.
         let groups: [(&[&'static str], Place); 8] = [
             (&["ask"], Place::Front),
             (layout.layers, Place::Drawing),

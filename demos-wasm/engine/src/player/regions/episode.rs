@@ -55,9 +55,9 @@ pub(in crate::player) fn panel(player: &Player, html: &mut Html) {
 /// Writes a selected token's caption. A scene can divide it into beats with “ › ”, the last of which is its outcome.
 fn selection(player: &Player, caption: &str, html: &mut Html) {
     let last = caption.matches(" › ").count();
-    let is_divided = last > 0;
+    let is_single_beat = last == 0;
     for (index, text) in caption.split(" › ").enumerate() {
-        let class = if !is_divided {
+        let class = if is_single_beat {
             "said"
         } else if index == last {
             "beat is-outcome"
@@ -102,7 +102,7 @@ pub(in crate::player) fn step_panel(player: &Player, step: &Step, html: &mut Htm
         }
 
         if player.run.has_manual_elections() {
-            // Refusals fill the places that are free before the last one. A wait reduces them by one.
+            // Refusals fill the episode's unused leading places. A wait counts as one of those places.
             let room = LEADING_PLACES - usize::from(episode.wait.is_some());
             add_refusals(player, step, room, &mut shown);
         }
@@ -170,8 +170,8 @@ fn beat(player: &Player, class: &str, key: &str, text: &str, html: &mut Html) {
     put!(html, "</p>");
 }
 
-/// Writes what the episode is waiting for, with a countdown if it has a deadline. A provisional outcome is also stored as a wait,
-/// but is written as an outcome.
+/// Writes what the episode is waiting for, with a countdown if it has a deadline. A provisional outcome is also
+/// stored as a wait, but is written as an outcome.
 fn wait(player: &Player, wait: &Beat, html: &mut Html) {
     if wait.looks_final() || wait.words().is_empty() {
         return statement(player, "status", wait, html);

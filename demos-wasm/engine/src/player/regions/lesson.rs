@@ -22,7 +22,7 @@ pub(in crate::player) fn answer(choices: Choices, choice: Choice) -> Option<Stri
             answers.get(index).map(|answer| (*answer).to_owned())
         }
         (Choices::Marks(_), Choice::Answer(0)) => Some("None".to_owned()),
-        // A bit beyond the last item is set.
+        // The answer marks an item that doesn't exist.
         (Choices::Marks(items), Choice::Answer(marks)) if marks >= (1 << items.len()) => None,
         (Choices::Marks(items), Choice::Answer(marks)) => {
             let marked = (0..items.len()).filter(|index| is_marked(marks, *index));
@@ -73,7 +73,7 @@ pub(in crate::player) fn answers(
             Some(false) if is_on => ("wrong", "✗ "),
             _ => ("", ""),
         };
-        // Those commands change with every press, so the buttons need keys to keep the focus.
+        // In a multiple selection, the commands change with every press, so the buttons need keys to keep the focus.
         let key = if is_multiple { index.to_string() } else { String::new() };
         let label = format!("{symbol}{item}");
         Button { class, key: &key, ..Button::new(Select::Answer(Some(answer)), &label) }

@@ -51,7 +51,8 @@ impl Region {
         Self { name, moves: true, place, write }
     }
 
-    /// Writes the region, with display names in place of node IDs. A region of the Lab is empty while the Lab is closed.
+    /// Writes the region, with display names in place of node IDs. A region of the Lab is empty while the Lab is
+    /// closed.
     pub fn write(&self, player: &Player, html: &mut Html) {
         if self.place != Place::Lab || player.panels.lab {
             let mut written = Html::new();

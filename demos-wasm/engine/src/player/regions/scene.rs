@@ -61,7 +61,8 @@ fn callout(player: &Player) -> Option<Callout> {
     let record = player.last_record()?;
     let is_now = player.run.position() > player.run.opening() && player.shown_time() == record.at.time();
     let is_important = record.weight != Weight::Routine && !record.sentence.is_empty();
-    // A step with a note needs no callout, because the narration already explains it. Notes don't apply to a recorded run.
+    // A step with a note needs no callout, because the narration already explains it. Notes don't apply to a recorded
+    // run.
     let is_explained = record.note.is_some() && !player.mode.is_recorded();
     if !is_now || !is_important || is_explained {
         return None;

@@ -161,7 +161,7 @@ fn unused_gesture(player: &Player) -> &'static str {
     } else if !player.input.has_selected_node && is_unused(|action| matches!(action, Crash(_) | Pause(_))) {
         "Select a node to crash or disconnect it."
     } else if !outline.has_drag_areas && !player.input.has_dragged {
-        // With drag areas, the same gesture sends a request instead.
+        // This hint is omitted if there are drag areas, because a drag from one to another sends a request instead.
         "Drag across the links to cut them."
     } else if is_unused(|action| matches!(action, Drop(_) | Hold(_) | Duplicate(_))) {
         "Select a message to drop or delay it."

@@ -274,8 +274,8 @@ impl Player {
             }
         };
 
-        // The link's comparison replaces the current one, even if the link has none. Clear it first, or `begin` would carry
-        // it over to the new run.
+        // The link's comparison replaces the current one, even if the link has none. Clear it first, or `begin` would
+        // carry it over to the new run.
         self.comparison = None;
         self.begin(run, settings);
         self.comparison = comparison;

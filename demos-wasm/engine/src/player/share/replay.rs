@@ -107,7 +107,8 @@ pub(super) fn replay(figure: &dyn Figure, state: &str) -> Result<Replayed, Refus
     run.replay(actions);
     run.seek(position);
 
-    // Parsing and translating skip an invalid action, and replaying stops at one, so count the actions in the link's text.
+    // Parsing and translating skip an invalid action, and replaying stops at one, so count the actions in the link's
+    // text.
     let action_count = written.split(',').filter(|action| !action.is_empty()).count();
     let is_complete = run.interventions().len() == action_count;
     let replay = match (is_complete, is_old) {

@@ -103,8 +103,8 @@ fn replayed(figure: &'static dyn Figure, state: &str) -> Option<Player> {
     matches!(player.open_link(state)?, Replay::Same | Replay::Changed).then_some(player)
 }
 
-/// Searches for a violation with all of `rules_off` disabled, guided by the demo's hint for the first of them. Returns `None` if no
-/// rule is disabled, or the search finds nothing.
+/// Searches for a violation with all of `rules_off` disabled, guided by the demo's hint for the first of them. Returns
+/// `None` if no rule is disabled, or the search finds nothing.
 fn counterexample(figure: &'static dyn Figure, rules_off: Vec<(String, Value)>) -> Option<Player> {
     let rule = rules_off.first()?.0.clone();
     let settings = Settings { options: rules_off, ..Settings::default() };

@@ -69,8 +69,8 @@ fn play_to_outcome(run: &mut DemoRun, start: usize) {
     }
 }
 
-/// Lets the messages in flight arrive, and their replies too, unless the exchange never ends, as in a token ring. In that
-/// case, the step ends when the last of the original messages has arrived or been lost.
+/// Lets the messages in flight arrive, and their replies too, unless the exchange never ends, as in a token ring. In
+/// that case, the step ends when the last of the original messages has arrived or been lost.
 fn deliver_messages(run: &mut DemoRun) {
     let start = run.position();
     // Message IDs count up in order of sending, so every message now in flight has a lower one than this.

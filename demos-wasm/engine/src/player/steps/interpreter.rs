@@ -123,7 +123,8 @@ impl Player {
         Ok(())
     }
 
-    /// Performs one action, and names it for the narration. A wait is named from its start, and any other action once it has happened.
+    /// Performs one action, and names it for the narration. A wait's name appears when the wait starts, and any other
+    /// action's name once the action has happened.
     fn perform(&mut self, instruction: &Instruction<'_>) -> Result<NamedAction, Mistake> {
         let position = self.run.position();
         match *instruction {
@@ -212,8 +213,8 @@ impl Player {
         if self.run.position() > position { Ok(()) } else { Err(self.refused(id, label)) }
     }
 
-    /// The command of the item in a node's menu that has this label. An exact match wins, because two labels can have the same
-    /// [normalized] form.
+    /// The command of the item in a node's menu that has this label. An exact match wins, because two labels can have
+    /// the same [normalized] form.
     fn command_labeled(&self, id: NodeId, label: &str) -> Option<Command<'static>> {
         let wanted = normalized(label);
         let actions = self.node_actions(id);

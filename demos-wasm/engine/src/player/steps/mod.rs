@@ -36,8 +36,8 @@ pub fn encode(script: &str) -> String {
     ESCAPES.iter().fold(script.to_owned(), |text, (plain, escaped)| text.replace(plain, escaped))
 }
 
-/// Reverses the replacements in a table of plain and escaped text, whose first entry is the escape character. That one is
-/// restored last, so that `%253B` becomes `%3B` and not `;`.
+/// Reverses the replacements in a table of plain and escaped text, whose first entry is the escape character. That one
+/// is restored last, so that `%253B` becomes `%3B` and not `;`.
 fn unescape(text: &str, escapes: &[(&str, &str)]) -> String {
     escapes.iter().rfold(text.to_owned(), |text, (plain, escaped)| text.replace(escaped, plain))
 }

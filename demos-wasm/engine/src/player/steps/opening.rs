@@ -26,8 +26,8 @@ pub(in crate::player) fn prepare(
     Ok(script)
 }
 
-/// The settings with the first scenario that accepts their options, since a script can't choose one. Free play is tried last. If
-/// none accepts them, they are returned unchanged.
+/// The settings with the first scenario that accepts their options, since a script can't choose one. Free play is tried
+/// last. If none accepts them, they are returned unchanged.
 pub(super) fn starting_settings(figure: &dyn Figure, settings: Settings) -> Settings {
     let mut scenarios: Vec<&str> = figure.scenarios().iter().map(|scenario| scenario.id).collect();
     scenarios.extend(figure.free_play());

@@ -139,7 +139,8 @@ fn milliseconds(time: &str) -> Option<u64> {
     }
     let seconds = time.strip_suffix('s')?;
     let (whole, fraction) = seconds.split_once('.').unwrap_or((seconds, ""));
-    // Pad the fraction to three digits and drop the point: `1.5` becomes `1500`. A fourth decimal would be less than a millisecond.
+    // Pad the fraction to three digits and drop the point: `1.5` becomes `1500`.
+    // A fourth decimal would be less than a millisecond.
     let padding = "000".get(fraction.len()..)?;
     [whole, fraction, padding].concat().parse().ok()
 }
@@ -161,8 +162,8 @@ pub(super) fn insertion(label: &str) -> Option<Insertion> {
     rest.is_empty().then_some(Insertion { text, after: Some(after) })
 }
 
-/// Reads leading quoted text, and returns it with the trimmed remainder. A backslash escapes only `"` and itself, and is
-/// literal before any other character.
+/// Reads leading quoted text, and returns it with the trimmed remainder. A backslash escapes only `"` and itself, and
+/// is literal before any other character.
 fn quoted(text: &str) -> Option<(String, &str)> {
     let mut characters = text.strip_prefix('"')?.chars();
     let mut content = String::new();

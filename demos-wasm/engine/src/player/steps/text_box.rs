@@ -23,7 +23,8 @@ impl Player {
         Some(unescape(content.strip_prefix('\n').unwrap_or(content), &ENTITIES))
     }
 
-    /// Inserts text into a box whose content is `current`: after the first occurrence of `insertion.after`, or else at the end.
+    /// Inserts text into a box whose content is `current`: after the first occurrence of `insertion.after`, or at the
+    /// end if that is `None`. Fails if the box doesn't contain `insertion.after`.
     pub(super) fn insert(&mut self, id: NodeId, current: &str, insertion: &Insertion) -> Result<(), Mistake> {
         let after = insertion.after.as_deref().unwrap_or(current);
         let Some((before, rest)) = current.split_once(after) else {
