@@ -11,11 +11,14 @@ use super::rng::Rng;
 const FIRST_CLIENT: u8 = 64;
 
 /// Identifies a node: a server, displayed as `S1`, `S2`, …, or a client, displayed as `C1`, `C2`, ….
+///
+/// `NodeId(0)` to `NodeId(63)` are `S1` to `S64`, and `NodeId(64)` to `NodeId(127)` are `C1` to `C64`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u8);
 
 impl NodeId {
-    /// The ID of the client with this zero-based index, which the caller must keep below 64.
+    /// The ID of the client with this zero-based index, which the caller must keep below 64. [`NodeId::index`] wraps
+    /// around there, so a larger one would be mistaken for another client.
     pub const fn client(position: u8) -> Self {
         Self(FIRST_CLIENT + position)
     }
@@ -45,7 +48,7 @@ impl NodeId {
         let (kind, number) = text.split_at_checked(1)?;
         let place = number.parse::<u8>().ok()?.checked_sub(1).filter(|place| *place < FIRST_CLIENT)?;
         let id = if kind == "C" { Self::client(place) } else { Self(place) };
-        // Reject noncanonical numbers, such as in `S01`.
+        // Only the name that `Display` writes is valid. This rejects other letters, as in `A1`, and other spellings, as in `S01`.
         (id.to_string() == text).then_some(id)
     }
 
@@ -76,7 +79,7 @@ impl Roster {
         (0..self.servers + self.clients).map(move |position| self.at(position))
     }
 
-    /// The node at a position; servers come first.
+    /// The node at a zero-based position; servers come first. The position isn't checked against [`Roster::len`].
     pub fn at(self, position: u8) -> NodeId {
         if position < self.servers { NodeId(position) } else { NodeId::client(position - self.servers) }
     }
@@ -96,7 +99,8 @@ impl Roster {
         id.index() < usize::from(if id.is_client() { self.clients } else { self.servers })
     }
 
-    /// A node's index in [`Roster::ids`].
+    /// A node's index in [`Roster::ids`]. Check an ID from outside with [`Roster::has`] first: with 3 servers, `S4` has
+    /// the position of `C1`.
     pub fn position(self, id: NodeId) -> usize {
         if id.is_client() { usize::from(self.servers) + id.index() } else { id.index() }
     }
@@ -131,7 +135,8 @@ pub trait Process: Clone + Debug + Eq + Hash {
     /// while a deadline is overdue. Each must also be listed in [`Process::TIMERS`].
     const DEADLINES: &'static [Self::Timer] = &[];
 
-    /// The contents of the node's disk before its first start.
+    /// The contents of the node's disk before its first start. The simulator doesn't call this to save later states:
+    /// only [`Effect::Persist`] and [`Effect::Write`] do that.
     fn disk(&self) -> Self::Disk;
 
     /// The contents of a wiped disk. Defaults to the initial contents; override it if the demo starts with data on disk.
@@ -144,6 +149,9 @@ pub trait Process: Clone + Debug + Eq + Hash {
     fn step(&mut self, event: Event<Self>, out: &mut Effects<Self>);
 
     /// Runs [`Process::step`] in isolation, with no cluster and the clock at 0. Intended for tests.
+    ///
+    /// The node is `S1` in an empty roster, so it has no [peers](Effects::peers), and a broadcast sends nothing. To test
+    /// those, call `step` with [`Effects::new`].
     fn react(&mut self, event: Event<Self>) -> Effects<Self> {
         let mut out = Effects::default();
         self.step(event, &mut out);
@@ -151,6 +159,7 @@ pub trait Process: Clone + Debug + Eq + Hash {
     }
 
     /// Rebuilds the node after a crash, taking its identity and configuration from `self` and everything else from `disk`.
+    /// The crash canceled the node's timers, so arm them again on [`Event::Start`], which follows in the same step.
     fn recover(&self, disk: &Self::Disk) -> Self;
 }
 
@@ -182,14 +191,14 @@ pub enum Effect<P: Process> {
         /// The payload.
         message: P::Message,
     },
-    /// Arms or resets a timer. The scheduler chooses a delay from the range, in milliseconds.
+    /// Arms or resets a timer. The scheduler chooses a delay from the range, in milliseconds of the node's local clock.
     SetTimer(P::Timer, RangeInclusive<u64>),
     /// Cancels a timer. Has no effect if the timer isn't armed.
     CancelTimer(P::Timer),
-    /// Writes to disk and waits until the write is durable.
+    /// Replaces the whole contents of the disk, and waits until the write is durable.
     Persist(P::Disk),
-    /// Writes to disk without syncing. The write survives a crash, but is lost if the power fails before the next [`Effect::Persist`]
-    /// or flush.
+    /// Replaces the whole contents of the disk, without syncing. The write survives a crash, but is lost if the power fails
+    /// before the next [`Effect::Persist`] or flush.
     Write(P::Disk),
     /// Responds to a client.
     Reply(P::Reply),
@@ -247,9 +256,11 @@ impl<P: Process> Default for Effects<P> {
 /// `explain!(routine, out, "sends its heartbeats")`. The text is not evaluated when narration is disabled, as it is in a search.
 #[macro_export]
 macro_rules! explain {
+    // This rule comes first, because the last one would take `routine` for `$out`.
     (routine, $out:expr, $($text:tt)*) => {
         $crate::explain!(@$crate::sim::Weight::Routine, $out, $($text)*)
     };
+    // The internal rule, to which the other two expand.
     (@$weight:expr, $out:expr, $($text:tt)*) => {
         if $out.weigh($weight) {
             $out.explain(format!($($text)*));
@@ -263,6 +274,7 @@ macro_rules! explain {
 impl<P: Process> Effects<P> {
     /// Creates an empty list of effects for a step in this context.
     pub fn new(context: NodeContext) -> Self {
+        // One seed decides the whole step: choices read its digits, and random numbers come from its generator.
         let tracker = InputTracker::new(context.random.state());
         Self { list: Vec::new(), context, explanations: Vec::new(), weight: Weight::Routine, tracker }
     }
@@ -289,6 +301,7 @@ impl<P: Process> Effects<P> {
     /// An exhaustive search follows only one result, and reports that it was incomplete. To make the search explore
     /// every result, use [`Effects::choose`].
     pub fn random(&mut self, range: RangeInclusive<u64>) -> u64 {
+        // A range of one value has only one result, so a search that follows it is still complete.
         if range.start() < range.end() {
             self.tracker.record_random();
         }
@@ -337,7 +350,8 @@ impl<P: Process> Effects<P> {
         usize::from(self.context.roster.servers) / 2 + 1
     }
 
-    /// Records the importance of an explanation, and returns whether narration is enabled.
+    /// Records the importance of an explanation, and returns whether narration is enabled. The weight is recorded
+    /// either way, so a step's weight doesn't depend on narration.
     #[doc(hidden)]
     pub fn weigh(&mut self, weight: Weight) -> bool {
         self.weight = self.weight.max(weight);
