@@ -4,7 +4,9 @@ use super::{ScheduledEvent, Scheduler, Step, Tick};
 use crate::sim::{Action, Cluster, Disk, MessageId, NodeId, Report, StepContext};
 
 /// The delay between a node's latest write and the operating system's automatic flush, in milliseconds. Until
-/// then, a power failure loses the write.
+/// then, a power failure loses the write. Each write restarts the delay, so a node that keeps writing is never flushed automatically.
+///
+/// A flush is a step, and share links locate interventions by step, so another value would change the runs of existing links.
 const FLUSH_AFTER: u64 = 500;
 
 impl Scheduler {
@@ -53,6 +55,7 @@ impl Scheduler {
         let report = cluster.apply(action, context)?;
         self.last_seed = cluster.last_inputs().seed.unwrap_or(0);
 
+        // A timer that an intervention fired early is still scheduled. Remove it first, because its handler may have set it again.
         if let Action::Fire(node, timer) = action {
             self.unschedule(ScheduledEvent::Timeout(node, timer));
         }
@@ -98,6 +101,7 @@ impl Scheduler {
         narrate: bool,
         step: &mut Step,
     ) {
+        // A FIFO link refuses the loss. The message is then scheduled like any other, and waits if the link is cut.
         let is_dropped = self.links.get(from, to).should_lose(&mut self.generator);
         if is_dropped && self.lose(cluster, message, &mut step.lost) {
             return;
@@ -117,6 +121,7 @@ impl Scheduler {
     }
 
     /// Loses a message and adds it to `lost`. Returns false if it stays in flight, as it does on a FIFO link.
+    /// The loss is part of the current step, so it bypasses [`Self::perform`], which would count it as an action.
     pub(super) fn lose(
         &mut self,
         cluster: &mut (impl Cluster + ?Sized),

@@ -6,6 +6,8 @@ use crate::sim::{Action, Clock, Cluster, Intervention, MessageId, NodeId, Report
 
 /// The maximum time by which an intervention can delay events that are due before it, in milliseconds.
 /// It is unrelated to holding a message, which has no limit.
+///
+/// This limit also clamps the times in a share link, so another value can change the runs of existing links.
 const POSTPONEMENT_MAX: u64 = 1_000;
 
 impl Scheduler {
@@ -32,7 +34,8 @@ impl Scheduler {
         input: Input,
         narrate: bool,
     ) -> Option<Step> {
-        // Time may advance to the next event, or by `POSTPONEMENT_MAX` if that is later.
+        // Time may advance to the next event, or by `POSTPONEMENT_MAX` if that is later. It advances before the checks
+        // below, because whether a deadline is overdue depends on it.
         let latest = self.next_at().unwrap_or(at).max(Tick(self.now.0 + POSTPONEMENT_MAX));
         self.now = at.clamp(self.now, latest);
 
@@ -105,6 +108,7 @@ impl Scheduler {
                 self.set_paused(id, false);
                 Some(step)
             }
+            // Unsynced writes survive a crash, and so does their flush. A power failure leaves nothing to flush.
             Intervention::PowerFailure(id) => {
                 let step = self.perform(cluster, Action::PowerFailure(id), narrate)?;
                 self.set_paused(id, false);
@@ -112,6 +116,7 @@ impl Scheduler {
                 Some(step)
             }
             Intervention::Restart(id) => self.perform(cluster, Action::Restart(id), narrate),
+            // A client that forgot its serial numbers would get old responses to new requests, even from a correct protocol.
             Intervention::Wipe(id) if id.is_client() => None,
             Intervention::Wipe(id) => self.perform(cluster, Action::Wipe(id), narrate),
             Intervention::Flush(id) => self.perform(cluster, Action::Flush(id), narrate),
@@ -123,6 +128,7 @@ impl Scheduler {
                 let timer = timer.or_else(|| Self::forced_timer(cluster, id))?;
                 self.perform(cluster, Action::Fire(id, timer), narrate)
             }
+            // FIFO links were ruled out earlier, so this fails only if the message isn't in flight, and so isn't scheduled.
             Intervention::Drop(message) => {
                 self.unschedule_arrival(message);
                 self.perform(cluster, Action::Lose(message), narrate)
@@ -170,7 +176,8 @@ impl Scheduler {
         }
     }
 
-    /// Copies a message in flight, and schedules the copy's arrival.
+    /// Copies a message in flight, and schedules the copy's arrival. The copy isn't dispatched like a new message, so
+    /// a faulty link neither loses it nor copies it again.
     fn duplicate(
         &mut self,
         cluster: &mut (impl Cluster + ?Sized),
@@ -269,7 +276,8 @@ impl Scheduler {
         }
     }
 
-    /// Reschedules a node's timers after a rate change, because they run on its local clock.
+    /// Reschedules a node's timers after a rate change, because they run on its local clock. The rates are in percent: from
+    /// 100 to 200, a timer with 300 ms left fires after 150 ms.
     fn rescale(&mut self, id: NodeId, before: u16, after: u16) {
         let now = self.now;
         for due in &mut self.due {

@@ -26,9 +26,12 @@ enum ScheduledEvent {
     Flush(NodeId),
 }
 
+/// A pending event.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Due {
+    /// The time for which the event is scheduled. It lies in the past if the event has had to wait.
     at: Tick,
+    /// The time at which it was scheduled, such as when the message was sent or the timer was armed.
     since: Tick,
     /// A sequence number that orders simultaneous events. The event that was scheduled first runs first.
     order: u32,
@@ -73,6 +76,7 @@ pub struct Scheduler {
     paused: Vec<bool>,
     now: Tick,
     generator: Rng,
+    /// The pending events. They aren't sorted by time: [`Self::soonest`] searches them for the next one.
     due: Vec<Due>,
     /// The number of events at the start of `due` that are messages sent to paused nodes. There may be thousands, so
     /// the searches in each step skip them.
@@ -218,6 +222,7 @@ fn action_of(event: ScheduledEvent, cluster: &(impl Cluster + ?Sized)) -> Action
         ScheduledEvent::Timeout(id, timer) => Action::Fire(id, timer),
         ScheduledEvent::Flush(id) => Action::Flush(id),
         ScheduledEvent::Arrival(message, to) if cluster.is_up(to) => Action::Deliver(message),
+        // The recipient is checked on arrival, so a message in flight survives a crash and a quick restart.
         ScheduledEvent::Arrival(message, _) => Action::Lose(message),
     }
 }

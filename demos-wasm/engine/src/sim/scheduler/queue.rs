@@ -74,6 +74,7 @@ impl Scheduler {
         };
 
         let mut soonest = None;
+        // Every event ranks lower than this.
         let mut best = (true, Tick(u64::MAX), u32::MAX);
         for (index, due) in self.due.iter().enumerate().skip(self.backlog) {
             if !due.is_held && due.turn == Turn::Next && rank(due) < best && !waits_for_paused_node(due) {
