@@ -179,6 +179,7 @@ where
         let current = self.status(episode).filter(Beat::looks_final);
         let news = current.as_ref().filter(|status| !ended.has_text(&status.text));
         if let Some(outcome) = episode.beats.last_mut().filter(|beat| beat.is_status) {
+            // Empty words omit the outcome, which marks the episode as superseded.
             outcome.correction = Some(news.map_or("", Beat::words).to_owned());
         }
     }
@@ -311,13 +312,15 @@ where
     /// ends the interrupted episode. An outcome that doesn't end this episode is added as progress.
     fn continue_episode(&self, episode: &mut Episode, mut beat: Beat, ends_interrupted: bool) {
         let is_outcome = beat.kind == BeatKind::Outcome;
-        let ends_episode = match (episode.topic(), beat.topic) {
-            (Some(ours), Some(theirs)) if ours != theirs && !ends_interrupted => return,
-            (Some(ours), theirs) => is_outcome && theirs == Some(ours),
-            // Without a topic, any outcome ends the episode, unless the demo's status says that it goes on.
-            (None, _) => {
-                is_outcome && self.status(episode).is_none_or(|status| status.kind == BeatKind::Outcome)
+        let ends_episode = if let Some(topic) = episode.topic() {
+            let is_on_other_topic = beat.topic.is_some_and(|other| other != topic);
+            if is_on_other_topic && !ends_interrupted {
+                return;
             }
+            is_outcome && beat.topic == Some(topic)
+        } else {
+            // Without a topic, any outcome ends the episode, unless the demo's status says that it goes on.
+            is_outcome && self.status(episode).is_none_or(|status| status.kind == BeatKind::Outcome)
         };
 
         if !ends_episode {

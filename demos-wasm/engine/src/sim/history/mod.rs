@@ -49,7 +49,9 @@ const OPENING_STEPS_MAX: usize = 2_000;
 struct RunState<C: ?Sized> {
     cluster: Box<C>,
     scheduler: Scheduler,
+    /// See [`Progress::cue_at`].
     cue_at: Tick,
+    /// The number of cues triggered so far, which is also the index of the next one.
     cues_given: usize,
     /// The interventions of the latest scripted step (cue) that haven't been applied yet. The final one carries the
     /// cue's index, so that the cue's note is shown after it.
@@ -119,15 +121,17 @@ pub struct History<C: ?Sized> {
     flights: Vec<MessageRecord>,
     /// The content of each message in `flights`, so that scenes can draw it after it has arrived.
     contents: Vec<Option<Content>>,
+    /// The states at the positions 0, `checkpoint_every`, `2 * checkpoint_every`, and so on.
     checkpoints: Vec<RunState<C>>,
     facts: Vec<Fact>,
     /// Each step that changed the latest episode, and that episode afterward.
     episodes: Vec<(usize, Episode)>,
     /// Each beat that is essential or names a node, with its step.
     essential_beats: Vec<(usize, Beat)>,
-    /// The interventions of the reader and of the scenario.
+    /// The interventions of the reader and of the scenario, as a log for scenes and narration. A replay doesn't read it.
     all_interventions: Vec<TimedIntervention>,
     checkpoint_every: usize,
+    /// The reader's interventions, by ascending step. A replay needs only these, because the scenario repeats its own.
     interventions: Vec<TimedIntervention>,
     branches: Vec<Branch>,
     /// Whether steps are recorded without narration or appearance data.
@@ -269,6 +273,7 @@ where
         self.checkpoints.push(self.moment.clone());
 
         if self.checkpoints.len() > CHECKPOINTS_MAX {
+            // Keep the first, the third, and so on: they lie at the multiples of the doubled interval, including 0.
             let mut count = 0;
             self.checkpoints.retain(|_| {
                 count += 1;
@@ -368,6 +373,7 @@ where
         self.act(at, what)
     }
 
+    /// Discards any later steps without saving a branch, and applies an intervention that the caller has checked with [`Self::can`].
     fn act(&mut self, at: Tick, what: Intervention) -> bool {
         self.truncate_future();
         self.interventions.push(TimedIntervention { step: self.position, at, what });
@@ -434,13 +440,16 @@ where
             return Some(record.at);
         }
 
-        // Try the scenario's pending interventions on a copy, because some may be impossible.
-        let done_at = |(what, _): &(Intervention, _)| {
-            let mut moment = self.moment.clone();
-            moment.intervene(self.due_at(what), *what, false)?;
-            Some(moment.scheduler.now())
-        };
-        self.moment.pending.iter().find_map(done_at).or_else(|| self.moment.scheduler.next_at())
+        // As in `perform`, the scenario's first possible intervention precedes any scheduled event. Each is tried on a
+        // copy, because even an impossible one can advance the time.
+        for (what, _) in &self.moment.pending {
+            let mut copy = self.moment.clone();
+            let is_possible = copy.intervene(self.due_at(what), *what, false).is_some();
+            if is_possible {
+                return Some(copy.scheduler.now());
+            }
+        }
+        self.moment.scheduler.next_at()
     }
 
     /// The next scheduled action; `None` at the end of the run, or if an intervention by the reader or the scenario comes next.

@@ -11,6 +11,7 @@ where
 {
     /// Adds the facts and the intervention of the current step to the event log.
     pub(super) fn log(&mut self, taken: &Taken) {
+        // Log the time at which the step ran. The scheduler may have clamped the time that an intervention asked for.
         let (step, at) = (self.position, self.now());
         self.all_interventions.extend(taken.intervention().map(|what| TimedIntervention { step, at, what }));
         // Skip steps that only change the network or a clock. They don't reach the cluster, so its facts would be those
