@@ -97,6 +97,7 @@ impl InputTracker {
     }
 
     pub(super) fn inputs(&self) -> StepInputs {
+        // The digits that the choices read are the smallest seed that repeats them. Random numbers need the whole seed.
         let outcome = (self.place > 1).then(|| self.seed % self.place);
         StepInputs {
             seed: if self.used_random { Some(self.seed) } else { outcome },

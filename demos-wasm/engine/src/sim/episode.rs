@@ -41,6 +41,7 @@ pub struct Beat {
     pub(super) is_essential: bool,
     significance: u8,
     pub(super) participant: Option<NodeId>,
+    /// False for a beat that only adds its node to another beat's list: see [`Self::without_place`].
     needs_place: bool,
 }
 

@@ -84,6 +84,7 @@ impl From<Input> for Intervention {
         };
         let (node, number) = arguments.unwrap_or((NodeId(0), 0));
         // The payload has the number in bytes 0 to 7, followed by the node, the letter, and whether there are arguments.
+        // The last is a single bit, so that makes 81 of the 84 bits that a reserved ID holds.
         let mut bytes = u128::from(number).to_le_bytes();
         bytes[8..11].copy_from_slice(&[node.0, letter, u8::from(arguments.is_some())]);
         Self::Request(NodeId(0), CommandId::reserved(u128::from_le_bytes(bytes)))
@@ -92,6 +93,7 @@ impl From<Input> for Intervention {
 
 impl From<Intervention> for Input {
     fn from(what: Intervention) -> Self {
+        // Only a request with a reserved ID carries an instruction. Anything else is an ordinary intervention.
         let carried = || {
             let Intervention::Request(_, command) = what else { return None };
             let [number @ .., node, letter, has_arguments, _, _, _, _, _] =

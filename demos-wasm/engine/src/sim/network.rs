@@ -144,6 +144,7 @@ impl Link {
 
     /// The mean delay of a message while the link has no fault. It is at least a millisecond.
     pub(crate) fn typical_delay(&self) -> SimTime {
+        // The mean is half the sum of the bounds, and half a millisecond is 500 microseconds.
         let half_milliseconds = self.latency.start().saturating_add(*self.latency.end());
         SimTime::from_micros(half_milliseconds.saturating_mul(500)).max(SimTime::from_millis(1))
     }

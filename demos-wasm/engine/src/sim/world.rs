@@ -192,13 +192,14 @@ pub struct World<P: Process> {
     /// The servers, followed by the clients.
     nodes: Vec<Node<P>>,
     roster: Roster,
+    /// The messages in flight, in send order. That is also the order of their IDs, so lookups use a binary search.
     flights: Vec<Envelope<P::Message>>,
     /// The sum of the digests of `flights`, which doesn't depend on their order. It is updated with each message,
     /// because thousands may be waiting for a paused node.
     flights_digest: u64,
     next_message: u32,
     has_fifo_links: bool,
-    /// The contents of each node's disk after a wipe.
+    /// The contents of each node's disk after a wipe. They never change, so clones of the world share them.
     blank: Arc<[P::Disk]>,
 }
 
@@ -482,6 +483,7 @@ impl<P: Process> World<P> {
         node.up = true;
 
         let mut change = self.step(context, id, Event::Start);
+        // `step` saved the recovered process, but the action began with the crashed one.
         change.before = Some(before);
         Some(change)
     }
