@@ -48,7 +48,7 @@ impl NodeId {
         let (kind, number) = text.split_at_checked(1)?;
         let place = number.parse::<u8>().ok()?.checked_sub(1).filter(|place| *place < FIRST_CLIENT)?;
         let id = if kind == "C" { Self::client(place) } else { Self(place) };
-        // Only the name that `Display` writes is valid. This rejects other letters, as in `A1`, and other spellings, as in `S01`.
+        // Only the name that `Display` writes is valid. This rejects `A1` and `S01`, for example.
         (id.to_string() == text).then_some(id)
     }
 
@@ -99,7 +99,7 @@ impl Roster {
         id.index() < usize::from(if id.is_client() { self.clients } else { self.servers })
     }
 
-    /// A node's index in [`Roster::ids`]. Check an ID from outside with [`Roster::has`] first: with 3 servers, `S4` has
+    /// A node's index in [`Roster::ids`]. Check an untrusted ID with [`Roster::has`] first: with 3 servers, `S4` has
     /// the position of `C1`.
     pub fn position(self, id: NodeId) -> usize {
         if id.is_client() { usize::from(self.servers) + id.index() } else { id.index() }
@@ -119,6 +119,7 @@ pub trait Process: Clone + Debug + Eq + Hash {
     /// The messages that nodes exchange.
     type Message: Clone + Debug + Eq + Hash;
     /// The node's timers. Each has at most one pending timeout.
+    // The simulator doesn't rely on `Ord`: it sorts armed timers by `TimerId`.
     type Timer: Copy + Debug + Ord + Hash + 'static;
     /// A client's request to a node.
     type Command: Clone + Debug + Eq + Hash;
@@ -150,8 +151,8 @@ pub trait Process: Clone + Debug + Eq + Hash {
 
     /// Runs [`Process::step`] in isolation, with no cluster and the clock at 0. Intended for tests.
     ///
-    /// The node is `S1` in an empty roster, so it has no [peers](Effects::peers), and a broadcast sends nothing. To test
-    /// those, call `step` with [`Effects::new`].
+    /// The node is `S1` in an empty roster, so it has no [peers](Effects::peers), and a broadcast sends nothing. To
+    /// test those, call `step` with [`Effects::new`].
     fn react(&mut self, event: Event<Self>) -> Effects<Self> {
         let mut out = Effects::default();
         self.step(event, &mut out);
@@ -197,8 +198,8 @@ pub enum Effect<P: Process> {
     CancelTimer(P::Timer),
     /// Replaces the whole contents of the disk, and waits until the write is durable.
     Persist(P::Disk),
-    /// Replaces the whole contents of the disk, without syncing. The write survives a crash, but is lost if the power fails
-    /// before the next [`Effect::Persist`] or flush.
+    /// Replaces the whole contents of the disk, without syncing. The write survives a crash, but is lost if the power
+    /// fails before the next [`Effect::Persist`] or flush.
     Write(P::Disk),
     /// Responds to a client.
     Reply(P::Reply),

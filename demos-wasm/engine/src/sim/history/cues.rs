@@ -5,8 +5,9 @@ use crate::sim::{Cluster, Intervention, Tick};
 
 /// The fault-free period after the opening of a guided run, in milliseconds. It lets the reader see normal operation first.
 ///
-/// This is simulated time. The player's `pace::CALM` is a separate setting: the real time that playback spends on the start
-/// of a run. Cues wait for this period, so another value would change guided runs, and with them existing share links.
+/// This is simulated time. The player's `pace::CALM` is a separate setting: the minimum real time before the first
+/// important event. Cues that [disturb](disturbs) the cluster wait for this period, so another value can change guided
+/// runs and their share links.
 pub(super) const CALM: u64 = 60;
 
 impl<C: Cluster + ?Sized> History<C>

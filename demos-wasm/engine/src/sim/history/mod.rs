@@ -128,7 +128,8 @@ pub struct History<C: ?Sized> {
     episodes: Vec<(usize, Episode)>,
     /// Each beat that is essential or names a node, with its step.
     essential_beats: Vec<(usize, Beat)>,
-    /// The interventions of the reader and of the scenario, as a log for scenes and narration. A replay doesn't read it.
+    /// The interventions of the reader and of the scenario, as a log for scenes and narration. It doesn't affect which
+    /// steps run.
     all_interventions: Vec<TimedIntervention>,
     checkpoint_every: usize,
     /// The reader's interventions, by ascending step. A replay needs only these, because the scenario repeats its own.
@@ -273,7 +274,7 @@ where
         self.checkpoints.push(self.moment.clone());
 
         if self.checkpoints.len() > CHECKPOINTS_MAX {
-            // Keep the first, the third, and so on: they lie at the multiples of the doubled interval, including 0.
+            // Keep the first, the third, and so on: they are at the multiples of the doubled interval, including 0.
             let mut count = 0;
             self.checkpoints.retain(|_| {
                 count += 1;
@@ -373,7 +374,8 @@ where
         self.act(at, what)
     }
 
-    /// Discards any later steps without saving a branch, and applies an intervention that the caller has checked with [`Self::can`].
+    /// Discards any later steps without saving a branch, and applies an intervention that the caller has checked with
+    /// [`Self::can`].
     fn act(&mut self, at: Tick, what: Intervention) -> bool {
         self.truncate_future();
         self.interventions.push(TimedIntervention { step: self.position, at, what });

@@ -4,9 +4,11 @@ use super::{ScheduledEvent, Scheduler, Step, Tick};
 use crate::sim::{Action, Cluster, Disk, MessageId, NodeId, Report, StepContext};
 
 /// The delay between a node's latest write and the operating system's automatic flush, in milliseconds. Until
-/// then, a power failure loses the write. Each write restarts the delay, so a node that keeps writing is never flushed automatically.
+/// then, a power failure loses the write. Each write restarts the delay, so frequent writes can postpone the flush
+/// indefinitely.
 ///
-/// A flush is a step, and share links locate interventions by step, so another value would change the runs of existing links.
+/// A flush is a step, and share links locate interventions by step, so another value can change what a share link
+/// replays.
 const FLUSH_AFTER: u64 = 500;
 
 impl Scheduler {
@@ -55,7 +57,8 @@ impl Scheduler {
         let report = cluster.apply(action, context)?;
         self.last_seed = cluster.last_inputs().seed.unwrap_or(0);
 
-        // A timer that an intervention fired early is still scheduled. Remove it first, because its handler may have set it again.
+        // A timer that an intervention fired is still scheduled. Remove that timeout before rescheduling, because the
+        // handler may have set the same timer again.
         if let Action::Fire(node, timer) = action {
             self.unschedule(ScheduledEvent::Timeout(node, timer));
         }

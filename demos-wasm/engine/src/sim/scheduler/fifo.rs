@@ -62,14 +62,16 @@ impl Scheduler {
         let mut predecessors: Vec<Option<Predecessor>> = vec![None; self.roster.link_count()];
         for (due, (_, from, to)) in arrivals.zip(cluster.flights()) {
             let predecessor = &mut predecessors[self.roster.link_index(from, to)];
-            // Only the first message on a link checks the link and the recipient. The others inherit the result.
+            // The link and the recipient are checked only for a link's first message. A later message is blocked if its
+            // predecessor is blocked or held.
             due.turn = match predecessor {
                 None if self.links.get(from, to).up && cluster.is_up(to) => Turn::Next,
                 None | Some(Predecessor { blocks_successors: true, .. }) => Turn::Blocked,
                 Some(_) => Turn::Queued,
             };
 
-            // An equal time wouldn't be enough, because `order` breaks ties, and a swap may have changed it.
+            // Postpone the message to 1 ms after its predecessor. With equal times, `order` would break the tie, and a
+            // swap may have changed it.
             if let Some(Predecessor { slot, .. }) = *predecessor
                 && (due.at, due.order) < slot
             {

@@ -116,7 +116,8 @@ impl Scheduler {
                 Some(step)
             }
             Intervention::Restart(id) => self.perform(cluster, Action::Restart(id), narrate),
-            // A client that forgot its serial numbers would get old responses to new requests, even from a correct protocol.
+            // A client that forgot its serial numbers would get old responses to new requests, even from a correct
+            // protocol.
             Intervention::Wipe(id) if id.is_client() => None,
             Intervention::Wipe(id) => self.perform(cluster, Action::Wipe(id), narrate),
             Intervention::Flush(id) => self.perform(cluster, Action::Flush(id), narrate),
@@ -128,7 +129,8 @@ impl Scheduler {
                 let timer = timer.or_else(|| Self::forced_timer(cluster, id))?;
                 self.perform(cluster, Action::Fire(id, timer), narrate)
             }
-            // FIFO links were ruled out earlier, so this fails only if the message isn't in flight, and so isn't scheduled.
+            // Unscheduling first is safe. `apply` rejects drops on FIFO links, so the loss fails only if the message
+            // isn't in flight, in which case there is no arrival to remove.
             Intervention::Drop(message) => {
                 self.unschedule_arrival(message);
                 self.perform(cluster, Action::Lose(message), narrate)
@@ -276,8 +278,8 @@ impl Scheduler {
         }
     }
 
-    /// Reschedules a node's timers after a rate change, because they run on its local clock. The rates are in percent: from
-    /// 100 to 200, a timer with 300 ms left fires after 150 ms.
+    /// Reschedules a node's timers after a rate change, because they run on its local clock. The rates are
+    /// percentages: after a change from 100 to 200, a timer with 300 ms left fires in 150 ms.
     fn rescale(&mut self, id: NodeId, before: u16, after: u16) {
         let now = self.now;
         for due in &mut self.due {

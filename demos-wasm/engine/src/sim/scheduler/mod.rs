@@ -29,7 +29,7 @@ enum ScheduledEvent {
 /// A pending event.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Due {
-    /// The time for which the event is scheduled. It lies in the past if the event has had to wait.
+    /// The time for which the event is scheduled. It is in the past if the event has had to wait.
     at: Tick,
     /// The time at which it was scheduled, such as when the message was sent or the timer was armed.
     since: Tick,
