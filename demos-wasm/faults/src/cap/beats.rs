@@ -92,7 +92,7 @@ pub(super) fn status(demo: &Cap, moment: &Moment<'_, Cap>) -> Option<Beat> {
         .into_iter()
         .filter(|request| end_step(moment, request).is_some_and(|step| step >= episode.start()))
         .collect();
-    let Some(request) = last_to_end(&recent_requests) else {
+    let Some(request) = last_answered(&recent_requests) else {
         return Some(Beat::outcome(availability(demo, moment)));
     };
 
@@ -118,14 +118,16 @@ fn end_step(moment: &Moment<'_, Cap>, request: &Request) -> Option<usize> {
     if request.ended.is_some() {
         return request.ended;
     }
+
+    // Messages in flight have no `ended_step`, and the others are listed latest first.
     moment
         .messages()
         .filter(|transit| transit.message.client(transit.from, transit.to) == request.client)
         .find_map(|transit| transit.ended_step)
 }
 
-/// The request that ended last, or the last in the list if none has ended.
-fn last_to_end<'a>(requests: &[&'a Request]) -> Option<&'a Request> {
+/// The request that got its response last, or the last in the list if none has got one.
+fn last_answered<'a>(requests: &[&'a Request]) -> Option<&'a Request> {
     let ended = requests.iter().filter_map(|&request| Some((request.ended?, request)));
     match ended.max_by_key(|&(step, _)| step) {
         Some((_, request)) => Some(request),
@@ -146,6 +148,7 @@ fn wait(demo: &Cap, moment: &Moment<'_, Cap>, request: &Request) -> Option<Beat>
         return Some(Beat::waiting(format!("{client}’s request waits while {outage}")));
     }
 
+    // The server works on one request at a time, and its ticket names the client that sent it.
     if let Some(pending @ Pending { ticket: (requester, _), .. }) = &moment.world.node(server).process.pending
         && *requester == client
     {

@@ -48,6 +48,7 @@ pub(super) fn beat(demo: &FailureDetector, world: &World<Node>, change: &Change<
 
     let newly_suspected = after.suspects().find(|peer| !suspects(before, *peer));
     if let Some(peer) = newly_suspected {
+        // Both times are on the watcher's own clock.
         let silence = change.clock.saturating_sub(after.heard_at(peer));
         return Some(Beat::new(format!("{id} suspects {peer} after {silence} ms of silence")).notable());
     }
@@ -87,6 +88,7 @@ pub(super) fn status(demo: &FailureDetector, moment: &View<'_>) -> Beat {
         }
     }
 
+    // With the rule `from_start` disabled, a peer that was never heard from has no timer. `verdict` reports that.
     let countdown = |pair: &Pair| moment.log.countdown(pair.watcher, pair.timer());
     let next_timeout =
         undetected.iter().filter(|pair| countdown(pair).is_some()).min_by_key(|pair| countdown(pair));
@@ -177,6 +179,7 @@ fn is_affected(moment: &View<'_>, Pair { watcher, peer }: Pair) -> bool {
         }
         // The verdict covers both ends of the link, whichever direction was cut.
         Some(Intervention::Cut(from, to)) => [(from, to), (to, from)].contains(&(watcher, peer)),
+        // An action's first node is the one that it applies to, or the sender on a link.
         Some(action) => action.nodes().0 == Some(peer),
         None => false,
     }

@@ -36,6 +36,7 @@ pub(super) fn beat(world: &World<Node>, change: &Change<Node>) -> Option<Beat> {
 
 /// Describes a step in which the API server changes a machine's condition, or rejects a write.
 fn api_text(before: &Objects, after: &Objects, change: &Change<Node>) -> Option<String> {
+    // A step handles one heartbeat or one taint, so at most one machine changes.
     if let Some(machine) = before.unreachable.symmetric_difference(&after.unreachable).next() {
         return Some(if after.unreachable.contains(machine) {
             format!("Without heartbeats, {machine} is marked NotReady")

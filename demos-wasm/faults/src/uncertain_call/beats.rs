@@ -35,28 +35,43 @@ pub(super) fn beats(world: &World<Node>, change: &Change<Node>) -> Vec<Beat> {
 pub(super) fn status(moment: &View<'_>) -> Option<Beat> {
     let episode = moment.log.episode()?;
     let shop = shop(moment.world)?;
-    let topic = episode.topic().and_then(|topic| topic.try_into().ok()).map(Buyer);
-    if let Some(wait) = wait(moment, &|buyer| topic.is_none_or(|topic| topic == buyer)) {
+
+    // The episode of an order follows only that order.
+    if let Some(topic) = episode.topic()
+        && let Ok(number) = topic.try_into()
+    {
+        let buyer = Buyer(number);
+        return Some(wait(moment, Some(buyer)).unwrap_or_else(|| order_outcome(moment, buyer)));
+    }
+
+    // The episode of a fault or a repair has no topic. It waits for every order, and then reports the latest to advance.
+    if let Some(wait) = wait(moment, None) {
         return Some(wait);
     }
-
-    // The episode of a fault has no topic, so it reports the order that has advanced most recently since the fault.
-    if let Some(buyer) = topic.or_else(|| latest_buyer(moment, episode.start())) {
+    if let Some(buyer) = latest_buyer(moment, episode.start()) {
         return Some(order_outcome(moment, buyer));
     }
 
-    // No event records the open orders that a crash loses. The shop's state still has them until it restarts.
+    // `latest_buyer` misses the open orders that a crash loses, because no event records that. The crashed shop's state
+    // still lists them until it restarts.
     let has_shop_crashed =
         matches!(episode.action(), Some(Intervention::Crash(SHOP) | Intervention::PowerFailure(SHOP)));
-    if has_shop_crashed && let Some(buyer) = shop.waits_for().next() {
-        return Some(order_outcome(moment, buyer));
+    if has_shop_crashed && let Some(forgotten_buyer) = shop.waits_for().next() {
+        return Some(order_outcome(moment, forgotten_buyer));
     }
 
+    Some(Beat::outcome(idle_status(moment)))
+}
+
+/// The outcome of an episode that has affected no order: what would block a new one, or else the total of all charges.
+fn idle_status(moment: &View<'_>) -> String {
+    // An order needs its request to reach Payment, and the response to return.
     if let Some(obstacle) = blocked(moment, SHOP, PAYMENT).or_else(|| blocked(moment, PAYMENT, SHOP)) {
-        return Some(Beat::outcome(format!("No order can succeed while {obstacle}")));
+        return format!("No order can succeed while {obstacle}");
     }
-    let total: usize = paid(moment.world).map(|(_, charges)| charges * PRICE).sum();
-    Some(Beat::outcome(format!("No order is open; the ledger holds €{total}")))
+
+    let total_euros: usize = paid(moment.world).map(|(_, charges)| charges * PRICE).sum();
+    format!("No order is open; the ledger holds €{total_euros}")
 }
 
 /// The customer whose order has advanced most recently, if any has since step `start`.
@@ -90,9 +105,11 @@ fn order_outcome(moment: &View<'_>, buyer: Buyer) -> Beat {
     Beat::outcome(format!("The order {result}, {conjunction} {buyer} has paid €{}", charges * PRICE))
 }
 
-/// What the orders of the relevant customers are waiting for: a response, or a request that has yet to be processed.
-fn wait(moment: &View<'_>, is_relevant: &dyn Fn(Buyer) -> bool) -> Option<Beat> {
+/// What the order of `subject`, or of any customer, is waiting for. While an order is open, that is the response.
+/// After it is closed, it is any request to charge the customer that has yet to be processed.
+fn wait(moment: &View<'_>, subject: Option<Buyer>) -> Option<Beat> {
     let world = moment.world;
+    let is_relevant = |buyer| subject.is_none_or(|subject| subject == buyer);
 
     // A crashed shop has lost its open orders.
     let open_order = shop(world)?.waits_for().enumerate().find(|&(_, buyer)| is_relevant(buyer));

@@ -15,7 +15,8 @@ use demos_engine::sim::{Change, Intervention, NodeId, World};
 const COMPARISON_TOPIC: u64 = u64::MAX;
 
 /// The beats of a comparison, an ignored duplicate, or an event. An event usually has two: what happened, and the
-/// resulting vector.
+/// resulting vector. An event's beats about vectors are `essential`, so an example's text version lists them even if
+/// their episode is full.
 pub(super) fn beats(world: &World<Node>, ghost: &GhostState, change: &Change<Node>) -> Vec<Beat> {
     let (Some(id), Some(node)) = (change.node, &change.before) else { return Vec::new() };
 
@@ -114,22 +115,27 @@ pub(super) fn status(moment: &Moment<'_, VectorClocks>) -> Option<Beat> {
     let episode = moment.log.episode()?;
     // The event that began the episode, if one did. Each event logs one `Ticked`, so the position is the event's index.
     let opening_event = moment.log.events::<Ticked>().position(|event| event.step == episode.start());
-    // The messages that have yet to be received, latest first, each with the index of its send event.
-    let mut waits = (0..moment.ghost.events.len()).rev().filter_map(|send| Some((send, wait(moment, send)?)));
 
-    // The episode of an event waits for its own message, and for any that is about to arrive (see the module's comment).
-    // Another event's message that is stuck could keep it open indefinitely.
-    if let Some(event) = opening_event {
-        return Some(match waits.find(|(send, wait)| *send == event || wait.is_on_its_way) {
-            Some((_, wait)) => Beat::waiting(wait.text),
-            None => Beat::outcome(latest_event(moment.world, moment.ghost)),
-        });
+    // `send` is an index into the events. The latest message that has yet to be received is reported.
+    for send in (0..moment.ghost.events.len()).rev() {
+        let Some(wait) = wait(moment, send) else { continue };
+        let is_awaited = match opening_event {
+            // The episode of an event waits for its own message, and for any that is about to arrive (see the module's
+            // comment). Another event's message that is stuck could keep it open indefinitely.
+            Some(event) => send == event || wait.is_on_its_way,
+            // Any other episode, such as that of a fault, waits for every message.
+            None => true,
+        };
+        if is_awaited {
+            return Some(Beat::waiting(wait.text));
+        }
     }
 
-    // Any other episode, such as that of a fault, waits for every message, and even for duplicates.
-    if let Some((_, wait)) = waits.next() {
-        return Some(Beat::waiting(wait.text));
+    if opening_event.is_some() {
+        return Some(Beat::outcome(latest_event(moment.world, moment.ghost)));
     }
+
+    // An episode that no event began waits even for duplicates.
     if has_data_in_flight(moment.world) {
         return Some(Beat::waiting("A copy of a message is on its way"));
     }
