@@ -1,4 +1,5 @@
-//! The beats of free play. A request's topic is its client, and an episode ends when the shop has seen its effect.
+//! The beats of free play. A request's topic is its client. Most episodes end when the shop has seen their effect,
+//! but that of a registration ends when its client is online.
 //!
 //! The shop watches the price. The desks, which readers see as clients 1 and 2, raise it and register as online.
 
@@ -66,9 +67,11 @@ fn server(step: &Step<'_, Node>, before: &Server, after: &Server) -> Option<Beat
             // It is notable because a later change must replace an outcome that names the earlier price.
             Some(client_beat(format!("The price becomes €{price} at revision {revision}")).notable())
         }
+        // A write fails only if the price has changed since the client read it (the rule `compare`).
         Some(Message::Set(..)) => {
             Some(client_beat(format!("{from}’s write is rejected: the price has changed")))
         }
+        // A client that already has a lease just gets it again, and that has no beat.
         Some(Message::Open) if has_changed => Some(client_beat(format!("{from} gets a lease and a key"))),
         Some(_) => None,
         None if step.is_timeout => {
@@ -89,10 +92,14 @@ pub(super) fn status(moment: &Moment<'_, Etcd>) -> Option<Beat> {
     let server = moment.world.node(STORE).process.server()?;
 
     // If the episode is about one client's request, ignore the other client.
-    let mut clients = DESKS.into_iter().filter(|id| requester(moment).is_none_or(|client| client == *id));
-    if let Some(wait) = clients.find_map(|id| client_wait(moment, server, id)) {
-        return Some(wait);
+    let subject = requester(moment);
+    for id in DESKS {
+        let is_relevant = subject.is_none_or(|client| client == id);
+        if is_relevant && let Some(wait) = client_wait(moment, server, id) {
+            return Some(wait);
+        }
     }
+
     if let Some(Intervention::Request(id, OPEN)) = moment.log.episode()?.action()
         && server.store.get(&key_of(id)).is_some()
     {

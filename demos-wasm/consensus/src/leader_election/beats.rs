@@ -44,6 +44,7 @@ fn role_change(step: &Step<'_, Node>) -> Option<Beat> {
 
     let text = match (before.role, after.role) {
         (old, new) if old == new => return None,
+        // Only a lease ends on a timeout. A bully or ring leader uses its timer for heartbeats, and keeps its role.
         (Role::Leads, _) if step.is_timeout => format!("{id} sees its lease run out, and steps down"),
         (Role::Leads, _) => format!("{id} hears from {}, and steps down", step.from),
         (Role::Follows, _) if step.is_timeout => format!("{id} times out and starts an election"),
@@ -133,7 +134,7 @@ fn bully(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)]) -> Opt
 
 /// What keeps a ring election from finishing, or `None` once every server recognizes the highest one.
 fn ring(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)]) -> Option<Beat> {
-    // Each server sends only to its successor, and the last one to the first.
+    // A ring has no store, so every node is a server. Each sends only to its successor, and the last one to the first.
     let successors = moment.world.ids().skip(1).chain([NodeId(0)]);
     if moment.world.ids().zip(successors).any(|(from, to)| !can_send(moment, from, to)) {
         return Some(Beat::outcome("The ring is broken, so no election can finish"));
@@ -155,12 +156,16 @@ fn ring(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)]) -> Opti
 
 /// What a lease-based election is waiting for: the end of a lease, or a reply from the store. If the reader's
 /// request can't reach the store, the beat is an outcome instead. Returns `None` if nothing is pending.
+///
+/// The *holder* is the server that has the lease according to the store. A *leader* believes that it has the lease.
+/// They can differ, because replies take time, and each side ends the lease by its own clock.
 fn lease(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)], store: NodeId) -> Option<Beat> {
-    let owner = holder(&moment.world.node(store).process.store).map(|(id, _)| id);
-    let is_connected = |id| obstacle(moment, id, store).is_none();
+    let lease_holder = holder(&moment.world.node(store).process.store).map(|(id, _)| id);
+    let gets_replies = |id| obstacle(moment, id, store).is_none();
 
-    // The store extends the lease whenever a renewal arrives, even if its reply is lost.
-    if let Some(id) = owner
+    // A lease that is running out comes first, because its end changes who leads. In the store, it runs out if no
+    // renewal arrives. Whether the replies return doesn't matter there.
+    if let Some(id) = lease_holder
         && is_active(moment, store)
         && !can_send(moment, id, store)
     {
@@ -168,33 +173,33 @@ fn lease(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)], store:
             Beat::waiting(format!("Without renewals, {id}’s lease will expire")).with_timer(store, TIMER),
         );
     }
-
-    // The leader needs that reply, so it needs the link in both directions.
-    if let Some((id, _)) = active.iter().find(|(id, node)| node.role == Role::Leads && !is_connected(*id)) {
-        return Some(Beat::waiting(format!("{id} can’t renew, and leads until its lease ends")));
+    // At the leader, it runs out if no reply arrives.
+    for &(id, node) in active {
+        if node.role == Role::Leads && !gets_replies(id) {
+            return Some(Beat::waiting(format!("{id} can’t renew, and leads until its lease ends")));
+        }
     }
 
+    // The waits below skip servers that get no replies, so they wouldn't say what became of this request.
     let action = moment.log.episode()?.action();
     if let Some(Intervention::Request(id, _)) = action
-        && !is_connected(id)
+        && !gets_replies(id)
     {
         return Some(Beat::outcome(format!("{id} gets no reply from the store")));
     }
 
-    let connected = || active.iter().filter(|(id, _)| is_connected(*id));
-    if owner.is_none() {
-        let can_anyone_ask = connected().next().is_some();
-        return if can_anyone_ask {
-            Some(Beat::waiting("The next server to ask gets the lease"))
-        } else {
-            None
-        };
-    }
-
-    // Servers poll the store all the time, so only the one that the reader acted on counts as awaiting a reply.
+    // The election is over once the lease is taken, and every server that gets replies knows by whom.
     let acted_on = action.and_then(|action| action.nodes().0);
-    for &(id, node) in connected() {
-        let knows_holder = node.leader == owner;
+    for &(id, node) in active {
+        if !gets_replies(id) {
+            continue;
+        }
+        if lease_holder.is_none() {
+            return Some(Beat::waiting("The next server to ask gets the lease"));
+        }
+
+        let knows_holder = node.leader == lease_holder;
+        // Servers poll the store all the time, so only the one that the reader acted on counts as awaiting a reply.
         let awaits_reply = Some(id) == acted_on && has_message_in_flight(moment.world, id);
         if !knows_holder || awaits_reply {
             return Some(Beat::waiting("Waiting for the store to name the holder"));

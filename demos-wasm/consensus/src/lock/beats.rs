@@ -18,8 +18,8 @@ pub(super) fn beat(step: &Step<'_, Node>) -> Option<Beat> {
             Some(Beat::new(text).notable().topic(client.0.into()))
         }
         // An expiry matters to both the holder and the waiting client, so it has no topic.
-        (Node::Lock(_, store), _) if step.is_timeout => {
-            let (client, ..) = holder(store)?;
+        (Node::Lock(_, store_before_expiry), _) if step.is_timeout => {
+            let (client, ..) = holder(store_before_expiry)?;
             Some(Beat::new(format!("{client}’s lease expires")).notable())
         }
         (Node::Till(rules, client), _) => Some(client_beat(step, *rules, client)?.topic(step.id.0.into())),
@@ -60,11 +60,11 @@ pub(super) fn status(moment: &Moment<'_, Lock>) -> Option<Beat> {
     // client unable to work, or concerns no client, the episode follows both.
     let mut subject = requester(moment);
     if subject.is_none()
-        && let Some((Some(id), _)) = episode.action().map(|action| action.nodes())
-        && CLIENTS.contains(&id)
-        && client_obstacle(moment, id).is_none()
+        && let Some((Some(acted_on), _)) = episode.action().map(|action| action.nodes())
+        && CLIENTS.contains(&acted_on)
+        && client_obstacle(moment, acted_on).is_none()
     {
-        subject = Some(id);
+        subject = Some(acted_on);
     }
 
     write_outcome(moment, episode.start(), subject).or_else(|| write_wait(moment, subject))
@@ -121,6 +121,7 @@ fn write_wait(moment: &Moment<'_, Lock>, subject: Option<NodeId>) -> Option<Beat
         return Some(Beat::waiting(format!("A write is on its way to {FILE}")));
     }
 
+    // The next client to act is the one whose timer fires first. One that has yet to start has no timer, and sorts first.
     let work_timer = place_of::<Node>(Timer::Work);
     let unblocked = clients().filter(|id| client_obstacle(moment, *id).is_none());
     let Some(next) = unblocked.min_by_key(|id| moment.log.countdown(*id, work_timer)) else {

@@ -89,7 +89,7 @@ fn majority(moment: &Moment<'_, Paxos>) -> usize {
     moment.world.nodes().len() / 2 + 1
 }
 
-/// The number of acceptors that can answer a proposer.
+/// The number of acceptors that can answer a proposer, including the proposer itself.
 fn reach(moment: &Moment<'_, Paxos>, id: NodeId) -> usize {
     moment.world.ids().filter(|other| obstacle(moment, id, *other).is_none()).count()
 }

@@ -71,6 +71,7 @@ pub(super) fn status(moment: &Moment<'_, ZooKeeper>) -> Option<Beat> {
         return Some(Beat::outcome(format!("The queue can’t advance while {reason}")));
     }
 
+    // An expiry or a join changes the queue, so its state is an outcome only once neither is pending.
     expiry_wait(moment, server).or_else(|| join_wait(moment, server)).or_else(|| queue_status(moment, server))
 }
 

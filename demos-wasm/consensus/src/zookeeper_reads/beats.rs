@@ -106,6 +106,8 @@ pub(super) fn status(moment: &Moment<'_, ZooKeeperReads>) -> Option<Beat> {
     if !is_read_episode && let Some(reason) = replication_obstacle.or(read_obstacle) {
         return Some(Beat::outcome(format!("Updates stop: {reason}")));
     }
+
+    // The shop agrees with the follower by now, so it differs from the leader only if the leader has lost a write.
     Some(Beat::outcome(if shown == Some(latest) {
         format!("The shop shows the latest price, €{latest}")
     } else {

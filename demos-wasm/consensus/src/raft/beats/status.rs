@@ -179,6 +179,7 @@ impl<'a> Cluster<'a> {
 
         let entry = match committed.get(index.previous().0 as usize) {
             Some(commit) if commit.entry.term == term => commit.entry,
+            // Nothing has committed at this index, or another term's entry has.
             _ => return Some(self.uncommitted_status(holder, term, index)),
         };
 
@@ -260,9 +261,14 @@ impl<'a> Cluster<'a> {
             return Some(Beat::outcome("No server reaches a majority, so nothing can commit"));
         }
 
-        self.timeout_wait(&|server| self.reaches_majority(server))
-            .or_else(|| self.manual_status())
-            .or_else(|| Some(Beat::waiting("No leader hears from a majority")))
+        // An election could succeed, so say what will start one: a timer, or else the reader.
+        if let Some(wait) = self.timeout_wait(&|server| self.reaches_majority(server)) {
+            return Some(wait);
+        }
+        if let Some(status) = self.manual_status() {
+            return Some(status);
+        }
+        Some(Beat::waiting("No leader hears from a majority"))
     }
 
     /// Whether a majority ignores vote requests because it hears from this leader (dissertation §4.2.3). Servers do so
@@ -300,19 +306,19 @@ impl<'a> Cluster<'a> {
         }
 
         // An election may still succeed while its messages can arrive.
-        let is_voting =
-            self.world.flights().iter().filter(|flight| self.is_active(flight.to)).any(|flight| {
-                use Message::{PreVote, RequestPreVote, RequestVote, Vote};
-                matches!(
-                    flight.message,
-                    RequestVote { .. } | Vote { .. } | RequestPreVote { .. } | PreVote { .. }
-                )
-            });
-        if is_voting {
-            return Some(Beat::waiting("Waiting for votes"));
+        for flight in self.world.flights() {
+            use Message::{PreVote, RequestPreVote, RequestVote, Vote};
+            let is_election_message = matches!(
+                flight.message,
+                RequestVote { .. } | Vote { .. } | RequestPreVote { .. } | PreVote { .. }
+            );
+            if is_election_message && self.is_active(flight.to) {
+                return Some(Beat::waiting("Waiting for votes"));
+            }
         }
 
-        // Report a failed election only if this episode began with a forced timeout.
+        // Report a failed election only if this episode began with a forced timeout. Name the server that came closest
+        // in the latest term.
         let is_forced_timeout = matches!(self.log.episode()?.action(), Some(Intervention::Hurry(..)));
         let campaigns = self.active().filter_map(|server| match server.role {
             Role::Candidate { votes } => Some((server, votes, "votes")),
@@ -376,6 +382,7 @@ impl<'a> Cluster<'a> {
         };
 
         let waiting = self.active().filter(|server| is_wanted(server) && !hears_leader(server));
+        // A server has no countdown if it may not campaign, or if its elections are manual.
         let countdowns = waiting.filter_map(|server| {
             let (time_left, _) = self.log.countdown(server.id, ELECTION)?;
             Some((time_left, server.id))
