@@ -69,7 +69,12 @@ fn effect(id: NodeId, update: Update, before: &Replica, after: &Replica) -> Opti
 /// `None` if there is no merge, or if it is a plain one while a conflict is pending.
 fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -> Option<Beat> {
     let envelope = change.envelope.as_ref()?;
-    let merge = ghost.trace.merge.as_ref().filter(|merge| merge.cause == Some(envelope.id))?;
+    // The trace keeps the latest merge, which may be from an earlier step.
+    let merge = ghost.trace.merge.as_ref()?;
+    if merge.cause != Some(envelope.id) {
+        return None;
+    }
+
     let id = merge.replica;
     let records = ghost.records();
     let Config { rules, replication, .. } = *world.node(id).process.config();
@@ -169,7 +174,7 @@ fn format_value(kind: Kind, state: &Payload) -> String {
 /// Whether gossip carries something that its receiver can apply. Acknowledged deltas and operations are never resent.
 fn will_update(moment: &Moment<'_, Crdt>, from: NodeId, to: NodeId) -> bool {
     let sender = &moment.world.node(from).process;
-    // A replica that has yet to take a step has seen nothing.
+    // Before the run's first step, the receiver has seen nothing.
     let Some(seen) = moment.ghost.seen(to) else { return true };
 
     // With causal delivery, an operation waits until the receiver has seen everything that preceded it.
@@ -189,7 +194,9 @@ fn will_update(moment: &Moment<'_, Crdt>, from: NodeId, to: NodeId) -> bool {
 
 /// Whether `from` has seen an update that `to` hasn't.
 fn has_news(ghost: &GhostState, from: NodeId, to: NodeId) -> bool {
-    ghost.seen(from).zip(ghost.seen(to)).is_some_and(|(sender, receiver)| !receiver.includes(sender))
+    // Before the run's first step, there are no updates.
+    let (Some(sender), Some(receiver)) = (ghost.seen(from), ghost.seen(to)) else { return false };
+    !receiver.includes(sender)
 }
 
 /// Finds a replica whose disk was wiped, and which lacks updates that no peer will send again.
@@ -217,6 +224,7 @@ pub(super) fn status(kind: Kind, moment: &Moment<'_, Crdt>) -> Beat {
     if let Some(id) = world.ids().find(has_wrong_value) {
         return Beat::outcome(format!("{id} has {}, which is wrong", format_value(kind, state(id))));
     }
+    // This precedes the wait for a sync, which would never end for such a replica.
     if let Some(id) = stuck_after_wipe(moment) {
         return Beat::outcome(format!("{id} lost updates that its peers won’t resend"));
     }
@@ -236,6 +244,8 @@ pub(super) fn status(kind: Kind, moment: &Moment<'_, Crdt>) -> Beat {
         }
         return wait;
     }
+
+    // No sync is pending, so every replica has seen the same updates.
     if values_differ {
         return Beat::outcome("The same updates led to different values");
     }

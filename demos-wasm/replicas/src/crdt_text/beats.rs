@@ -117,6 +117,7 @@ pub(super) fn status(algorithm: Algorithm, moment: &Moment<'_, CrdtText>) -> Bea
     if world.ids().any(|id| replica(id).text() != first.text()) {
         return Beat::outcome("The texts differ, and nothing is left to send");
     }
+    // The editors agree. If a partition or a crash began the episode, the outcome is that it did no harm.
     if let Some(beat) = waiting::harmless_fault(&moment.log) {
         return beat;
     }

@@ -24,6 +24,7 @@ pub(super) fn of(world: &World<Node>, change: &Change<Node>) -> Option<Beat> {
     }
 
     let envelope = change.envelope.as_ref()?;
+    // Anti-entropy can change several entries at once, and only the first is named.
     let (_, changed) = after.disk.entries.iter().find(|(order, entry)| before.entry(**order) != **entry)?;
     let entry = changed.label();
 
@@ -78,16 +79,26 @@ fn client(id: NodeId, before: &Node, change: &Change<Node>) -> Option<String> {
 pub(super) fn status(rules: Rules, moment: &Moment<'_, Quorum>) -> Beat {
     let network = Network::of(moment);
     let requester = waiting::request(&moment.log).map(|(client, _)| client);
-    let mut clients = [ANN, BEN]
-        .into_iter()
-        .filter(|id| moment.world.is_up(*id) && requester.is_none_or(|client| client == *id));
+    let is_relevant = |id| moment.world.is_up(id) && requester.is_none_or(|client| client == id);
 
-    // The clients come first, because a request is complete before the background repairs that follow it.
-    let quorum_wait = clients.clone().find_map(|id| pending(moment, &network, id));
-    quorum_wait
-        .or_else(|| clients.find_map(|id| result(rules, moment, id)))
-        .or_else(|| repair(moment, &network))
-        .unwrap_or_else(|| Beat::outcome(availability(rules, moment, &network)))
+    // A result ends the episode, so neither client's is reported while the other still waits.
+    for id in [ANN, BEN] {
+        if is_relevant(id)
+            && let Some(wait) = pending(moment, &network, id)
+        {
+            return wait;
+        }
+    }
+    for id in [ANN, BEN] {
+        if is_relevant(id)
+            && let Some(outcome) = result(rules, moment, id)
+        {
+            return outcome;
+        }
+    }
+
+    // Repairs come last, because a request is complete before the background repairs that follow it.
+    repair(moment, &network).unwrap_or_else(|| Beat::outcome(availability(rules, moment, &network)))
 }
 
 /// The wait for a client's quorum.
@@ -136,7 +147,8 @@ fn repair(moment: &Moment<'_, Quorum>, network: &Network<'_>) -> Option<Beat> {
     let comparisons = neighbors.into_iter().filter(|&(a, b)| disk(a).entries != disk(b).entries);
     let handoffs = disk(HELPER).hints.iter().map(|&(owner, _)| (HELPER, owner));
 
-    // Prefer a pair that is already exchanging messages, and then the sender whose timer fires first.
+    // Prefer a pair that is already exchanging messages, and then the sender whose timer fires first. `false` sorts
+    // before `true`, and no timer before any countdown. A handoff wins a tie.
     let is_active = |a, b| network.is_sending(a, b) || network.is_sending(b, a);
     let (from, to) = handoffs
         .chain(comparisons)

@@ -65,7 +65,8 @@ pub(super) fn of(world: &World<Node>, change: &Change<Node>) -> Option<Beat> {
 
 /// A step of a failover, or its effect on a replica's log.
 fn leadership(id: NodeId, before: &Node, after: &Node) -> Option<Beat> {
-    // A leader that merely starts or restarts in its own epoch has not taken over.
+    // A leader that merely starts or restarts in its own epoch has not taken over. A candidate entered its new epoch
+    // in an earlier step, when it asked for the logs.
     let has_become_leader = !is_leader(before) && is_leader(after);
     let is_new_epoch = before.is_candidate() || before.epoch() != after.epoch();
     if has_become_leader && is_new_epoch {
@@ -95,7 +96,11 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
     // The episode of an order considers only that order, and the episode of a fault considers all of them.
     let subject = match waiting::request(&moment.log) {
         Some((client, READ_ORDERS)) => return read_result(moment, client).or_else(|| read_attempt(moment)),
-        Some((by, _)) => Some(Order { number: moment.log.episode()?.topic()?.try_into().ok()?, by }),
+        // The only other request is an order.
+        Some((client, _)) => {
+            let number = moment.log.episode()?.topic()?.try_into().ok()?;
+            Some(Order { number, by: client })
+        }
         None => None,
     };
 
@@ -106,7 +111,8 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
         .or_else(|| read_attempt(moment));
 
     // With two leaders, a follower may be cut off from the newest one. No takeover is due while it hears from the
-    // other, but the status is provisional, which keeps the episode open for published scripts.
+    // other, but the status is provisional, which keeps the episode open for published scripts. Three leaders would
+    // leave no follower.
     if let [first, second] = leaders[..] {
         let newest_leader = leader(moment, &network);
         let newest_leader_lacks_follower =
@@ -121,7 +127,7 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
 }
 
 /// The status of `subject`, or of all orders. Unless an order is lost, it waits for its acknowledgment, then for its
-/// remaining copies.
+/// remaining copies. Returns `None` if there is no subject and no order to report.
 fn order_status(moment: &View<'_>, network: &Network<'_>, subject: Option<Order>) -> Option<Beat> {
     let world = moment.world;
     let is_subject = |order: &Order| subject.is_none_or(|subject| subject == *order);
@@ -158,27 +164,34 @@ fn order_status(moment: &View<'_>, network: &Network<'_>, subject: Option<Order>
     )))
 }
 
-/// Whether this episode may have caused the loss of an order. Otherwise, the loss is an old one.
+/// Whether this episode may have caused the loss of `order`. Otherwise, the loss is an old one.
+///
+/// The order must be lost, which it can be in two ways. Either it is on no disk, or it is *stranded*: only crashed
+/// replicas have it, and the leader will overwrite their logs when they return.
 fn may_have_lost(moment: &View<'_>, order: Order) -> bool {
     let Some(episode) = moment.log.episode() else { return false };
 
-    let is_caused_by_action = match episode.action() {
+    match episode.action() {
         // A wiped disk no longer shows what it held, so any wipe may be the cause.
-        Some(Intervention::Wipe(_)) => true,
-        // The order is stranded on the crashed replica's disk.
-        Some(Intervention::Crash(id)) => holders(moment.world, order).any(|holder| holder == id),
-        _ => false,
-    };
+        Some(Intervention::Wipe(_)) => return true,
+        // The crash of a replica that has the order may have stranded it.
+        Some(Intervention::Crash(id)) if holders(moment.world, order).any(|holder| holder == id) => {
+            return true;
+        }
+        _ => {}
+    }
 
-    let is_on_some_disk = holders(moment.world, order).next().is_some();
-    let mut events = moment.log.events::<Event>().rev().take_while(|logged| logged.step >= episode.start());
-    is_caused_by_action
-        || events.any(|logged| match logged.event.kind {
-            // The caller knows that the order is lost, so if some disk still has it, a failover left it behind.
-            Kind::Promoted => is_on_some_disk,
-            Kind::Overwritten => logged.event.orders.contains(&order),
-            _ => false,
-        })
+    let is_stranded = holders(moment.world, order).next().is_some();
+    for logged in moment.log.events::<Event>().rev().take_while(|logged| logged.step >= episode.start()) {
+        match logged.event.kind {
+            // A replica became leader without the order.
+            Kind::Promoted if is_stranded => return true,
+            // A replica discarded the order to follow the leader.
+            Kind::Overwritten if logged.event.orders.contains(&order) => return true,
+            _ => {}
+        }
+    }
+    false
 }
 
 /// The wait for a read or its reply, or the outcome if that message was lost.
@@ -264,7 +277,8 @@ fn failover(rules: Rules, moment: &View<'_>, network: &Network<'_>, leaders: &[N
     };
 
     let is_collecting_logs = world.flights().iter().any(|flight| match flight.message {
-        // A request for the logs counts only if its candidate can succeed. A reply shows that one got through.
+        // A request for a log (`Latest`) counts only if its candidate can succeed. A reply (`Has`) shows that one got
+        // through.
         Message::Latest(_) => node(flight.from).is_candidate() && can_take_over(&flight.from),
         Message::Has(..) => node(flight.to).is_candidate(),
         _ => false,
@@ -331,11 +345,16 @@ fn availability(mode: ReplicationMode, moment: &View<'_>, network: &Network<'_>)
         return format!("{running} of 3 replicas can take orders");
     };
 
-    // The count includes the leader itself, which must reach both followers or one, depending on the mode.
-    match (mode, reachable_count(id)) {
-        (ReplicationMode::Synchronous, count @ ..3) | (ReplicationMode::SemiSynchronous, count @ ..2) => {
-            format!("{id} reaches {count} of 3, so new orders block")
-        }
-        (_, count) => format!("{id} leads, with {count} of 3 replicas"),
+    // An acknowledgment needs the copies of both followers or of one, depending on the mode. The count includes the leader.
+    let count = reachable_count(id);
+    let is_blocked = match mode {
+        ReplicationMode::Synchronous => count < 3,
+        ReplicationMode::SemiSynchronous => count < 2,
+        _ => false,
+    };
+    if is_blocked {
+        format!("{id} reaches {count} of 3, so new orders block")
+    } else {
+        format!("{id} leads, with {count} of 3 replicas")
     }
 }

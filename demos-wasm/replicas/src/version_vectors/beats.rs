@@ -54,6 +54,7 @@ pub(super) fn of(world: &World<Node>, ghost: &GhostState, change: &Change<Node>)
             // A faulty mechanism can lose a stored write, or the incoming one.
             let beat = match lost_stored_write().or_else(|| lost_write(id, ghost, put.mark, after)) {
                 Some(loss) => loss,
+                // A write that changes nothing, such as a duplicate, has no beat.
                 None => Beat::new(format!("{id} {}", decision(before, after)?)),
             };
             Some(beat.topic(topic(envelope.from, Some(&envelope.message))))
@@ -141,6 +142,7 @@ fn requested_action(
 /// What the servers store once no sync would change anything. A fault of the mechanism is reported first.
 fn verdict(demo: &VersionVectors, moment: &Moment<'_, VersionVectors>) -> String {
     let stored = |id| moment.world.node(id).disk.siblings();
+    // Unless the carts differ, which is checked first, any server stands for all.
     let cart = contents(stored(NodeId(0)));
     let servers = waiting::all(demo.servers.into(), "servers");
 
