@@ -121,7 +121,7 @@ fn write_wait(moment: &Moment<'_, Lock>, subject: Option<NodeId>) -> Option<Beat
         return Some(Beat::waiting(format!("A write is on its way to {FILE}")));
     }
 
-    // The next client to act is the one whose timer fires first. One that has yet to start has no timer, and sorts first.
+    // The client whose timer fires first acts next. One that has yet to start has no timer, and sorts first.
     let work_timer = place_of::<Node>(Timer::Work);
     let unblocked = clients().filter(|id| client_obstacle(moment, *id).is_none());
     let Some(next) = unblocked.min_by_key(|id| moment.log.countdown(*id, work_timer)) else {

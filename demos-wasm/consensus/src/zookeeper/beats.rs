@@ -105,6 +105,7 @@ fn join_wait(moment: &Moment<'_, ZooKeeper>, server: &Server) -> Option<Beat> {
         reachable.filter_map(|id| Some((id, moment.world.node(id).process.client()?)))
     };
 
+    // Reconnecting comes first, because a client needs an open session to create its znode.
     for (id, client) in reachable_clients() {
         let has_open_session = client.session.is_some_and(|session| server.clients.contains_key(&session));
         if client.is_disconnected || !has_open_session {

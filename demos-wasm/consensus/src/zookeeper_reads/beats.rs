@@ -107,7 +107,8 @@ pub(super) fn status(moment: &Moment<'_, ZooKeeperReads>) -> Option<Beat> {
         return Some(Beat::outcome(format!("Updates stop: {reason}")));
     }
 
-    // The shop agrees with the follower by now, so it differs from the leader only if the leader has lost a write.
+    // The shop agrees with the follower by now. Both can still differ from the leader if it has lost a write, or if the
+    // follower has applied changes out of order (with the rule `order` disabled).
     Some(Beat::outcome(if shown == Some(latest) {
         format!("The shop shows the latest price, €{latest}")
     } else {

@@ -44,7 +44,8 @@ pub(super) fn status(moment: &View<'_>) -> Option<Beat> {
         return Some(wait(moment, Some(buyer)).unwrap_or_else(|| order_outcome(moment, buyer)));
     }
 
-    // The episode of a fault or a repair has no topic. It waits for every order, and then reports the latest to advance.
+    // The episode of a fault or a repair has no topic. It waits for every order, and then reports the one that
+    // advanced last.
     if let Some(wait) = wait(moment, None) {
         return Some(wait);
     }

@@ -116,7 +116,7 @@ pub(super) fn status(moment: &Moment<'_, VectorClocks>) -> Option<Beat> {
     // The event that began the episode, if one did. Each event logs one `Ticked`, so the position is the event's index.
     let opening_event = moment.log.events::<Ticked>().position(|event| event.step == episode.start());
 
-    // `send` is an index into the events. The latest message that has yet to be received is reported.
+    // `send` is an index into the events. Report the latest message that the episode waits for.
     for send in (0..moment.ghost.events.len()).rev() {
         let Some(wait) = wait(moment, send) else { continue };
         let is_awaited = match opening_event {

@@ -345,7 +345,7 @@ fn availability(mode: ReplicationMode, moment: &View<'_>, network: &Network<'_>)
         return format!("{running} of 3 replicas can take orders");
     };
 
-    // An acknowledgment needs the copies of both followers or of one, depending on the mode. The count includes the leader.
+    // The count includes the leader. Depending on the mode, an acknowledgment needs both followers, one, or none.
     let count = reachable_count(id);
     let is_blocked = match mode {
         ReplicationMode::Synchronous => count < 3,

@@ -37,7 +37,7 @@ pub struct Traffic {
 pub struct GhostState {
     /// All applied updates, in order.
     records: Vec<Record>,
-    /// The updates that each replica has seen. The list grows as replicas are observed.
+    /// The updates that each replica has seen. The list is empty until the run's first step.
     seen: Vec<Context>,
     /// The operations that arrived before their dependencies, with the receiving replica.
     early: Vec<(NodeId, Dot)>,
@@ -75,7 +75,7 @@ impl GhostState {
         self.traffic
     }
 
-    /// The updates that a replica has seen. `None` before its first step.
+    /// The updates that a replica has seen. `None` before the run's first step.
     pub fn seen(&self, id: NodeId) -> Option<&Context> {
         self.seen.get(id.index())
     }
