@@ -107,6 +107,22 @@ fn switching_branches_keeps_both_reachable() {
 }
 
 #[test]
+fn switching_branches_after_a_rewind_keeps_the_interventions_that_both_share() {
+    let mut run = open(7);
+    for (step, node) in [(60, 1), (80, 2)] {
+        run.seek(step);
+        assert!(run.intervene(run.now(), Intervention::Crash(NodeId(node))));
+    }
+    let abandoned = (run.interventions().to_vec(), state(&run));
+    run.undo(1);
+    assert!(run.intervene(run.now(), Intervention::Crash(NodeId(3))));
+
+    run.seek(40);
+    run.switch(run.branches().len() - 1);
+    assert_eq!((run.interventions().to_vec(), state(&run)), abandoned);
+}
+
+#[test]
 fn the_oldest_abandoned_branch_is_evicted_first() {
     let mut run = open(7);
     for skew in 1..=12 {

@@ -383,7 +383,7 @@ where
     }
 
     /// Replaces this run's interventions with those of another run that has the same settings, stopping at the first
-    /// that isn't possible. The prefix that both runs share isn't replayed.
+    /// that isn't possible. The prefix that both runs share is replayed only if the run has been rewound into it.
     pub fn replay(&mut self, interventions: Vec<TimedIntervention>) {
         let common =
             self.interventions.iter().zip(&interventions).take_while(|(ours, theirs)| ours == theirs).count();
@@ -392,7 +392,9 @@ where
             self.truncate_future();
         }
 
-        for event in interventions.into_iter().skip(common) {
+        // If the run had been rewound, the truncation also discarded some of the common interventions.
+        let kept = common.min(self.interventions.len());
+        for event in interventions.into_iter().skip(kept) {
             // Stop at an intervention that is out of order, which can happen because a run's URL is untrusted input.
             if self.interventions.last().is_some_and(|last| last.step >= event.step) {
                 break;
