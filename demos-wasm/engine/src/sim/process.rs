@@ -96,7 +96,8 @@ impl Roster {
 
     /// Whether the roster contains this node.
     pub fn has(self, id: NodeId) -> bool {
-        id.index() < usize::from(if id.is_client() { self.clients } else { self.servers })
+        // `NodeId::index` would wrap around, and take an ID from 128 up for a client's.
+        if id.is_client() { id.0 - FIRST_CLIENT < self.clients } else { id.0 < self.servers }
     }
 
     /// A node's index in [`Roster::ids`]. Check an untrusted ID with [`Roster::has`] first: with 3 servers, `S4` has

@@ -220,3 +220,10 @@ fn a_digest_does_not_hash_waiting_messages_again() {
     }
     assert_eq!(HASHED.load(Ordering::Relaxed), 100);
 }
+
+#[test]
+fn an_id_beyond_the_last_client_is_no_alias_of_the_first() {
+    let roster = Roster { servers: 3, clients: 1 };
+    assert!(roster.has(NodeId::client(0)));
+    assert!(!roster.has(NodeId(128)) && !roster.has(NodeId(192)));
+}
