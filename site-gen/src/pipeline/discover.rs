@@ -76,8 +76,7 @@ impl Folders {
         // A build replaces the folder, so it must not hold sources or someone else's files.
         output::refuse_foreign(out, &[self.content.clone(), options.config.clone()])?;
 
-        let real_out =
-            canonical_as_far_as_it_exists(&std::path::absolute(out).map_err(Error::io("find", out))?);
+        let real_out = real_path(out);
         let theme_static = self.theme.as_ref().map(|theme| theme.join("static"));
         for folder in self.statics.iter().chain(&theme_static) {
             // A static folder is copied into the site without its hidden subfolders, so only those may hold the output.
@@ -92,19 +91,6 @@ impl Folders {
         }
         Ok(())
     }
-}
-
-/// Resolves the symbolic links in the part of an `absolute` path that exists, and appends the rest unchanged.
-///
-/// [`real_path`] also resolves `..` in the rest. If `new` doesn't exist, it turns `/site/new/../out` into `/site/out`,
-/// whereas this function keeps the `..`.
-fn canonical_as_far_as_it_exists(absolute: &Path) -> PathBuf {
-    for ancestor in absolute.ancestors() {
-        if let (Ok(real), Ok(rest)) = (ancestor.canonicalize(), absolute.strip_prefix(ancestor)) {
-            return real.join(rest);
-        }
-    }
-    PathBuf::new()
 }
 
 /// Reads `site.toml` and any other generators' configuration files, and returns the complete configuration.

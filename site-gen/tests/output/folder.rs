@@ -227,9 +227,11 @@ fn an_output_folder_inside_the_static_files_is_refused() {
     let site = site_with_readme("# Home\n");
     site.write("site.toml", "title = \"Home\"\n");
     site.write("static/notes.txt", "notes");
-    let output = output_of(site.path(), &["build", "--demos", "none", "--out", "static/out"]);
-    let message = String::from_utf8_lossy(&output.stderr);
-    assert!(exit_code(&output) != 0 && message.contains("would publish the previous one"), "{message}");
+    for out in ["static/out", "static/new/../out"] {
+        let output = output_of(site.path(), &["build", "--demos", "none", "--out", out]);
+        let message = String::from_utf8_lossy(&output.stderr);
+        assert!(exit_code(&output) != 0 && message.contains("would publish the previous one"), "{message}");
+    }
     assert!(!site.join("static/out").exists());
     let output = output_of(site.path(), &["build", "--demos", "none", "--out", "static/.out"]);
     assert_eq!(exit_code(&output), 0, "a hidden folder is not published");
