@@ -10,6 +10,7 @@ use crate::base::caching::disk_cache::DiskCache;
 use crate::base::caching::hash::{Key, Parts, key, program};
 use crate::base::execution::parallel;
 use crate::base::output::Manifest;
+use crate::markdown::PageInputs;
 use crate::{BuildOptions, BuildReport, Diagnostic, Outcome, demos};
 
 /// The maximum number of saved records. There is one for each executable and output folder, and the least recently used
@@ -99,9 +100,11 @@ impl Record {
         }
 
         // Identifying the demos' sources and compiler may run `rustc`, which a site without demos need not have. The
-        // pages aren't parsed yet, so any "demo" counts as a demo block. Included files are not searched.
+        // pages aren't parsed yet, so any "demo" counts as a demo block.
         let has_exercises = !config.exercises.is_empty();
-        let may_need_demos = has_exercises || tree.pages.values().any(|text| text.contains("demo"));
+        let included = context.page_inputs.values().flat_map(PageInputs::texts);
+        let mut texts = tree.pages.values().map(|text| &**text).chain(included);
+        let may_need_demos = has_exercises || texts.any(|text| text.contains("demo"));
         if may_need_demos {
             // Unknown if the compiler is missing, for example.
             let demo_inputs = demos::state(options, context.folders.statics.as_deref())?;

@@ -54,6 +54,16 @@ fn each_build_gets_the_modules_that_it_asks_for_and_each_kind_is_compiled_once()
 }
 
 #[test]
+fn a_site_whose_only_demo_is_in_an_included_file_gets_the_modules_that_it_asks_for() {
+    let checkout = checkout();
+    checkout.write("part.md", &checkout.read("content/index.md"));
+    checkout.write("content/index.md", "{{#include ../part.md}}\n");
+    build(&checkout, Some("1"), 0);
+    build(&checkout, None, 0);
+    assert_eq!(published(&checkout), ["wasm"]);
+}
+
+#[test]
 fn the_server_replaces_optimized_modules_only_with_out_and_a_build_restores_them() {
     for (flags, profile) in [(&[][..], "wasm"), (&["--out", "dist"], "wasm-fast")] {
         let checkout = checkout();
