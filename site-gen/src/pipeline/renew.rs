@@ -8,14 +8,14 @@ use std::path::{Path, PathBuf};
 
 use demos::pack::provider::{Migration, Request};
 
-use crate::base::catalog::{Catalog, Failure};
+use crate::base::catalog::Failure;
 use crate::base::diagnostic::Place;
 use crate::base::files::path::displayed;
 use crate::base::formats::text;
 use crate::demos::packs::{Loader, Purpose};
 use crate::markdown::{Document, Fence};
 use crate::pipeline::discover::discover;
-use crate::pipeline::stages;
+use crate::pipeline::stages::{self, Inputs};
 use crate::site::cache::Cache;
 use crate::{BuildOptions, Error, Progress};
 
@@ -56,21 +56,21 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
     let mut renewals = Vec::new();
     for document in documents {
         let file = inputs.context.folders.content.join(document.path.as_str());
-        renewals.extend(renew_page(&document, &file, &inputs.context.demos.catalog)?);
+        renewals.extend(renew_page(&document, &file, &inputs)?);
     }
     Ok(renewals)
 }
 
 /// Updates the outdated saved runs of the page in `file`, and returns them.
 ///
-/// Only `file` is rewritten, although `document` also has the blocks of the files that it includes.
-fn renew_page(document: &Document, file: &Path, catalog: &Catalog) -> Result<Vec<Renewal>, Error> {
+/// `document` also has the blocks of the files that it includes. Such a file is rewritten only if it is a page too.
+fn renew_page(document: &Document, file: &Path, inputs: &Inputs) -> Result<Vec<Renewal>, Error> {
     let mut renewals = Vec::new();
     let mut new_links = BTreeMap::new();
     for fence in &document.fences {
         let Some(SavedRun { demo, link }) = SavedRun::of(fence) else { continue };
         // A build reports an unknown demo.
-        let Some(known_demo) = catalog.find(&demo) else { continue };
+        let Some(known_demo) = inputs.context.demos.catalog.find(&demo) else { continue };
         let line = Place::of(&document.text, fence.place_of(&link)).line;
 
         let mut request = Request::new(&demo);
@@ -79,14 +79,15 @@ fn renew_page(document: &Document, file: &Path, catalog: &Catalog) -> Result<Vec
             Error::Environment(format!("{}:{line}: cannot update this saved run: {message}", displayed(file)))
         })?;
 
+        let is_in_a_page = inputs.tree.pages.values().any(|text| text.contains(&link));
         let is_renewed = match migration {
             Migration::Unchanged => continue,
             // The new link is a URL fragment without its `#`.
-            Migration::Renewed(fragment) => {
+            Migration::Renewed(fragment) if is_in_a_page => {
                 new_links.insert(link, format!("#{fragment}"));
                 true
             }
-            // `Migration::Failed`: no equivalent run was found. The enum is non-exhaustive.
+            // No equivalent run was found, or no page has the link's text to replace.
             _ => false,
         };
         renewals.push(Renewal { file: file.to_owned(), line, demo, is_renewed });

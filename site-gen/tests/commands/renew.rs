@@ -55,6 +55,19 @@ fn a_run_that_cannot_be_regenerated_is_kept_and_reported() {
 }
 
 #[test]
+fn a_run_in_an_included_file_counts_as_updated_only_if_that_file_is_rewritten() {
+    let block =
+        "```demo\nid = \"raft-election\"\nrun = \"#demo:raft:seed=5;one-vote=false;v=0;do=3.5.c1\"\n```\n";
+    for (file, is_page) in [("content/part.md", true), ("part.md", false)] {
+        let site = site_with_readme(&format!("# Home\n\n{{{{#include ../{file}}}}}\n"));
+        site.write(file, block);
+        let renewed = output_of(site.path(), &["renew"]);
+        assert_eq!(site.read(file) != block, is_page, "{file}");
+        assert_eq!(exit_code(&renewed) == 0, is_page, "{}", String::from_utf8_lossy(&renewed.stderr));
+    }
+}
+
+#[test]
 fn renew_refuses_a_project_whose_configuration_cannot_be_read() {
     let site = Project::of(&[("mkdocs.yml", "nav: [\n"), ("docs/index.md", "# Home\n")]);
     let output = program(&site).arg("renew").output().unwrap();
