@@ -190,7 +190,7 @@ fn random_saves_give_the_results_of_cold_builds_and_only_prose_is_served_early()
     serve(&[("site.toml", &config), ("content/SUMMARY.md", "- [Listed](untitled.md)\n")], |author| {
         for (step, other_edit) in OTHER_EDITS.iter().enumerate() {
             let page = EDITED[step % EDITED.len()];
-            let text = PROSE_EDITS[below(PROSE_EDITS.len())](&author.read(page));
+            let text = PROSE_EDITS[step % PROSE_EDITS.len()](&author.read(page));
             assert_eq!(author.save(page, &text), Early::Confirmed, "{text}");
 
             let page = EDITED[below(EDITED.len())];
@@ -270,8 +270,11 @@ fn a_flag_below_a_comment_is_never_served_early() {
 }
 
 #[test]
-fn an_editors_temporary_file_is_ignored_but_a_deleted_source_is_not() {
-    serve(&[LENIENT], |author| {
+fn an_editors_temporary_file_is_ignored_but_another_source_is_not() {
+    serve(&[LENIENT, ("content/a.md.txt", "An attachment.")], |author| {
+        fs::write(author.content.join("a.md"), PROSE_EDITS[0](&author.read("a.md"))).unwrap();
+        assert_eq!(author.rebuild(&["a.md", "a.md.txt"]), Early::Nothing);
+
         for (deleted, expected) in [("a.md.tmp", Early::Confirmed), ("ring.svg", Early::Nothing)] {
             fs::write(author.content.join(deleted), PROSE_EDITS[0](&author.read("a.md"))).unwrap();
             fs::rename(author.content.join(deleted), author.content.join("a.md")).unwrap();
