@@ -212,6 +212,17 @@ fn an_output_folder_that_holds_the_content_is_refused() {
 }
 
 #[test]
+fn a_path_through_a_missing_folder_does_not_bypass_the_checks() {
+    let site = site_with_readme("# Home\n");
+    site.write("notes/mine.txt", "Mine.");
+    for out in ["new/../content", "new/../notes"] {
+        let output = output_of(site.path(), &["build", "--demos", "none", "--out", out]);
+        assert_ne!(exit_code(&output), 0, "{out}");
+    }
+    assert_eq!([site.read("content/README.md"), site.read("notes/mine.txt")], ["# Home\n", "Mine."]);
+}
+
+#[test]
 fn a_build_that_fails_leaves_the_last_output_as_it_was() {
     let site = sandbox(&[("content/README.md", "# Home\n")]);
     assert!(site.build_to_disk().files_written > 0);

@@ -12,6 +12,7 @@ use super::exchange::{exchange_entries, exchange_entry, exchanged_at_once, is_im
 use super::held::{Held, NEW, OLD, Reservation, is_abandoned, is_temporary};
 use super::marker::{Marker, MarkerExchange};
 use crate::Error;
+use crate::base::files::path::real_path;
 
 /// An output location that is known to be safe to replace.
 pub(super) struct Place {
@@ -22,10 +23,7 @@ pub(super) struct Place {
 impl Place {
     pub(super) fn of(out: &Path) -> Result<Self, Error> {
         // If the output folder is a symbolic link, keep the link and replace its target.
-        let folder = match fs::canonicalize(out) {
-            Ok(folder) => folder,
-            Err(_) => std::path::absolute(out).map_err(Error::io("find", out))?,
-        };
+        let folder = real_path(out);
         let foreign = || Error::ForeignOutput { path: out.to_path_buf() };
         if folder.exists() {
             let mut entries = fs::read_dir(&folder).map_err(Error::io("read the output folder", out))?;
