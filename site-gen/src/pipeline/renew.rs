@@ -8,14 +8,14 @@ use std::path::{Path, PathBuf};
 
 use demos::pack::provider::{Migration, Request};
 
-use crate::base::catalog::Failure;
+use crate::base::catalog::{Catalog, Failure};
 use crate::base::diagnostic::Place;
 use crate::base::files::path::displayed;
 use crate::base::formats::text;
-use crate::demos::packs::{Loader, Purpose};
+use crate::demos::packs::{Loader, Purpose, SiteDemos};
 use crate::markdown::{Document, Fence};
 use crate::pipeline::discover::discover;
-use crate::pipeline::stages::{self, Inputs};
+use crate::pipeline::stages;
 use crate::site::cache::Cache;
 use crate::{BuildOptions, Error, Progress};
 
@@ -39,6 +39,33 @@ pub struct Renewal {
 pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Renewal>, Error> {
     // Saved runs in drafts are updated too.
     let options = &BuildOptions { drafts: true, ..options.clone() };
+    let mut packs = Loader::new(Purpose::Generate);
+    let (runs, demos) = read_saved_runs(options, &mut packs, progress)?;
+
+    progress.stage("updating saved runs");
+    let mut outdated = Vec::new();
+    for runs_of_page in runs.chunk_by(|left, right| left.file == right.file) {
+        outdated.extend(renew_page(runs_of_page, &demos.catalog)?);
+    }
+    if outdated.is_empty() {
+        return Ok(Vec::new());
+    }
+
+    // Only pages are rewritten, so a link that comes from another included file or from a component is still there.
+    let (remaining, _) = read_saved_runs(options, &mut packs, progress)?;
+    let report = |SavedRun { file, line, demo, link }: &SavedRun| {
+        let remains = remaining.iter().any(|run| run.file == *file && run.link == *link);
+        Renewal { file: file.clone(), line: *line, demo: demo.clone(), is_renewed: !remains }
+    };
+    Ok(outdated.into_iter().map(report).collect())
+}
+
+/// Returns the saved runs of all pages, page by page, and the demos that can update them.
+fn read_saved_runs(
+    options: &BuildOptions,
+    packs: &mut Loader,
+    progress: &dyn Progress,
+) -> Result<(Vec<SavedRun>, SiteDemos), Error> {
     let found = discover(options)?;
     if found.is_incomplete {
         return Err(Error::Environment(
@@ -46,57 +73,46 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
         ));
     }
 
-    let inputs = stages::load(found, &mut Loader::new(Purpose::Generate), options, progress)?;
+    let inputs = stages::load(found, packs, options, progress)?;
     if let Some(failure) = inputs.context.demos.catalog.failures().first() {
         return Err(Error::Environment(format!("{}; run `site-gen check` for details", failure.message)));
     }
-    let documents = stages::parse(&inputs, progress, &Cache::default()).documents;
 
-    progress.stage("updating saved runs");
-    let mut renewals = Vec::new();
-    for document in documents {
+    let mut runs = Vec::new();
+    for document in stages::parse(&inputs, progress, &Cache::default()).documents {
         let file = inputs.context.folders.content.join(document.path.as_str());
-        renewals.extend(renew_page(&document, &file, &inputs)?);
+        runs.extend(document.fences.iter().filter_map(|fence| SavedRun::of(fence, &document, &file)));
     }
-    Ok(renewals)
+    Ok((runs, inputs.context.demos))
 }
 
-/// Updates the outdated saved runs of the page in `file`, and returns them.
-///
-/// `document` also has the blocks of the files that it includes. Such a file is rewritten only if it is a page too.
-fn renew_page(document: &Document, file: &Path, inputs: &Inputs) -> Result<Vec<Renewal>, Error> {
-    let mut renewals = Vec::new();
+/// Updates those of one page's `runs` that are outdated, where possible, and returns all that were outdated.
+fn renew_page<'a>(runs: &'a [SavedRun], catalog: &Catalog) -> Result<Vec<&'a SavedRun>, Error> {
+    let mut outdated = Vec::new();
     let mut new_links = BTreeMap::new();
-    for fence in &document.fences {
-        let Some(SavedRun { demo, link }) = SavedRun::of(fence) else { continue };
+    for run @ SavedRun { file, line, demo, link } in runs {
         // A build reports an unknown demo.
-        let Some(known_demo) = inputs.context.demos.catalog.find(&demo) else { continue };
-        let line = Place::of(&document.text, fence.place_of(&link)).line;
-
-        let mut request = Request::new(&demo);
+        let Some(known_demo) = catalog.find(demo) else { continue };
+        let mut request = Request::new(demo);
         request.run = Some(link.clone());
         let migration = known_demo.provider().migrate(&request).map_err(|Failure { message, .. }| {
             Error::Environment(format!("{}:{line}: cannot update this saved run: {message}", displayed(file)))
         })?;
 
-        let is_in_a_page = inputs.tree.pages.values().any(|text| text.contains(&link));
-        let is_renewed = match migration {
+        match migration {
             Migration::Unchanged => continue,
             // The new link is a URL fragment without its `#`.
-            Migration::Renewed(fragment) if is_in_a_page => {
-                new_links.insert(link, format!("#{fragment}"));
-                true
-            }
-            // No equivalent run was found, or no page has the link's text to replace.
-            _ => false,
-        };
-        renewals.push(Renewal { file: file.to_owned(), line, demo, is_renewed });
+            Migration::Renewed(fragment) => _ = new_links.insert(link.clone(), format!("#{fragment}")),
+            // `Migration::Failed`: no equivalent run was found. The enum is non-exhaustive.
+            _ => {}
+        }
+        outdated.push(run);
     }
 
     if !new_links.is_empty() {
-        replace_links(file, &new_links)?;
+        replace_links(&runs[0].file, &new_links)?;
     }
-    Ok(renewals)
+    Ok(outdated)
 }
 
 /// Rewrites a file, replacing each key of `links` with its value. The file keeps its encoding and line endings.
@@ -108,20 +124,24 @@ fn replace_links(file: &Path, links: &BTreeMap<String, String>) -> Result<(), Er
     fs::write(file, bytes).map_err(Error::io("write", file))
 }
 
-/// The `id` and `run` settings of a `demo` block.
+/// The `id` and `run` settings of a `demo` block, and where its page has them.
 struct SavedRun {
+    file: PathBuf,
+    line: usize,
     demo: String,
     link: String,
 }
 
 impl SavedRun {
     /// Returns `None` unless `fence` is a `demo` block with valid TOML and both settings.
-    fn of(fence: &Fence) -> Option<Self> {
+    fn of(fence: &Fence, page: &Document, file: &Path) -> Option<Self> {
         if !fence.is_demo() {
             return None;
         }
         let table: toml::Table = fence.code().parse().ok()?;
         let text = |key: &str| Some(table.get(key)?.as_str()?.to_owned());
-        Some(Self { demo: text("id")?, link: text("run")? })
+        let (demo, link) = (text("id")?, text("run")?);
+        let line = Place::of(&page.text, fence.place_of(&link)).line;
+        Some(Self { file: file.to_owned(), line, demo, link })
     }
 }

@@ -61,6 +61,7 @@ fn a_run_in_an_included_file_counts_as_updated_only_if_that_file_is_rewritten() 
     for (file, is_page) in [("content/part.md", true), ("part.md", false)] {
         let site = site_with_readme(&format!("# Home\n\n{{{{#include ../{file}}}}}\n"));
         site.write(file, block);
+        site.write("content/same-link.md", block);
         let renewed = output_of(site.path(), &["renew"]);
         assert_eq!(site.read(file) != block, is_page, "{file}");
         assert_eq!(exit_code(&renewed) == 0, is_page, "{}", String::from_utf8_lossy(&renewed.stderr));
