@@ -176,7 +176,7 @@ impl Mode for Guided {
         !player.playback.is_playing()
             && player.experiment().is_none()
             && player.phase() == Phase::Asking
-            && question(player).is_some_and(is_server)
+            && built_in_question(player).is_some_and(is_server)
     }
 
     /// Selecting the predicted server again withdraws the prediction.
@@ -214,7 +214,7 @@ impl Mode for Guided {
     }
 
     fn prompt(&self, player: &Player, html: &mut Html) {
-        let (question, is_asking) = (question(player), player.phase() == Phase::Asking);
+        let (question, is_asking) = (built_in_question(player), player.phase() == Phase::Asking);
         let choices = question.map(|question| question.choices);
         put!(html, "<p class=\"kicker\">");
 
@@ -260,7 +260,8 @@ impl Mode for Guided {
         // There may be no correct server, as when no leader is elected.
         if is_right == Some(false)
             && let Some(Choice::Server(node)) = verdict.and_then(|judgment| judgment.right)
-            && let Some(Choices::Server { flag, .. }) = question(player).map(|question| question.choices)
+            && let Some(Choices::Server { flag, .. }) =
+                built_in_question(player).map(|question| question.choices)
         {
             overlay.pennants.push(Pennant { node, class: "right", text: flag });
         }
@@ -295,7 +296,7 @@ impl Mode for Guided {
         // An experiment shows its own settings and outcomes, so it needs neither the answers nor the list of changes.
         if phase == Phase::Asking
             && !is_experiment
-            && let Some(question) = question(player)
+            && let Some(question) = built_in_question(player)
         {
             let chosen = if let Some(Choice::Answer(index)) = self.prediction { Some(index) } else { None };
             lesson::answers(question.text, question.choices, chosen, None, html);
@@ -315,7 +316,7 @@ impl Mode for Guided {
 
         match player.phase() {
             Phase::Asking if player.experiment().is_some() => bar.main.label = "Play",
-            Phase::Asking if self.prediction.is_none() && question(player).is_some() => {
+            Phase::Asking if self.prediction.is_none() && built_in_question(player).is_some() => {
                 bar.main.label = "Skip and play";
                 bar.is_main_primary = false;
             }
@@ -341,8 +342,8 @@ fn question_index(run: &DemoRun, id: &str) -> usize {
     run.questions().iter().position(|question| question.id == id).unwrap_or(0)
 }
 
-/// The built-in question. `None` if the author supplied a custom question, which can't be judged automatically.
-pub(in crate::player) fn question(player: &Player) -> Option<QuestionInfo> {
+/// Returns `None` if the author supplied a custom question, which can't be judged automatically.
+pub(in crate::player) fn built_in_question(player: &Player) -> Option<QuestionInfo> {
     let question = player.run.questions().get(question_index(&player.run, &player.page.question)).copied();
     question.filter(|_| player.page.authors_question(player.run.scenario()).is_none())
 }

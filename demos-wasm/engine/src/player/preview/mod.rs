@@ -191,7 +191,7 @@ fn story(mut player: Player, predict: Option<&str>) -> Html {
             write_state(&player, &mut steps)
         }
         TextVersion::Notes => {
-            question = predict.or(guided::question(&player).map(|question| question.text));
+            question = predict.or(guided::built_in_question(&player).map(|question| question.text));
             conclusion = write_guided_steps(&mut player, &mut steps);
         }
     }

@@ -118,7 +118,9 @@ fn has_fifo_links(player: &Player) -> bool {
     player.run.cluster().has_fifo_links()
 }
 
+/// Writes the items of the More menu.
 fn more_controls(player: &Player, html: &mut Html) {
+    // The Lab's bar shows all of its controls, so none of them moves here.
     if !player.panels.lab {
         player.effective_mode().overflow(player, html);
         // A lesson offers faults and speeds only in the Lab.

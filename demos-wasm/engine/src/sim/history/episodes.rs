@@ -446,10 +446,12 @@ fn with_articles(phrase: &str) -> String {
 
 /// Shortens the sentence of an action's step to a beat.
 ///
-/// A node's fault has a fixed text. For other actions, this edits a finished sentence, because that may be the demo's own, and
-/// because a beat's text is its identity. For a partition, it depends on the wording of `sentence::network_sentence`.
+/// Stopping or resuming a node has a fixed text. For other actions, this edits a finished sentence, because that may be the
+/// demo's own, and because a beat's text is its identity. For a partition, it depends on the wording of
+/// `sentence::network_sentence`.
 fn action_text(action: Intervention, sentence: &str) -> String {
     let sentence = sentence.trim_end_matches('.');
+    // A fault's sentence may continue with its effect, as in “The link S1–S2 is cut; one message in flight is lost”.
     let clause = sentence.split([';', ':']).next().unwrap_or_default();
 
     let (node, verb) = match action {
@@ -459,7 +461,8 @@ fn action_text(action: Intervention, sentence: &str) -> String {
         Intervention::Pause(node) => (node, "pauses"),
         Intervention::Resume(node) => (node, "resumes"),
         Intervention::Request(..) | Intervention::Hurry(..) | Intervention::Deliver(_) => {
-            // The first sentence names the action, and any others describe the node's reaction.
+            // The first sentence names the action, and any others describe the node's reaction. It may quote what the
+            // reader typed, so neither a colon nor a period before a lowercase letter ends it.
             let mut ends = sentence.match_indices(". ").map(|(at, _)| at);
             let end = ends.find(|at| sentence[at + 2..].starts_with(char::is_uppercase));
             return sentence[..end.unwrap_or(sentence.len())].to_owned();
