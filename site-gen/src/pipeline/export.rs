@@ -78,6 +78,7 @@ pub fn export_demos(
     let built_in_theme = Theme::read_all(&[])?;
     let output = match embed::export(&live, built_in_theme) {
         Ok(output) => output,
+        // A built-in template has failed. The earlier diagnostics include no error, so dropping them hides no cause.
         Err(diagnostics) => return Ok(Export { diagnostics, ..Export::default() }),
     };
 

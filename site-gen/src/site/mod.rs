@@ -61,6 +61,9 @@ pub(crate) const SEARCH_INDEX: &str = "assets/search/index.js";
 
 /// The maximum length, in bytes, of a label, URL or other name from another generator. Such a name may be repeated on
 /// every page, so a longer one is ignored or shortened.
+///
+/// This also limits the URLs of redirects and static files. With a larger value, one of those could exceed the 255
+/// bytes that common file systems allow in a file name. A smaller value would refuse more valid URLs and labels.
 pub(crate) const NAME_MAX: usize = 255;
 
 /// All pages and files of a site, with their URLs assigned and links resolved.

@@ -100,6 +100,7 @@ pub(super) fn status(moment: &Moment<'_, Etcd>) -> Option<Beat> {
         }
     }
 
+    // A registration doesn't change the price, but `watch_status` would end its episode with an outcome about that.
     if let Some(Intervention::Request(id, OPEN)) = moment.log.episode()?.action()
         && server.store.get(&key_of(id)).is_some()
     {

@@ -181,6 +181,8 @@ impl Player {
 
     /// The field that [`Player::restore_suggestion`] needs in a link, with its semicolon.
     pub(super) fn suggestion_field(&self) -> String {
+        // The texts differ once a placeholder such as `{S1.term}` has another value. The link holds no text, so it
+        // would then restore a different suggestion from the one that the reader sees.
         let is_followed = self.page.suggestion.as_ref().is_some_and(|it| it.text == self.run.lesson().1);
         if is_followed { format!(";{TRY_IT}") } else { String::new() }
     }

@@ -27,6 +27,7 @@ impl Player {
             }
         }
 
+        // In the page's script, an empty command stands for an event that asks for nothing, so it is not an error.
         if !command.is_empty() {
             self.say(&format!("The player doesn’t understand the command “{command}”."));
         }

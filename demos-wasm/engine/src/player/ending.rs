@@ -19,6 +19,7 @@ pub(super) enum Ending {
 
 impl Player {
     pub(super) fn ending(&self) -> Ending {
+        // If the Lab split the ending, Next and Previous would switch between its parts instead of moving the run.
         let is_narrow = self.page.arrangement == Some(Arrangement::Narrow) && !self.panels.lab;
         if self.phase() != Phase::Answered || !is_narrow || self.mode.conclusion(self).is_none() {
             Ending::Whole

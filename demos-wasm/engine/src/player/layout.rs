@@ -12,6 +12,7 @@ pub(crate) fn layout_attribute(region: &str, html: &str) -> Option<(&'static str
     match region {
         "picture" => match has_class("<svg class=\"demo-drawing", "stacked") {
             Some(false) => Some(("data-scene", "wide")),
+            // A scene without a drawing also gets the layout of `side-panel.css`, with the panel beside it.
             _ => Some(("data-scene", "stacked")),
         },
         "compare" => match has_class("<section class=\"other", "shown") {

@@ -28,8 +28,14 @@ pub(super) const FLIGHT_TIME: RealTime = RealTime::from_millis(1_200);
 pub(super) const FAST_FORWARD_MIN: RealTime = RealTime::from_millis(500);
 const CALM_TIME: RealTime = RealTime::from_millis(2_000);
 /// The factor by which time is slowed while no message is in flight. Such a period takes at most [`GAP`].
+///
+/// With a smaller factor, events that are a few milliseconds apart would seem simultaneous. With a larger one, more
+/// periods would take all of [`GAP`], so playback would be longer and their lengths would look alike.
 const SLOW_DOWN: u64 = 100;
 /// The longest playback time of a routine period in a [time lapse](Pace::with_time_lapse).
+///
+/// A period that would take longer exceeds the pace's `speedup_max` instead. A smaller value makes its trend harder to
+/// see, and a larger one makes the reader wait longer for the next important event.
 const TIME_LAPSE_MAX: RealTime = RealTime::from_millis(7_000);
 /// A guided run that hasn't reached its conclusion after this many steps is assumed never to reach it.
 pub(crate) const GUIDED_STEPS_MAX: usize = 5_000;

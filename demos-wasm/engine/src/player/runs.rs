@@ -82,6 +82,8 @@ impl Player {
                 self.open_authors_run();
             }
             Open::Suggestion => self.try_suggestion(),
+            // The page's script keeps the player in view after a click, but not while the Lab is open. These two
+            // commands scroll even then.
             Open::Mission(id) => {
                 // Start from the default settings, because a mission defines its own option values.
                 self.reopen(Settings::default().with_scenario(id));

@@ -175,6 +175,7 @@ fn needs_report(moment: &View<'_>, id: NodeId) -> bool {
 
 /// The wait for the next report of a connected node that has missed an update, or whose own update was lost.
 fn catching_up(moment: &View<'_>) -> Option<Beat> {
+    // The order only chooses which wait is shown. The episode stays open while any connected node needs a report.
     let mut nodes = [CONTROLLER, MACHINES[0], MACHINES[1]].into_iter();
     let id = nodes.find(|id| can_talk(moment, *id, API) && needs_report(moment, *id))?;
     let (name, report) =

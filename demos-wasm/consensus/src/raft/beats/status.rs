@@ -110,6 +110,7 @@ impl<'a> Cluster<'a> {
         }
 
         let is_in_flight = |link| self.world.flights().iter().any(|flight| (flight.from, flight.to) == link);
+        // A retry can cross a reply. Both cases are waits, so their order only chooses the text.
         if is_in_flight((to, id)) {
             return Some(Beat::waiting(format!("{to}’s reply is on its way")));
         }

@@ -14,7 +14,8 @@ use crate::view::Html;
 use crate::view::ring::Overlay;
 
 /// The number of interventions after which the player reveals why a mission is impossible. The explanation appears
-/// sooner if an invariant is violated.
+/// sooner if an invariant is violated. A smaller number gives the answer away in the middle of a first attempt, and a
+/// larger one leaves the reader longer with a task that can't be done.
 const TRIES: usize = 6;
 const SOLUTION_ICON: &str = "M9 21h6M9 17v-2a7 7 0 1 1 6 0v2z";
 
@@ -104,7 +105,8 @@ impl Mode for Mission {
         }
     }
 
-    /// Offers the options that the solution changes, so that the reader can do the same.
+    /// Offers the options that the solution changes, so that the reader can do the same. A static preview omits them,
+    /// as changing one there would have no effect.
     fn options(&self, player: &Player, html: &mut Html) {
         let Some(mission) = player.run.mission().filter(|_| player.page.is_live) else { return };
         for spec in player.figure.options().iter().filter(|spec| mission.solution.sets(spec.name)) {

@@ -198,6 +198,7 @@ impl Player {
             }
 
             self.catch_up_with_run();
+            // Only free play and missions have the Wait button, so a recorded guided run's notes need no exception.
             if self.last_record().is_some_and(|record| is_stop(record, true)) {
                 return;
             }

@@ -80,6 +80,8 @@ fn options(player: &Player, html: &mut Html) {
 }
 
 /// Whether the clock is stopped in an unfinished mission, or in free play that has moved on from its opening.
+///
+/// At the opening of free play, “Paused” would compete with the invitation or the challenge, which says what to do.
 fn is_paused(player: &Player) -> bool {
     if player.run.mission().is_some() {
         !player.playback.is_playing() && !player.is_mission_complete()

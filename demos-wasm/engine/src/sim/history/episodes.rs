@@ -204,6 +204,7 @@ where
     /// The time that a reader is given for an episode. `words`, the length of its longest beat, counts only in a demo whose
     /// beats are whole sentences.
     fn reading_time(&self, words: usize) -> SimTime {
+        // The extra word only delays the next episode and the skipping of a wait. The run's events don't depend on it.
         let words = if self.uses_sentences() { WORDS_MIN.max(words + 1) } else { WORDS_MIN };
         let real = WORD_TIME * words as u64;
         SimTime::from_micros(
