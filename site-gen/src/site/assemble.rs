@@ -46,26 +46,21 @@ impl Site {
     ) -> (Self, Vec<Diagnostic>) {
         let pages = documents.iter().map(|document| (document.path.clone(), Verdict::page(None)));
         let verdicts = pages.chain(files.keys().map(|path| (path.clone(), Verdict::File))).collect();
-        Self::of_selection(documents, files, Selection { verdicts, ..Selection::default() }, config)
+        let hidden = super::hidden_texts(&documents, &BTreeMap::new(), config);
+        Self::of_selection(documents, files, Selection { verdicts, ..Selection::default() }, &hidden, config)
     }
 
-    /// Like [`Site::new`], but publishes only what `selection` allows.
+    /// Like [`Site::new`], but publishes only what `selection` allows. An image that only `hidden` text refers to can't be
+    /// found by its bare name.
     pub(crate) fn of_selection(
         mut documents: Vec<Arc<Document>>,
         files: BTreeMap<SourcePath, Vec<u8>>,
         selection: Selection,
+        hidden: &[HiddenText],
         config: &Config,
     ) -> (Self, Vec<Diagnostic>) {
         let project = &config.project;
         let mut site = Self::without_pages(files, selection, config);
-
-        // `resolve_links` uses the hidden text to keep private images from being found by name. That text includes the
-        // drafts, so it must be collected before they are removed.
-        let hidden = if config.wiki_links {
-            super::hidden_texts(&documents, &BTreeMap::new(), config)
-        } else {
-            Vec::new()
-        };
 
         let mut problems = Vec::new();
         site.drop_drafts_and_withheld_snippets(&mut documents, config, &mut problems);
@@ -312,7 +307,7 @@ impl Site {
     fn resolve_links(
         &mut self,
         config: &Config,
-        hidden: Vec<HiddenText>,
+        hidden: &[HiddenText],
         problems: &mut Vec<Diagnostic>,
     ) -> Vec<(String, PageIndex)> {
         // Resolve everything before storing any result, because the index borrows the site.
@@ -343,7 +338,7 @@ impl Site {
         }
         if config.wiki_links {
             // A bare name must not find, and so publish, an image that only a draft or a comment refers to.
-            let private = self.unlinked_attachments(&hidden, config);
+            let private = self.unlinked_attachments(hidden, config);
             problems.extend(self.find_images_by_name(&private));
         }
 

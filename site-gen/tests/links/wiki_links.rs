@@ -188,3 +188,16 @@ fn the_terminal_shows_the_corrected_form_of_a_wiki_link() {
     assert_contains(&String::from_utf8_lossy(&output.stderr), &["README.md:3", "write `[tides](tides.md)`"]);
     assert_eq!(String::from_utf8_lossy(&output.stderr).matches("wiki_links = true").count(), 1);
 }
+
+#[test]
+fn a_bare_name_does_not_find_an_image_that_a_component_hides() {
+    let files = [
+        ("site.toml", "content = '.'\nwiki_links = true"),
+        ("templates/components/solution.html", "<p>Ask your teacher.</p>"),
+        ("sea/quiz.md", "# Quiz\n\n<Solution>\n\n![Key](../img/zz.png)\n\n</Solution>\n"),
+        ("img/zz.png", ""),
+    ];
+    let site = wiki("![Chart](zz.png)", &files).built();
+    assert_contains(site.text("sea/quiz/index.html"), &["Ask your teacher."]);
+    assert!(!site.has_file("zz.png"));
+}

@@ -96,7 +96,7 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     // The site consumes the selection, but the other configurations are checked against the finished site.
     let other_configs = std::mem::take(&mut selection.other_configs);
     let mut site;
-    (site, omissions.assembly) = Site::of_selection(documents, tree.files, selection, config);
+    (site, omissions.assembly) = Site::of_selection(documents, tree.files, selection, &hidden, config);
     site.page_data.dates = dates;
     linker.apply_theme_and_settings(&mut site, is_incomplete, &mut problems);
     problems.content.extend(linker.withhold_files(&mut site, &hidden, &other_configs, &mut omissions));
