@@ -91,7 +91,6 @@ fn server(step: &Step<'_, Node>, before: &Server, after: &Server) -> Option<Beat
 pub(super) fn status(moment: &Moment<'_, Etcd>) -> Option<Beat> {
     let server = moment.world.node(STORE).process.server()?;
 
-    // If the episode is about one client's request, ignore the other client.
     let subject = requester(moment);
     for id in DESKS {
         let is_relevant = subject.is_none_or(|client| client == id);
@@ -100,9 +99,10 @@ pub(super) fn status(moment: &Moment<'_, Etcd>) -> Option<Beat> {
         }
     }
 
+    let is_online = |id| server.store.get(&key_of(id)).is_some();
     // A registration doesn't change the price, but `watch_status` would end its episode with an outcome about that.
     if let Some(Intervention::Request(id, OPEN)) = moment.log.episode()?.action()
-        && server.store.get(&key_of(id)).is_some()
+        && is_online(id)
     {
         return Some(Beat::outcome(format!("{id} is online while it sends keep-alives")));
     }
@@ -155,6 +155,7 @@ fn watch_status(moment: &Moment<'_, Etcd>, server: &Server) -> Option<Beat> {
         return Some(Beat::outcome(format!("The shop’s new watch skips revision {revision}")));
     }
 
+    // The shop can reach the store, but nothing is in flight, as after a lost event. Only its timer can help.
     Some(
         Beat::waiting("The shop is behind, and will ask again")
             .with_timer(SHOP, place_of::<Node>(Timer::Ask)),

@@ -56,13 +56,14 @@ fn client_beat(step: &Step<'_, Node>, rules: Rules, before: &Client) -> Option<B
 pub(super) fn status(moment: &Moment<'_, Lock>) -> Option<Beat> {
     let episode = moment.log.episode()?;
 
-    // The episode follows the client that made the request, or that the reader acted on. If that action has left the
-    // client unable to work, or concerns no client, the episode follows both.
+    // The episode follows the client that made the request, or that the reader acted on. A client that the reader acted
+    // on may be unable to write at all. The episode then follows both, as it does if the action concerns no client.
+    let can_save = |id| client_obstacle(moment, id).is_none();
     let mut subject = requester(moment);
     if subject.is_none()
         && let Some((Some(acted_on), _)) = episode.action().map(|action| action.nodes())
         && CLIENTS.contains(&acted_on)
-        && client_obstacle(moment, acted_on).is_none()
+        && can_save(acted_on)
     {
         subject = Some(acted_on);
     }
@@ -105,10 +106,11 @@ fn write_wait(moment: &Moment<'_, Lock>, subject: Option<NodeId>) -> Option<Beat
     let clients = || CLIENTS.into_iter().filter(|id| subject.is_none_or(|client| client == *id));
 
     // A client that believes it holds the lock may go on to write, even if its lease has expired.
+    let reaches_storage = |id| obstacle(moment, id, FILE).is_none();
     for id in clients() {
         if let Node::Till(_, client) = &moment.world.node(id).process
             && client.believes()
-            && obstacle(moment, id, FILE).is_none()
+            && reaches_storage(id)
         {
             return Some(Beat::waiting(format!("{id} is updating the order file")));
         }

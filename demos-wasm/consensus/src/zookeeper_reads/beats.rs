@@ -70,7 +70,7 @@ pub(super) fn status(moment: &Moment<'_, ZooKeeperReads>) -> Option<Beat> {
     let shop = node(SHOP).shop()?;
     let is_read_episode = requester(moment) == Some(SHOP);
 
-    // A pending write. The episode of a read ignores it.
+    // A read can return before a write reaches the follower, so its episode waits for neither stage of the write.
     let is_writing = is_active(moment, OFFICE)
         && matches!(node(OFFICE), Node::Office(requested, acknowledged) if acknowledged < requested);
     if !is_read_episode && is_writing {
@@ -80,24 +80,24 @@ pub(super) fn status(moment: &Moment<'_, ZooKeeperReads>) -> Option<Beat> {
         return Some(wait(moment, "Replication", FOLLOWER, LEADER));
     }
 
-    // A pending read.
     let replication_obstacle = obstacle(moment, LEADER, FOLLOWER);
     let read_obstacle = obstacle(moment, SHOP, FOLLOWER);
     // A sync needs both links. Report the leader's only if the shop's own link works.
-    if matches!(shop.phase(), Phase::Syncs) && read_obstacle.is_none() && replication_obstacle.is_some() {
+    let is_only_replication_blocked = read_obstacle.is_none() && replication_obstacle.is_some();
+    if matches!(shop.phase(), Phase::Syncs) && is_only_replication_blocked {
         return Some(wait(moment, "The sync", FOLLOWER, LEADER));
     }
     if matches!(shop.phase(), Phase::Syncs | Phase::Reads) && is_active(moment, SHOP) {
         return Some(wait(moment, "The read", SHOP, FOLLOWER));
     }
 
-    // A price that differs from a server's. Until its first read returns, the shop has no price to report.
+    // Until its first read returns, the shop has no price to report.
     let latest = leader.price();
     let shown = shop.seen.last().map(|&(_, price)| price);
     if is_read_episode && shown != Some(latest) {
         return Some(Beat::outcome(format!("The shop reads €{}, but the leader has €{latest}", shown?)));
     }
-    // The shop hasn't read the follower's current price, or has read nothing yet.
+    // No read is under way, so the shop depends on its watch to learn the follower's price.
     if shown != Some(follower.price()) {
         return Some(wait(moment, "The notification", FOLLOWER, SHOP));
     }

@@ -93,6 +93,7 @@ pub(super) fn status(demo: &Cap, moment: &Moment<'_, Cap>) -> Option<Beat> {
         .filter(|request| end_step(moment, request).is_some_and(|step| step >= episode.start()))
         .collect();
     let Some(request) = last_answered(&recent_requests) else {
+        // No request is waiting or has ended in this episode, as after a fault between requests.
         return Some(Beat::outcome(availability(demo, moment)));
     };
 

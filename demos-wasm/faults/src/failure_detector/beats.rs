@@ -149,7 +149,8 @@ fn verdict(moment: &View<'_>, suspected: &[Pair], undetected: &[Pair]) -> String
     }
 
     if let Some(Pair { watcher, peer }) = suspected.iter().find(|pair| moment.world.is_up(pair.peer)) {
-        return if stopped(moment, *peer).is_some() {
+        let is_paused = stopped(moment, *peer).is_some();
+        return if is_paused {
             format!("A false alarm: {peer} is only paused")
         } else {
             format!("A false alarm: {peer} just can’t reach {watcher}")
@@ -159,7 +160,7 @@ fn verdict(moment: &View<'_>, suspected: &[Pair], undetected: &[Pair]) -> String
         return format!("The suspicion is right: {peer} has crashed");
     }
 
-    // Every running server trusts its peers.
+    // No peer is suspected or silent. Where a link is cut, only indirect probes can have kept it so.
     let trusted = pairs(moment);
     if trusted.is_empty() {
         "No server is left to notice".to_owned()

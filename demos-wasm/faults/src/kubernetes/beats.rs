@@ -110,6 +110,7 @@ pub(super) fn status(moment: &View<'_>) -> Beat {
         };
     }
 
+    // Every node that reaches the API server is up to date, so only the timeouts for silent machines remain.
     let silent: Vec<NodeId> = MACHINES.into_iter().filter(|id| !can_talk(moment, *id, API)).collect();
     silent.iter().find_map(|id| timing_out(moment, *id)).unwrap_or_else(|| settled_status(world, &silent))
 }
@@ -133,7 +134,8 @@ fn settled_status(world: &World<Node>, silent: &[NodeId]) -> Beat {
     if silent.len() == MACHINES.len() {
         return Beat::outcome("Both nodes are silent, so no pod is moved");
     }
-    if idle_controller_violation(world).is_some() {
+    let is_controller_wrongly_idle = idle_controller_violation(world).is_some();
+    if is_controller_wrongly_idle {
         return Beat::outcome(format!("The {CONTROLLER} does nothing: {tally}"));
     }
 
@@ -152,6 +154,7 @@ fn settled_status(world: &World<Node>, silent: &[NodeId]) -> Beat {
     if running_count == objects.wanted {
         Beat::outcome(format!("{} running, as wanted", pods(running_count)))
     } else {
+        // The counts differ for none of the reasons above. The loop hasn't converged, so the episode stays open.
         Beat::waiting(tally)
     }
 }

@@ -36,7 +36,6 @@ pub(super) fn status(moment: &View<'_>) -> Option<Beat> {
     let episode = moment.log.episode()?;
     let shop = shop(moment.world)?;
 
-    // The episode of an order follows only that order.
     if let Some(topic) = episode.topic()
         && let Ok(number) = topic.try_into()
     {
@@ -96,6 +95,7 @@ fn order_outcome(moment: &View<'_>, buyer: Buyer) -> Beat {
     } else if has_failed {
         "fails"
     } else {
+        // Callers pass only orders that are no longer open, so a crash of the shop has lost this one.
         "is forgotten"
     };
 

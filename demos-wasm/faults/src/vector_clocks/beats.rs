@@ -135,7 +135,7 @@ pub(super) fn status(moment: &Moment<'_, VectorClocks>) -> Option<Beat> {
         return Some(Beat::outcome(latest_event(moment.world, moment.ghost)));
     }
 
-    // An episode that no event began waits even for duplicates.
+    // A duplicate has no `wait`, but while it is in flight, the outcome can't say that no message is left.
     if has_data_in_flight(moment.world) {
         return Some(Beat::waiting("A copy of a message is on its way"));
     }

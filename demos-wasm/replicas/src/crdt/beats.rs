@@ -65,8 +65,8 @@ fn effect(id: NodeId, update: Update, before: &Replica, after: &Replica) -> Opti
     Some(format!("{id}{suffix}"))
 }
 
-/// The beat for the merge in this step: the conflict that it resolved, or else its source and result. Returns
-/// `None` if there is no merge, or if it is a plain one while a conflict is pending.
+/// The beat for the merge in this step: the conflict that it resolved, or else its source and result. Receiving a
+/// duplicate counts as a merge. Returns `None` if there is no merge, or if it resolved no conflict and one is pending.
 fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -> Option<Beat> {
     let envelope = change.envelope.as_ref()?;
     // The trace keeps the latest merge, which may be from an earlier step.
@@ -87,15 +87,16 @@ fn merge(world: &World<Replica>, ghost: &GhostState, change: &Change<Replica>) -
         return Some(conflict_beat(rules, replication, merge, conflict, &final_value));
     }
 
-    // If a replica will meet a conflict between the updates that it has seen and the rest, omit plain merges to leave
-    // room for that conflict in the episode.
+    // An episode has room for few beats. While some replica has yet to meet a conflict, that room is kept for it, so
+    // this merge gets no beat, even if it is a duplicate.
     let will_meet_conflict = |seen| Conflict::find(records, [seen, &all], &final_value).is_some();
-    if world.ids().filter_map(|id| ghost.seen(id)).any(will_meet_conflict) {
+    let is_conflict_pending = world.ids().filter_map(|id| ghost.seen(id)).any(will_meet_conflict);
+    if is_conflict_pending {
         return None;
     }
 
-    // A beat stays on screen, so it doesn't quote a value that a pending update will replace. A duplicate is the
-    // exception, because its point is whether the value changed.
+    // A beat stays on screen, so it doesn't quote a value that a pending update may replace. A duplicate's beat does,
+    // because its point is whether the value changed.
     let has_latest_update = records.last().is_none_or(|record| merge.seen.contains(record.dot));
     let has_final_value = has_latest_update && meaning(kind, records, &merge.seen) == final_value;
     let quotes_value = has_final_value || merge.is_duplicate;
@@ -250,6 +251,7 @@ pub(super) fn status(kind: Kind, moment: &Moment<'_, Crdt>) -> Beat {
         return Beat::outcome("The same updates led to different values");
     }
 
+    // The devices agree. If a partition or a crash began the episode, the outcome is that it did no harm.
     let devices = waiting::all(world.nodes().len(), "devices");
     waiting::harmless_fault(&moment.log).unwrap_or_else(|| {
         Beat::outcome(format!("{devices} agree: {}", format_value(kind, state(NodeId(0)))))

@@ -97,7 +97,8 @@ pub(super) fn status(rules: Rules, moment: &Moment<'_, Quorum>) -> Beat {
         }
     }
 
-    // Repairs come last, because a request is complete before the background repairs that follow it.
+    // No relevant request is pending or has completed in this episode, as after a fault between requests. Only such an
+    // episode waits for repairs, because a request is complete without them.
     repair(moment, &network).unwrap_or_else(|| Beat::outcome(availability(rules, moment, &network)))
 }
 
@@ -126,13 +127,14 @@ fn result(rules: Rules, moment: &Moment<'_, Quorum>, id: NodeId) -> Option<Beat>
 
     let entry = operation.result.label();
     let count = reply.servers.len();
+    let responses_differ = || operation.quorum.iter().any(|(_, response)| *response != operation.result);
     Some(Beat::outcome(match operation {
         Completed { is_write: true, .. } if reply.servers.contains(&HELPER) => {
             format!("{id}’s write succeeds, with {HELPER} in its quorum")
         }
         Completed { is_write: true, .. } => format!("{id}’s write succeeds: {count} of 3 acknowledged it"),
         Completed { is_stale: true, .. } => format!("{id} reads {entry}, which is stale"),
-        _ if operation.quorum.iter().any(|(_, response)| *response != operation.result) => {
+        _ if responses_differ() => {
             format!("{id} reads the newest response, {entry}")
         }
         _ => format!("{id} reads {entry}, with a quorum of {count}"),
@@ -150,9 +152,10 @@ fn repair(moment: &Moment<'_, Quorum>, network: &Network<'_>) -> Option<Beat> {
     // Prefer a pair that is already exchanging messages, and then the sender whose timer fires first. `false` sorts
     // before `true`, and no timer before any countdown. A handoff wins a tie.
     let is_active = |a, b| network.is_sending(a, b) || network.is_sending(b, a);
+    let is_connected = |a, b| network.obstacle_between(a, b).is_none();
     let (from, to) = handoffs
         .chain(comparisons)
-        .filter(|&(a, b)| network.obstacle_between(a, b).is_none())
+        .filter(|&(a, b)| is_connected(a, b))
         .min_by_key(|&(a, b)| (!is_active(a, b), moment.log.countdown(a, TIMER)))?;
 
     let verb = if from == HELPER { "hand off to" } else { "compare with" };

@@ -45,7 +45,7 @@ pub(super) fn of(world: &World<Node>, change: &Change<Node>) -> Option<Beat> {
         (_, Some(&Reply::Confirmed(order)), _) => {
             (order.number, format!("{id} gets OK with {} of 3 copies stored", holders(world, order).count()))
         }
-        // A replica handles a request. Only the first one to store an order gets a beat.
+        // A replica handles a request. Only the first copy of an order gets a beat, since the status counts them all.
         (_, _, Some(Message::Look(number))) => (*number, format!("{id} replies from its own log")),
         (_, _, Some(&Message::Order(order))) if is_first_copy(order) => {
             let next = match mode {
@@ -93,8 +93,9 @@ fn leadership(id: NodeId, before: &Node, after: &Node) -> Option<Beat> {
 pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
     let network = Network::of(moment);
 
-    // The episode of an order considers only that order, and the episode of a fault considers all of them.
+    // The order that opened the episode. The episode of a fault or a failover has none.
     let subject = match waiting::request(&moment.log) {
+        // Any replica answers a read from its own log, so a read waits for no failover and no order.
         Some((client, READ_ORDERS)) => return read_result(moment, client).or_else(|| read_attempt(moment)),
         // The only other request is an order.
         Some((client, _)) => {
@@ -104,25 +105,30 @@ pub(super) fn status(rules: Rules, moment: &View<'_>) -> Option<Beat> {
         None => None,
     };
 
-    // A failover comes first, because it decides which orders survive.
+    // A failover comes first, because it decides which orders survive. A `subject` always has a status, so only an
+    // episode without one gets to `read_attempt`: a fault can hold up or destroy a read too.
     let leaders = leaders(moment, &network);
-    let status = failover(rules, moment, &network, &leaders)
+    let status = failover_wait(rules, moment, &network, &leaders)
         .or_else(|| order_status(moment, &network, subject))
         .or_else(|| read_attempt(moment));
 
-    // With two leaders, a follower may be cut off from the newest one. No takeover is due while it hears from the
-    // other, but the status is provisional, which keeps the episode open for published scripts. Three leaders would
-    // leave no follower.
+    // A special case for compatibility: there are two leaders, and the follower hears only from the old one. Earlier
+    // releases ignored that leader, and waited for a takeover that never came. An outcome would move the end of a step
+    // in published scripts, so the status is provisional: it looks final, but the episode stays open until the
+    // condition stops holding, as when the old leader steps down. If the follower hears from neither leader, the status
+    // is already a wait, and `provisional` changes nothing.
     if let [first, second] = leaders[..] {
         let newest_leader = leader(moment, &network);
-        let newest_leader_lacks_follower =
-            failover(rules, moment, &network, newest_leader.as_slice()).is_some();
-        if newest_leader_lacks_follower {
+        let needs_failover_without_old_leader =
+            failover_wait(rules, moment, &network, newest_leader.as_slice()).is_some();
+        if needs_failover_without_old_leader {
             let split_brain = || Beat::outcome(format!("{first} and {second} both act as leader"));
             return Some(status.unwrap_or_else(split_brain).provisional());
         }
     }
 
+    // With no failover, order, or read to report, say whether a new order could succeed. If there are still two
+    // leaders, no takeover threatens the newest one, which is the one that `availability` describes.
     status.or_else(|| Some(Beat::outcome(availability(rules.way, moment, &network))))
 }
 
@@ -156,6 +162,7 @@ fn order_status(moment: &View<'_>, network: &Network<'_>, subject: Option<Order>
         return Some(wait);
     }
 
+    // The order isn't lost, and waits for neither an acknowledgment nor a copy.
     let order = subject?;
     Some(Beat::outcome(format!(
         "Order {} is on {} of 3 replicas",
@@ -256,8 +263,9 @@ fn leader(moment: &View<'_>, network: &Network<'_>) -> Option<NodeId> {
     leaders(moment, network).into_iter().max_by_key(|id| moment.world.node(*id).process.epoch())
 }
 
-/// The wait for a new leader, if there are no `leaders` or a follower hears from none of them.
-fn failover(rules: Rules, moment: &View<'_>, network: &Network<'_>, leaders: &[NodeId]) -> Option<Beat> {
+/// The wait for a new leader: a takeover has begun, a follower that hears from none of `leaders` can begin one, or
+/// there are no `leaders`. Always `None` in the modes without a single leader.
+fn failover_wait(rules: Rules, moment: &View<'_>, network: &Network<'_>, leaders: &[NodeId]) -> Option<Beat> {
     if !rules.way.has_leader() {
         return None;
     }
@@ -341,6 +349,7 @@ fn availability(mode: ReplicationMode, moment: &View<'_>, network: &Network<'_>)
 
     let single_leader = if mode.has_leader() { leader(moment, network) } else { None };
     let Some(id) = single_leader else {
+        // Every replica takes orders in this mode. In the others, `failover_wait` has reported a missing leader.
         let running = servers().filter(|id| network.outage(*id).is_none()).count();
         return format!("{running} of 3 replicas can take orders");
     };

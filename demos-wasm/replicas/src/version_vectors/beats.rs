@@ -110,7 +110,7 @@ pub(super) fn status(demo: &VersionVectors, moment: &Moment<'_, VersionVectors>)
         return Beat::outcome(format!("{device} forgets its cart and what it has read"));
     }
 
-    // The episode of a request follows only messages of its own kind. That of a fault follows both kinds.
+    // A device's earlier read says nothing about its write, and vice versa. A fault can hold up or destroy either.
     let follows_reads = request.is_none_or(|(_, action)| action == CartAction::Read);
     let follows_writes = request.is_none_or(|(_, action)| action != CartAction::Read);
     let attempt = waiting::single_attempt(moment, |message| match message {

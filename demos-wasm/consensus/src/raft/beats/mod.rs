@@ -145,12 +145,13 @@ fn client_beat(
 
     // Any other step has a beat only if the client sent its request: on a timeout, a redirect, or the reader's command.
     step.sent?;
+    let is_redirected = step.received.is_some();
     let text = if step.is_timeout {
         match last_missing_voter(world, before) {
             Some(voter) => format!("{id} retries while {} waits for {voter}", before.leader),
             None => format!("{id} times out, and tries another server"),
         }
-    } else if step.received.is_some() {
+    } else if is_redirected {
         format!("{} redirects {id} to {}", step.from, after.leader)
     } else {
         match operation.kind {

@@ -153,6 +153,7 @@ impl<'a> Cluster<'a> {
 
         // Each retry of a read is queued again, so take the latest.
         let Some(read) = leader.reads.iter().rfind(|read| read.client == client.id) else {
+            // The leader holds neither, as when the request or its reply was lost.
             return retry_wait(client, "No reply");
         };
         // A read needs both its index to commit and a majority to confirm the leader (dissertation §6.4). The two
@@ -175,7 +176,7 @@ impl<'a> Cluster<'a> {
     fn entry_status(&self, term: Term, index: LogIndex) -> Option<Beat> {
         let committed = self.ghost.committed();
         let holders = self.servers().filter(|server| server.log().term_at(index) == Some(term));
-        // Prefer a leader, then the latest term, then the highest commit index.
+        // Only a leader can commit the entry, so prefer one. Otherwise, take the holder that is best informed.
         let holder = holders.max_by_key(|server| (server.is_leader(), server.term(), server.commit_index));
 
         let entry = match committed.get(index.previous().0 as usize) {
@@ -230,7 +231,8 @@ impl<'a> Cluster<'a> {
             return self.commit_wait(holder, index);
         }
 
-        // Heartbeats don't erase entries past the end of the new leader's log. Its next write does.
+        // The holder can't commit the entry: it isn't a leader, or has crashed or been replaced. A new leader's
+        // heartbeats don't erase entries past the end of its log, but its next write does.
         let fate = match self.leader() {
             Some(leader) if leader.log().last_index() < index && self.has_stale_entries(leader, holder) => {
                 format!("{}’s next write will replace it", leader.id)
@@ -269,6 +271,10 @@ impl<'a> Cluster<'a> {
         if let Some(status) = self.manual_status() {
             return Some(status);
         }
+
+        // No election is due, typically because a leader that can't commit still sends heartbeats: its term is
+        // outdated, or one-way cuts lose the replies. This is a wait because that leader may step down without the
+        // reader's help, when it hears of the later term or fails its quorum check.
         Some(Beat::waiting("No leader hears from a majority"))
     }
 
@@ -292,7 +298,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// The status of a cluster that the caller has found to have no healthy leader. `None` if elections are automatic,
-    /// or if an outdated leader has yet to step down.
+    /// if an outdated leader has yet to step down, or if there is no episode (which `status` has ruled out).
     fn manual_status(&self) -> Option<Beat> {
         if !self.has_manual_elections() {
             return None;
@@ -318,8 +324,8 @@ impl<'a> Cluster<'a> {
             }
         }
 
-        // Report a failed election only if this episode began with a forced timeout. Name the server that came closest
-        // in the latest term.
+        // A loser stays a candidate, since its timer never expires by itself. Unless this episode forced a timeout, its
+        // defeat is old news, and not this episode's outcome.
         let is_forced_timeout = matches!(self.log.episode()?.action(), Some(Intervention::Hurry(..)));
         let campaigns = self.active().filter_map(|server| match server.role {
             Role::Candidate { votes } => Some((server, votes, "votes")),
@@ -335,7 +341,7 @@ impl<'a> Cluster<'a> {
             return Some(Beat::outcome(format!("No winner: {} has only {count}", best.id)));
         }
 
-        // Nothing will change until the reader starts an election.
+        // No election is under way, and only the reader can start one, so there is nothing to wait for.
         let state = match self.leader() {
             Some(leader) if self.is_active(leader.id) => format!("{} lacks a majority", leader.id),
             Some(leader) => format!("{} is paused", leader.id),
@@ -345,20 +351,21 @@ impl<'a> Cluster<'a> {
     }
 
     /// The votes of the leading candidate among the servers that reach a majority, or the next timeout if that
-    /// candidate has no messages in flight. `None` if their latest term has a leader or no candidate.
+    /// candidate has no messages in flight. `None` if their latest term has a leader or no candidate, or if the
+    /// election has failed and no timeout is due, as with manual elections.
     ///
     /// Pre-candidates don't count, because a pre-vote starts no term and so threatens no leader.
     fn vote_wait(&self) -> Option<Beat> {
-        // `None` for a server that isn't a candidate.
-        let votes = |server: &Server| match server.role {
+        let candidate_votes = |server: &Server| match server.role {
             Role::Candidate { votes } => Some(votes.and(server.configuration.all_voters()).count()),
             _ => None,
         };
 
-        // Only the latest term matters. Within it, a leader outranks the candidates, which outrank the other servers.
+        // An election is over once a later term has begun or its own has a leader, so both outrank any number of votes.
         let contenders = self.active().filter(|server| self.reaches_majority(server));
-        let best = contenders.max_by_key(|server| (server.term(), server.is_leader(), votes(server)))?;
-        let Some(vote_count) = votes(best) else { return None };
+        let best =
+            contenders.max_by_key(|server| (server.term(), server.is_leader(), candidate_votes(server)))?;
+        let Some(vote_count) = candidate_votes(best) else { return None };
 
         if has_message_in_flight(self.world, best.id) {
             let voters = best.configuration.all_voters().count();
