@@ -100,7 +100,7 @@ pub(super) fn status(moment: &Moment<'_, Etcd>) -> Option<Beat> {
     }
 
     let is_online = |id| server.store.get(&key_of(id)).is_some();
-    // A registration doesn't change the price, but `watch_status` would end its episode with an outcome about that.
+    // A registration has its own outcome, because `watch_status` describes only the shop's view of the price.
     if let Some(Intervention::Request(id, OPEN)) = moment.log.episode()?.action()
         && is_online(id)
     {

@@ -96,7 +96,7 @@ fn can_send(moment: &Moment<'_, LeaderElection>, from: NodeId, to: NodeId) -> bo
 }
 
 /// What a bully election is waiting for: a candidate's timeout, a leader's announcement, or a follower's timeout.
-/// `None` once there is no candidate, and every follower recognizes the highest leader that can reach it.
+/// `None` once there is no candidate, and every server recognizes the highest leader that can reach it.
 fn bully(moment: &Moment<'_, LeaderElection>, active: &[(NodeId, &Node)]) -> Option<Beat> {
     // `active` is in order of ID, so this finds the highest candidate, which beats the others.
     let candidate = active.iter().rfind(|(_, node)| matches!(node.role, Role::Asks | Role::Halts));

@@ -97,7 +97,7 @@ pub(super) fn status(moment: &Moment<'_, ZooKeeperReads>) -> Option<Beat> {
     if is_read_episode && shown != Some(latest) {
         return Some(Beat::outcome(format!("The shop reads €{}, but the leader has €{latest}", shown?)));
     }
-    // No read is under way, so the shop depends on its watch to learn the follower's price.
+    // The shop is stopped or has no read under way, so it depends on its watch to learn the follower's price.
     if shown != Some(follower.price()) {
         return Some(wait(moment, "The notification", FOLLOWER, SHOP));
     }

@@ -34,8 +34,8 @@ const CALM_TIME: RealTime = RealTime::from_millis(2_000);
 const SLOW_DOWN: u64 = 100;
 /// The longest playback time of a routine period in a [time lapse](Pace::with_time_lapse).
 ///
-/// A period that would take longer exceeds the pace's `speedup_max` instead. A smaller value makes its trend harder to
-/// see, and a larger one makes the reader wait longer for the next important event.
+/// A period that would take longer is sped up by more than the pace's `speedup_max`. A smaller value makes such a
+/// period harder to follow, and a larger one makes the reader wait longer for the next important event.
 const TIME_LAPSE_MAX: RealTime = RealTime::from_millis(7_000);
 /// A guided run that hasn't reached its conclusion after this many steps is assumed never to reach it.
 pub(crate) const GUIDED_STEPS_MAX: usize = 5_000;

@@ -160,7 +160,7 @@ fn verdict(moment: &View<'_>, suspected: &[Pair], undetected: &[Pair]) -> String
         return format!("The suspicion is right: {peer} has crashed");
     }
 
-    // No peer is suspected or silent. Where a link is cut, only indirect probes can have kept it so.
+    // No peer is suspected or silent. If a link is cut, indirect probes must be reaching the peer.
     let trusted = pairs(moment);
     if trusted.is_empty() {
         "No server is left to notice".to_owned()

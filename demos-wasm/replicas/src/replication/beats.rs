@@ -349,7 +349,7 @@ fn availability(mode: ReplicationMode, moment: &View<'_>, network: &Network<'_>)
 
     let single_leader = if mode.has_leader() { leader(moment, network) } else { None };
     let Some(id) = single_leader else {
-        // Every replica takes orders in this mode. In the others, `failover_wait` has reported a missing leader.
+        // The mode has no single leader. Otherwise, `failover_wait` would have reported that the leader is missing.
         let running = servers().filter(|id| network.outage(*id).is_none()).count();
         return format!("{running} of 3 replicas can take orders");
     };

@@ -325,7 +325,7 @@ impl<'a> Cluster<'a> {
         }
 
         // A loser stays a candidate, since its timer never expires by itself. Unless this episode forced a timeout, its
-        // defeat is old news, and not this episode's outcome.
+        // defeat belongs to an earlier episode.
         let is_forced_timeout = matches!(self.log.episode()?.action(), Some(Intervention::Hurry(..)));
         let campaigns = self.active().filter_map(|server| match server.role {
             Role::Candidate { votes } => Some((server, votes, "votes")),

@@ -56,7 +56,7 @@ impl EditorPlayer {
             Some(marks @ Choices::Marks(_)) if self.document.awaits_change() => {
                 lesson::answers("Answers", marks, self.choice, None, html);
             }
-            // A `Line` has the same buttons and indexes. It loses only the equal columns of `.answers.scale`.
+            // A `Line` is shown as ordinary answers, with the same buttons and indexes but no `.answers.scale` layout.
             Some(Choices::Answers(answers) | Choices::Line(answers)) => {
                 lesson::answers("Answers", Choices::Answers(answers), self.choice, self.is_right(), html);
             }

@@ -14,8 +14,8 @@ use crate::view::Html;
 use crate::view::ring::Overlay;
 
 /// The number of interventions after which the player reveals why a mission is impossible. The explanation appears
-/// sooner if an invariant is violated. A smaller number gives the answer away in the middle of a first attempt, and a
-/// larger one leaves the reader longer with a task that can't be done.
+/// sooner if an invariant is violated. A smaller number could reveal it during the reader's first attempt, and a
+/// larger one would keep the reader working on an impossible task for longer.
 const TRIES: usize = 6;
 const SOLUTION_ICON: &str = "M9 21h6M9 17v-2a7 7 0 1 1 6 0v2z";
 
