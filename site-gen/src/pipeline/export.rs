@@ -6,6 +6,7 @@ use super::demo_list::load_demos;
 use super::discover::discover;
 use crate::base::catalog::{Catalog, Demo};
 use crate::base::diagnostic::{alternatives, nearest};
+use crate::base::files::path::real_path;
 use crate::base::output;
 use crate::demos::LiveDemos;
 use crate::demos::packs::{Loader, Purpose};
@@ -48,8 +49,9 @@ pub fn export_demos(
     // publishes it from there. An export copies no static files, so unlike a build, it can't contain the previous one.
     output::refuse_foreign(&out, &[found.folders.content.clone(), options.config.clone()])?;
     // A built site and an export have the same marker.
-    let is_earlier_export = out.join(embed::SCRIPT).is_file();
-    if out.join(output::MARKER).is_file() && !is_earlier_export {
+    let real_out = real_path(&out);
+    let is_earlier_export = real_out.join(embed::SCRIPT).is_file();
+    if real_out.join(output::MARKER).is_file() && !is_earlier_export {
         let message =
             format!("`{}` holds a built site; export the demos to a folder of their own", out.display());
         return Err(Error::Environment(message));

@@ -222,6 +222,15 @@ fn a_path_through_a_missing_folder_does_not_bypass_the_checks() {
     assert_eq!([site.read("content/README.md"), site.read("notes/mine.txt")], ["# Home\n", "Mine."]);
 }
 
+#[cfg(unix)]
+#[test]
+fn a_symbolic_link_after_a_missing_folder_is_resolved() {
+    let site = sandbox(&[("content/README.md", "# Home\n"), (".site-gen", "")]);
+    std::os::unix::fs::symlink(site.path(), site.join("link")).unwrap();
+    let options = BuildOptions { out: Some(site.path().join("new/../link")), ..site.options() };
+    assert!(matches!(build(&options, &Silent), Err(Error::OutputOverSource { .. })));
+}
+
 #[test]
 fn a_build_that_fails_leaves_the_last_output_as_it_was() {
     let site = sandbox(&[("content/README.md", "# Home\n")]);

@@ -71,8 +71,8 @@ pub(crate) fn is_open(folder: &Path, path: &Path) -> bool {
     path.strip_prefix(folder).is_ok_and(|inside| !inside.iter().any(is_hidden))
 }
 
-/// Returns the canonical form of a path that need not exist yet. Its longest existing prefix is resolved, and the rest
-/// is appended.
+/// Returns the canonical form of a path that need not exist yet. The components that exist are resolved, and the
+/// others are appended.
 ///
 /// Unlike [`std::path::absolute`], this function follows symbolic links, and on Windows the result has the `\\?\`
 /// prefix of canonical paths.
@@ -86,6 +86,8 @@ pub(crate) fn real_path(path: &Path) -> PathBuf {
             real.pop();
         } else {
             real.push(part);
+            // After `..`, the path can exist again, and this component may be a symbolic link.
+            real = real.canonicalize().unwrap_or(real);
         }
     }
     real
