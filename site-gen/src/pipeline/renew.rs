@@ -54,7 +54,7 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
     // Only pages are rewritten, so a link that comes from another included file or from a component is still there.
     let (remaining, _) = read_saved_runs(options, &mut packs, progress)?;
     let report = |SavedRun { file, line, demo, link }: &SavedRun| {
-        let remains = remaining.iter().any(|run| run.file == *file && run.link == *link);
+        let remains = remaining.iter().any(|run| run.file == *file && run.line == *line && run.link == *link);
         Renewal { file: file.clone(), line: *line, demo: demo.clone(), is_renewed: !remains }
     };
     Ok(outdated.into_iter().map(report).collect())
@@ -89,7 +89,8 @@ fn read_saved_runs(
 /// Updates those of one page's `runs` that are outdated, where possible, and returns all that were outdated.
 fn renew_page<'a>(runs: &'a [SavedRun], catalog: &Catalog) -> Result<Vec<&'a SavedRun>, Error> {
     let mut outdated = Vec::new();
-    let mut new_links = BTreeMap::new();
+    // A link that stays maps to itself, so that it isn't mistaken for a shorter link that is its prefix.
+    let mut new_links = BTreeMap::from_iter(runs.iter().map(|run| (run.link.clone(), run.link.clone())));
     for run @ SavedRun { file, line, demo, link } in runs {
         // A build reports an unknown demo.
         let Some(known_demo) = catalog.find(demo) else { continue };
@@ -109,7 +110,7 @@ fn renew_page<'a>(runs: &'a [SavedRun], catalog: &Catalog) -> Result<Vec<&'a Sav
         outdated.push(run);
     }
 
-    if !new_links.is_empty() {
+    if new_links.iter().any(|(old, new)| old != new) {
         replace_links(&runs[0].file, &new_links)?;
     }
     Ok(outdated)
@@ -118,10 +119,21 @@ fn renew_page<'a>(runs: &'a [SavedRun], catalog: &Catalog) -> Result<Vec<&'a Sav
 /// Rewrites a file, replacing each key of `links` with its value. The file keeps its encoding and line endings.
 fn replace_links(file: &Path, links: &BTreeMap<String, String>) -> Result<(), Error> {
     let bytes = fs::read(file).map_err(Error::io("read", file))?;
-    // Use reverse order, so that a link is replaced before any shorter link that is its prefix.
-    let bytes =
-        text::edit(&bytes, |text| links.iter().rev().fold(text, |text, (old, new)| text.replace(old, new)));
+    let bytes = text::edit(&bytes, |text| with_links_replaced(&text, links));
     fs::write(file, bytes).map_err(Error::io("write", file))
+}
+
+fn with_links_replaced(mut text: &str, links: &BTreeMap<String, String>) -> String {
+    let mut result = String::new();
+    loop {
+        // In reverse order, a link comes before any shorter link that is its prefix, and so wins the tie.
+        let candidates = links.iter().rev().filter(|(old, _)| !old.is_empty());
+        let found = candidates.filter_map(|(old, new)| Some((text.find(old.as_str())?, old, new)));
+        let Some((at, old, new)) = found.min_by_key(|(at, ..)| *at) else { return result + text };
+        result.push_str(&text[..at]);
+        result.push_str(new);
+        text = &text[at + old.len()..];
+    }
 }
 
 /// The `id` and `run` settings of a `demo` block, and where its page has them.

@@ -69,6 +69,17 @@ fn a_run_in_an_included_file_counts_as_updated_only_if_that_file_is_rewritten() 
 }
 
 #[test]
+fn a_link_that_cannot_be_updated_is_kept_even_if_its_prefix_is_updated() {
+    let short = "#demo:raft:seed=5;v=0;do=3.5.c1";
+    let long = format!("{short},4.6.g900");
+    let block = |link: &str| format!("```demo\nid = \"raft-election\"\nrun = \"{link}\"\n```\n");
+    let site = site_with_readme(&format!("# Home\n\n{}\n{}", block(short), block(&long)));
+    assert_eq!(exit_code(&output_of(site.path(), &["renew"])), 1);
+    let page = site.read("content/README.md");
+    assert!(!page.contains(&block(short)) && page.contains(&block(&long)), "{page}");
+}
+
+#[test]
 fn renew_refuses_a_project_whose_configuration_cannot_be_read() {
     let site = Project::of(&[("mkdocs.yml", "nav: [\n"), ("docs/index.md", "# Home\n")]);
     let output = program(&site).arg("renew").output().unwrap();
