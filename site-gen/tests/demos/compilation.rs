@@ -56,7 +56,7 @@ fn each_build_gets_the_modules_that_it_asks_for_and_each_kind_is_compiled_once()
 #[test]
 fn a_site_whose_only_demo_is_in_an_included_file_gets_the_modules_that_it_asks_for() {
     let checkout = checkout();
-    checkout.write("part.md", &checkout.read("content/index.md"));
+    checkout.write("part.md", checkout.read("content/index.md"));
     checkout.write("content/index.md", "{{#include ../part.md}}\n");
     build(&checkout, Some("1"), 0);
     build(&checkout, None, 0);
