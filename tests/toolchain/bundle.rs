@@ -70,8 +70,8 @@ fn a_module_holds_no_demo_of_another_family() {
 fn the_loader_is_small() {
     let bundle = build_bundle(&repository(), DemoMode::BuiltIn);
     assert!(
-        bundle.files[&bundle.loader].len() <= 4_400,
-        "the loader is on every page with a demo: at most 4,400 bytes"
+        bundle.files[&bundle.loader].len() <= 4_350,
+        "the loader is on every page with a demo: at most 4,350 bytes"
     );
 }
 

@@ -44,7 +44,7 @@ use self::workspace::Sources;
 pub(crate) use self::workspace::checkout;
 pub use self::workspace::workspace;
 use crate::base::web::asset_manifest::{DEMO_LOADER, EDITOR_SCRIPT, PAGE_SCRIPT};
-use crate::base::web::minify;
+use crate::site::source::minified_built_in;
 use crate::{BuildOptions, DemoMode, Error, Progress};
 
 /// The version of `wasm-bindgen` used for both the WebAssembly module and its JavaScript bindings. `Cargo.toml` pins
@@ -131,9 +131,11 @@ pub(crate) fn state(options: &BuildOptions, statics: Option<&Path>) -> Option<St
 /// Returns the site's `demo-loader.js` if it has one, and otherwise the built-in loader script. Only the
 /// built-in script is safe to minify.
 fn loader(statics: Option<&Path>) -> Result<Vec<u8>, Error> {
-    let built_in = || minify::script(DEMO_LOADER).into_bytes();
+    const LOADER_NAME: &str = "demo-loader.js";
+    // The theme publishes the same bytes, so the site gets one file.
+    let built_in = || minified_built_in(LOADER_NAME, DEMO_LOADER.as_bytes()).unwrap_or(DEMO_LOADER).into();
     let Some(statics) = statics else { return Ok(built_in()) };
-    let path = statics.join("demo-loader.js");
+    let path = statics.join(LOADER_NAME);
     match fs::read(&path) {
         Ok(bytes) if bytes == DEMO_LOADER.as_bytes() => Ok(built_in()),
         Ok(bytes) => Ok(bytes),

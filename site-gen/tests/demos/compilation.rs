@@ -54,6 +54,14 @@ fn each_build_gets_the_modules_that_it_asks_for_and_each_kind_is_compiled_once()
 }
 
 #[test]
+fn the_loader_is_published_once() {
+    let checkout = checkout();
+    build(&checkout, None, 0);
+    let files = checkout.files("dist/assets");
+    assert_eq!(files.keys().filter(|name| name.starts_with("demo-loader")).count(), 1);
+}
+
+#[test]
 fn a_site_whose_only_demo_is_in_an_included_file_gets_the_modules_that_it_asks_for() {
     let checkout = checkout();
     checkout.write("part.md", checkout.read("content/index.md"));
