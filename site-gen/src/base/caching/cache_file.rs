@@ -16,7 +16,7 @@ use super::hash::Key;
 
 /// The file size at which no more records are added, in bytes. For a larger site, the remaining results are recomputed
 /// in every build.
-const BYTES_MAX: u64 = 512 << 20;
+const BYTES_MAX: u64 = 1 << 30;
 /// The fixed allowance for unused records, in bytes. The file is compacted when it exceeds this plus three times the
 /// size of the records in use. Unused records can serve another branch or a reverted edit.
 const SPARE: u64 = 64 << 20;
