@@ -33,9 +33,10 @@ export class Reader {
 
   /** @param {string} url */
   async open(url) {
-    await this.browser.evaluate(() => (globalThis.isPrevious = true));
+    // In Firefox, each script has its own `globalThis`, so the mark must be on `window`.
+    await this.browser.evaluate(() => (window.isPrevious = true));
     await this.browser.open(url);
-    await this.until(() => !globalThis.isPrevious && document.readyState === "complete");
+    await this.until(() => !window.isPrevious && document.readyState === "complete");
   }
 
   /**
