@@ -201,3 +201,16 @@ fn a_bare_name_does_not_find_an_image_that_a_component_hides() {
     assert_contains(site.text("sea/quiz/index.html"), &["Ask your teacher."]);
     assert!(!site.has_file("zz.png"));
 }
+
+#[test]
+fn a_bare_name_finds_an_image_on_a_line_that_a_component_changes() {
+    let files = [
+        ("site.toml", "content = '.'\nwiki_links = true"),
+        ("templates/components/keys.html", "<kbd>{{ body }}</kbd>"),
+        ("templates/components/fig.html", "<img src=\"{{ src }}\" alt=\"Chart\">"),
+        ("img/Chart (1).png", ""),
+    ];
+    for text in ["![Chart](<chart (1).png>) Press <Keys>R</Keys>.", "<Fig src=\"Chart (1).png\" />"] {
+        assert_contains(wiki(text, &files).built().text("index.html"), &["src=\"img/Chart"]);
+    }
+}

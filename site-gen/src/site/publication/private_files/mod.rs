@@ -15,7 +15,7 @@ use self::mentions::{FileIndex, Files, Scan};
 use super::host_files::is_host_file;
 use super::{Selection, Verdict, withhold};
 use crate::Diagnostic;
-use crate::base::files::path::SourcePath;
+use crate::base::files::path::{SourcePath, case_folded};
 use crate::base::web::url::{decoded, is_address};
 use crate::markdown::{Document, Link, Piece};
 use crate::site::config::Config;
@@ -33,6 +33,9 @@ pub(crate) struct HiddenText {
     links: Vec<Link>,
     /// Whether the whole page is unpublished. The files that it refers to are then its *attachments*.
     is_whole_page: bool,
+    /// For the lines that components replaced, the case-folded paths of the images that the page still shows. A component
+    /// may only have changed the line that such an image is on.
+    shown_images: BTreeSet<String>,
 }
 
 /// Returns the texts of the drafts, and the comments and other hidden parts of the remaining pages. `originals` has the
@@ -45,17 +48,18 @@ pub(crate) fn hidden_texts(
     let mut texts = Vec::new();
     for document in documents {
         let is_whole_page = is_draft(document, config);
-        let mut add =
-            |text, links| texts.push(HiddenText { page: document.path.clone(), text, links, is_whole_page });
+        let hidden = |text| HiddenText::new(document.path.clone(), text, is_whole_page);
         if let Some(original) = originals.get(&document.path) {
-            add(Arc::<str>::from(replaced_lines(original, document)), Vec::new());
+            let images = document.links.iter().filter(|link| link.is_image);
+            let shown_images = images.map(|link| case_folded(&decoded(path_of(link)))).collect();
+            texts.push(HiddenText { shown_images, ..hidden(replaced_lines(original, document).into()) });
         }
 
         if is_whole_page {
-            add(Arc::clone(&document.text), document.links.clone());
+            texts.push(HiddenText { links: document.links.clone(), ..hidden(Arc::clone(&document.text)) });
         } else {
             let parts = hidden_ranges(document).filter_map(|range| document.text.get(range.clone()));
-            parts.for_each(|part| add(part.into(), Vec::new()));
+            texts.extend(parts.map(|part| hidden(part.into())));
         }
     }
     texts
@@ -76,7 +80,7 @@ fn hidden_ranges(document: &Document) -> impl Iterator<Item = &Range<usize>> {
 }
 
 fn unparsed(pages: BTreeMap<SourcePath, Arc<str>>) -> impl Iterator<Item = HiddenText> {
-    pages.into_iter().map(|(page, text)| HiddenText { page, text, links: Vec::new(), is_whole_page: true })
+    pages.into_iter().map(|(page, text)| HiddenText::new(page, text, true))
 }
 
 fn path_of(link: &Link) -> &str {
@@ -84,6 +88,15 @@ fn path_of(link: &Link) -> &str {
 }
 
 impl HiddenText {
+    fn new(page: SourcePath, text: Arc<str>, is_whole_page: bool) -> Self {
+        Self { page, text, links: Vec::new(), is_whole_page, shown_images: BTreeSet::new() }
+    }
+
+    /// Whether the page still shows `file` by its bare name.
+    fn shows_by_name(&self, file: &str) -> bool {
+        self.shown_images.contains(&case_folded(SourcePath::new(file).name()))
+    }
+
     /// Returns every file that the text may refer to.
     fn files<'a>(&self, index: &FileIndex<'a>) -> Files<'a> {
         let folder = self.page.folder();
@@ -304,7 +317,8 @@ impl Site {
         notes
     }
 
-    /// Returns the files that `hidden` or a withheld page refers to, and that no published page links to.
+    /// Returns the files that `hidden` or a withheld page refers to, and that no published page links to. An image that a
+    /// page shows by its bare name has no target yet, so that page's replaced lines don't count against it.
     pub(crate) fn unlinked_attachments(&self, hidden: &[HiddenText], config: &Config) -> BTreeSet<String> {
         let withheld = Vec::from_iter(unparsed(self.publication.selection.withheld_texts.clone()));
         if hidden.is_empty() && withheld.is_empty() {
@@ -313,8 +327,12 @@ impl Site {
 
         let linked = linked_files(self.pages.iter().chain(&self.not_found));
         let index = self.file_index(config);
-        let mentioned = hidden.iter().chain(&withheld).flat_map(|text| text.files(&index));
-        mentioned.filter(|file| !linked.contains(file)).map(str::to_owned).collect()
+        let mut unlinked = BTreeSet::new();
+        for text in hidden.iter().chain(&withheld) {
+            let files = text.files(&index).into_iter();
+            unlinked.extend(files.filter(|file| !linked.contains(file) && !text.shows_by_name(file)));
+        }
+        unlinked.into_iter().map(str::to_owned).collect()
     }
 
     /// Returns the files to withhold. Adds a note for each attachment that only a page's prose publishes.
