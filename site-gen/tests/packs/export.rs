@@ -106,8 +106,10 @@ fn a_built_site_is_not_replaced() {
     let site = site();
     site.succeed(&["build", "--demos", "none"]);
     let before = site.files("dist");
-    assert_eq!(site.run(&["export", "ring", "--out", "dist"]).code, 2);
-    assert!(site.files("dist") == before);
+    for out in ["dist", "new/../dist"] {
+        assert_eq!(site.run(&["export", "ring", "--out", out]).code, 2, "{out}");
+        assert!(site.files("dist") == before, "{out}");
+    }
 }
 
 #[test]
