@@ -89,8 +89,7 @@ fn read_saved_runs(
 /// Updates those of one page's `runs` that are outdated, where possible, and returns all that were outdated.
 fn renew_page<'a>(runs: &'a [SavedRun], catalog: &Catalog) -> Result<Vec<&'a SavedRun>, Error> {
     let mut outdated = Vec::new();
-    // A link that stays maps to itself, so that it isn't mistaken for a shorter link that is its prefix.
-    let mut new_links = BTreeMap::from_iter(runs.iter().map(|run| (run.link.clone(), run.link.clone())));
+    let mut new_links = BTreeMap::new();
     for run @ SavedRun { file, line, demo, link } in runs {
         // A build reports an unknown demo.
         let Some(known_demo) = catalog.find(demo) else { continue };
@@ -110,7 +109,7 @@ fn renew_page<'a>(runs: &'a [SavedRun], catalog: &Catalog) -> Result<Vec<&'a Sav
         outdated.push(run);
     }
 
-    if new_links.iter().any(|(old, new)| old != new) {
+    if !new_links.is_empty() {
         replace_links(&runs[0].file, &new_links)?;
     }
     Ok(outdated)
@@ -119,21 +118,23 @@ fn renew_page<'a>(runs: &'a [SavedRun], catalog: &Catalog) -> Result<Vec<&'a Sav
 /// Rewrites a file, replacing each key of `links` with its value. The file keeps its encoding and line endings.
 fn replace_links(file: &Path, links: &BTreeMap<String, String>) -> Result<(), Error> {
     let bytes = fs::read(file).map_err(Error::io("read", file))?;
-    let bytes = text::edit(&bytes, |text| with_links_replaced(&text, links));
+    let bytes = text::edit(&bytes, |text| {
+        links.iter().fold(text, |text, (old, new)| with_link_replaced(&text, old, new))
+    });
     fs::write(file, bytes).map_err(Error::io("write", file))
 }
 
-fn with_links_replaced(mut text: &str, links: &BTreeMap<String, String>) -> String {
-    let mut result = String::new();
-    loop {
-        // In reverse order, a link comes before any shorter link that is its prefix, and so wins the tie.
-        let candidates = links.iter().rev().filter(|(old, _)| !old.is_empty());
-        let found = candidates.filter_map(|(old, new)| Some((text.find(old.as_str())?, old, new)));
-        let Some((at, old, new)) = found.min_by_key(|(at, ..)| *at) else { return result + text };
-        result.push_str(&text[..at]);
-        result.push_str(new);
-        text = &text[at + old.len()..];
+/// Replaces `old` wherever it is a whole link. A longer link that starts with it is another run.
+fn with_link_replaced(text: &str, old: &str, new: &str) -> String {
+    let ends_link = |next: char| next.is_whitespace() || "\"'`)]<>|".contains(next);
+
+    let mut parts = text.split(old);
+    let mut result = parts.next().unwrap_or_default().to_owned();
+    for rest in parts {
+        let is_whole = rest.chars().next().is_none_or(ends_link);
+        result.extend([if is_whole { new } else { old }, rest]);
     }
+    result
 }
 
 /// The `id` and `run` settings of a `demo` block, and where its page has them.
