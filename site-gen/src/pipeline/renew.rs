@@ -9,7 +9,6 @@ use std::path::{Path, PathBuf};
 use demos::pack::provider::{Migration, Request};
 
 use crate::base::catalog::{Catalog, Failure};
-use crate::base::diagnostic::Place;
 use crate::base::files::path::displayed;
 use crate::base::formats::text;
 use crate::demos::packs::{Loader, Purpose, SiteDemos};
@@ -17,6 +16,7 @@ use crate::markdown::{Document, Fence};
 use crate::pipeline::discover::discover;
 use crate::pipeline::stages;
 use crate::site::cache::Cache;
+use crate::site::source::SiteComponents;
 use crate::{BuildOptions, Error, Progress};
 
 /// An outdated saved run, and whether it was updated.
@@ -81,7 +81,8 @@ fn read_saved_runs(
     let mut runs = Vec::new();
     for document in stages::parse(&inputs, progress, &Cache::default()).documents {
         let file = inputs.context.folders.content.join(document.path.as_str());
-        runs.extend(document.fences.iter().filter_map(|fence| SavedRun::of(fence, &document, &file)));
+        let saved_run = |fence| SavedRun::of(fence, &document, &file, &inputs.context.components);
+        runs.extend(document.fences.iter().filter_map(saved_run));
     }
     Ok((runs, inputs.context.demos))
 }
@@ -147,14 +148,14 @@ struct SavedRun {
 
 impl SavedRun {
     /// Returns `None` unless `fence` is a `demo` block with valid TOML and both settings.
-    fn of(fence: &Fence, page: &Document, file: &Path) -> Option<Self> {
+    fn of(fence: &Fence, page: &Document, file: &Path, components: &SiteComponents) -> Option<Self> {
         if !fence.is_demo() {
             return None;
         }
         let table: toml::Table = fence.code().parse().ok()?;
         let text = |key: &str| Some(table.get(key)?.as_str()?.to_owned());
         let (demo, link) = (text("id")?, text("run")?);
-        let line = Place::of(&page.text, fence.place_of(&link)).line;
+        let line = components.original_line(page, fence.place_of(&link).start);
         Some(Self { file: file.to_owned(), line, demo, link })
     }
 }

@@ -91,6 +91,20 @@ fn a_link_in_prose_is_updated_only_if_it_is_the_whole_saved_run() {
 }
 
 #[test]
+fn each_run_is_reported_at_the_line_that_its_author_wrote() {
+    let block = "```demo\nid = \"raft-election\"\nrun = \"#demo:raft:seed=5;v=0;do=3.5.c1\"\n```\n";
+    let site = site_with_readme(&format!("# Home\n\n<Aside />\n\n{block}\n{{{{#include ../part.md}}}}\n"));
+    site.write("templates/components/aside.md", "One.\n\nTwo.\n\nThree.\n");
+    site.write("part.md", block);
+    let messages = String::from_utf8(output_of(site.path(), &["renew"]).stderr).unwrap();
+    for expected in
+        [":7: saved run of `raft-election`: updated", ":10: saved run of `raft-election`: could not"]
+    {
+        assert!(messages.contains(expected), "{messages}");
+    }
+}
+
+#[test]
 fn renew_refuses_a_project_whose_configuration_cannot_be_read() {
     let site = Project::of(&[("mkdocs.yml", "nav: [\n"), ("docs/index.md", "# Home\n")]);
     let output = program(&site).arg("renew").output().unwrap();

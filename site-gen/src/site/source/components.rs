@@ -9,12 +9,12 @@ use serde_json::{Map, Value, json};
 use super::Theme;
 use crate::Diagnostic;
 use crate::base::caching::hash::{Key, Parts};
-use crate::base::diagnostic::Lines;
 use crate::base::diagnostic::template_errors::TemplateFiles;
+use crate::base::diagnostic::{Lines, Place};
 use crate::base::execution::parallel;
 use crate::base::files::path::SourcePath;
 use crate::markdown::{
-    COMPONENT_FOLDERS, ComponentTemplates, PageValues, Passes, Source, Traced, front_matter_values,
+    COMPONENT_FOLDERS, ComponentTemplates, Document, PageValues, Passes, Source, Traced, front_matter_values,
     written_headings,
 };
 use crate::site::config::Config;
@@ -147,6 +147,15 @@ impl SiteComponents {
     /// Returns the expanded pages as their authors wrote them.
     pub(crate) fn originals(&self) -> BTreeMap<SourcePath, Arc<str>> {
         self.pages.iter().map(|(path, page)| (path.clone(), Arc::clone(&page.original))).collect()
+    }
+
+    /// Returns the line that the author wrote for an offset in a page's text. For a component's output, it is the call's.
+    pub(crate) fn original_line(&self, page: &Document, offset: usize) -> usize {
+        let (text, offset) = match self.pages.get(&page.path) {
+            Some(ExpandedPage { original, expanded, .. }) => (original, expanded.origin(offset)),
+            None => (&page.text, offset),
+        };
+        Place::of(text, offset..offset).line
     }
 
     /// Hashes the original texts, on which the positions of diagnostics depend.
