@@ -194,7 +194,7 @@ fn a_bare_name_does_not_find_an_image_that_a_component_hides() {
     let files = [
         ("site.toml", "content = '.'\nwiki_links = true"),
         ("templates/components/solution.html", "<p>Ask your teacher.</p>"),
-        ("sea/quiz.md", "# Quiz\n\n<Solution>\n\n![Key](../img/zz.png)\n\n</Solution>\n"),
+        ("sea/quiz.md", "# Quiz\n\n![Chart](zz.png)\n\n<Solution>\n\n![Key](../img/zz.png)\n\n</Solution>\n"),
         ("img/zz.png", ""),
     ];
     let site = wiki("![Chart](zz.png)", &files).built();

@@ -15,7 +15,7 @@ use self::mentions::{FileIndex, Files, Scan};
 use super::host_files::is_host_file;
 use super::{Selection, Verdict, withhold};
 use crate::Diagnostic;
-use crate::base::files::path::{SourcePath, case_folded};
+use crate::base::files::path::SourcePath;
 use crate::base::web::url::{decoded, is_address};
 use crate::markdown::{Document, Link, Piece};
 use crate::site::config::Config;
@@ -33,9 +33,6 @@ pub(crate) struct HiddenText {
     links: Vec<Link>,
     /// Whether the whole page is unpublished. The files that it refers to are then its *attachments*.
     is_whole_page: bool,
-    /// For the lines that components replaced, the case-folded paths of the images that the page still shows. A component
-    /// may only have changed the line that such an image is on.
-    shown_images: BTreeSet<String>,
 }
 
 /// Returns the texts of the drafts, and the comments and other hidden parts of the remaining pages. `originals` has the
@@ -48,18 +45,21 @@ pub(crate) fn hidden_texts(
     let mut texts = Vec::new();
     for document in documents {
         let is_whole_page = is_draft(document, config);
-        let hidden = |text| HiddenText::new(document.path.clone(), text, is_whole_page);
+        let mut add =
+            |text, links| texts.push(HiddenText { page: document.path.clone(), text, links, is_whole_page });
         if let Some(original) = originals.get(&document.path) {
-            let images = document.links.iter().filter(|link| link.is_image);
-            let shown_images = images.map(|link| case_folded(&decoded(path_of(link)))).collect();
-            texts.push(HiddenText { shown_images, ..hidden(replaced_lines(original, document).into()) });
+            let mut replaced = replaced_lines(original, document);
+            if config.wiki_links {
+                replaced = without_shown_names(replaced, document);
+            }
+            add(Arc::<str>::from(replaced), Vec::new());
         }
 
         if is_whole_page {
-            texts.push(HiddenText { links: document.links.clone(), ..hidden(Arc::clone(&document.text)) });
+            add(Arc::clone(&document.text), document.links.clone());
         } else {
             let parts = hidden_ranges(document).filter_map(|range| document.text.get(range.clone()));
-            texts.extend(parts.map(|part| hidden(part.into())));
+            parts.for_each(|part| add(part.into(), Vec::new()));
         }
     }
     texts
@@ -75,12 +75,24 @@ fn replaced_lines(original: &str, document: &Document) -> String {
     Vec::from_iter(replaced.split('"').filter(|part| !is_shown(part))).join("\"")
 }
 
+/// Removes the bare names of the images that the page still shows. They have no target yet, so an image on a line that a
+/// component only changed would hide its own file.
+fn without_shown_names(mut replaced: String, document: &Document) -> String {
+    for image in document.links.iter().filter(|link| link.is_image && !link.destination.contains('/')) {
+        // In Markdown, a space separates the name from a title.
+        for (open, close) in [('(', ')'), ('(', ' '), ('<', '>'), ('"', '"'), ('\'', '\'')] {
+            replaced = replaced.replace(&format!("{open}{}{close}", image.destination), " ");
+        }
+    }
+    replaced
+}
+
 fn hidden_ranges(document: &Document) -> impl Iterator<Item = &Range<usize>> {
     document.hidden.iter().map(|(range, _)| range).chain(&document.comments)
 }
 
 fn unparsed(pages: BTreeMap<SourcePath, Arc<str>>) -> impl Iterator<Item = HiddenText> {
-    pages.into_iter().map(|(page, text)| HiddenText::new(page, text, true))
+    pages.into_iter().map(|(page, text)| HiddenText { page, text, links: Vec::new(), is_whole_page: true })
 }
 
 fn path_of(link: &Link) -> &str {
@@ -88,15 +100,6 @@ fn path_of(link: &Link) -> &str {
 }
 
 impl HiddenText {
-    fn new(page: SourcePath, text: Arc<str>, is_whole_page: bool) -> Self {
-        Self { page, text, links: Vec::new(), is_whole_page, shown_images: BTreeSet::new() }
-    }
-
-    /// Whether the page still shows `file` by its bare name.
-    fn shows_by_name(&self, file: &str) -> bool {
-        self.shown_images.contains(&case_folded(SourcePath::new(file).name()))
-    }
-
     /// Returns every file that the text may refer to.
     fn files<'a>(&self, index: &FileIndex<'a>) -> Files<'a> {
         let folder = self.page.folder();
@@ -317,8 +320,7 @@ impl Site {
         notes
     }
 
-    /// Returns the files that `hidden` or a withheld page refers to, and that no published page links to. An image that a
-    /// page shows by its bare name has no target yet, so that page's replaced lines don't count against it.
+    /// Returns the files that `hidden` or a withheld page refers to, and that no published page links to.
     pub(crate) fn unlinked_attachments(&self, hidden: &[HiddenText], config: &Config) -> BTreeSet<String> {
         let withheld = Vec::from_iter(unparsed(self.publication.selection.withheld_texts.clone()));
         if hidden.is_empty() && withheld.is_empty() {
@@ -327,12 +329,8 @@ impl Site {
 
         let linked = linked_files(self.pages.iter().chain(&self.not_found));
         let index = self.file_index(config);
-        let mut unlinked = BTreeSet::new();
-        for text in hidden.iter().chain(&withheld) {
-            let files = text.files(&index).into_iter();
-            unlinked.extend(files.filter(|file| !linked.contains(file) && !text.shows_by_name(file)));
-        }
-        unlinked.into_iter().map(str::to_owned).collect()
+        let mentioned = hidden.iter().chain(&withheld).flat_map(|text| text.files(&index));
+        mentioned.filter(|file| !linked.contains(file)).map(str::to_owned).collect()
     }
 
     /// Returns the files to withhold. Adds a note for each attachment that only a page's prose publishes.
