@@ -61,7 +61,7 @@ impl Walker<'_> {
             return self.package_manager_tabs(info, text, span);
         }
 
-        let mut fence = Fence::new(info, span.clone(), self.source, text.within(span));
+        let mut fence = Fence::new(info, span.clone(), self.source, text);
         fence.anchors = anchors;
         fence.caption = caption;
         fence.included_from = self.included_from(span);
