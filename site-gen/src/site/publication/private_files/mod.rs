@@ -48,11 +48,7 @@ pub(crate) fn hidden_texts(
         let mut add =
             |text, links| texts.push(HiddenText { page: document.path.clone(), text, links, is_whole_page });
         if let Some(original) = originals.get(&document.path) {
-            let mut replaced = replaced_lines(original, document);
-            if config.wiki_links {
-                replaced = without_shown_names(replaced, document);
-            }
-            add(Arc::<str>::from(replaced), Vec::new());
+            add(Arc::<str>::from(replaced_lines(original, document, config)), Vec::new());
         }
 
         if is_whole_page {
@@ -65,23 +61,20 @@ pub(crate) fn hidden_texts(
     texts
 }
 
-/// Returns the lines that a page's components changed or dropped, without the URLs that the page still links to.
-fn replaced_lines(original: &str, document: &Document) -> String {
+/// Returns the lines that a page's components changed or dropped, without the URLs and bare image names that the page
+/// still shows. These resolve to no file yet, so one on a line that was only changed would hide the file that it means.
+fn replaced_lines(original: &str, document: &Document, config: &Config) -> String {
     let kept = BTreeSet::from_iter(document.text.lines());
-    let replaced = Vec::from_iter(original.lines().filter(|line| !kept.contains(line))).join("\n");
+    let mut replaced = Vec::from_iter(original.lines().filter(|line| !kept.contains(line))).join("\n");
 
-    let urls = BTreeSet::from_iter(document.links.iter().map(|link| link.destination.as_str()));
-    let is_shown = |part: &str| is_address(part) && urls.contains(part);
-    Vec::from_iter(replaced.split('"').filter(|part| !is_shown(part))).join("\"")
-}
-
-/// Removes the bare names of the images that the page still shows. They have no target yet, so an image on a line that a
-/// component only changed would hide its own file.
-fn without_shown_names(mut replaced: String, document: &Document) -> String {
-    for image in document.links.iter().filter(|link| link.is_image && !link.destination.contains('/')) {
-        // In Markdown, a space separates the name from a title.
+    for Link { destination, is_image, .. } in &document.links {
+        let is_found_by_name = config.wiki_links && *is_image && !destination.contains('/');
+        if !is_found_by_name && !is_address(destination) {
+            continue;
+        }
+        // In Markdown, a space separates the destination from a title.
         for (open, close) in [('(', ')'), ('(', ' '), ('<', '>'), ('"', '"'), ('\'', '\'')] {
-            replaced = replaced.replace(&format!("{open}{}{close}", image.destination), " ");
+            replaced = replaced.replace(&format!("{open}{destination}{close}"), " ");
         }
     }
     replaced
