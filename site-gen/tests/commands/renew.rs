@@ -92,7 +92,7 @@ fn a_link_in_prose_is_updated_only_if_it_is_the_whole_saved_run() {
 }
 
 #[test]
-fn each_run_is_reported_at_the_line_that_its_author_wrote() {
+fn a_run_after_a_component_is_reported_at_its_source_line() {
     let block = "```demo\nid = \"raft-election\"\nrun = \"#demo:raft:seed=5;v=0;do=3.5.c1\"\n```\n";
     let site = site_with_readme(&format!("# Home\n\n<Aside />\n\n{block}\n{{{{#include ../part.md}}}}\n"));
     site.write("templates/components/aside.md", "One.\n\nTwo.\n\nThree.\n");

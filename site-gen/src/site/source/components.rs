@@ -149,7 +149,7 @@ impl SiteComponents {
         self.pages.iter().map(|(path, page)| (path.clone(), Arc::clone(&page.original))).collect()
     }
 
-    /// Returns the line that the author wrote for an offset in a page's text. For a component's output, it is the call's.
+    /// Maps an offset in a page's expanded text to a line of its source. A component's output maps to the line of the call.
     pub(crate) fn original_line(&self, page: &Document, offset: usize) -> usize {
         let (text, offset) = match self.pages.get(&page.path) {
             Some(ExpandedPage { original, expanded, .. }) => (original, expanded.origin(offset)),
