@@ -210,7 +210,35 @@ fn a_bare_name_finds_an_image_on_a_line_that_a_component_changes() {
         ("templates/components/fig.html", "<img src=\"{{ src }}\" alt=\"Chart\">"),
         ("img/Chart (1).png", ""),
     ];
-    for text in ["![Chart](<chart (1).png>) Press <Keys>R</Keys>.", "<Fig src=\"Chart (1).png\" />"] {
+    let texts = [
+        "![Chart](<chart (1).png>) Press <Keys>R</Keys>.",
+        "![Chart (1).png](Chart%20(1).png) Press <Keys>R</Keys>.",
+        "<Fig src=\"Chart (1).png\" />",
+    ];
+    for text in texts {
         assert_contains(wiki(text, &files).built().text("index.html"), &["src=\"img/Chart"]);
+    }
+}
+
+#[test]
+fn a_hidden_image_is_withheld_even_if_its_page_shows_the_same_name() {
+    let cases = [
+        ("{{#include ../parts/question.md}}", "sea/zz.png", "parts/zz.png"),
+        ("![Ambiguous](zz.png)", "answers/zz.png", "img/zz.png"),
+    ];
+    for (question, hidden, other) in cases {
+        let page = format!("# Quiz\n\n{question}\n\n<Solution>\n\n![Key](zz.png)\n\n</Solution>\n");
+        let project = Project::of(&[
+            ("site.toml", "wiki_links = true"),
+            ("templates/components/solution.html", "<p>Ask your teacher.</p>"),
+            ("content/README.md", "# Home\n"),
+            ("content/parts/question.md", "![Question](zz.png)\n"),
+            ("content/sea/quiz.md", &page),
+            (&format!("content/{hidden}"), "answer"),
+            (&format!("content/{other}"), "question"),
+        ]);
+        let site = project.built();
+        assert_contains(site.text("sea/quiz/index.html"), &["Ask your teacher."]);
+        assert!(!site.has_file(hidden), "{question}, {other}");
     }
 }

@@ -15,7 +15,7 @@ use self::mentions::{FileIndex, Files, Scan};
 use super::host_files::is_host_file;
 use super::{Selection, Verdict, withhold};
 use crate::Diagnostic;
-use crate::base::files::path::SourcePath;
+use crate::base::files::path::{SourcePath, case_folded};
 use crate::base::web::url::{decoded, is_address};
 use crate::markdown::{Document, Link, Piece};
 use crate::site::config::Config;
@@ -33,6 +33,9 @@ pub(crate) struct HiddenText {
     links: Vec<Link>,
     /// Whether the whole page is unpublished. The files that it refers to are then its *attachments*.
     is_whole_page: bool,
+    /// For the lines that components replaced, the case-folded paths of the images that the page still shows. A component
+    /// may only have changed the line that such an image is on.
+    shown_images: BTreeSet<String>,
 }
 
 /// Returns the texts of the drafts, and the comments and other hidden parts of the remaining pages. `originals` has the
@@ -45,39 +48,31 @@ pub(crate) fn hidden_texts(
     let mut texts = Vec::new();
     for document in documents {
         let is_whole_page = is_draft(document, config);
-        let mut add =
-            |text, links| texts.push(HiddenText { page: document.path.clone(), text, links, is_whole_page });
+        let hidden = |text| HiddenText::new(document.path.clone(), text, is_whole_page);
         if let Some(original) = originals.get(&document.path) {
-            add(Arc::<str>::from(replaced_lines(original, document, config)), Vec::new());
+            let images = document.links.iter().filter(|link| link.is_image);
+            let shown_images = images.map(|link| case_folded(&decoded(path_of(link)))).collect();
+            texts.push(HiddenText { shown_images, ..hidden(replaced_lines(original, document).into()) });
         }
 
         if is_whole_page {
-            add(Arc::clone(&document.text), document.links.clone());
+            texts.push(HiddenText { links: document.links.clone(), ..hidden(Arc::clone(&document.text)) });
         } else {
             let parts = hidden_ranges(document).filter_map(|range| document.text.get(range.clone()));
-            parts.for_each(|part| add(part.into(), Vec::new()));
+            texts.extend(parts.map(|part| hidden(part.into())));
         }
     }
     texts
 }
 
-/// Returns the lines that a page's components changed or dropped, without the URLs and bare image names that the page
-/// still shows. These resolve to no file yet, so one on a line that was only changed would hide the file that it means.
-fn replaced_lines(original: &str, document: &Document, config: &Config) -> String {
+/// Returns the lines that a page's components changed or dropped, without the URLs that the page still links to.
+fn replaced_lines(original: &str, document: &Document) -> String {
     let kept = BTreeSet::from_iter(document.text.lines());
-    let mut replaced = Vec::from_iter(original.lines().filter(|line| !kept.contains(line))).join("\n");
+    let replaced = Vec::from_iter(original.lines().filter(|line| !kept.contains(line))).join("\n");
 
-    for Link { destination, is_image, .. } in &document.links {
-        let is_found_by_name = config.wiki_links && *is_image && !destination.contains('/');
-        if !is_found_by_name && !is_address(destination) {
-            continue;
-        }
-        // In Markdown, a space separates the destination from a title.
-        for (open, close) in [('(', ')'), ('(', ' '), ('<', '>'), ('"', '"'), ('\'', '\'')] {
-            replaced = replaced.replace(&format!("{open}{destination}{close}"), " ");
-        }
-    }
-    replaced
+    let urls = BTreeSet::from_iter(document.links.iter().map(|link| link.destination.as_str()));
+    let is_shown = |part: &str| is_address(part) && urls.contains(part);
+    Vec::from_iter(replaced.split('"').filter(|part| !is_shown(part))).join("\"")
 }
 
 fn hidden_ranges(document: &Document) -> impl Iterator<Item = &Range<usize>> {
@@ -85,7 +80,7 @@ fn hidden_ranges(document: &Document) -> impl Iterator<Item = &Range<usize>> {
 }
 
 fn unparsed(pages: BTreeMap<SourcePath, Arc<str>>) -> impl Iterator<Item = HiddenText> {
-    pages.into_iter().map(|(page, text)| HiddenText { page, text, links: Vec::new(), is_whole_page: true })
+    pages.into_iter().map(|(page, text)| HiddenText::new(page, text, true))
 }
 
 fn path_of(link: &Link) -> &str {
@@ -93,6 +88,30 @@ fn path_of(link: &Link) -> &str {
 }
 
 impl HiddenText {
+    fn new(page: SourcePath, text: Arc<str>, is_whole_page: bool) -> Self {
+        Self { page, text, links: Vec::new(), is_whole_page, shown_images: BTreeSet::new() }
+    }
+
+    /// Like [`Self::files`], but without the images that the page still shows by a bare name. Such a name has no target
+    /// yet, and would hide the file that it means. A file that the text refers to by its path stays hidden.
+    fn unshown_files<'a>(&self, index: &FileIndex<'a>) -> Files<'a> {
+        let is_shown = |file| self.shown_images.contains(&case_folded(SourcePath::new(file).name()));
+        let (shown, mut files): (Files, Files) =
+            self.files(index).into_iter().partition(|file| is_shown(*file));
+        if shown.is_empty() {
+            return files;
+        }
+
+        for mention in index.scan(self.page.folder(), &self.text).mentions {
+            match mention.resolved {
+                Some(file) => files.extend(shown.get(file)),
+                None if mention.has_folder() => files.extend(&shown & &mention.closest()),
+                None => {}
+            }
+        }
+        files
+    }
+
     /// Returns every file that the text may refer to.
     fn files<'a>(&self, index: &FileIndex<'a>) -> Files<'a> {
         let folder = self.page.folder();
@@ -322,7 +341,7 @@ impl Site {
 
         let linked = linked_files(self.pages.iter().chain(&self.not_found));
         let index = self.file_index(config);
-        let mentioned = hidden.iter().chain(&withheld).flat_map(|text| text.files(&index));
+        let mentioned = hidden.iter().chain(&withheld).flat_map(|text| text.unshown_files(&index));
         mentioned.filter(|file| !linked.contains(file)).map(str::to_owned).collect()
     }
 
