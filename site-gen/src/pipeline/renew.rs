@@ -127,14 +127,15 @@ fn replace_links(file: &Path, links: &BTreeMap<String, String>) -> Result<(), Er
 
 /// Replaces `old` wherever it is a whole link. A longer link that starts with it is another run.
 fn with_link_replaced(text: &str, old: &str, new: &str) -> String {
-    let ends_link = |next: char| next.is_whitespace() || "\"'`)]<>|\\".contains(next);
-    // Punctuation and emphasis can follow a URL in prose, but some of these characters also occur within a link.
-    let is_punctuation = |next: char| ".,;:!?*_~".contains(next);
+    // These separate the parts of a link, but can also follow one in prose.
+    let is_separator = |next: char| ".,;:=-_".contains(next);
+    // A backslash can escape a separator, or continue a TOML string on the next line.
+    let continues_link = |next: char| next.is_ascii_alphanumeric() || matches!(next, '%' | '\\');
 
     let mut parts = text.split(old);
     let mut result = parts.next().unwrap_or_default().to_owned();
     for rest in parts {
-        let is_whole = rest.trim_start_matches(is_punctuation).chars().next().is_none_or(ends_link);
+        let is_whole = !rest.trim_start_matches(is_separator).starts_with(continues_link);
         result.extend([if is_whole { new } else { old }, rest]);
     }
     result

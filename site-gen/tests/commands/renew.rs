@@ -82,13 +82,14 @@ fn a_link_that_cannot_be_updated_is_kept_even_if_its_prefix_is_updated() {
 #[test]
 fn a_link_in_prose_is_updated_only_if_it_is_the_whole_saved_run() {
     let short = "#demo:raft:seed=5;v=0;do=3.5.c1";
-    let (same, longer) =
-        (format!("[Same]({short}), **https://example.org/{short}**."), format!("[Longer]({short},4.6.c2)"));
+    let url = format!("https://example.org/{short}");
+    let same = format!("[Same]({short}), **{url}**. “{url}” {url}—see {url}。");
+    let longer = format!("[Longer]({short},4.6.c2) [Escaped]({short}\\,4.6.c2)");
     let block = format!("```demo\nid = \"raft-election\"\nrun = \"{short}\"\n```\n");
     let site = site_with_readme(&format!("# Home\n\n{block}\n{same} {longer}\n"));
     assert_eq!(exit_code(&output_of(site.path(), &["renew"])), 0);
     let page = site.read("content/README.md");
-    assert!(page.matches(short).count() == 1 && page.contains(&longer), "{page}");
+    assert!(page.matches(short).count() == 2 && page.contains(&longer), "{page}");
 }
 
 #[test]
