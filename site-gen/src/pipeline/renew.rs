@@ -158,7 +158,10 @@ impl SavedRun {
         let table: toml::Table = fence.code().parse().ok()?;
         let text = |key: &str| Some(table.get(key)?.as_str()?.to_owned());
         let (demo, link) = (text("id")?, text("run")?);
-        let line = components.original_line(page, fence.place_of(&link).start);
+
+        // An included block has an empty span at its include, and a place in its text would lie past that.
+        let offset = fence.place_of(&link).start.min(fence.span.end);
+        let line = components.original_line(page, offset);
         Some(Self { file: file.to_owned(), line, demo, link })
     }
 }

@@ -105,6 +105,19 @@ fn a_run_after_a_component_is_reported_at_its_source_line() {
 }
 
 #[test]
+fn an_included_run_is_reported_at_the_include_even_if_a_later_link_is_updated() {
+    let block = |more| {
+        format!("```demo\nid = \"raft-election\"\n{more}run = \"#demo:raft:seed=5;v=0;do=3.5.c1\"\n```\n")
+    };
+    let site = site_with_readme(&format!("# Home\n\n{{{{#include ../part.md}}}}\n\n{}", block("")));
+    site.write("part.md", block("caption = \"A follower times out and starts an election of its own.\"\n"));
+    let messages = String::from_utf8(output_of(site.path(), &["renew"]).stderr).unwrap();
+    for (line, result) in [(3, "could not be updated"), (7, "updated")] {
+        assert!(messages.contains(&format!(":{line}: saved run of `raft-election`: {result}")), "{messages}");
+    }
+}
+
+#[test]
 fn renew_refuses_a_project_whose_configuration_cannot_be_read() {
     let site = Project::of(&[("mkdocs.yml", "nav: [\n"), ("docs/index.md", "# Home\n")]);
     let output = program(&site).arg("renew").output().unwrap();
