@@ -337,8 +337,7 @@ impl Site {
             page.targets = targets;
         }
         if config.wiki_links {
-            // A bare name must not find, and so publish, an image that only a draft or a comment refers to.
-            let private = self.unlinked_attachments(hidden, config);
+            let private = self.hidden_from_names(hidden, config);
             problems.extend(self.find_images_by_name(&private));
         }
 

@@ -214,9 +214,24 @@ fn a_bare_name_finds_an_image_on_a_line_that_a_component_changes() {
         "![Chart](<chart (1).png>) Press <Keys>R</Keys>.",
         "![Chart (1).png](Chart%20(1).png) Press <Keys>R</Keys>.",
         "<Fig src=\"Chart (1).png\" />",
+        "![Chart](<Chart (1).png>)\n\nSave `out/Chart (1).png` with <Keys>S</Keys>.",
     ];
     for text in texts {
         assert_contains(wiki(text, &files).built().text("index.html"), &["src=\"img/Chart"]);
+    }
+}
+
+#[test]
+fn visible_text_beside_a_component_does_not_hide_an_image_from_another_page() {
+    for text in ["The chart is `zz.png`.", "[Source](https://example.org/main/img/zz.png)"] {
+        let page = format!("# Keys\n\n{text} Press <Keys>R</Keys>.\n");
+        let files = [
+            ("site.toml", "content = '.'\nwiki_links = true"),
+            ("templates/components/keys.html", "<kbd>{{ body }}</kbd>"),
+            ("sea/keys.md", &page),
+            ("img/zz.png", ""),
+        ];
+        assert_contains(wiki("![Chart](zz.png)", &files).built().text("index.html"), &["src=\"img/zz.png"]);
     }
 }
 

@@ -15,7 +15,7 @@ use self::mentions::{FileIndex, Files, Scan};
 use super::host_files::is_host_file;
 use super::{Selection, Verdict, withhold};
 use crate::Diagnostic;
-use crate::base::files::path::{SourcePath, case_folded};
+use crate::base::files::path::SourcePath;
 use crate::base::web::url::{decoded, is_address};
 use crate::markdown::{Document, Link, Piece};
 use crate::site::config::Config;
@@ -33,9 +33,8 @@ pub(crate) struct HiddenText {
     links: Vec<Link>,
     /// Whether the whole page is unpublished. The files that it refers to are then its *attachments*.
     is_whole_page: bool,
-    /// For the lines that components replaced, the case-folded paths of the images that the page still shows. A component
-    /// may only have changed the line that such an image is on.
-    shown_images: BTreeSet<String>,
+    /// For the lines that components replaced, the page after its expansion.
+    expanded: Option<Arc<Document>>,
 }
 
 /// Returns the texts of the drafts, and the comments and other hidden parts of the remaining pages. `originals` has the
@@ -50,13 +49,12 @@ pub(crate) fn hidden_texts(
         let is_whole_page = is_draft(document, config);
         let hidden = |text| HiddenText::new(document.path.clone(), text, is_whole_page);
         if let Some(original) = originals.get(&document.path) {
-            let images = document.links.iter().filter(|link| link.is_image);
-            let shown_images = images.map(|link| case_folded(&decoded(path_of(link)))).collect();
-            texts.push(HiddenText { shown_images, ..hidden(replaced_lines(original, document).into()) });
+            let replaced = hidden(replaced_lines(original, document).into());
+            texts.push(HiddenText { expanded: Some(Arc::clone(document)), ..replaced });
         }
 
         if is_whole_page {
-            texts.push(HiddenText { links: document.links.clone(), ..hidden(Arc::clone(&document.text)) });
+            texts.push(HiddenText::whole_page(document));
         } else {
             let parts = hidden_ranges(document).filter_map(|range| document.text.get(range.clone()));
             texts.extend(parts.map(|part| hidden(part.into())));
@@ -89,27 +87,28 @@ fn path_of(link: &Link) -> &str {
 
 impl HiddenText {
     fn new(page: SourcePath, text: Arc<str>, is_whole_page: bool) -> Self {
-        Self { page, text, links: Vec::new(), is_whole_page, shown_images: BTreeSet::new() }
+        Self { page, text, links: Vec::new(), is_whole_page, expanded: None }
     }
 
-    /// Like [`Self::files`], but without the images that the page still shows by a bare name. Such a name has no target
-    /// yet, and would hide the file that it means. A file that the text refers to by its path stays hidden.
-    fn unshown_files<'a>(&self, index: &FileIndex<'a>) -> Files<'a> {
-        let is_shown = |file| self.shown_images.contains(&case_folded(SourcePath::new(file).name()));
-        let (shown, mut files): (Files, Files) =
-            self.files(index).into_iter().partition(|file| is_shown(*file));
-        if shown.is_empty() {
-            return files;
-        }
+    fn whole_page(document: &Document) -> Self {
+        let text = Self::new(document.path.clone(), Arc::clone(&document.text), true);
+        Self { links: document.links.clone(), ..text }
+    }
 
-        for mention in index.scan(self.page.folder(), &self.text).mentions {
-            match mention.resolved {
-                Some(file) => files.extend(shown.get(file)),
-                None if mention.has_folder() => files.extend(&shown & &mention.closest()),
-                None => {}
-            }
-        }
-        files
+    /// Like [`Self::files`], but without those that the expanded page still refers to. A component may only have changed
+    /// their lines.
+    fn dropped_files<'a>(&self, index: &FileIndex<'a>) -> Files<'a> {
+        let files = self.files(index);
+        let Some(expanded) = self.expanded.as_deref().filter(|_| !files.is_empty()) else { return files };
+
+        // A bare name that remains may mean another file, so it doesn't make up for a path that was dropped.
+        let by_path = |text| {
+            let mentions = index.scan(self.page.folder(), text).mentions;
+            Files::from_iter(mentions.iter().filter_map(|mention| mention.resolved))
+        };
+        let dropped_paths = &by_path(&self.text) - &by_path(&expanded.text);
+        let kept = &Self::whole_page(expanded).files(index) - &dropped_paths;
+        &files - &kept
     }
 
     /// Returns every file that the text may refer to.
@@ -334,6 +333,25 @@ impl Site {
 
     /// Returns the files that `hidden` or a withheld page refers to, and that no published page links to.
     pub(crate) fn unlinked_attachments(&self, hidden: &[HiddenText], config: &Config) -> BTreeSet<String> {
+        self.unlinked_among(hidden, config, HiddenText::files)
+    }
+
+    /// Returns the files that a bare image name must not find, and so publish.
+    pub(in crate::site) fn hidden_from_names(
+        &self,
+        hidden: &[HiddenText],
+        config: &Config,
+    ) -> BTreeSet<String> {
+        self.unlinked_among(hidden, config, HiddenText::dropped_files)
+    }
+
+    /// Returns the files that `files_of` finds in `hidden` and the withheld pages, unless a published page links to them.
+    fn unlinked_among(
+        &self,
+        hidden: &[HiddenText],
+        config: &Config,
+        files_of: impl for<'a> Fn(&HiddenText, &FileIndex<'a>) -> Files<'a>,
+    ) -> BTreeSet<String> {
         let withheld = Vec::from_iter(unparsed(self.publication.selection.withheld_texts.clone()));
         if hidden.is_empty() && withheld.is_empty() {
             return BTreeSet::new();
@@ -341,7 +359,7 @@ impl Site {
 
         let linked = linked_files(self.pages.iter().chain(&self.not_found));
         let index = self.file_index(config);
-        let mentioned = hidden.iter().chain(&withheld).flat_map(|text| text.unshown_files(&index));
+        let mentioned = hidden.iter().chain(&withheld).flat_map(|text| files_of(text, &index));
         mentioned.filter(|file| !linked.contains(file)).map(str::to_owned).collect()
     }
 
