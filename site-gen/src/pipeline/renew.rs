@@ -127,18 +127,23 @@ fn replace_links(file: &Path, links: &BTreeMap<String, String>) -> Result<(), Er
 
 /// Replaces `old` wherever it is a whole link. A longer link that starts with it is another run.
 fn with_link_replaced(text: &str, old: &str, new: &str) -> String {
-    // These separate the parts of a link, but can also follow one in prose.
-    let is_separator = |next: char| ".,;:=-_".contains(next);
-    // A backslash can escape a separator, or continue a TOML string on the next line.
-    let continues_link = |next: char| next.is_ascii_alphanumeric() || matches!(next, '%' | '\\');
-
     let mut parts = text.split(old);
     let mut result = parts.next().unwrap_or_default().to_owned();
     for rest in parts {
-        let is_whole = !rest.trim_start_matches(is_separator).starts_with(continues_link);
-        result.extend([if is_whole { new } else { old }, rest]);
+        result.extend([if continues_link(rest) { old } else { new }, rest]);
     }
     result
+}
+
+/// Whether the text after a link is more of that link: a letter or a digit, with at most one separator before it.
+fn continues_link(rest: &str) -> bool {
+    // A backslash escapes a separator in Markdown, and continues a string on the next line in TOML.
+    fn after_backslash(text: &str) -> &str {
+        text.strip_prefix('\\').map_or(text, str::trim_start)
+    }
+
+    let after_separator = after_backslash(rest).strip_prefix([',', ';', ':', '-', '_']).map(after_backslash);
+    after_separator.unwrap_or(rest).starts_with(|next: char| next.is_ascii_alphanumeric() || next == '%')
 }
 
 /// The `id` and `run` settings of a `demo` block, and where its page has them.

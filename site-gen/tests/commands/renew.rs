@@ -83,7 +83,7 @@ fn a_link_that_cannot_be_updated_is_kept_even_if_its_prefix_is_updated() {
 fn a_link_in_prose_is_updated_only_if_it_is_the_whole_saved_run() {
     let short = "#demo:raft:seed=5;v=0;do=3.5.c1";
     let url = format!("https://example.org/{short}");
-    let same = format!("[Same]({short}), **{url}**. “{url}” {url}—see {url}。");
+    let same = format!("[Same]({short}), **{url}**. “{url}” {url}—see {url}。 {url}--see {url}\\\nNext");
     let longer = format!("[Longer]({short},4.6.c2) [Escaped]({short}\\,4.6.c2)");
     let block = format!("```demo\nid = \"raft-election\"\nrun = \"{short}\"\n```\n");
     let site = site_with_readme(&format!("# Home\n\n{block}\n{same} {longer}\n"));
