@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use demos::figure::{self, Settings};
-use demos::shell::{self, Widget};
+use demos::player::{self, Widget};
 use demos::view::Html;
 
 use crate::book::book;
@@ -14,7 +14,7 @@ use crate::{RELEASES, all_releases, fixture, text};
 
 fn open(link: &str) -> Box<dyn Widget> {
     let id = link.split(':').nth(1).unwrap();
-    let mut widget = shell::open(figure::find(id).unwrap(), id, Settings::default(), None).unwrap();
+    let mut widget = player::open(figure::find(id).unwrap(), id, Settings::default(), None).unwrap();
     assert!(widget.restore(link), "{link} is refused");
     widget
 }
@@ -140,9 +140,4 @@ fn numbered_requests_are_translated() {
         let current = open(link).fragment();
         assert!(current.ends_with(expected), "{link} opens as {current}");
     }
-}
-
-#[test]
-fn the_search_index_constant_keeps_its_value() {
-    assert_eq!(site_gen::search::INDEX, "assets/search/index.js");
 }

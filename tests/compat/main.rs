@@ -2,14 +2,12 @@
 
 #![allow(clippy::unwrap_used, reason = "a fixture that cannot be set up fails its test")]
 
-mod api;
 mod book;
 mod components;
 mod config;
 mod embedding;
 mod exercises;
 mod figures;
-#[allow(deprecated, reason = "written against a released API")]
 mod links;
 mod output;
 mod packs;
@@ -19,8 +17,7 @@ mod saved_runs;
 mod scripts;
 mod starters;
 mod templates;
-#[allow(deprecated, reason = "written against a released API")]
-mod token;
+mod tutorial;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -28,8 +25,8 @@ use std::path::{Path, PathBuf};
 use site_gen::{BuildOptions, DemoMode, Generated, Silent};
 
 /// The releases that have links in `fixtures/`, oldest first.
-const RELEASES: [&str; 7] =
-    ["620d878", "cc1ada9", "0c89bbb3", "0a2a2671", "bbd4cd05", "87423787", "1a235731"];
+const RELEASES: [&str; 8] =
+    ["620d878", "cc1ada9", "0c89bbb3", "0a2a2671", "bbd4cd05", "87423787", "1a235731", "567dd30d"];
 
 fn fixture_path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("compat/fixtures").join(name)

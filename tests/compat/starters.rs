@@ -1,4 +1,4 @@
-//! The sites that `init` wrote in earlier releases.
+//! The sites that `init` wrote in 0.10.0.
 
 use whole_site_tests::Project;
 
@@ -22,20 +22,14 @@ fn copy(starter: &str) -> Project {
 }
 
 #[test]
-fn every_released_starter_builds_under_strict_with_its_urls_and_progress_key() {
-    // The reference starter is the same in 0.5.0 and 0.6.0, and in 0.7.0 and 0.8.0.
-    for (starter, progress_key, pages) in [
-        ("1a235731/starters/book", "My Track", BOOK_PAGES),
-        ("1a235731/starters/reference", "My Project", REFERENCE_PAGES),
-        ("fcbcf868/starters/book", "My Track", BOOK_PAGES),
-        ("7c2d5ce9/starters/book", "my-site", BOOK_PAGES),
-        ("7c2d5ce9/starters/reference", "my-site", REFERENCE_PAGES),
-        ("66a2af1e/starters/book", "my-site", BOOK_PAGES),
-    ] {
+fn both_starters_build_under_strict_with_their_urls_and_progress_key() {
+    for (starter, pages) in
+        [("567dd30d/starters/book", BOOK_PAGES), ("567dd30d/starters/reference", REFERENCE_PAGES)]
+    {
         let site = generate(copy(starter).path());
 
         assert!(!site.report.failed(true), "{starter}: {:#?}", site.report);
-        assert!(text(&site, "index.html").contains(&format!("data-book=\"{progress_key}\"")), "{starter}");
+        assert!(text(&site, "index.html").contains("data-book=\"my-site\""), "{starter}");
         for page in pages {
             assert!(site.output.files.contains_key(&format!("{page}/index.html")), "{starter}: {page}");
         }

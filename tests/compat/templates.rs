@@ -5,20 +5,13 @@ use whole_site_tests::Project;
 
 use crate::{fixture, fixture_path, generate, options, text};
 
-/// `themed-site.txt` lists, under each `# FILE`, text that the released generator wrote to that file.
+/// `THEME.txt` lists, under each `# FILE`, text that 0.10.0 wrote to that file.
 #[test]
 fn overridden_templates_get_every_documented_variable() {
-    for name in [
-        "themed-site",
-        "0a2a2671/themed-site",
-        "bbd4cd05/themed-site",
-        "87423787/themed-site",
-        "1a235731/themed-site",
-        "fcbcf868/themed-site",
-        "7c2d5ce9/themed-site",
-    ] {
+    for theme in ["pages", "branding", "reference", "demos", "head", "print", "words"] {
+        let name = &format!("567dd30d/themes/{theme}");
         // Only a site with working demos has standalone pages. This one has a pack, so nothing is compiled.
-        let demos = if name.starts_with("87423787") { DemoMode::BuiltIn } else { DemoMode::None };
+        let demos = if theme == "demos" { DemoMode::BuiltIn } else { DemoMode::None };
         let site =
             site_gen::generate(&BuildOptions { demos, ..options(&fixture_path(name)) }, &Silent).unwrap();
         assert!(!site.report.failed(true), "{:#?}", site.report);

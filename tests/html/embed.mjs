@@ -389,39 +389,31 @@ test("a showcase stops while it is out of view", () =>
     await frame.waitForSelector(`figure:not([data-position="${position}"])`);
   }));
 
-// The landing tier checks the oldest pack here, and the newest in the next test.
-const PACKS = [
-  ["0c89bbb3", "scene"],
-  ["0a2a2671", "drawing"],
-  ["bbd4cd05", "containers"],
-];
-for (const [release, pack] of process.env.SITE_GEN_TEST_DEPTH === "full" ? PACKS : PACKS.slice(0, 1)) {
-  test(`the compiled pack of release ${release} works in the element`, async () => {
-    const project = join(folder, release);
-    await cp(new URL(`../compat/fixtures/${release}/packs/${pack}.wasm`, import.meta.url), join(project, "pack.wasm"));
-    await writeFiles(project, { "site.toml": '[packs.old]\npath = "pack.wasm"\n' });
-    const html = run(program, project, ["export", "--out", join(site, release), "--url", release]);
-    await visit(html.replace("<site-gen-demo", '<site-gen-demo seed="2"'), async (page) => {
-      const frame = await liveFrame(page);
-      await play(frame);
-      await openLab(frame);
-      await fitted(frame);
-      assert.match(
-        await frame.inputValue(".share textarea[readonly]"),
-        /^<script .*\n\n<div>\n<site-gen-demo><iframe src="[^"]*\.htm#demo:\S*seed=2/,
-      );
-    });
+test("the compiled pack of 0.10.0 works in the element", async () => {
+  const project = join(folder, "released");
+  await cp(new URL("../compat/fixtures/567dd30d/packs/tutorial.wasm", import.meta.url), join(project, "pack.wasm"));
+  await writeFiles(project, { "site.toml": '[packs.old]\npath = "pack.wasm"\n' });
+  const html = run(program, project, ["export", "--out", join(site, "released"), "--url", "released"]);
+  await visit(html.replace("<site-gen-demo", '<site-gen-demo seed="2"'), async (page) => {
+    const frame = await liveFrame(page);
+    await play(frame);
+    await openLab(frame);
+    await fitted(frame);
+    assert.match(
+      await frame.inputValue(".share textarea[readonly]"),
+      /^<script .*\n\n<div>\n<site-gen-demo><iframe src="[^"]*\.htm#demo:\S*seed=2/,
+    );
   });
-}
+});
 
 test("the Lab of a published site offers the element, and its bare frame works too", async () => {
   const project = join(folder, "published");
-  await cp(new URL("../compat/fixtures/bbd4cd05/packs", import.meta.url), project, { recursive: true });
+  await cp(new URL("../compat/fixtures/567dd30d/packs", import.meta.url), project, { recursive: true });
   run(program, project, ["build", "--out", join(site, "published")]);
   await visit("", async (page) => {
     await page.evaluate(() => localStorage.setItem("theme", "dark"));
-    await page.goto(`${HOME}published/containers/`);
-    await page.click("[data-live] [data-do=lab]");
+    await page.goto(`${HOME}published/tutorial/`);
+    await openLab(page);
     const offered = await page.inputValue(".share textarea[readonly]");
     await writeFiles(site, {
       "element.html": `<!doctype html>${offered}`,

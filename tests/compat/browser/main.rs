@@ -4,13 +4,11 @@
 
 mod element;
 mod fuel;
-mod look;
 mod play;
-mod recording;
+mod theme;
 
 use std::path::{Path, PathBuf};
 
-use site_gen::{BuildOptions, DemoMode, Output, Silent};
 use whole_site_tests::browser::{Browser, in_browser};
 
 /// A condition that holds once the pack has replaced the static preview.
@@ -18,14 +16,6 @@ const LIVE: &str = "document.querySelector('figure[data-live]')";
 
 fn fixture_path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("compat/fixtures").join(name)
-}
-
-/// The site with the packs of a release. It uses no built-in demo, so nothing is compiled.
-fn packs_site(release: &str, demos: DemoMode) -> Output {
-    let options = BuildOptions { demos, ..BuildOptions::new(fixture_path(release).join("packs/site.toml")) };
-    let site = site_gen::generate(&options, &Silent).unwrap();
-    assert!(!site.report.failed(true), "{:#?}", site.report);
-    site.output
 }
 
 /// Runs a test in Chromium, and fails if it is not installed.
