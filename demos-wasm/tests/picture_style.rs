@@ -7,6 +7,9 @@ const TOKENS: &str =
 /// The stylesheet for drawings, with one rule per line.
 const RULES: &str = include_str!("../../static/drawing.css");
 
+/// Replaces the theme's nested rules for faded shapes, which only browsers understand.
+const FADED: &str = ".demo-drawing .faded { opacity: .5 }\n.demo-drawing .durable { opacity: .8 }\n";
+
 #[test]
 fn the_engine_has_the_themes_current_rules_for_pictures() {
     expect_test::expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/engine/src/cli/picture.css")]
@@ -18,18 +21,19 @@ fn the_engine_has_the_themes_current_rules_for_pictures() {
 fn style() -> String {
     let mut depth = 0;
     let applies_to_preview = |rule: &&str| {
-        // Skip the rules inside `@media` blocks, which are alternatives for the same selectors.
+        // Skip `@media` blocks, which are alternatives for the same selectors, and nested rules.
         let is_nested = depth > 0;
         depth = (depth + rule.matches('{').count()).saturating_sub(rule.matches('}').count());
         !is_nested
+            && depth == 0
             && [".demo-drawing ", ".c-"].iter().any(|start| rule.starts_with(start))
             // Skip the rules that set the drawing's size in the page.
             && !rule.starts_with(".demo-drawing {")
-            && ![":hover", ":focus", "[data-do]"].iter().any(|live| rule.contains(live))
+            && ![":hover", ":focus", "[data-do]", ":has("].iter().any(|live| rule.contains(live))
     };
     let rules: Vec<String> = RULES.lines().filter(applies_to_preview).map(resolve).collect();
     format!(
-        "svg {{ background: {}; font-family: sans-serif }}\n{}\n",
+        "svg {{ background: {}; font-family: sans-serif }}\n{}\n{FADED}",
         token("--paper-raised"),
         rules.join("\n")
     )

@@ -469,17 +469,12 @@ fn a_pressed_control_is_legible_on_hover() {
 
 /// Groups of diagram elements whose variants must look different from each other. Each entry has a markup template and
 /// the CSS classes to substitute for `CLASS`.
-const FAMILIES: [(&str, &[&str]); 6] = [
+const FAMILIES: [(&str, &[&str]); 4] = [
     (
         "<svg class='demo-drawing'><g><rect class='body c-blue CLASS'/></g></svg>",
         &["tint", "tint dashed", "solid edged"],
     ),
     ("<svg class='demo-drawing'><g><path class='wire c-gray CLASS'/></g></svg>", &["", "cut", "faulty"]),
-    (
-        "<svg class='demo-scene'><g class='node CLASS'><rect class='card'/></g></svg>",
-        &["", "crashed", "paused", "filled"],
-    ),
-    ("<svg class='demo-scene'><path class='wire CLASS'/></svg>", &["", "cut", "troubled"]),
     (
         "<svg class='demo-timeline'><line class='lane CLASS'/></svg>",
         &["follower", "candidate", "leader", "crashed", "follower asking"],
@@ -515,17 +510,9 @@ fn marks_differ_by_shape_with_and_without_forced_colors() {
             browser.prefer("forced-colors", colors).await;
             open(&browser, &server, "raft-election").await;
             browser.open_lab().await;
-            // This built-in demo has no `demo-scene`, which only earlier packs draw, so wait for its drawing and
-            // timeline instead.
             browser
                 .until("document.querySelector('svg.demo-drawing') && document.querySelector('svg.timeline')")
                 .await;
-            // A page loads the rules for `demo-scene` only with such a pack.
-            let frozen = Value::from(include_str!("../../static/frozen/pictures.css"));
-            let adopt = format!(
-                "const sheet = new CSSStyleSheet(); sheet.replaceSync({frozen}); document.adoptedStyleSheets.push(sheet)"
-            );
-            browser.script(&adopt).await;
             for (frame, classes) in FAMILIES {
                 let shapes = shapes(&browser, frame, classes).await;
                 for (rank, shape) in shapes.iter().enumerate() {

@@ -9,8 +9,8 @@ excluded=(
   static/{style,demo,formula}.css site-gen/src/serve/live.css
   # `demo svg` copies rules line by line from the first into the second.
   static/drawing.css demos-wasm/engine/src/cli/picture.css
-  # Released packs, vendored code and fixtures don't change.
-  static/frozen demos-wasm/exercise/src/vendor tests/compat/fixtures tests/fixtures site-gen/tests/adapters
+  # Vendored code and fixtures don't change.
+  demos-wasm/exercise/src/vendor tests/compat/fixtures tests/fixtures site-gen/tests/adapters
   # Readers see the text of these files, and their links depend on it.
   exercises tests/exercises/site
 )

@@ -66,7 +66,7 @@ const MEANINGS: [(&str, &[&str]); 7] = [
 
 #[test]
 fn a_color_means_the_same_wherever_it_is_used() {
-    let folders = ["static/demo", "static/player", "static/frozen"].map(|name| repository().join(name));
+    let folders = ["static/demo", "static/player"].map(|name| repository().join(name));
     let parts = folders.iter().flat_map(|folder| visible_entries(folder));
     let sheets =
         parts.chain([repository().join("static/demo.css")]).map(|path| fs::read_to_string(path).unwrap());

@@ -176,12 +176,12 @@ function markTyping(root) {
 }
 
 /**
- * Starts the pointer's features in a player that has menus. The players in earlier packs have none.
+ * Starts the pointer's features in a player. Editors have no menus.
  * @param {Element} figure
  */
 // eslint-disable-next-line no-unused-vars -- called by take-over.js
 function operateControls(figure) {
-  const root = figure.querySelector('.demo-shell.player:is([data-revision="3"], [data-revision="4"])');
+  const root = figure.querySelector(".demo-shell.player");
   if (!(root instanceof HTMLElement)) return;
   /** @param {string} detail */
   const send = (detail) => root.dispatchEvent(new CustomEvent("command", { detail }));

@@ -1,4 +1,4 @@
-// Scrolls editors, and the players of earlier packs, into view on a phone. The built-in simulations don't load this file.
+// Scrolls editors into view on a phone. Simulations don't load this file.
 
 /// <reference path="patch.d.ts" />
 /* global demoHeaderHeight, demoHideHeader, demoScroll */
@@ -56,7 +56,7 @@ function fitEditor(root, first, behavior) {
  */
 // eslint-disable-next-line no-unused-vars -- called by patch.js
 function fitStrip(root, first, behavior) {
-  if (root.matches(".sheet:not([data-lab=open])")) return fitEditor(root, first, behavior);
+  if (root.matches(":not([data-lab=open])")) return fitEditor(root, first, behavior);
 
   const strip = root.querySelector(":scope > .strip");
   const bar = strip?.querySelector(":scope > .bar");

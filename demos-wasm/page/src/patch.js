@@ -512,8 +512,7 @@ function demoFitPlayer(root, behavior) {
 }
 
 /**
- * Returns the input that tells a player which arrangement of a drawing fits. It is empty for editors and for the players of earlier
- * packs, which have no arrangements.
+ * Returns the input that tells a player which arrangement of a drawing fits. It is empty for editors.
  * @param {Element} root
  */
 function demoArrangement(root) {

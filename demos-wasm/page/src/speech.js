@@ -30,12 +30,12 @@ function paragraphId(paragraph) {
 }
 
 /**
- * Announces each paragraph when it appears, but each general hint only once. The players in earlier packs announce their own.
+ * Announces each paragraph when it appears, but each general hint only once.
  * @param {Element} figure
  */
 // eslint-disable-next-line no-unused-vars -- called by take-over.js
 function announceNarration(figure) {
-  const root = figure.querySelector(".player[data-fits]");
+  const root = figure.querySelector(".demo-shell.player");
   if (!root) return;
   const region = Object.assign(document.createElement("div"), { className: "visually-hidden" });
   region.setAttribute("aria-live", "polite");

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::interactive::demo_styles;
 use crate::Output;
 use crate::base::caching::hash::Parts;
 pub use crate::base::caching::hash::hashed_name;
@@ -87,7 +86,7 @@ impl Assets<'_> {
         open.push(name.to_owned());
         let bytes = match std::str::from_utf8(original) {
             _ if name == DEMO_SHEET.name => {
-                self.sheet(name, DEMO_SHEET.sources, &demo_styles::current(self.statics), open)
+                self.sheet(name, DEMO_SHEET.sources, &self.joined(DEMO_SHEET.sources), open)
             }
             Ok(css) if name.ends_with(".css") => self.sheet(name, &[name], css, open),
             _ if name == HEAD_SCRIPT.name => {
@@ -109,6 +108,16 @@ impl Assets<'_> {
     fn script(&self, name: &str) -> Option<Vec<u8>> {
         let original = self.statics.get(name)?;
         Some(minified_built_in(name, original).map_or_else(|| original.clone(), Vec::from))
+    }
+
+    /// Joins style sheets. A byte order mark in the middle of the result would become part of a selector.
+    fn joined(&self, sources: &[&str]) -> String {
+        let mut css = String::new();
+        for bytes in sources.iter().filter_map(|name| self.statics.get(*name)) {
+            css += String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}');
+            css.push('\n');
+        }
+        css
     }
 
     /// Prepares a style sheet for publishing. Its text, `css`, is joined from the files `sources`.

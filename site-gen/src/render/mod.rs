@@ -52,8 +52,8 @@ use crate::site::{EMBEDDED, Page, PageIndex, PageKind, Site};
 use crate::{Diagnostic, Output};
 use card::{Painter, Words};
 use html::absolute_urls::AbsoluteUrls;
+use interactive::embed;
 use interactive::playground::Playground;
-use interactive::{demo_styles, embed};
 use machine_readable::site_files;
 use navigation::book::Navigation;
 use page::{PageKeys, RenderContext};
@@ -270,8 +270,6 @@ fn content_pages<'a>(
 fn add_assets(job: Job<'_>, output: &mut Output) -> assets::AssetUrls {
     let Job { site, config, theme, live, .. } = job;
     let mut assets = add_statics(site, config, theme, output);
-    let standalone = live.map_or(&[][..], |live| &live.demos);
-    demo_styles::add_frozen(site, standalone, &theme.statics, &mut assets, output);
     embed::place_assets(live.is_some(), theme, &mut assets, output);
     translations::add_scripts(site, theme, output, &mut assets);
     assets.insert("search/index.js".to_owned(), search::INDEX.to_owned());

@@ -4,7 +4,7 @@ use super::module::{Behavior, Module, ok};
 use crate::support::Project;
 
 fn site(inspection: Behavior) -> Project {
-    let module = Module::new("ring", "picture").on("manifest", ok(&["demo", "ring", "inspection", "true"]));
+    let module = Module::new("ring", "picture");
     Project::with_pack(&module.on("inspect", inspection).bytes())
 }
 
@@ -29,8 +29,10 @@ fn a_clipped_label_or_a_failed_inspection_is_reported_without_failing_the_site()
 }
 
 #[test]
-fn a_pack_from_an_earlier_engine_is_not_inspected() {
-    let module = Module::new("ring", "picture").on("inspect", ok(&["nondeterminism", "two runs differ"]));
+fn an_editor_is_not_inspected() {
+    let module = Module::new("ring", "picture")
+        .on("manifest", ok(&["demo", "ring", "editor", "true"]))
+        .on("inspect", ok(&["nondeterminism", "two runs differ"]));
     let stderr = Project::with_pack(&module.bytes()).succeed(&["check"]).stderr;
     assert!(!stderr.contains("the demo `ring`"), "{stderr}");
 }

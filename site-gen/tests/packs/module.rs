@@ -55,6 +55,7 @@ impl Module {
             ("validate", ok(&[])),
             ("preview", ok(&["stage", &stage, "story", "<p>Circulating</p>", "summary", "A ring"])),
             ("duration", ok(&["seconds", "600"])),
+            ("inspect", ok(&[])),
             ("migrate", ok(&["outcome", "unchanged"])),
         ];
         Self { abi: 1, pages: 1, has_import: false, operations }

@@ -39,20 +39,6 @@ pub(crate) const DEMO_SHEET: ThemeAsset = ThemeAsset {
     ],
 };
 
-/// The sheets for the players in earlier packs, indexed by the revision of their markup.
-pub(crate) const FROZEN_SHEETS: [ThemeAsset; 4] = [
-    ThemeAsset { name: "frozen/revision-0.css", sources: &["frozen/pictures.css", "frozen/player-0.css"] },
-    ThemeAsset { name: "frozen/revision-1.css", sources: &["frozen/pictures.css", "frozen/player-1.css"] },
-    ThemeAsset {
-        name: "frozen/revision-2.css",
-        sources: &["frozen/pictures.css", "frozen/player-1.css", "frozen/player-2.css"],
-    },
-    ThemeAsset {
-        name: "frozen/revision-3.css",
-        sources: &["frozen/player-1.css", "frozen/player-2.css", "frozen/player-3.css"],
-    },
-];
-
 pub(crate) const EXERCISE_SHEET: ThemeAsset =
     ThemeAsset { name: "exercise.css", sources: &["exercise.css", "exercise-layout.css", "timeline.css"] };
 
@@ -81,15 +67,15 @@ pub(crate) const EXERCISE_SCRIPT: ThemeAsset = ThemeAsset {
 pub(crate) const HEAD_SCRIPT: ThemeAsset =
     ThemeAsset { name: "theme.js", sources: &["theme.js", "frame/sidebar-position.js"] };
 
-/// Whether a file in `static/` is published only as a part of [`DEMO_SHEET`], a frozen sheet or [`HEAD_SCRIPT`].
+/// Whether a file in `static/` is published only as a part of [`DEMO_SHEET`] or [`HEAD_SCRIPT`].
 pub(crate) fn is_only_joined(name: &str) -> bool {
     (is_demo_style(name) || HEAD_SCRIPT.sources.contains(&name))
         && ![DEMO_SHEET.name, HEAD_SCRIPT.name].contains(&name)
 }
 
-/// Whether a file in `static/` is a source of the demos' sheets.
+/// Whether a file in `static/` is a source of [`DEMO_SHEET`].
 pub(crate) fn is_demo_style(name: &str) -> bool {
-    FROZEN_SHEETS.iter().chain([&DEMO_SHEET]).any(|sheet| sheet.sources.contains(&name))
+    DEMO_SHEET.sources.contains(&name)
 }
 
 /// Joins files of a folder in the repository at compile time. A theme can't override these.
@@ -125,7 +111,7 @@ const LIVE_STYLE: &str = concat!(
 pub(crate) const PAGE_SCRIPT: &str = embedded!("demos-wasm/page/src", "patch.js");
 /// The additions to [`PAGE_SCRIPT`] for editors.
 pub(crate) const EDITOR_SCRIPT: &str = embedded!("demos-wasm/page/src", "sheet.js");
-/// Scrolls editors, and the players of the first packs, into view.
+/// Scrolls editors into view.
 const FIT_STRIP: &str = embedded!("demos-wasm/page/src", "fit-strip.js");
 /// Mounts a live demo, replays any clicks on its preview, and adds menus, speech, motion and images.
 const LIVE_SCRIPT: &str = embedded!(
@@ -148,7 +134,7 @@ pub(crate) fn family_script(page_script: &str, editor_script: Option<&str>) -> S
 
 /// The body of `pack_NAME.js`.
 pub(crate) fn pack_script(has_editors: bool) -> String {
-    family_script(PAGE_SCRIPT, Some(if has_editors { EDITOR_SCRIPT } else { "" })) + PACK_RUNTIME
+    family_script(PAGE_SCRIPT, has_editors.then_some(EDITOR_SCRIPT)) + PACK_RUNTIME
 }
 
 /// What `exercise-runtime.js` has after [`EXERCISE_PARSER`] and [`pack_script`].

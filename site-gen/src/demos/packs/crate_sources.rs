@@ -7,7 +7,7 @@ use toml::{Table, Value};
 
 use crate::Error;
 use crate::base::caching::hash::{Key, Parts};
-use crate::demos::crate_files::{self, Selection};
+use crate::demos::crate_files;
 
 /// The name of the folder in which the generator keeps the engine's source.
 const ENGINE_FOLDER: &str = ".engine";
@@ -55,13 +55,13 @@ impl CrateSources {
     }
 
     /// A hash of the sources that doesn't depend on the checkout's location or line endings.
-    pub(super) fn hash(&self, selection: Selection) -> Result<Key, Error> {
+    pub(super) fn hash(&self) -> Result<Key, Error> {
         let mut parts = Parts::default();
         for folder in &self.crates {
             let top = self.files().filter(|file| file.parent() == Some(folder) && file.is_file());
             let top = top.filter_map(|path| Some((path.file_name()?.to_str()?.to_owned(), path)));
             let is_source = |entry: &ignore::DirEntry| !is_junk(&entry.file_name().to_string_lossy());
-            let sources = crate_files::list(&folder.join("src"), selection, "lib.rs", is_source);
+            let sources = crate_files::list(&folder.join("src"), "lib.rs", is_source);
             for (name, path) in
                 top.chain(sources.into_iter().map(|(name, path)| (format!("src/{name}"), path)))
             {

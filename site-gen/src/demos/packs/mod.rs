@@ -3,6 +3,7 @@
 mod advice;
 mod cargo;
 mod crate_sources;
+mod markup;
 mod pack;
 mod sandbox;
 mod stamp;
@@ -21,12 +22,13 @@ use super::jobs::{Job, Jobs};
 use super::{sources, toolchain};
 use crate::base::caching::hash::{Key, Parts};
 use crate::base::catalog::{Catalog, Demo, Failure, Provider as _};
-use crate::demos::crate_files::Selection;
 use crate::site::config::pack_config::{NAME_RULE, PackConfig, is_valid_name};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, Progress};
 
 /// The file name of the compiled module that authors commit in a pack's crate folder.
 const COMMITTED: &str = "pack.wasm";
+
+const RECOMPILE: &str = "set `path` to the pack's crate folder, and run `site-gen build` to compile it again";
 
 /// The purpose for which packs are loaded, which determines how crates are compiled.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -134,6 +136,13 @@ impl Loader {
             return Ok(Arc::clone(pack));
         }
 
+        if markup::is_unsupported(&wasm) {
+            return Err(Failure {
+                message: format!("the pack `{name}` {}", markup::PROBLEM),
+                hint: Some(RECOMPILE.to_owned()),
+            });
+        }
+
         let pack = Arc::new(Pack::load(name, wasm, self.purpose)?);
         self.loaded.insert(name.to_owned(), Arc::clone(&pack));
         Ok(pack)
@@ -169,7 +178,7 @@ impl Loader {
         load: &mut Load<'_>,
     ) -> Result<Option<Found>, Error> {
         let sources = CrateSources::find(folder);
-        let stamp = Stamp { sources: sources.hash(Selection::Shared)?, dependencies: dependencies(folder) };
+        let stamp = Stamp { sources: sources.hash()?, dependencies: dependencies(folder) };
         let is_published = load.options.demos != DemoMode::None;
         let profile =
             if is_published && self.purpose != Purpose::Serve { Profile::Small } else { Profile::Quick };
@@ -179,16 +188,10 @@ impl Loader {
             .get(folder)
             .filter(|(cached_profile, wasm)| *cached_profile == profile && Stamp::read(wasm) == Some(stamp));
 
-        // The committed module is current if its stamp has the hash of either selection of the source files.
         let committed = fs::read(folder.join(COMMITTED)).ok();
-        let mut recorded = committed.as_deref().and_then(Stamp::read);
-        if let Some(recorded) = &mut recorded
-            && recorded.sources != stamp.sources
-            && recorded.sources == sources.hash(Selection::All)?
-        {
-            recorded.sources = stamp.sources;
-        }
-
+        // An unsupported module counts as stale, whatever its stamp says.
+        let recorded =
+            committed.as_deref().filter(|wasm| !markup::is_unsupported(wasm)).and_then(Stamp::read);
         let is_current = recorded.is_some_and(|recorded| recorded.sources == stamp.sources);
         // The development server compiles the crate even if its module is up to date, so that the first edit compiles
         // incrementally.
@@ -272,6 +275,13 @@ fn without_compiling(
         return Err(load.fail(config, message, hint));
     };
 
+    if markup::is_unsupported(&wasm) {
+        let message = format!(
+            "the pack `{name}` {}, and `cargo` is not available to compile it again",
+            markup::PROBLEM
+        );
+        return Err(load.fail(config, message, hint));
+    }
     if !is_current {
         let message = format!(
             "the source of the pack `{name}` has changed since its `{COMMITTED}` was compiled, and `cargo` is not available"

@@ -110,7 +110,7 @@ impl Provider for Pack {
     }
 
     fn inspect(&self, request: &Request) -> Result<Inspection, Failure> {
-        let is_supported = self.manifests.iter().any(|demo| demo.id == request.demo && demo.has_inspection);
+        let is_supported = self.manifests.iter().any(|demo| demo.id == request.demo && !demo.is_editor);
         if !self.inspects || !is_supported {
             return Ok(Inspection::default());
         }

@@ -13,7 +13,7 @@ use crate::Error;
 use crate::base::caching::hash::Parts;
 use crate::base::files::path::is_hidden;
 use crate::base::output::MARKER;
-use crate::demos::crate_files::{self, Selection};
+use crate::demos::crate_files;
 use crate::site::config::widgets::Target;
 
 const FILE: &str = "site-gen.json";
@@ -41,9 +41,7 @@ pub(super) fn current(folder: &Path, target: Target) -> Option<Package> {
     let package = Package::read(&folder.join(PKG), STEM).ok()?;
     let is_current = package.target == target
         && hash(&package.files) == stamp.package
-        && [Selection::Shared, Selection::All].into_iter().any(|selection| {
-            hash_files(folder, &stamp.other_inputs, selection).is_ok_and(|hash| hash == stamp.sources)
-        });
+        && hash_sources(folder, &stamp.other_inputs).is_ok_and(|hash| hash == stamp.sources);
     is_current.then_some(package)
 }
 
@@ -86,14 +84,10 @@ pub(super) fn save(
 /// Hashes the files that the compiler may read. Files that Git ignores are excluded, so the hash is the same in every
 /// checkout.
 pub(super) fn hash_sources(folder: &Path, other_inputs: &[String]) -> Result<String, Error> {
-    hash_files(folder, other_inputs, Selection::Shared)
-}
-
-fn hash_files(folder: &Path, other_inputs: &[String], selection: Selection) -> Result<String, Error> {
     let mut parts = Parts::default();
     for input in ["."].into_iter().chain(other_inputs.iter().map(String::as_str)) {
         parts.add(input);
-        for (name, path) in crate_files::list(&folder.join(input), selection, "Cargo.toml", is_source) {
+        for (name, path) in crate_files::list(&folder.join(input), "Cargo.toml", is_source) {
             parts.add(name).add(with_lf(fs::read(&path).map_err(Error::io("read", &path))?));
         }
     }

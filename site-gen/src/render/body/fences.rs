@@ -8,7 +8,7 @@ use crate::Diagnostic;
 use crate::base::catalog::Demo;
 use crate::markdown::{DemoFence, Document, Fence, WidgetFence};
 use crate::render::html::text::escaped;
-use crate::render::interactive::{demo, demo_styles, exercise, widget};
+use crate::render::interactive::{demo, exercise, widget};
 use crate::render::theme::tokens;
 use crate::render::{diagram, highlight, mermaid};
 use crate::site::cache::Cache;
@@ -54,7 +54,7 @@ impl Writer<'_> {
     }
 
     fn demo(&mut self, fence: &Fence, demo: &DemoFence, provided: &Demo) {
-        let Sheet { site, page, cache, assets, .. } = self.sheet;
+        let Sheet { site, page, cache, .. } = self.sheet;
         let ids = &fence.demo_ids;
         let former_id = site.former_id(page, ids);
         let labels = fence.anchors.iter().map(String::as_str).filter(|label| *label != ids.id);
@@ -63,8 +63,8 @@ impl Writer<'_> {
         }
 
         let settings = format!("{demo:?}{provided:?}");
-        let figure = cache.block(&["demo", &ids.id, &settings], || demo::figure(demo, provided, &ids.id));
-        let mut figure = demo_styles::linked_figure(&figure, assets, &page.url);
+        let mut figure =
+            cache.block(&["demo", &ids.id, &settings], || demo::figure(demo, provided, &ids.id)).to_string();
         // The demo's own caption is the last one, after any in its preview.
         if let Some((caption, at)) = fence.caption.zip(figure.rfind("<figcaption>")) {
             let number = captions::number(&self.sheet.document.captions[caption], true);

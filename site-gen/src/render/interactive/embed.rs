@@ -5,7 +5,6 @@ use std::path::Path;
 use demos::pack::provider::{OptionManifest, OptionValues, Request, Titled};
 use serde_json::{Value, json};
 
-use super::demo_styles;
 use crate::base::catalog::Demo;
 use crate::base::web::asset_manifest::is_demo_style;
 use crate::demos::LiveDemos;
@@ -146,7 +145,6 @@ pub(crate) fn export(live: &LiveDemos, mut theme: Theme) -> Result<Output, Vec<D
     output.files.extend(modules.map(|(name, bytes)| (format!("assets/{name}"), bytes.clone().into())));
 
     let (site, mut config) = (Site::default(), Config::default());
-    demo_styles::add_frozen(&site, &live.demos, &theme.statics, &mut urls, &mut output);
     // Its neutral colors and sans-serif text suit most hosts.
     config.frame.layout = PageLayout::Reference;
     let language = config.language.as_str();

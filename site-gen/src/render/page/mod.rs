@@ -253,7 +253,6 @@ impl RenderContext<'_> {
         fence.settings.scenario = scenario.map(str::to_owned);
         let make = || demo::figure(&fence, demo, demo.id());
         let figure = self.cache.block(&["demo alone", &demo.key(), scenario.unwrap_or_default()], make);
-        let figure = super::interactive::demo_styles::linked_figure(&figure, self.assets, url);
         context.insert_value("figure", Value::safe_string(&figure));
         context
     }

@@ -8,7 +8,6 @@ use super::{LinkTo, RenderContext, Translation};
 use crate::Diagnostic;
 use crate::base::locale::language;
 use crate::base::locale::words::say;
-use crate::render::interactive::demo_styles::linked_thumbnail;
 use crate::render::interactive::playground::{self, Playground, UsedDemo};
 use crate::render::machine_readable::site_files;
 use crate::render::theme::templates::Templates;
@@ -43,7 +42,7 @@ impl RenderContext<'_> {
                 title: &info.title,
                 summary: first_sentence(&info.summary),
                 url: relative_url(&page.url, &playground.demo_url(demo)),
-                picture: linked_thumbnail(&picture, self.assets, &page.url),
+                picture: picture.to_string(),
                 lessons: lessons(&page.url, demo),
             }
         });

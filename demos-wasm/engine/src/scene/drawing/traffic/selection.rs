@@ -79,7 +79,7 @@ impl Drawing {
         }
 
         let mut messages = self.messages.clone();
-        if !context.log.is_guided && !self.is_stacked {
+        if !context.log.is_guided {
             messages.extend(self.undescribed_messages(context));
         }
 
