@@ -16,7 +16,7 @@ use demos::run::DemoRun;
 use demos::scene::Arrangement;
 use demos::sim::Weight;
 use demos::view::Html;
-use demos::view::ring::Overlay;
+use demos::view::Overlay;
 
 const USAGE: &str = "usage: frames [MODE] DEMO [SCENARIO] [NAME=VALUE…]
 

@@ -4,7 +4,6 @@
 //! It re-exports the engine, so `demos::sim` and `demos_engine::sim` are the same module.
 
 pub mod demos;
-mod deprecated;
 
 #[doc(hidden)]
 pub mod parts {
@@ -13,13 +12,10 @@ pub mod parts {
 
 pub use demos_editors::jepsen;
 pub use demos_engine::*;
-#[expect(deprecated, reason = "the names of the first release")]
-pub use deprecated::{check, explore, sheet, shell, sim, stage, view};
 
 /// The [`Demo`](figure::Demo) trait and its supporting types, with the registry of the book's demos.
 pub mod figure {
     pub use demos_engine::figure::*;
 
     pub use crate::demos::{REGISTRY, find, find_run};
-    pub use crate::deprecated::figure::*;
 }

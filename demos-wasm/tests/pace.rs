@@ -3,7 +3,7 @@
 
 use demos::conformance::free_play::Trial;
 use demos::figure::{Figure, Settings, find_run};
-use demos::player::pace::{self, CALM, FLIGHT, GAP, HOLD, Show, is_stop, stretches};
+use demos::player::pace::{self, CALM, FLIGHT, GAP, HOLD, IntervalKind, is_stop, stretches};
 use demos::player::{Player, parse_settings};
 use demos::run::DemoRun;
 
@@ -53,12 +53,16 @@ fn the_beats_cover_the_run_without_a_gap_and_pause_at_every_stop() {
         }
         assert_eq!(beats.last().map(|beat| beat.to), Some(run.now().0 * 1_000), "{name}");
         for beat in beats.iter().filter(|beat| beat.to > beat.from) {
-            assert!(beat.lasts > 0 && (beat.show != Show::Skip || beat.lasts == GAP), "{name}: {beat:?}");
+            assert!(
+                beat.lasts > 0 && (beat.show != IntervalKind::Skip || beat.lasts == GAP),
+                "{name}: {beat:?}"
+            );
         }
         let steps = run.opening()..run.records().len();
-        let stops: Vec<Show> =
-            steps.filter(|&step| is_stop(&run.records()[step], true)).map(Show::Hold).collect();
-        let pauses: Vec<Show> = stretches.iter().filter_map(|beats| Some(beats.last()?.show)).collect();
+        let stops: Vec<IntervalKind> =
+            steps.filter(|&step| is_stop(&run.records()[step], true)).map(IntervalKind::Hold).collect();
+        let pauses: Vec<IntervalKind> =
+            stretches.iter().filter_map(|beats| Some(beats.last()?.show)).collect();
         assert_eq!(pauses, stops, "{name}");
     }
 }
@@ -77,7 +81,7 @@ fn a_message_that_is_seen_flies_long_enough_to_be_followed() {
             for beat in within {
                 covered += beat.to - beat.from;
                 duration += beat.lasts;
-                is_seen &= beat.show == Show::Flow;
+                is_seen &= beat.show == IntervalKind::Flow;
             }
             // Check only messages whose entire flight is shown, which excludes those that are skipped or were sent
             // before playback starts.
@@ -101,7 +105,8 @@ fn normal_operation_is_seen_before_anything_is_held_or_explained() {
     let mut early = Vec::new();
     for (name, run) in guided() {
         let first = &stretches(&run)[0];
-        let calm: u64 = first.iter().take_while(|beat| beat.show == Show::Flow).map(|beat| beat.lasts).sum();
+        let calm: u64 =
+            first.iter().take_while(|beat| beat.show == IntervalKind::Flow).map(|beat| beat.lasts).sum();
         if calm + 1_000 < CALM {
             early.push(format!("{name}: {calm}"));
         }
@@ -118,12 +123,12 @@ fn important_events_are_held_and_idle_stretches_are_short() {
             let mut since = 0;
             for beat in beats {
                 match beat.show {
-                    Show::Hold(step) => {
+                    IntervalKind::Hold(step) => {
                         assert!(beat.lasts == HOLD || is_stop(&run.records()[step], true), "{name}");
                         since = 0;
                     }
-                    Show::Skip => since = 0,
-                    Show::Flow => since += beat.lasts,
+                    IntervalKind::Skip => since = 0,
+                    IntervalKind::Flow => since += beat.lasts,
                 }
                 if since > IDLE_MAX {
                     idle_periods.push(format!("{name}: {since} at {} ms", beat.to / 1_000));
@@ -141,7 +146,8 @@ fn the_subject_of_the_question_begins_soon_after_the_prediction() {
     for (name, run) in guided() {
         let first: u64 = stretches(&run)[0].iter().map(|beat| beat.lasts).sum();
         if first > FIRST_MAX {
-            let holds = stretches(&run)[0].iter().filter(|beat| matches!(beat.show, Show::Hold(_))).count();
+            let holds =
+                stretches(&run)[0].iter().filter(|beat| matches!(beat.show, IntervalKind::Hold(_))).count();
             late.push(format!("{name}: {} ms, {holds} held", first / 1_000));
         }
     }

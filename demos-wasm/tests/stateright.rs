@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use demos::conformance::depth;
 use demos::demo_cluster::DemoCluster;
-use demos::demos::raft::figures::RaftElection;
+use demos::demos::raft::demo::RaftElection;
 use demos::explore::{Bounds, Exhaustive, UsedBounds};
 use demos::figure::{Demo, Value, Values};
 use demos::sim::{Action, Cluster, StepContext};

@@ -55,16 +55,13 @@ const ENGINE_LAYERS: [&str; 15] = [
 /// The engine's folders that only group modules, which the crate's root re-exports.
 const ENGINE_GROUPS: [&str; 4] = ["configuration", "properties", "running", "wording"];
 
-/// A re-export in the engine that keeps a released path working. Its module doesn't use the item.
-const RELEASED_PATH: &str = "pub use crate::scene::draw_ring as draw;";
-
 const EXERCISE_LAYERS: [&str; 4] = ["model", "simulation", "search", "report"];
 
 /// The modules that every simulation has, each as a file or a folder.
 const ROLES: [&str; 6] = ["node", "ghost", "scene", "beats", "scenarios", "tests"];
 
 /// The other entries that a simulation's folder may have.
-const SUPPORTING: [&str; 5] = ["mod", "demo", "options", "requests", "released"];
+const SUPPORTING: [&str; 4] = ["mod", "demo", "options", "requests"];
 
 struct Source {
     /// The path relative to `src/`, with forward slashes.
@@ -90,10 +87,7 @@ fn sources(package: &str) -> Vec<Source> {
         let lines = text.split("#[cfg(test)]\nmod tests {").next().unwrap().lines();
         Source {
             path: file.strip_prefix(&root).unwrap().to_str().unwrap().replace('\\', "/"),
-            code: lines
-                .filter(|line| !line.trim_start().starts_with("//") && *line != RELEASED_PATH)
-                .collect::<Vec<_>>()
-                .join("\n"),
+            code: lines.filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n"),
         }
     });
     sources.collect()

@@ -80,21 +80,5 @@ fn play_and_edit_scaffold(site: &Project) {
         assert_eq!(browser.script(&format!("return {FIGURE}.id")).await, "safe-retry-2");
         browser.script("location.hash = 'demo:safe-retry:seed=4321'").await;
         browser.until("location.hash.startsWith('#demo:safe-retry-2:seed=4321')").await;
-
-        // A button on a node's card must send its request without selecting the node.
-        let cards = "[Card::node(ANN).button(CommandId::new(\"pay\"), \"Pay\"), Card::node(BANK)]";
-        let scene = format!("Scene::new().with(Network::new().tier({cards}))");
-        site.edit(
-            SOURCE,
-            "fn view(",
-            &format!("fn scene(&self, _: &Moment<'_, Self>) -> Scene {{ {scene} }} fn view("),
-        );
-        server.wait_for("built the pack");
-        let pay = "document.querySelector('figure[data-live=true] svg.stacked [data-do=\"request:65:pay\"]')";
-        browser.until(pay).await;
-        browser.script(&format!("{pay}.focus()")).await;
-        browser.press(" ").await;
-        browser.until(&format!("{FIGURE}.innerText.includes('Ann asks the bank')")).await;
-        browser.until("document.querySelector('.player[data-phase=free]:not(:has(.selected))')").await;
     });
 }

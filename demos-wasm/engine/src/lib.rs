@@ -18,9 +18,6 @@ pub mod prelude;
 mod properties;
 mod running;
 pub mod scene;
-#[doc(hidden)]
-#[deprecated = "renamed to `player`"]
-pub mod shell;
 pub mod sim;
 mod time;
 #[doc(hidden)]

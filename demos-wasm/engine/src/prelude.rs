@@ -12,16 +12,10 @@ pub use crate::lesson::{
     Showcase, Solution,
 };
 pub use crate::model::{Bounds, Model};
-pub use crate::scene::{
-    Align, Card, Chart, Color, Device, Diagram, Fact, Grid, GridRow, Item, Network, Scene, Sequence, Text,
-    Timeline, Tone, Track, duration,
-};
+pub use crate::scene::{Align, Chart, Color, Fact, Scene, duration};
 pub use crate::sim::{
     Action, Beat, Change, CommandId, Effects, Event, Groups, Intervention, Link, LinkFault, Links, NodeId,
     Process, Record, TimerId, World,
 };
 pub use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 pub use crate::{choices, explain, options};
-
-#[doc(hidden)]
-pub use crate::{lesson::Standing, view::node_view::Look};

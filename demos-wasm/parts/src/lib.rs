@@ -1,7 +1,6 @@
 //! Components that several of the book's demos share.
 
 pub mod client;
-mod deprecated;
 pub mod signs;
 pub mod store;
 pub mod znodes;

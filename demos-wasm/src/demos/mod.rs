@@ -25,9 +25,6 @@ pub struct Family {
 
 /// The demos of each family, in separate modules.
 pub mod members {
-    #[allow(deprecated, reason = "the families of earlier releases")]
-    pub use crate::deprecated::families::*;
-
     /// The demos of the family `consensus`.
     pub mod consensus {
         pub use demos_consensus::DEMOS;

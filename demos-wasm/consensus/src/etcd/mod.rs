@@ -16,13 +16,10 @@
 mod beats;
 mod ghost;
 pub mod node;
-mod released;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
-
-pub use released::*;
 
 use crate::beats::Step;
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
@@ -261,8 +258,6 @@ impl Demo for Etcd {
             }
         }
     }
-
-    demos_parts::forward_old_names!(asks);
 }
 
 /// Adds a node's changes to its view, as blocks labeled with their revisions.

@@ -30,10 +30,6 @@ use demos_engine::sim::{Action, Change, CommandId, Node as Place, NodeId, World}
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 use node::{Algorithm, Message, Node, Role};
 
-#[doc(hidden)]
-#[deprecated = "renamed to `GhostState`"]
-pub type Reigns = GhostState;
-
 options! {
     /// The options of the demo.
     struct Options {
@@ -191,6 +187,4 @@ impl Demo for LeaderElection {
             }
         }
     }
-
-    demos_parts::forward_old_names!(asks, SOUND);
 }

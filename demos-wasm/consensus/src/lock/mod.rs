@@ -10,13 +10,10 @@
 mod beats;
 mod ghost;
 pub mod node;
-mod released;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
-
-pub use released::*;
 
 use crate::beats::Step;
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
@@ -238,6 +235,4 @@ impl Demo for Lock {
                 .with_description(format!("the write was rejected because token {token} is stale")),
         }
     }
-
-    demos_parts::forward_old_names!(asks);
 }

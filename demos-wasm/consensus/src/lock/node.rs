@@ -122,10 +122,6 @@ pub struct Client {
     until: u64,
 }
 
-#[doc(hidden)]
-#[deprecated = "renamed to `Client`"]
-pub type Till = Client;
-
 impl Rules {
     /// Returns a phrase such as ` with token 2` for the narration. The phrase is empty if fencing is off, because
     /// tokens then have no effect.

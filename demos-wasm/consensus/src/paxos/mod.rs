@@ -10,13 +10,10 @@
 mod beats;
 mod ghost;
 pub mod node;
-mod released;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
-
-pub use released::*;
 
 use crate::beats::Step;
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
@@ -242,6 +239,4 @@ impl Demo for Paxos {
             }
         }
     }
-
-    demos_parts::forward_old_names!(asks);
 }

@@ -507,8 +507,6 @@ impl<S: Subject> Demo for RaftDemo<S> {
     fn message(message: &Message) -> MessageView {
         view::message(message)
     }
-
-    demos_parts::forward_old_names!(asks);
 }
 
 /// The terms of the log entries in figure 7 of the Raft paper. The first log belongs to the leader of term 8, and the

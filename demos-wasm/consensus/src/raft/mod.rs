@@ -75,16 +75,13 @@
 //! - Disks are never corrupted (the dissertation also excludes this).
 
 mod beats;
-pub(crate) mod demo;
+pub mod demo;
 mod ghost;
 mod node;
 mod options;
-mod released;
 mod requests;
 mod scenarios;
 mod scene;
 
 #[cfg(test)]
 mod tests;
-
-pub use released::*;

@@ -8,33 +8,33 @@ use demos_engine::check::linearizability::{Key, Value};
 use demos_engine::sim::{CommandId, NodeId, World};
 
 /// The first key, shown as `x`.
-pub const X: Key = Key(0);
+pub(crate) const X: Key = Key(0);
 /// The second key, shown as `y`.
-pub const Y: Key = Key(1);
+pub(crate) const Y: Key = Key(1);
 
 /// The request that writes to `x`, which is the default request. The value written is the request's sequence number in
 /// the run, so every write is unique. Free play's own scenario numbers only the requests that write.
-pub const WRITE: CommandId = CommandId::USUAL;
+pub(crate) const WRITE: CommandId = CommandId::USUAL;
 /// The request that reads `x`.
-pub const READ: CommandId = CommandId::new("read");
+pub(crate) const READ: CommandId = CommandId::new("read");
 /// The request that performs a compare-and-swap on `x`, expecting the value that the previous numbered request would have
 /// written.
-pub const SWAP: CommandId = CommandId::new("swap");
+pub(crate) const SWAP: CommandId = CommandId::new("swap");
 /// The request that writes to `y`.
-pub const WRITE_Y: CommandId = CommandId::new("write-y");
+pub(crate) const WRITE_Y: CommandId = CommandId::new("write-y");
 /// The request that reads `y`.
-pub const READ_Y: CommandId = CommandId::new("read-y");
+pub(crate) const READ_Y: CommandId = CommandId::new("read-y");
 /// The request that makes a server take a snapshot.
-pub const TAKE_SNAPSHOT: CommandId = CommandId::new("snapshot");
+pub(crate) const TAKE_SNAPSHOT: CommandId = CommandId::new("snapshot");
 
 /// Returns the request that asks a leader to transfer leadership to the server `to`.
-pub fn transfer(to: NodeId) -> CommandId {
+pub(crate) fn transfer(to: NodeId) -> CommandId {
     CommandId::new(&format!("hand-over-{to}"))
 }
 
 /// Returns the request that asks a leader to change the configuration, such as `add-S4`. A request such as `voters-145`
 /// replaces all voters and can name only `S1` to `S7`.
-pub fn reconfigure(change: Reconfiguration) -> CommandId {
+pub(crate) fn reconfigure(change: Reconfiguration) -> CommandId {
     let word = match change {
         Reconfiguration::Add(server) => format!("add-{server}"),
         Reconfiguration::AddLearner(server) => format!("learner-{server}"),
@@ -49,7 +49,7 @@ pub fn reconfigure(change: Reconfiguration) -> CommandId {
 }
 
 /// Converts the `number`-th request of the run to a command. Returns `None` for an unknown request.
-pub fn command(request: CommandId, number: u32) -> Option<Command> {
+pub(crate) fn command(request: CommandId, number: u32) -> Option<Command> {
     let value = Value(number);
     Some(match request {
         WRITE => Command::Operate(Operation::write(X, value)),

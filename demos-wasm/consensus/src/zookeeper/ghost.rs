@@ -52,7 +52,7 @@ pub(super) fn next_number(world: &World<Node>) -> u64 {
 }
 
 /// Returns the running clients that believe they hold the lock.
-pub fn holders(world: &World<Node>) -> Vec<NodeId> {
+pub(crate) fn holders(world: &World<Node>) -> Vec<NodeId> {
     let holds =
         |id: &NodeId| world.node(*id).process.client().is_some_and(|client| client.phase == Phase::Holds);
     world.ids().filter(|id| world.is_up(*id) && holds(id)).collect()

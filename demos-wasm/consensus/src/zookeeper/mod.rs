@@ -17,13 +17,10 @@
 mod beats;
 mod ghost;
 pub mod node;
-mod released;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
-
-pub use released::*;
 
 use crate::beats::Step;
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
@@ -238,8 +235,6 @@ impl Demo for ZooKeeper {
             }
         }
     }
-
-    demos_parts::forward_old_names!(asks);
 }
 
 /// Returns a short description of a client's status.

@@ -92,12 +92,6 @@ impl Node {
     pub fn client(&self) -> Option<&LockClient> {
         if let Self::Till(_, client) = self { Some(client) } else { None }
     }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `client`"]
-    pub fn till(&self) -> Option<&LockClient> {
-        self.client()
-    }
 }
 
 /// A single-server ZooKeeper service.
@@ -313,10 +307,6 @@ pub struct LockClient {
     /// Whether the server has been silent for [`READ_TIMEOUT`].
     pub(super) is_disconnected: bool,
 }
-
-#[doc(hidden)]
-#[deprecated = "renamed to `LockClient`"]
-pub type Till = LockClient;
 
 impl LockClient {
     /// Marks the client as disconnected. Its session may now expire at any moment, so a lock holder must stop working.

@@ -67,7 +67,7 @@ struct View<'a, 'b> {
 }
 
 pub(super) fn draw(rules: Rules, moment: &Moment<'_, ZooKeeper>) -> Scene {
-    let Some(server) = moment.world.node(SERVER).process.server() else { return Scene::new() };
+    let Some(server) = moment.world.node(SERVER).process.server() else { return moment.drawing().into() };
     let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, 0);
 
     let mut clients = Vec::new();

@@ -23,7 +23,7 @@ pub struct GhostState {
 }
 
 /// Returns the zxid of the leader's latest change.
-pub fn latest(world: &World<Node>) -> Zxid {
+pub(crate) fn latest(world: &World<Node>) -> Zxid {
     world.node(LEADER).process.server().map_or(0, super::node::Server::zxid)
 }
 

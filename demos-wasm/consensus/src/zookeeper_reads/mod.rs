@@ -15,13 +15,10 @@
 mod beats;
 mod ghost;
 pub mod node;
-mod released;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
-
-pub use released::*;
 
 use crate::beats::Step;
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
@@ -246,6 +243,4 @@ impl Demo for ZooKeeperReads {
                 .with_description("the persistent watch is registered again"),
         }
     }
-
-    demos_parts::forward_old_names!(asks);
 }

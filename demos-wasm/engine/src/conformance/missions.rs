@@ -1,7 +1,5 @@
 //! Conformance checks for missions, the challenges that a reader solves in a demo.
 
-use std::collections::BTreeSet;
-
 use super::playing::{seen, wait};
 use super::protocol::text_of;
 use super::runner::{each_mission, ensure, new_player, rejected};
@@ -11,8 +9,6 @@ use crate::explore::{CounterexampleSearch, Phase};
 use crate::figure::{Figure, Settings};
 use crate::lesson::{MissionInfo, Solution};
 use crate::player::Player;
-use crate::view::Html;
-use crate::view::ring::Overlay;
 
 const RECORD_AGAIN: &str = "help: complete the mission in the browser, and copy the `seed=…;do=…` fields of its link into \
                             `Solution::Run`. A change to the protocol can make an earlier recording invalid.";
@@ -25,36 +21,10 @@ fn open(figure: &'static dyn Figure, mission: MissionInfo) -> Result<Player, Str
     new_player(figure, settings(mission))
 }
 
-fn words(markup: &str) -> BTreeSet<&str> {
-    markup.split(|character: char| !character.is_ascii_alphabetic()).collect()
-}
-
-/// The strings, such as class names, that are added to a picture's markup when its nodes are highlighted as evidence.
-/// The list is empty if the demo draws a custom picture and ignores evidence.
-fn highlight_markers(figure: &dyn Figure, mission: MissionInfo) -> Result<Vec<String>, String> {
-    let run = figure.open(&settings(mission)).map_err(rejected)?;
-    let [plain, highlighted] = [Vec::new(), run.roster().ids().collect()].map(|evidence| {
-        let mut html = Html::new();
-        run.picture_with(
-            run.now().time().micros(),
-            None,
-            true,
-            &Overlay { evidence, ..Overlay::NONE },
-            &mut html,
-        );
-        html.into_string()
-    });
-    Ok(words(&highlighted).difference(&words(&plain)).map(|&word| word.to_owned()).collect())
-}
-
-/// Whether `picture` highlights a node as evidence. Only a custom picture, which isn't a scene, may ignore evidence.
-fn highlights_a_node(figure: &dyn Figure, mission: MissionInfo, picture: &str) -> Result<bool, String> {
-    if picture.contains("<svg class=\"demo-drawing") {
-        let mut classes = picture.split("<g class=\"node ").skip(1).filter_map(|rest| rest.split('"').next());
-        return Ok(classes.any(|list| list.split(' ').any(|class| class == "evidence")));
-    }
-    let markers = highlight_markers(figure, mission)?;
-    Ok(markers.is_empty() || markers.iter().any(|marker| words(picture).contains(marker.as_str())))
+/// Whether `picture` highlights a node as evidence.
+fn highlights_a_node(picture: &str) -> bool {
+    let mut classes = picture.split("<g class=\"node ").skip(1).filter_map(|rest| rest.split('"').next());
+    classes.any(|list| list.split(' ').any(|class| class == "evidence"))
 }
 
 /// Checks that "Show solution" completes the mission and highlights a node as evidence, or explains why the mission is
@@ -79,7 +49,7 @@ pub fn mission_solutions_complete_their_missions(demos: &[DemoEntry]) -> Outcome
         );
 
         ensure!(
-            highlights_a_node(figure, mission, player.region("picture").as_str())?,
+            highlights_a_node(player.region("picture").as_str()),
             "the picture highlights no node\nhelp: list the nodes that show the result in `evidence` of `MissionStatus::Done`."
         );
         ensure!(player.solved().is_empty(), "watching the solution counts as solving the mission");

@@ -61,20 +61,17 @@ fn check_stage(stage: &str, is_simulation: bool) -> Outcome {
     Ok(())
 }
 
-/// Checks that the static preview of each scenario draws every node once. A custom drawing may omit nodes that haven't
+/// Checks that the static preview of each scenario draws every node once. A drawing may omit nodes that haven't
 /// taken part yet.
 pub fn previews_show_every_node(demos: &[DemoEntry]) -> Outcome {
     each_scenario(demos, |figure, settings| {
         let preview = preview(DemoEntry::Run(figure), &settings, None, None, None).map_err(rejected)?;
         let nodes = figure.open(&settings).map_err(rejected)?.roster().len();
-        let mut pictures: Vec<&str> = preview.stage.split("<svg class=\"demo-drawing").skip(1).collect();
-        let min_count = if pictures.is_empty() || preview.stage.contains(" stacked\"") { nodes } else { 1 };
-        pictures.extend(pictures.is_empty().then_some(&*preview.stage));
-        for picture in pictures {
+        for picture in preview.stage.split("<svg class=\"demo-drawing").skip(1) {
             let drawn = picture.matches("class=\"node").count();
             ensure!(
-                (min_count..=nodes).contains(&drawn),
-                "the preview shows {drawn} nodes, but the world has {nodes}\nhelp: give each node one `Actor` or `Card::node` in \
+                (1..=nodes).contains(&drawn),
+                "the preview shows {drawn} nodes, but the world has {nodes}\nhelp: give each node one `Actor` in \
                  `Demo::scene`."
             );
         }

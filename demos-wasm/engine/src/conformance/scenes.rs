@@ -37,15 +37,14 @@ fn labels_fit(run: &DemoRun) -> Outcome {
     let problems = run.scene_problems(run.now().time().micros());
     ensure!(
         problems.is_empty(),
-        "at step {}: {}\nhelp: shorten the text or move it. In a scene of panels, about 58 characters fit across, and 16 in each of \
-         three cards.",
+        "at step {}: {}\nhelp: shorten the text or move it.",
         run.position(),
         problems.join("; ")
     );
     Ok(())
 }
 
-/// Checks that each node appears exactly once in the picture as a selectable element. A custom drawing may omit nodes
+/// Checks that each node appears exactly once in the picture as a selectable element. A drawing may omit nodes
 /// that haven't taken part yet, but a single node isn't enough once messages have been sent.
 pub fn every_node_can_be_selected(demos: &[DemoEntry]) -> Outcome {
     each_run(demos, |run, _| {
@@ -53,14 +52,11 @@ pub fn every_node_can_be_selected(demos: &[DemoEntry]) -> Outcome {
         let drawn = picture.matches("data-do=\"select:").count();
         for node in run.roster().ids() {
             let count = picture.matches(&format!("data-do=\"select:{}\"", node.code())).count();
-            let is_omitted = count == 0
-                && !picture.contains(" stacked\"")
-                && picture.contains("demo-drawing")
-                && drawn >= if run.flights().is_empty() { 1 } else { 2 };
+            let is_omitted = count == 0 && drawn >= if run.flights().is_empty() { 1 } else { 2 };
             ensure!(
                 count == 1 || is_omitted,
                 "{node} appears {count} times in the picture\nhelp: readers inject faults by selecting a node, so give each node one \
-                 `Actor` or `Card::node` in `Demo::scene`."
+                 `Actor` in `Demo::scene`."
             );
         }
         Ok(())

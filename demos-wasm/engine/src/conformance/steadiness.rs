@@ -109,9 +109,7 @@ struct Places {
 impl Places {
     fn update(&mut self, player: &Player, arrangement: Arrangement) -> Outcome {
         let run = player.run();
-        let Some(layout) = run.layout(SimTime::from_micros(player.cursor()), arrangement) else {
-            return Ok(());
-        };
+        let layout = run.layout(SimTime::from_micros(player.cursor()), arrangement);
         let actors: Vec<_> =
             run.roster().ids().filter(|id| layout.anchors.iter().any(|(node, _)| node == id)).collect();
         if actors != self.actors {

@@ -96,7 +96,7 @@ pub fn clients_can_send_again_after_repairs(demos: &[DemoEntry]) -> Outcome {
             let mut trial = Trial::new(figure, "", seed)?;
             let run = trial.player.run();
             let layout = run.layout(SimTime::from_micros(trial.player.cursor()), Arrangement::Wide);
-            if !run.has_own_scene() || !layout.is_some_and(|layout| layout.has_buttons) {
+            if !run.has_own_scene() || !layout.has_buttons {
                 return Ok(());
             }
 

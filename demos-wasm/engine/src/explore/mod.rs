@@ -39,9 +39,6 @@ pub use counterexample::{Counterexample, CounterexampleSearch, Phase, Progress};
 pub use exhaustive::Exhaustive;
 #[cfg(feature = "exhaustive")]
 pub use limitation::Limitation;
-#[doc(hidden)]
-#[expect(deprecated, reason = "a released name")]
-pub use random::{Find, Hunt};
 pub use random::{Finding, RandomSearch};
 #[doc(hidden)]
 pub use reducer::{Reducer, Removal};

@@ -679,11 +679,3 @@ impl FaultInjector {
         }
     }
 }
-
-#[doc(hidden)]
-#[deprecated = "renamed to `RandomSearch`"]
-pub type Hunt = RandomSearch;
-
-#[doc(hidden)]
-#[deprecated = "renamed to `Finding`"]
-pub type Find = Finding;

@@ -4,13 +4,12 @@ use super::Demo;
 use crate::names::Names;
 use crate::scene::EventLog;
 use crate::scene::drawing::{Drawing, Part, Transit};
-use crate::sim::{CommandId, NodeId, Process, Tick, TimerId, World};
+use crate::sim::{CommandId, NodeId, Process, Tick, World};
 use crate::view::node_view::{NodeStyle, NodeView};
 use crate::view::nodes::{self, Shown};
-use crate::view::ring::{self, MovingMessage, NodeMark};
 use crate::view::{Html, RenderContext};
 
-/// The input for rendering one instant: the state after the last step, and the time elapsed since then.
+/// The input for writing a demo's [panel](Demo::panel): the state after the last step.
 pub struct Frame<'a, D: Demo> {
     /// The demo with its options.
     pub demo: &'a D,
@@ -23,91 +22,10 @@ pub struct Frame<'a, D: Demo> {
 }
 
 impl<D: Demo> Frame<'_, D> {
-    /// The messages in flight at their current positions, styled by [`Demo::mark`].
-    pub fn moving_messages(&self) -> Vec<MovingMessage> {
-        let mut couriers = Vec::new();
-        for flight in self.world.flights() {
-            if let Some(journey) = self.looking.scheduler.journey(flight.id) {
-                couriers.push(MovingMessage {
-                    id: flight.id.0,
-                    from: flight.from,
-                    to: flight.to,
-                    progress: progress(self.looking.cursor, journey),
-                    mark: D::mark(&flight.message).named(Names(D::NAMES)),
-                });
-            }
-        }
-        couriers
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `moving_messages`"]
-    pub fn couriers(&self) -> Vec<MovingMessage> {
-        self.moving_messages()
-    }
-
-    /// Draws the cluster as a ring, for a custom [`Demo::picture`] to build on.
-    pub fn ring(&self, html: &mut Html) {
-        let marks: Vec<NodeMark> = self.world.ids().map(|id| self.node_mark(id)).collect();
-        ring::draw(html, &marks, &self.moving_messages(), &self.looking, &self.demo.describe(self.world));
-    }
-
     /// Renders a card for each node that holds data. This is the default content of a demo's panel.
     pub fn cards(&self, html: &mut Html) {
         nodes::cards(&shown(self.demo, self.world), D::CONTENTS_HEADING, &self.looking, html);
     }
-
-    /// Computes a node's style, caption and timer for the ring picture.
-    fn node_mark(&self, id: NodeId) -> NodeMark {
-        if self.demo.hidden(self.world) == Some(id) {
-            return NodeMark::hidden(id);
-        }
-        let node = self.world.node(id);
-        let has_acted = self.looking.acted == Some(id);
-        let view = if has_acted { D::view_after_step(self.ghost, node) } else { D::view(node) };
-        let first_timer = node.timers().next().filter(|timer| timer.0 < D::TIMERS_SHOWN);
-        let timer = first_timer.and_then(|timer| self.timer_remaining(id, timer));
-        let view = view.named(Names(D::NAMES));
-        ring_mark(Shown { id, is_up: node.up, view }, self.trouble(id), timer, node.has_unsynced_writes())
-    }
-
-    /// The fraction of a node's first timer that remains, in thousandths, or `None` if it isn't armed.
-    pub fn countdown(&self, node: NodeId) -> Option<u64> {
-        self.timer_remaining(node, TimerId(0))
-    }
-
-    fn timer_remaining(&self, node: NodeId, timer: TimerId) -> Option<u64> {
-        let times = self.looking.scheduler.countdown(node, timer)?;
-        Some(1_000 - progress(self.looking.cursor, times))
-    }
-
-    /// The CSS class and label for a crashed or paused node, regardless of protocol. `None` if the node is running
-    /// normally.
-    pub fn trouble(&self, node: NodeId) -> Option<(&'static str, &'static str)> {
-        if !self.world.is_up(node) {
-            Some(if node.is_client() { ("client crashed", "crashed") } else { ("crashed", "crashed") })
-        } else if self.looking.scheduler.is_paused(node) {
-            Some(("paused", "paused"))
-        } else {
-            None
-        }
-    }
-}
-
-/// The part of [`Frame::node_mark`] that all demos share.
-fn ring_mark(
-    node: Shown,
-    trouble: Option<(&'static str, &str)>,
-    timer: Option<u64>,
-    unsynced: bool,
-) -> NodeMark {
-    let Shown { id, is_up, view } = node;
-    let words = format!("{id}, {}", view.phrase(is_up));
-    let (class, caption) =
-        trouble.unwrap_or((view.look.class(), view.caption(ring::caption_letters_max(id))));
-    let caption = caption.to_owned();
-    let inside = if id.is_client() { String::new() } else { view.inside };
-    NodeMark { id, class, inside, caption, timer, unsynced, log: view.log, words }
 }
 
 /// The input for computing a scene: the state at one instant, and the history before it.

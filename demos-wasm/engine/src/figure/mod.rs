@@ -72,8 +72,7 @@ pub trait Demo: Sized + Clone + 'static {
     const LABELS: &'static [OptionLabel] = &[];
     /// The option values under which the invariants are expected to hold, as name–value pairs written as in a share
     /// link. Rules need not be listed.
-    #[expect(deprecated, reason = "a demo may implement either name")]
-    const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = Self::SOUND;
+    const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[];
     /// Display names, such as `(NodeId(0), "payment")`, made of letters, digits, and spaces. Keep writing `S1` or `{id}`
     /// in text; the engine substitutes the name. Other nodes are displayed as `S1`, `C1`, and so on.
     const NAMES: &'static [(NodeId, &'static str)] = &[];
@@ -100,8 +99,7 @@ pub trait Demo: Sized + Clone + 'static {
     /// Whether messages in flight are shown as cards that the reader can reorder, hold, deliver, duplicate, and drop.
     const CARDS: bool = false;
     /// The heading above the cards that show each node's stored data.
-    #[expect(deprecated, reason = "a demo may implement either name")]
-    const CONTENTS_HEADING: &'static str = Self::HOLDINGS;
+    const CONTENTS_HEADING: &'static str = "Node contents";
     /// The number of timers per node, starting with the first, that can show a countdown in the picture. The default
     /// allows all of them.
     const TIMERS_SHOWN: u8 = u8::MAX;
@@ -128,9 +126,9 @@ pub trait Demo: Sized + Clone + 'static {
         Links::mesh(self.world().roster(), &Link::new(10..=30))
     }
     /// The requests that a node accepts now, each with a button label. List the most common one first. By default, there are none.
-    #[expect(deprecated, reason = "a demo may implement either name")]
     fn requests(&self, world: &World<Self::Process>, node: NodeId) -> Vec<(CommandId, String)> {
-        self.asks(world, node)
+        let _ = (world, node);
+        Vec::new()
     }
     /// Whether a request counts toward the `number` of [`Demo::command`] in the scenario of [`Demo::free_play`]. Exclude
     /// those that ignore the number, such as reads, so that readers don't take a gap for lost data.
@@ -157,14 +155,14 @@ pub trait Demo: Sized + Clone + 'static {
     /// The box is a `textarea` in [`Demo::panel`] or [in a drawing](crate::scene::drawing::Token::with_element),
     /// with the command `type:1` for `S1`. Its `data-dots` attribute identifies
     /// each UTF-16 code unit, so that the page can preserve the caret when the text changes.
-    #[expect(deprecated, reason = "a demo may implement either name")]
     fn on_text_input(
         &self,
         world: &World<Self::Process>,
         node: NodeId,
         typing: Typing<'_>,
     ) -> (Vec<CommandId>, &'static str) {
-        self.typed(world, node, typing)
+        let _ = (world, node, typing);
+        (Vec::new(), "")
     }
 
     /// Explains why [`Demo::requests`] omits a request. Readers see this sentence when they select its disabled button.
@@ -299,8 +297,6 @@ pub trait Demo: Sized + Clone + 'static {
     ///
     /// By default, the nodes are drawn in [rows](Demo::rows) with their fields and requests, according to [`Demo::view`]
     /// and [`Demo::message`]. More than six servers without rows are drawn as [peers](crate::scene::drawing::Drawing::peers).
-    /// If the scene is empty, or the demo implements only [`Demo::picture`], the engine uses [`Demo::picture`] and
-    /// [`Demo::describe`] instead.
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
         default_scene::scene(self, moment)
     }
@@ -322,13 +318,7 @@ pub trait Demo: Sized + Clone + 'static {
     ) -> Vec<Fact> {
         default_scene::facts::<Self>(world, change)
     }
-    /// Draws the picture of a demo that has no [scene](Demo::scene), as an `svg` element.
-    fn picture(&self, frame: &Frame<'_, Self>, html: &mut Html) {
-        if !frame.is_probe() {
-            frame.ring(html);
-        }
-    }
-    /// A short text alternative for the picture.
+    /// A short text alternative for the default scene.
     fn describe(&self, world: &World<Self::Process>) -> String {
         nodes::describe(world, &shown(self, world))
     }
@@ -341,60 +331,17 @@ pub trait Demo: Sized + Clone + 'static {
         Self::message(message).mark
     }
     /// Describes a message's fields in words.
-    #[expect(deprecated, reason = "a demo may implement either name")]
     fn describe_message(message: &<Self::Process as Process>::Message) -> String {
-        Self::tell(message)
+        Self::message(message).words
     }
     /// Writes custom HTML between the picture and the buttons, such as text boxes or a proof. The panel is updated
     /// after every step, not every frame. Its buttons send player commands: `write:1:add-milk` sends the request
     /// `add-milk` to `S1`.
-    #[expect(deprecated, reason = "a demo may implement either name")]
     fn panel(&self, frame: &Frame<'_, Self>, html: &mut Html) {
-        self.bench(frame, html);
+        frame.cards(html);
     }
     /// Writes the state of all nodes, one row per node; see [`table`](crate::view::table).
     fn state(&self, world: &World<Self::Process>, html: &mut Html) {
         nodes::table(&shown(self, world), Self::STATE, html);
     }
-
-    // Deprecated aliases. The engine calls only the current methods, whose default implementations call these aliases.
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `requests`"]
-    fn asks(&self, world: &World<Self::Process>, node: NodeId) -> Vec<(CommandId, String)> {
-        let _ = (world, node);
-        Vec::new()
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `on_text_input`"]
-    fn typed(
-        &self,
-        world: &World<Self::Process>,
-        node: NodeId,
-        typing: Typing<'_>,
-    ) -> (Vec<CommandId>, &'static str) {
-        let _ = (world, node, typing);
-        (Vec::new(), "")
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `panel`"]
-    fn bench(&self, frame: &Frame<'_, Self>, html: &mut Html) {
-        frame.cards(html);
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `describe_message`"]
-    fn tell(message: &<Self::Process as Process>::Message) -> String {
-        Self::message(message).words
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `SAFE_OPTIONS`"]
-    const SOUND: &'static [(&'static str, &'static str)] = &[];
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `CONTENTS_HEADING`"]
-    const HOLDINGS: &'static str = "Node contents";
 }

@@ -316,7 +316,3 @@ impl<P: Process, W> Scenario<P, W> {
         }
     }
 }
-
-// An alias for compatibility. It is a re-export because a deprecated type alias would break `use Standing::*`.
-#[doc(hidden)]
-pub use MissionStatus as Standing;

@@ -305,11 +305,7 @@ impl Player {
             // A device synchronizes as soon as it is online, but a server's timers may start an election. A scene with
             // switches is assumed to show devices.
             let layout = self.run.layout(self.shown_time(), Arrangement::Wide);
-            return if layout.is_some_and(|layout| layout.has_switches) {
-                self.rejoin(id)
-            } else {
-                self.reconnect(id)
-            };
+            return if layout.has_switches { self.rejoin(id) } else { self.reconnect(id) };
         }
 
         self.mark_offline(id);

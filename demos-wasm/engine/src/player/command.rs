@@ -65,8 +65,6 @@ commands! {
     /// Changes the position in the run or the playback speed.
     Transport {
         "play" => PlayOrPause,
-        /// An earlier name of `play`, which programs may still send.
-        "continue" => Continue,
         /// Stops the clock until the next action, as while an input method composes a character.
         "wait" => Suspend,
         /// Stops the clock while the value is `true`, because the reader is pressing on the picture.

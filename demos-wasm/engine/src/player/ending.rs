@@ -32,7 +32,7 @@ impl Player {
 
     /// Moves between the outcome and the conclusion. Returns `false` if the command should move the run instead.
     pub(super) fn step_in_ending(&mut self, transport: Transport) -> bool {
-        use Transport::{Back, Continue, Next, PlayOrPause, Previous};
+        use Transport::{Back, Next, PlayOrPause, Previous};
 
         let ending = self.ending();
         if self.playback.is_playing() {
@@ -41,7 +41,7 @@ impl Player {
 
         // Moving forward from the outcome shows the conclusion, and moving back from there shows the outcome again.
         self.input.has_read_outcome = match (ending, transport) {
-            (Ending::Outcome, PlayOrPause | Continue | Next) => true,
+            (Ending::Outcome, PlayOrPause | Next) => true,
             (Ending::Conclusion, Back | Previous) => false,
             _ => return false,
         };

@@ -10,11 +10,7 @@ pub(crate) fn layout_attribute(region: &str, html: &str) -> Option<(&'static str
         classes.map(|(classes, _)| classes.contains(class))
     };
     match region {
-        "picture" => match has_class("<svg class=\"demo-drawing", "stacked") {
-            Some(false) => Some(("data-scene", "wide")),
-            // A scene without a drawing also gets the layout of `side-panel.css`, with the panel beside it.
-            _ => Some(("data-scene", "stacked")),
-        },
+        "picture" => Some(("data-scene", "wide")),
         "compare" => match has_class("<section class=\"other", "shown") {
             None => Some(("data-compare", "off")),
             Some(false) => Some(("data-compare", "first")),

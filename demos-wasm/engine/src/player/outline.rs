@@ -169,18 +169,14 @@ impl Outline {
         // Lay out the scene as in free play, because it has its buttons only while it shows controls.
         run.view.shows_controls = true;
         let layout = run.layout(run.now().time(), Arrangement::Wide);
-        let selection_hint = layout.as_ref().and_then(|layout| layout.selection_hint);
-        let (has_buttons, has_text_boxes, has_drag_areas) = layout
-            .map(|layout| (layout.has_buttons, layout.has_text_boxes, !layout.drag_areas.is_empty()))
-            .unwrap_or_default();
 
         Some(Self {
             pauses,
             requests: main_requests(&offers, &needed, declared, room),
-            has_buttons,
-            has_text_boxes,
-            has_drag_areas,
-            selection_hint,
+            has_buttons: layout.has_buttons,
+            has_text_boxes: layout.has_text_boxes,
+            has_drag_areas: !layout.drag_areas.is_empty(),
+            selection_hint: layout.selection_hint,
         })
     }
 }

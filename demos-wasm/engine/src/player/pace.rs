@@ -66,17 +66,6 @@ pub struct PlaybackInterval {
     pub lasts: u64,
 }
 
-#[doc(hidden)]
-pub use IntervalKind as Show;
-
-#[doc(hidden)]
-#[deprecated = "renamed to `PlaybackInterval`"]
-pub type Beat = PlaybackInterval;
-
-#[doc(hidden)]
-#[deprecated = "renamed to `PlanInput`"]
-pub type Score<'a> = PlanInput<'a>;
-
 impl PlaybackInterval {
     fn new(show: IntervalKind, position: usize, start: SimTime, end: SimTime, duration: RealTime) -> Self {
         Self { show, position, from: start.micros(), to: end.micros(), lasts: duration.micros() }

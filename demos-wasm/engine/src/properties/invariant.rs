@@ -53,12 +53,6 @@ pub(crate) fn violation_sentence(noun: &str, name: &str, how: Option<&str>) -> S
     format!("The {noun} “{name}” is violated.{how}")
 }
 
-#[doc(hidden)]
-#[deprecated = "renamed to `violation_message`"]
-pub fn broken_promise(name: &str, how: Option<&str>) -> String {
-    violation_message(name, how)
-}
-
 /// Lowercases the first letter of an invariant's name, for use in the middle of a sentence. A name with several
 /// capitals is left unchanged.
 pub(crate) fn in_sentence(name: &str) -> String {

@@ -52,12 +52,4 @@ impl Bounds {
     pub const fn with_requests(self, requests: u8) -> Self {
         Self { asks: requests, ..self }
     }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `UNLIMITED`"]
-    pub const FREE: u8 = Self::UNLIMITED;
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `SMALL`"]
-    pub const FEW: Self = Self::SMALL;
 }

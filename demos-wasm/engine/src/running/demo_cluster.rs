@@ -477,10 +477,6 @@ impl<D: Demo> ClusterView for DemoCluster<D> {
         self.world.flight(message).map(|flight| self.in_words(D::describe_message(&flight.message)))
     }
 
-    fn picture(&self, looking: RenderContext<'_>, html: &mut Html) {
-        self.demo.picture(&self.frame(looking), html);
-    }
-
     fn scene(&self, log: EventLog<'_>) -> Scene {
         self.demo.scene(&Moment { world: &self.world, ghost: &self.ghost, log })
     }

@@ -9,14 +9,14 @@ use crate::invariant::{InvariantInfo, violation_sentence};
 use crate::lesson::{Choice, Judgement, MissionInfo, MissionStatus, QuestionInfo, ScenarioText, Showcase};
 use crate::liveness::LivenessStatus;
 use crate::names::Names;
-use crate::scene::{Arrangement, DrawContext, EventLog, Layout, Nodes, Scene};
+use crate::scene::{Arrangement, Cut, DrawContext, EventLog, Layout, Nodes, Scene};
 use crate::settings::Values;
 use crate::sim::cluster::{Cluster, Progress};
 use crate::sim::history::{Record, Violation};
 use crate::sim::{CommandId, Directive, Fingerprint, History, Intervention, Links, MessageId, NodeId};
 use crate::time::SimTime;
+use crate::view::Overlay;
 use crate::view::geometry::Point;
-use crate::view::ring::{self, Cut, Overlay};
 use crate::view::{Html, RenderContext};
 
 static NO_OVERLAY: Overlay = Overlay::NONE;
@@ -94,18 +94,14 @@ pub trait ClusterView: Cluster {
     }
     /// Describes a message in flight.
     fn tell(&self, message: MessageId) -> Option<String>;
-    /// Draws the picture for one instant.
-    fn picture(&self, context: RenderContext<'_>, html: &mut Html);
     /// Writes the demo's interactive panel, which accompanies the picture.
     fn bench(&self, context: RenderContext<'_>, html: &mut Html);
     /// A short text description of the picture.
     fn describe(&self) -> String;
     /// Writes the state of all nodes.
     fn state(&self, html: &mut Html);
-    /// The demo's scene; empty if it draws a [picture](ClusterView::picture) instead.
-    fn scene(&self, _log: EventLog<'_>) -> Scene {
-        Scene::new()
-    }
+    /// The demo's scene.
+    fn scene(&self, log: EventLog<'_>) -> Scene;
     /// The demo's showcase; `None` if it has none of its own.
     fn showcase(&self, _log: EventLog<'_>) -> Option<Showcase> {
         None
@@ -261,12 +257,6 @@ impl DemoRun {
         self.cluster().typed(node, typing)
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `on_text_input`"]
-    pub fn typed(&self, node: NodeId, typing: Typing<'_>) -> (Vec<CommandId>, &'static str) {
-        self.on_text_input(node, typing)
-    }
-
     /// Describes a message in flight; `None` once it has been delivered or lost.
     pub fn message(&self, message: MessageId) -> Option<String> {
         let (from, to) = self.cluster().flight(message)?;
@@ -304,12 +294,12 @@ impl DemoRun {
         self.cluster().cues() > 0 && self.mission().is_none() && !has_acted
     }
 
-    /// The demo's scene and the context in which it is drawn; `None` if the demo has no scene.
+    /// The demo's scene and the context in which it is drawn.
     fn scene_with_context<'a>(
         &'a self,
         view: RenderContext<'a>,
         arrangement: Arrangement,
-    ) -> Option<(Scene, DrawContext<'a>)> {
+    ) -> (Scene, DrawContext<'a>) {
         let (facts, interventions) = self.logged();
         let sent = self.flights().partition_point(|flight| flight.sent_by < self.position());
         let (records, flights) = (self.past(), &self.flights()[..sent]);
@@ -331,26 +321,21 @@ impl DemoRun {
         let cluster = self.cluster();
         let showcase = self.is_showcase.then(|| cluster.showcase(log)).flatten();
         let scene = showcase.map_or_else(|| cluster.scene(log), |showcase| showcase.scene);
-        (!scene.is_empty())
-            .then(|| (scene, DrawContext { log, view, hidden: cluster.hidden(), awaits_node: false }))
+        (scene, DrawContext { log, view, hidden: cluster.hidden(), awaits_node: false })
     }
 
-    pub(crate) fn layout(&self, time: SimTime, arrangement: Arrangement) -> Option<Layout> {
+    pub(crate) fn layout(&self, time: SimTime, arrangement: Arrangement) -> Layout {
         let view = self.context(time, None, false, &NO_OVERLAY);
-        self.scene_with_context(view, arrangement).map(|(scene, context)| scene.layout(&context, false))
+        let (scene, context) = self.scene_with_context(view, arrangement);
+        scene.layout(&context, false)
     }
 
     /// Describes the parts of the scene that are clipped or overlap at time `cursor`, in microseconds. A demo's tests
     /// should check that the list is empty.
     pub fn scene_problems(&self, cursor: u64) -> Vec<String> {
-        let view = self.context(SimTime::from_micros(cursor), None, false, &NO_OVERLAY);
         let mut problems = Vec::new();
         for arrangement in [Arrangement::Wide, Arrangement::Narrow] {
-            let Some((scene, context)) = self.scene_with_context(view, arrangement) else { break };
-            let found = scene.layout(&context, false).problems();
-            if !scene.is_drawing() {
-                return found;
-            }
+            let found = self.layout(SimTime::from_micros(cursor), arrangement).problems();
             problems.extend(found.into_iter().map(|problem| format!("{problem} ({})", arrangement.class())));
         }
         problems
@@ -359,21 +344,21 @@ impl DemoRun {
     /// The demo's showcase at the current position, if it has one.
     pub(crate) fn showcase(&self) -> Option<Showcase> {
         let view = self.context(self.now().time(), None, false, &NO_OVERLAY);
-        self.cluster().showcase(self.scene_with_context(view, Arrangement::Wide)?.1.log)
+        self.cluster().showcase(self.scene_with_context(view, Arrangement::Wide).1.log)
     }
 
-    /// Whether the demo defines the current scene, instead of using the default scene or a picture.
+    /// Whether the demo defines the current scene, instead of using the default scene.
     #[doc(hidden)]
     pub fn has_own_scene(&self) -> bool {
         let view = self.context(self.now().time(), None, false, &NO_OVERLAY);
-        self.scene_with_context(view, Arrangement::Wide).is_some_and(|(scene, _)| !scene.is_fallback)
+        !self.scene_with_context(view, Arrangement::Wide).0.is_fallback
     }
 
     /// The scene's sentence about the token that the reader has selected.
     pub(crate) fn selection_caption(&self) -> Option<String> {
         self.view.selected_token?;
         let view = self.context(self.now().time(), None, false, &NO_OVERLAY);
-        self.scene_with_context(view, Arrangement::Wide)?.0.selection_caption()
+        self.scene_with_context(view, Arrangement::Wide).0.selection_caption()
     }
 
     /// The request that a drag between two points sends, and its node, if the scene has [areas](crate::scene::drawing::Drawing::drag_area)
@@ -384,20 +369,16 @@ impl DemoRun {
         time: SimTime,
         ends: [Point; 2],
     ) -> Option<(NodeId, CommandId)> {
-        let areas = self.layout(time, arrangement)?.drag_areas;
+        let areas = self.layout(time, arrangement).drag_areas;
         let [from, to] = ends.map(|at| areas.iter().find(|it| it.area.contains(at)));
         from.zip(to).filter(|(from, to)| from.node != to.node).map(|(from, to)| (from.node, to.request))
     }
 
     /// Determines which nodes a line across the picture separates. The line's endpoints are in picture coordinates.
     pub(crate) fn cut(&self, arrangement: Arrangement, time: SimTime, ends: [Point; 2]) -> Cut {
-        match self.layout(time, arrangement) {
-            Some(Layout { anchors, .. }) => {
-                let place = |id| anchors.iter().find(|(node, _)| *node == id).map(|(_, at)| *at);
-                ring::cut_between(self.roster(), ends, &place)
-            }
-            None => ring::cut(self.roster(), ends),
-        }
+        let anchors = self.layout(time, arrangement).anchors;
+        let place = |id| anchors.iter().find(|(node, _)| *node == id).map(|(_, at)| *at);
+        Cut::along(self.roster(), ends, &place)
     }
 
     /// Draws the picture at time `cursor`, in microseconds. `live` makes it interactive.
@@ -419,27 +400,23 @@ impl DemoRun {
     ) {
         let view = self.context(SimTime::from_micros(cursor), selected, live, overlay);
         let usage = if live { Usage::Single } else { Usage::Paired };
-        if self.draw(view, Arrangement::Wide, usage, html) && !live {
+        self.draw(view, Arrangement::Wide, usage, html);
+        if !live {
             self.draw(view, Arrangement::Narrow, usage, html);
         }
     }
 
-    /// Draws the picture in one layout, wide or narrow. Returns true if the picture is a drawing, which also has the
-    /// other layout.
+    /// Draws the picture in one arrangement.
     pub(crate) fn draw(
         &self,
         view: RenderContext<'_>,
         arrangement: Arrangement,
         usage: Usage,
         html: &mut Html,
-    ) -> bool {
-        let Some((scene, context)) = self.scene_with_context(view, arrangement) else {
-            self.cluster().picture(view, html);
-            return false;
-        };
+    ) {
+        let (scene, context) = self.scene_with_context(view, arrangement);
         let context = DrawContext { awaits_node: usage == Usage::NodePicker, ..context };
         html.add(&scene.layout(&context, usage == Usage::Paired).svg);
-        scene.is_drawing()
     }
 
     /// Draws a static picture in one arrangement, as for a file or a thumbnail.
@@ -475,21 +452,11 @@ impl DemoRun {
             .bench(self.context(SimTime::from_micros(cursor), selected, live, &Overlay::NONE), html);
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `panel`"]
-    pub fn bench(&self, cursor: u64, selected: Option<NodeId>, live: bool, html: &mut Html) {
-        self.panel(cursor, selected, live, html);
-    }
-
     /// A text description of the picture.
     pub fn describe(&self) -> String {
-        match self.scene_with_context(
-            self.context(self.now().time(), None, false, &Overlay::NONE),
-            Arrangement::Wide,
-        ) {
-            Some((scene, context)) => scene.describe(&context),
-            None => self.cluster().describe(),
-        }
+        let view = self.context(self.now().time(), None, false, &NO_OVERLAY);
+        let (scene, context) = self.scene_with_context(view, Arrangement::Wide);
+        scene.describe(&context)
     }
 
     /// Writes the state of all nodes.

@@ -1,4 +1,4 @@
-//! A chart of values over time, for a drawing or as a panel.
+//! A chart of values over time.
 
 use super::text::text_width;
 use super::{Align, Color, Rect, duration, join};
@@ -12,9 +12,8 @@ const RIGHT_MARGIN: i64 = 6;
 
 /// A chart of values over simulated time, such as the number of nodes that have heard a rumor.
 ///
-/// Add it to a stack of panels with [`Scene::with`](super::Scene::with), or to a drawing with
-/// [`Drawing::chart`](super::drawing::Drawing::chart). Both axes start at 0 and extend to round numbers as the data
-/// grows.
+/// Add it to a drawing with [`Drawing::chart`](super::drawing::Drawing::chart). Both axes start at 0 and extend to
+/// round numbers as the data grows.
 #[derive(Debug, Clone)]
 pub struct Chart {
     title: String,

@@ -4,7 +4,7 @@ use super::{EventLog, join};
 use crate::names::listed;
 use crate::put;
 use crate::sim::{CommandId, MessageId, NodeId};
-use crate::view::{Html, RenderContext, ring};
+use crate::view::{Html, RenderContext};
 
 /// The maximum number of other nodes that a node's label names.
 const NAMED_MAX: usize = 4;
@@ -152,7 +152,7 @@ impl DrawContext<'_> {
         if self.hidden == Some(node) || status != NodeStatus::Running {
             return status.word().to_owned();
         }
-        let clock = ring::fault(self.log.scheduler.clock(node), self.log.scheduler.now());
+        let clock = self.log.scheduler.clock(node).fault_label(self.log.scheduler.now());
         let clock = if clock.is_empty() { clock } else { format!("clock {clock}") };
         let unsynced = if self.log.nodes.has_unsynced_writes(node) { "unsynced" } else { "" };
         join([clock, unsynced.to_owned()], ", ")

@@ -121,12 +121,6 @@ impl<'a> EventLog<'a> {
         self.records
     }
 
-    /// Whether the reader has taken control of a guided run.
-    #[deprecated = "the engine decides what each mode shows; see `focus` and `Drawing::messages`"]
-    pub fn is_free_play(&self) -> bool {
-        self.interventions.iter().any(|it| it.what == Intervention::TakeOver)
-    }
-
     /// Whether a step has been taken and is [important](Weight::Important).
     pub fn is_important(&self, step: usize) -> bool {
         self.records.get(step).is_some_and(|record| record.weight == Weight::Important)

@@ -45,6 +45,23 @@ impl Clock {
         self.signed(now) - i64::try_from(now.0).unwrap_or(i64::MAX)
     }
 
+    /// Returns a short label for the clock's rate or offset, or an empty string if the clock is correct.
+    pub(crate) fn fault_label(self, now: Tick) -> String {
+        let rate = self.rate();
+        if rate != 100 {
+            let (whole, tenths) = (rate / 100, rate % 100 / 10);
+            return if tenths == 0 { format!("×{whole}") } else { format!("×{whole}.{tenths}") };
+        }
+        let ahead = self.ahead(now);
+        if ahead > 0 {
+            format!("+{ahead} ms")
+        } else if ahead < 0 {
+            format!("−{} ms", -ahead)
+        } else {
+            String::new()
+        }
+    }
+
     fn signed(self, now: Tick) -> i64 {
         let passed = (now.0 - self.since.0) * u64::from(self.rate) / 100;
         self.shown + i64::try_from(passed).unwrap_or(i64::MAX)
@@ -98,5 +115,19 @@ mod tests {
         let mut clock = Clock::default();
         clock.set_rate(Tick(0), 50);
         assert_eq!(clock.real(150), 300);
+    }
+
+    #[test]
+    fn a_clocks_fault_is_a_rate_or_else_an_offset() {
+        let mut clock = Clock::default();
+        assert_eq!(clock.fault_label(Tick(5)), "");
+        clock.jump(300);
+        assert_eq!(clock.fault_label(Tick(5)), "+300 ms");
+        clock.jump(-330);
+        assert_eq!(clock.fault_label(Tick(5)), "−30 ms");
+        for (rate, words) in [(200, "×2"), (110, "×1.1"), (50, "×0.5")] {
+            clock.set_rate(Tick(5), rate);
+            assert_eq!(clock.fault_label(Tick(9)), words);
+        }
     }
 }

@@ -64,6 +64,3 @@ pub use process::{Effect, Effects, Event, NodeContext, NodeId, Process, Roster, 
 pub use rng::Rng;
 pub use scheduler::{Scheduler, Step, Tick};
 pub use world::{Action, Change, Disk, Envelope, MessageId, Node, StepContext, World};
-#[doc(hidden)]
-#[expect(deprecated, reason = "a released name")]
-pub use {network::Trouble, process::Surroundings, rng::Generator};

@@ -93,25 +93,11 @@ impl Link {
         self
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `with_loss`"]
-    #[must_use]
-    pub fn losing(self, percent: u8) -> Self {
-        self.with_loss(percent)
-    }
-
     /// Sets the percentage of messages that are delivered twice.
     #[must_use]
     pub fn with_duplication(mut self, percent: u8) -> Self {
         self.duplication = percent;
         self
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `with_duplication`"]
-    #[must_use]
-    pub fn doubling(self, percent: u8) -> Self {
-        self.with_duplication(percent)
     }
 
     /// Allows messages to arrive out of order.
@@ -129,12 +115,6 @@ impl Link {
     /// Whether any fault is active.
     pub fn has_fault(&self) -> bool {
         self.faults != [false; 4]
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `has_fault`"]
-    pub fn is_troubled(&self) -> bool {
-        self.has_fault()
     }
 
     /// Turns a fault on or off.
@@ -236,10 +216,6 @@ impl Links {
         self.roster.ids().all(|other| other == node || !self.get(node, other).up)
     }
 }
-
-// An alias for compatibility. It is a re-export because a deprecated type alias would break `use Trouble::*`.
-#[doc(hidden)]
-pub use LinkFault as Trouble;
 
 #[cfg(test)]
 mod tests {

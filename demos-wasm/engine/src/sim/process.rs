@@ -430,10 +430,6 @@ impl<P: Process> IntoIterator for Effects<P> {
     }
 }
 
-#[doc(hidden)]
-#[deprecated = "renamed to `NodeContext`"]
-pub type Surroundings = NodeContext;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -58,10 +58,6 @@ impl Rng {
     }
 }
 
-#[doc(hidden)]
-#[deprecated = "renamed to `Rng`"]
-pub type Generator = Rng;
-
 #[cfg(test)]
 mod tests {
     use super::*;

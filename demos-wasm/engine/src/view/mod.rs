@@ -8,14 +8,15 @@ pub mod html;
 pub mod node_cards;
 pub mod node_view;
 pub mod nodes;
+mod overlay;
 pub mod ring;
 pub mod table;
 
 pub use html::{Flag, Html};
+pub use overlay::{Overlay, Pennant};
 
 use crate::names::Names;
 use crate::sim::{NodeId, Scheduler};
-use ring::Overlay;
 
 /// The context in which a picture is drawn.
 #[derive(Debug, Clone, Copy)]

@@ -137,13 +137,6 @@ impl NodeView {
         self
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `with_description`"]
-    #[must_use]
-    pub fn meaning(self, words: impl Into<String>) -> Self {
-        self.with_description(words)
-    }
-
     /// Sets the short text inside the node's circle.
     #[must_use]
     pub fn inside(mut self, text: impl Into<String>) -> Self {
@@ -158,13 +151,6 @@ impl NodeView {
         self
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `volatile`"]
-    #[must_use]
-    pub fn knows(self, name: &'static str, value: impl Display) -> Self {
-        self.volatile(name, value)
-    }
-
     /// Adds a durable field, which the node keeps on disk.
     #[must_use]
     pub fn durable(mut self, name: &'static str, value: impl Display) -> Self {
@@ -172,25 +158,11 @@ impl NodeView {
         self
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `durable`"]
-    #[must_use]
-    pub fn stores(self, name: &'static str, value: impl Display) -> Self {
-        self.durable(name, value)
-    }
-
     /// Shows the node's log, which may be empty.
     #[must_use]
     pub fn with_log(mut self, blocks: Vec<Block>) -> Self {
         (self.log, self.has_log) = (blocks, true);
         self
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `with_log`"]
-    #[must_use]
-    pub fn logs(self, blocks: Vec<Block>) -> Self {
-        self.with_log(blocks)
     }
 
     /// Sets the table markup of the last field, for example to show which node wrote each part of it.
@@ -202,25 +174,11 @@ impl NodeView {
         self
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `with_markup`"]
-    #[must_use]
-    pub fn drawn(self, html: Html) -> Self {
-        self.with_markup(html)
-    }
-
     /// Adds a data item.
     #[must_use]
     pub fn with_item(mut self, notation: impl Into<String>, words: impl Into<String>) -> Self {
         self.items.push(Item { notation: notation.into(), words: words.into() });
         self
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `with_item`"]
-    #[must_use]
-    pub fn holds(self, notation: impl Into<String>, words: impl Into<String>) -> Self {
-        self.with_item(notation, words)
     }
 
     /// Replaces node IDs with display names in all of the view's text.
@@ -289,21 +247,9 @@ impl MessageView {
         Self::new("ask", label)
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `request`"]
-    pub fn asks(label: impl Into<String>) -> Self {
-        Self::request(label)
-    }
-
     /// Creates the view of a response that accepts a request.
     pub fn accept(label: impl Into<String>) -> Self {
         Self::new("yes", label)
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `accept`"]
-    pub fn agrees(label: impl Into<String>) -> Self {
-        Self::accept(label)
     }
 
     /// Creates the view of a response that rejects a request.
@@ -311,21 +257,9 @@ impl MessageView {
         Self::new("no", label)
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `reject`"]
-    pub fn refuses(label: impl Into<String>) -> Self {
-        Self::reject(label)
-    }
-
     /// Creates the view of a message that carries data.
     pub fn data(label: impl Into<String>) -> Self {
         Self::new("entries", label)
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `data`"]
-    pub fn carries(label: impl Into<String>) -> Self {
-        Self::data(label)
     }
 
     /// Creates the view of routine traffic, such as a heartbeat, which is drawn as a dot.
@@ -346,15 +280,4 @@ impl MessageView {
         self.words = words.into();
         self
     }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `with_description`"]
-    #[must_use]
-    pub fn meaning(self, words: impl Into<String>) -> Self {
-        self.with_description(words)
-    }
 }
-
-// An alias for compatibility. It is a re-export because a deprecated type alias would break `use Look::*`.
-#[doc(hidden)]
-pub use NodeStyle as Look;

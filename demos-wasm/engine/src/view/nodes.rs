@@ -131,12 +131,6 @@ pub fn in_flight<P: Process>(world: &World<P>) -> String {
     }
 }
 
-#[doc(hidden)]
-#[deprecated = "renamed to `in_flight`"]
-pub fn under_way<P: Process>(world: &World<P>) -> String {
-    in_flight(world)
-}
-
 /// Draws the latest entries of a log as small blocks below its node.
 pub fn blocks(html: &mut Html, log: &[Block], (x, y): (i64, i64)) {
     const WIDTH: i64 = 11;

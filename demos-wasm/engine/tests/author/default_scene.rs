@@ -4,7 +4,7 @@ use demos_engine::conformance::free_play::{Trial, survey};
 use demos_engine::figure::{Entry, Figure};
 use demos_engine::scene::Arrangement;
 use demos_engine::view::Html;
-use demos_engine::view::ring::Overlay;
+use demos_engine::view::Overlay;
 
 use crate::chain::ChainReplication;
 use crate::fifo::MUTEX;

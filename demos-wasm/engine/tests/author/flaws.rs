@@ -58,9 +58,13 @@ fn a_rule_without_effect_is_caught() {
 }
 
 #[test]
-fn a_missing_node_is_caught() {
-    assert_fails::<{ payment::HIDES_THE_SHOP }>(checks::every_node_can_be_selected, &["S1 appears 0 times"]);
-    assert_fails::<{ payment::HIDES_THE_SHOP }>(checks::previews_show_every_node, &["the world has 2"]);
+fn a_missing_or_repeated_node_is_caught() {
+    assert_fails::<{ payment::DRAWS_NO_NODE }>(checks::every_node_can_be_selected, &["S1 appears 0 times"]);
+    assert_fails::<{ payment::DRAWS_THE_BANK_TWICE }>(
+        checks::every_node_can_be_selected,
+        &["S2 appears 2 times"],
+    );
+    assert_fails::<{ payment::DRAWS_NO_NODE }>(checks::previews_show_every_node, &["the world has 2"]);
 }
 
 #[test]
@@ -84,10 +88,9 @@ fn flawed_missions_are_caught() {
 }
 
 #[test]
-fn a_mission_without_evidence_is_caught_in_a_scene_and_on_the_ring() {
+fn a_mission_without_evidence_is_caught() {
     let check = checks::mission_solutions_complete_their_missions;
     assert_fails::<{ payment::NO_EVIDENCE }>(check, &["highlights no node"]);
-    assert_fails::<{ payment::NO_EVIDENCE_ON_THE_RING }>(check, &["highlights no node"]);
 }
 
 #[test]

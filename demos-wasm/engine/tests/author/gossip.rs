@@ -1,13 +1,13 @@
-//! Push gossip among up to 64 peers, written with as little code as the SDK allows. `VIEW` selects the presentation.
+//! Push gossip among up to 64 peers, written with as little code as the SDK allows. `SPEED` selects the pace.
 
 use demos_engine::prelude::*;
 use demos_engine::scene::drawing::{Actor, Icon, Token};
 use demos_engine::sim;
 
-/// The value of `VIEW` that draws the peers next to a chart.
-pub(crate) const DRAWING: u8 = 0;
-/// The value of `VIEW` that shows only a chart panel and plays at the normal pace.
-pub(crate) const CHART_PANEL: u8 = 1;
+/// The value of `SPEED` that plays faster than normal.
+pub(crate) const QUICK: u8 = 0;
+/// The value of `SPEED` that plays at the normal pace.
+pub(crate) const NORMAL: u8 = 1;
 
 const START: CommandId = CommandId::new("start");
 
@@ -68,7 +68,7 @@ options! {
 }
 
 #[derive(Clone)]
-pub(crate) struct Gossip<const VIEW: u8>(Options);
+pub(crate) struct Gossip<const SPEED: u8>(Options);
 
 pub(crate) fn informed(world: &World<Peer>) -> u64 {
     world.ids().filter(|&id| world.is_up(id) && world.node(id).process.is_informed).count() as u64
@@ -101,15 +101,15 @@ const MISSIONS: &[Mission<Peer, ()>] = &[Mission {
     solution: Solution::Run("seed=0;do=25.0.c1"),
 }];
 
-impl<const VIEW: u8> Demo for Gossip<VIEW> {
+impl<const SPEED: u8> Demo for Gossip<SPEED> {
     type Process = Peer;
     type GhostState = ();
 
     const INFO: Info = Info { id: "gossip", title: "Gossip", summary: "Watch a rumor spread.", source: "" };
     const VERSION: u32 = 1;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
-    const PACE: Pace = match VIEW {
-        CHART_PANEL => Pace::NORMAL,
+    const PACE: Pace = match SPEED {
+        NORMAL => Pace::NORMAL,
         _ => Pace::NORMAL.with_speed(300).with_hold(0).without_fast_forward(),
     };
 
@@ -146,9 +146,6 @@ impl<const VIEW: u8> Demo for Gossip<VIEW> {
             .series("", Color::Blue, moment.log.samples("informed"))
             .with_max(self.0.nodes.into())
             .with_min_duration(500);
-        if VIEW == CHART_PANEL {
-            return Scene::new().with(chart);
-        }
         let peer = |id| {
             if moment.world.node(id).process.is_informed {
                 Actor::peer(id).color(Color::Blue).filled(true).status("informed")
@@ -169,13 +166,13 @@ impl<const VIEW: u8> Demo for Gossip<VIEW> {
 
 /// The gossip demo with only the required trait items and the views that the default scene uses.
 #[derive(Clone)]
-pub(crate) struct Minimal(Gossip<DRAWING>);
+pub(crate) struct Minimal(Gossip<QUICK>);
 
 impl Demo for Minimal {
     type Process = Peer;
     type GhostState = ();
 
-    const INFO: Info = Info { id: "minimal", ..Gossip::<DRAWING>::INFO };
+    const INFO: Info = Info { id: "minimal", ..Gossip::<QUICK>::INFO };
     const VERSION: u32 = 1;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     const NAMES: &'static [(NodeId, &'static str)] = &[(NodeId(1), "regional warehouse")];

@@ -8,12 +8,12 @@ use demos_engine::prelude::*;
 use demos_engine::run::DemoRun;
 use demos_engine::scene::Arrangement;
 use demos_engine::view::Html;
-use demos_engine::view::ring::Overlay;
+use demos_engine::view::Overlay;
 
-use crate::gossip::{CHART_PANEL, DRAWING, Gossip, Minimal};
+use crate::gossip::{Gossip, Minimal, NORMAL, QUICK};
 
-const GOSSIP: &dyn Figure = &Entry::<Gossip<DRAWING>>::NEW;
-const PANEL: &dyn Figure = &Entry::<Gossip<CHART_PANEL>>::NEW;
+const GOSSIP: &dyn Figure = &Entry::<Gossip<QUICK>>::NEW;
+const SLOW_GOSSIP: &dyn Figure = &Entry::<Gossip<NORMAL>>::NEW;
 const MINIMAL: &dyn Figure = &Entry::<Minimal>::NEW;
 
 /// Returns a run in which messages are in flight and the rumor has begun to spread.
@@ -44,10 +44,7 @@ fn picture(run: &DemoRun, arrangement: Arrangement) -> String {
 
 #[test]
 fn the_default_scene_is_not_a_demos_own() {
-    assert_eq!(
-        [GOSSIP, PANEL, MINIMAL].map(|figure| running(figure, 3).has_own_scene()),
-        [true, true, false]
-    );
+    assert_eq!([GOSSIP, MINIMAL].map(|figure| running(figure, 3).has_own_scene()), [true, false]);
 }
 
 #[test]
@@ -98,21 +95,19 @@ fn every_message_in_flight_can_be_selected_in_a_grid() {
 
 #[test]
 fn a_chart_and_the_legend_agree_with_the_run() {
-    for figure in [GOSSIP, PANEL] {
-        let run = running(figure, 25);
-        let past = &run.records()[..run.position()];
-        let informed = past.iter().filter(|record| record.sentence.contains("learns")).count();
-        assert!((2..25).contains(&informed), "{informed}");
-        assert!(run.describe().contains(&format!("Informed peers: {informed} of 25")), "{}", run.describe());
-        assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0]);
-    }
+    let run = running(GOSSIP, 25);
+    let past = &run.records()[..run.position()];
+    let informed = past.iter().filter(|record| record.sentence.contains("learns")).count();
+    assert!((2..25).contains(&informed), "{informed}");
+    assert!(run.describe().contains(&format!("Informed peers: {informed} of 25")), "{}", run.describe());
+    assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0]);
     let description = running(MINIMAL, 25).describe();
     assert!(description.starts_with("25 nodes: ") && description.contains(" waiting"), "{description}");
 }
 
 #[test]
 fn the_pace_applies_to_playback_and_to_the_stated_duration() {
-    let [quick, normal] = [GOSSIP, PANEL].map(|figure| {
+    let [quick, normal] = [GOSSIP, SLOW_GOSSIP].map(|figure| {
         let stated = provider::duration(DemoEntry::Run(figure), &Request::new("gossip")).unwrap();
         let (mut player, mut tenths) = (Player::new(figure, "", Settings::default(), None).unwrap(), 0);
         for _ in 0..2 {
@@ -146,35 +141,7 @@ fn a_suggestion_is_shown_after_a_guided_run_and_after_a_mission() {
 }
 
 #[test]
-fn the_default_scene_is_a_drawing_unless_the_demo_has_its_own_picture() {
-    #[derive(Clone)]
-    struct Custom(Minimal);
-
-    impl Demo for Custom {
-        type Process = crate::gossip::Peer;
-        type GhostState = ();
-
-        const INFO: Info = Minimal::INFO;
-        const VERSION: u32 = 1;
-        const OPTIONS: &'static [OptionSpec] = Minimal::OPTIONS;
-
-        fn new(values: &Values) -> Self {
-            Self(Minimal::new(values))
-        }
-
-        fn world(&self) -> World<Self::Process> {
-            self.0.world()
-        }
-
-        fn picture(&self, frame: &demos_engine::figure::Frame<'_, Self>, html: &mut Html) {
-            frame.ring(html);
-        }
-    }
-
+fn the_default_scene_shows_the_names_of_peers() {
     let default = picture(&running(MINIMAL, 3), Arrangement::Wide);
-    assert!(default.contains("demo-drawing") && default.contains(">regional warehouse<"), "{default}");
-    assert!(
-        picture(&running(&Entry::<Custom>::NEW, 3), Arrangement::Wide)
-            .contains("demo-drawing narrow stacked")
-    );
+    assert!(default.contains(">regional warehouse<"), "{default}");
 }

@@ -16,7 +16,6 @@ mod inspection;
 mod isolation;
 mod large_cluster;
 mod page_protocol;
-mod panels;
 mod partitions;
 mod payment;
 mod relay;
@@ -32,8 +31,8 @@ mod conformance {
 }
 
 mod gossip_checks {
-    use crate::gossip::{DRAWING, Gossip, Minimal};
+    use crate::gossip::{Gossip, Minimal, QUICK};
 
-    demos_engine::export!(Gossip<DRAWING>, Minimal);
+    demos_engine::export!(Gossip<QUICK>, Minimal);
     demos_engine::conformance!(@slow #[cfg_attr(not(slow_tests), ignore = "slow")]; DEMOS);
 }

@@ -4,21 +4,21 @@
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use demos_engine::prelude::*;
+use demos_engine::scene::drawing::{Actor, Part, Silhouette, Token, parts};
 
 pub(crate) const NO_FLAW: u8 = 0;
 pub(crate) const GLOBAL_STATE: u8 = 1;
 pub(crate) const FORGETS_CHARGES: u8 = 2;
 pub(crate) const PANICS_ON_RESTART: u8 = 3;
 pub(crate) const USELESS_RULE: u8 = 4;
-pub(crate) const HIDES_THE_SHOP: u8 = 5;
+pub(crate) const DRAWS_THE_BANK_TWICE: u8 = 5;
 pub(crate) const ENDLESS_CUE: u8 = 6;
 pub(crate) const TRIVIAL_MISSION: u8 = 7;
 pub(crate) const WRONG_SOLUTION: u8 = 8;
 pub(crate) const CHARGES_EVERY_REQUEST: u8 = 9;
 pub(crate) const NO_EVIDENCE: u8 = 10;
-pub(crate) const NO_EVIDENCE_ON_THE_RING: u8 = 11;
-pub(crate) const DRAWS_NO_NODE: u8 = 12;
-pub(crate) const NO_LIVENESS: u8 = 13;
+pub(crate) const DRAWS_NO_NODE: u8 = 11;
+pub(crate) const NO_LIVENESS: u8 = 12;
 
 const SHOP: NodeId = NodeId(0);
 const BANK: NodeId = NodeId(1);
@@ -123,7 +123,7 @@ impl<const FLAW: u8> Payment<FLAW> {
         task: "Crash the bank.",
         standing: |now, _, _| {
             if !now.world.is_up(BANK) || FLAW == TRIVIAL_MISSION && charges(now.world) == 1 {
-                let has_evidence = !matches!(FLAW, NO_EVIDENCE | NO_EVIDENCE_ON_THE_RING);
+                let has_evidence = !matches!(FLAW, NO_EVIDENCE);
                 let evidence = if has_evidence { vec![BANK] } else { Vec::new() };
                 MissionStatus::Done { because: "The bank is down.".to_owned(), evidence }
             } else {
@@ -181,16 +181,19 @@ impl<const FLAW: u8> Demo for Payment<FLAW> {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        if FLAW == NO_EVIDENCE_ON_THE_RING {
-            return Scene::new();
+        let mut drawing = moment.drawing();
+        let shop = Actor::of(SHOP, Silhouette::Server);
+        let bank = Actor::of(BANK, Silhouette::Store)
+            .holding(Token::text(format!("Charges: {}", charges(moment.world))));
+        match FLAW {
+            DRAWS_NO_NODE => drawing.arrange(Part::flow(parts![Token::text("No evidence")])),
+            DRAWS_THE_BANK_TWICE => drawing.arrange(Part::flow(parts![shop, bank.clone(), bank])),
+            _ => {
+                drawing.arrange(Part::flow(parts![shop, bank]).evenly());
+                drawing.wire((SHOP, BANK));
+                drawing.messages(moment.messages(), 1, |it| moment.message_style(it));
+            }
         }
-        if FLAW == DRAWS_NO_NODE {
-            return Scene::new().with(Text::new("No evidence"));
-        }
-        let bank = Card::node(BANK).row("Charges", charges(moment.world).to_string());
-        if FLAW == HIDES_THE_SHOP {
-            return Scene::new().with(Network::new().tier([bank]));
-        }
-        Scene::new().with(Network::new().tier([Card::node(SHOP), bank]).link(SHOP, BANK))
+        drawing.into()
     }
 }

@@ -11,13 +11,10 @@
 mod beats;
 mod ghost;
 pub mod node;
-mod released;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
-
-pub use released::*;
 
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
 use demos_engine::figure::{
@@ -265,6 +262,4 @@ impl Demo for Cap {
             Message::Stored(_) => MessageView::new("ack", "stored"),
         }
     }
-
-    demos_parts::forward_old_names!(asks, SOUND);
 }

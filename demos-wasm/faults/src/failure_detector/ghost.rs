@@ -8,7 +8,7 @@ use demos_engine::figure::{Invariant, Liveness};
 use demos_engine::sim::{Action, Change, NodeId, TimerId, World};
 
 /// The timeouts that are compared, in milliseconds.
-pub const TIMEOUTS: [u64; 5] = [200, 300, 400, 500, 600];
+pub(crate) const TIMEOUTS: [u64; 5] = [200, 300, 400, 500, 600];
 
 /// The ghost state for the invariants and the guided runs.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
@@ -82,7 +82,7 @@ impl GhostState {
 
 /// Finds a running server that will never detect a peer's crash, because it has no timer for that peer and no message
 /// in flight will start one. Returns the server and the peer.
-pub fn overlooked(world: &World<Node>) -> Option<(NodeId, NodeId)> {
+pub(crate) fn overlooked(world: &World<Node>) -> Option<(NodeId, NodeId)> {
     let is_heard_of = |watcher: NodeId, dead: NodeId| {
         let mut letters = world.flights().iter().filter(|flight| flight.to == watcher);
         letters.any(|flight| flight.from == dead || flight.message == Message::Alive(dead))

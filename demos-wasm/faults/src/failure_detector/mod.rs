@@ -11,13 +11,10 @@
 mod beats;
 mod ghost;
 pub mod node;
-mod released;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
-
-pub use released::*;
 
 use demos_engine::explore::{Bounds, Model};
 use demos_engine::figure::{
@@ -204,6 +201,4 @@ impl Demo for FailureDetector {
             }
         }
     }
-
-    demos_parts::forward_old_names!(asks);
 }

@@ -130,12 +130,6 @@ impl Node {
         self.peers.get(&id)?.last_silence
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `timeout_for`"]
-    pub fn patience(&self, id: NodeId) -> u64 {
-        self.timeout_for(id)
-    }
-
     /// Returns the current timeout for a peer, in milliseconds.
     pub fn timeout_for(&self, id: NodeId) -> u64 {
         let silences = self.peers.get(&id).map(|peer| &peer.silences);

@@ -47,14 +47,14 @@ impl Hash for GhostState {
 }
 
 /// Returns each running pod with the machine that runs it.
-pub fn running(world: &World<Node>) -> Vec<(NodeId, PodName)> {
+pub(crate) fn running(world: &World<Node>) -> Vec<(NodeId, PodName)> {
     let machines = MACHINES.into_iter().filter(|id| world.is_up(*id));
     let pods = |id: NodeId| world.node(id).process.objects.on(id).into_iter().map(move |name| (id, name));
     machines.flat_map(pods).collect()
 }
 
 /// Returns a pod that is currently running on two machines, if there is one.
-pub fn pod_running_twice(world: &World<Node>) -> Option<PodName> {
+pub(crate) fn pod_running_twice(world: &World<Node>) -> Option<PodName> {
     let running = running(world);
     let is_elsewhere =
         |(id, name): &&(NodeId, PodName)| running.iter().any(|(other, same)| id != other && name == same);
@@ -62,7 +62,7 @@ pub fn pod_running_twice(world: &World<Node>) -> Option<PodName> {
 }
 
 /// Describes the violation if the controller is up to date but idle while there are too many or too few pods.
-pub fn idle_controller_violation(world: &World<Node>) -> Option<String> {
+pub(crate) fn idle_controller_violation(world: &World<Node>) -> Option<String> {
     let api = &world.node(API).process;
     let controller = &world.node(CONTROLLER).process;
     let is_up_to_date = controller.has_read && controller.objects.revision == api.objects.revision;

@@ -16,13 +16,10 @@
 mod beats;
 mod ghost;
 pub mod node;
-mod released;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
-
-pub use released::*;
 
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
 use demos_engine::figure::{
@@ -274,8 +271,6 @@ impl Demo for Kubernetes {
                 .with_description(format!("mark {machine} as NotReady")),
         }
     }
-
-    demos_parts::forward_old_names!(asks);
 }
 
 /// Joins items with commas.

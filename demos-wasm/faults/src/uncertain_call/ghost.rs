@@ -52,7 +52,7 @@ impl GhostState {
 }
 
 /// Returns the shop's state, or `None` if the `SHOP` node has another role.
-pub fn shop(world: &World<Node>) -> Option<&Shop> {
+pub(crate) fn shop(world: &World<Node>) -> Option<&Shop> {
     match &world.node(SHOP).process {
         Node::Shop(shop) => Some(shop),
         Node::Payment(_) | Node::Buyer(_) => None,
@@ -60,7 +60,7 @@ pub fn shop(world: &World<Node>) -> Option<&Shop> {
 }
 
 /// The payment service's unprocessed requests, oldest first.
-pub fn queue(world: &World<Node>) -> &[RequestId] {
+pub(crate) fn queue(world: &World<Node>) -> &[RequestId] {
     match &world.node(PAYMENT).process {
         Node::Payment(payment) => &payment.queue,
         Node::Shop(_) | Node::Buyer(_) => &[],
@@ -68,7 +68,7 @@ pub fn queue(world: &World<Node>) -> &[RequestId] {
 }
 
 /// Returns the number of lamps that each customer has paid for, according to the ledger on the payment service's disk.
-pub fn paid(world: &World<Node>) -> impl Iterator<Item = (Buyer, usize)> + '_ {
+pub(crate) fn paid(world: &World<Node>) -> impl Iterator<Item = (Buyer, usize)> + '_ {
     let ledger = match &world.node(PAYMENT).disk {
         Disk::Payment(ledger) => Some(ledger),
         Disk::Shop(_) | Disk::Buyer => None,
@@ -80,45 +80,6 @@ pub fn paid(world: &World<Node>) -> impl Iterator<Item = (Buyer, usize)> + '_ {
 pub(super) fn backlog(world: &World<Node>) -> usize {
     queue(world).len()
         + world.flights().iter().filter(|flight| matches!(flight.message, Message::Charge(_))).count()
-}
-
-/// The progress of a payment. The shop can't distinguish these states until a response arrives.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Fate {
-    RequestInFlight,
-    RequestLost,
-    RequestQueued,
-    ResponseInFlight,
-    ResponseLost,
-    ResponseReceived,
-}
-
-impl Fate {
-    pub(super) fn of(world: &World<Node>, ghost: &GhostState, buyer: Buyer) -> Self {
-        let mut in_flight = world.flights().iter().map(|flight| flight.message);
-        match paid(world).any(|(other, _)| other == buyer) {
-            true if ghost.heard_of.contains(&buyer) => Self::ResponseReceived,
-            true if in_flight.any(|message| message == Message::Paid(buyer)) => Self::ResponseInFlight,
-            true => Self::ResponseLost,
-            false if queue(world).iter().any(|id| id.buyer == buyer) => Self::RequestQueued,
-            false if in_flight.any(|message| matches!(message, Message::Charge(id) if id.buyer == buyer)) => {
-                Self::RequestInFlight
-            }
-            false => Self::RequestLost,
-        }
-    }
-}
-
-/// Describes the outcome of a payment that timed out.
-pub fn fate(world: &World<Node>, ghost: &GhostState, buyer: Buyer) -> &'static str {
-    match Fate::of(world, ghost, buyer) {
-        Fate::ResponseReceived => "paid: response too late",
-        Fate::ResponseInFlight => "paid: response in flight",
-        Fate::ResponseLost => "paid: response lost",
-        Fate::RequestQueued => "unpaid: request queued",
-        Fate::RequestInFlight => "unpaid: request in flight",
-        Fate::RequestLost => "unpaid: request lost",
-    }
 }
 
 pub(super) const INVARIANTS: [Invariant<Node, GhostState>; 2] = [

@@ -9,13 +9,10 @@
 mod beats;
 mod ghost;
 pub mod node;
-mod released;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
-
-pub use released::*;
 
 use demos_engine::explore::{Bounds, Model};
 use demos_engine::figure::{
@@ -202,8 +199,6 @@ impl Demo for UncertainCall {
             }
         }
     }
-
-    demos_parts::forward_old_names!(asks, SOUND);
 }
 
 /// Lists the customers, as in `Ann and Ben`, or gives their number if there are many.

@@ -1,6 +1,6 @@
 //! Tests of the protocol's guarantees. The tests shared by all demos are in `tests/every_demo.rs`.
 
-use super::ghost::{GhostState, fate, paid, shop};
+use super::ghost::{GhostState, paid, shop};
 use super::node::{Buyer, Message, Node, PAYMENT, Retry, Rules, SHOP, Timer};
 use crate::registered;
 use demos_engine::figure::{Settings, Value};
@@ -95,26 +95,6 @@ fn an_idempotency_key_protects_until_it_expires() {
         cluster.lose_response();
         assert_eq!(cluster.lamps_paid(), expected, "after {clock} ms");
     }
-}
-
-#[test]
-fn a_missing_response_has_five_possible_causes() {
-    let mut cluster = Cluster::new(ALL);
-    let payment_status = |cluster: &Cluster| fate(&cluster.world, &cluster.ghost, ANN);
-    let mut statuses = vec![payment_status(&cluster)];
-    cluster.deliver(|message| matches!(message, Message::Charge(_)));
-    statuses.push(payment_status(&cluster));
-    cluster.fire(Timer::Work);
-    statuses.push(payment_status(&cluster));
-    cluster.apply_to_messages(|message| matches!(message, Message::Paid(_)), Action::Lose);
-    statuses.push(payment_status(&cluster));
-    let mut cluster = Cluster::new(ALL);
-    cluster.apply_to_messages(|message| matches!(message, Message::Charge(_)), Action::Lose);
-    statuses.push(payment_status(&cluster));
-    assert_eq!(statuses.iter().filter(|fate| fate.starts_with("unpaid")).count(), 3, "{statuses:?}");
-    statuses.sort_unstable();
-    statuses.dedup();
-    assert_eq!(statuses.len(), 5, "{statuses:?}");
 }
 
 #[test]

@@ -186,6 +186,4 @@ impl Demo for VectorClocks {
             Message::Ack(_) => MessageView::new("ack", "OK").with_description("an acknowledgment"),
         }
     }
-
-    demos_parts::forward_old_names!(asks);
 }

@@ -35,7 +35,7 @@ const INSIDE_MAX: i64 = 6;
 
 /// The `crdt` demo, which runs a few replicas of one replicated object.
 #[derive(Debug, Clone)]
-pub struct Crdt {
+pub(crate) struct Crdt {
     config: Config,
     link: Link,
     /// The smallest counterexample that the disabled rules allow. It is computed when it is first shown.
@@ -344,6 +344,4 @@ impl Demo for Crdt {
             ),
         }
     }
-
-    demos_parts::forward_old_names!(asks, bench, HOLDINGS);
 }

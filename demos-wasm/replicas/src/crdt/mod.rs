@@ -49,7 +49,6 @@ pub(crate) mod demo;
 mod ghost;
 pub(crate) mod node;
 mod options;
-mod released;
 mod scenarios;
 mod scene;
 
@@ -57,11 +56,7 @@ mod scene;
 mod tests;
 
 pub use node::context::{Context, Dot};
-// An alias for compatibility. It is a re-export because a deprecated type alias would break `use Breach::*`.
-#[doc(hidden)]
-pub use node::kind::DisabledRule as Breach;
 pub use node::kind::{DisabledRule, Kind, Replication, Request, Rules, Update};
 pub use node::message::Message;
 pub use node::payload::{Element, Payload, Value};
 pub use node::{Config, Replica, Reply};
-pub use released::*;

@@ -21,7 +21,7 @@ use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 
 /// The `crdt-text` demo, in which several editors share one document.
 #[derive(Debug, Clone)]
-pub struct CrdtText {
+pub(crate) struct CrdtText {
     config: Rc<Config>,
     link: Link,
 }
@@ -232,6 +232,4 @@ impl Demo for CrdtText {
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
         scene::draw(self.config.algorithm, moment)
     }
-
-    demos_parts::forward_old_names!(asks, typed);
 }

@@ -28,7 +28,7 @@ struct Announced {
 
 /// The history of operations and deliveries that the invariants are checked against. Replicas can't read it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     announced: Vec<Announced>,
     /// For each replica, the operations that it should have applied: its own, and those that have arrived along with
     /// all their dependencies.
@@ -49,7 +49,7 @@ fn elements(replica: &Replica) -> &[Element] {
 impl GhostState {
     /// Updates the ghost state with the operation that a step broadcast or delivered. `world` is the state after the
     /// step.
-    pub fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
+    pub(crate) fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
         self.changed = false;
         self.reached.resize(world.nodes().len(), Context::default());
         self.heard.resize(world.nodes().len(), Context::default());
@@ -121,12 +121,12 @@ impl GhostState {
     }
 
     /// Returns the number of operations that all replicas have broadcast so far.
-    pub fn operations(&self) -> usize {
+    pub(crate) fn operations(&self) -> usize {
         self.announced.len()
     }
 
     /// Describes a place in a replica's text where concurrently typed words are interleaved, if there is one.
-    pub fn shuffled(&self, replica: &Replica) -> Option<String> {
+    pub(crate) fn shuffled(&self, replica: &Replica) -> Option<String> {
         find_interleaving(elements(replica), self, false)
             .or_else(|| find_interleaving(elements(replica), self, true))
     }
@@ -140,7 +140,7 @@ impl GhostState {
 
     /// Whether the operations from index `operations` onward come from several replicas, none of which had seen the
     /// others' operations.
-    pub fn worked_apart(&self, operations: usize) -> bool {
+    pub(crate) fn worked_apart(&self, operations: usize) -> bool {
         let since = self.announced.get(operations..).unwrap_or_default();
         let same_author = |one: &Announced, other: &Announced| one.dot.replica == other.dot.replica;
         let saw_only_own = |one: &Announced| {
@@ -232,7 +232,7 @@ fn find_other_replica(
 }
 
 /// The invariants of collaborative text editing, which are checked after every step.
-pub const INVARIANTS: &[Invariant<Replica, GhostState>] = &[
+pub(crate) const INVARIANTS: &[Invariant<Replica, GhostState>] = &[
     Invariant {
         info: InvariantInfo {
             name: "Convergence",

@@ -38,7 +38,6 @@ mod beats;
 pub(crate) mod demo;
 mod ghost;
 mod node;
-mod released;
 mod requests;
 pub mod scenarios;
 mod scene;
@@ -48,4 +47,3 @@ mod tests;
 
 pub use node::document::{Algorithm, Document, Edit, Element, Insertion, Side};
 pub use node::{Config, Key, LETTERS_MAX, Message, Replica, Stroke};
-pub use released::*;

@@ -17,7 +17,7 @@ const UNDO: u32 = 26;
 
 /// Encodes a keystroke. The low bits hold the key's code, and the high bits hold the position plus one, or 0 if the
 /// caret isn't moved. Consecutive keystrokes are therefore small numbers, which keeps links short.
-pub fn ask(stroke: Stroke) -> CommandId {
+pub(crate) fn ask(stroke: Stroke) -> CommandId {
     let key = match stroke.key {
         Key::Backspace => BACKSPACE,
         Key::Delete => DELETE,
@@ -32,7 +32,7 @@ pub fn ask(stroke: Stroke) -> CommandId {
 
 /// Decodes a keystroke, or returns `None` if the number isn't a key. The default request types the `number`-th letter
 /// of the alphabet.
-pub fn stroke(request: CommandId, number: u32) -> Option<Stroke> {
+pub(crate) fn stroke(request: CommandId, number: u32) -> Option<Stroke> {
     let bits = if request == CommandId::USUAL { 0 } else { request.as_str().parse::<u32>().ok()? };
     let at = (bits >> KEY_BITS).checked_sub(1).and_then(|at| usize::try_from(at).ok());
 
@@ -53,7 +53,7 @@ pub fn stroke(request: CommandId, number: u32) -> Option<Stroke> {
 /// A paste, or an edit with `is_new` set, starts a new gesture (a unit of undo), so its first keystroke has a position
 /// even if the caret is already there. Text that is pasted in place of deleted text continues the deletion's gesture.
 /// In an empty text, the first keystroke never has a position.
-pub fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) -> (Vec<CommandId>, bool) {
+pub(crate) fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) -> (Vec<CommandId>, bool) {
     let old: Vec<char> = replica.text().chars().collect();
     let new: Vec<char> = value.chars().collect();
     let (prefix, suffix) = unchanged_ends(&old, &new, caret);

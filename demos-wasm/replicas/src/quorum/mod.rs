@@ -10,13 +10,10 @@
 mod beats;
 mod ghost;
 pub mod node;
-mod released;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
-
-pub use released::*;
 
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
 use demos_engine::figure::{
@@ -261,6 +258,4 @@ impl Demo for Quorum {
             }
         }
     }
-
-    demos_parts::forward_old_names!(asks, SOUND);
 }

@@ -28,10 +28,6 @@ use demos_engine::sim::{Action, Change, CommandId, Link, Links, Node as Place, N
 use demos_engine::view::node_view::{MessageView, NodeStyle, NodeView};
 use node::{Command, Customer, Message, Node, Order, ReplicationMode, Reply, Rules, format_orders};
 
-#[doc(hidden)]
-#[deprecated = "renamed to `GhostState`"]
-pub type Told = GhostState;
-
 const ANN: NodeId = NodeId::client(0);
 const BEN: NodeId = NodeId::client(1);
 const SERVERS: u8 = 3;
@@ -214,8 +210,6 @@ impl Demo for Replication {
                 .with_description(format!("the sender’s log has {}", format_orders(orders))),
         }
     }
-
-    demos_parts::forward_old_names!(asks, SOUND);
 }
 
 /// Formats the last two orders for a label, as in `… #3 #4`.

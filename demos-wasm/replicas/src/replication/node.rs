@@ -34,10 +34,6 @@ choices! {
     }
 }
 
-// An alias for compatibility. It is a re-export because a deprecated type alias would break `use Way::*`.
-#[doc(hidden)]
-pub use ReplicationMode as Way;
-
 impl ReplicationMode {
     /// Returns whether this mode has a single leader that accepts all orders.
     pub fn has_leader(self) -> bool {
@@ -484,12 +480,6 @@ pub fn format_orders(orders: &[Order]) -> String {
         [first, second] => format!("orders {first} and {second}"),
         [rest @ .., last] => format!("orders {}, and {last}", rest.join(", ")),
     }
-}
-
-#[doc(hidden)]
-#[deprecated = "renamed to `format_orders`"]
-pub fn told(orders: &[Order]) -> String {
-    format_orders(orders)
 }
 
 impl Process for Node {

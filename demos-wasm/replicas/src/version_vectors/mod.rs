@@ -28,13 +28,10 @@
 mod beats;
 pub mod ghost;
 pub mod node;
-mod released;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
-
-pub use released::*;
 
 use demos_engine::figure::{
     Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values,
@@ -317,8 +314,6 @@ impl Demo for VersionVectors {
                 .with_description(format!("a sync message containing {all}")),
         }
     }
-
-    demos_parts::forward_old_names!(asks, SOUND, HOLDINGS);
 }
 
 impl VersionVectors {

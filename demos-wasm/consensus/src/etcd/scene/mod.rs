@@ -45,8 +45,8 @@ struct Conflict {
 }
 
 pub(super) fn draw(rules: Rules, moment: &Moment<'_, Etcd>) -> Scene {
-    let Some(server) = moment.world.node(STORE).process.server() else { return Scene::new() };
-    let Some(shop) = moment.world.node(SHOP).process.shop() else { return Scene::new() };
+    let Some(server) = moment.world.node(STORE).process.server() else { return moment.drawing().into() };
+    let Some(shop) = moment.world.node(SHOP).process.shop() else { return moment.drawing().into() };
 
     let drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(80, 0);
     let history = &moment.ghost.changes;

@@ -222,18 +222,6 @@ impl GhostState {
         &self.violations
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `violation`"]
-    pub fn breach(&self, property: Property) -> Option<Violation> {
-        self.violation(property)
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `violations`"]
-    pub fn breaches(&self) -> &[Violation] {
-        self.violations()
-    }
-
     /// Returns the keys whose linearizability is undecided because they had too many concurrent operations.
     pub fn undecided(&self) -> &[Key] {
         &self.undecided
@@ -538,7 +526,7 @@ fn can_be_disjoint(
 }
 
 /// Returns the running leader with the highest term, if any.
-pub fn acting_leader(world: &World<Member>) -> Option<NodeId> {
+pub(crate) fn acting_leader(world: &World<Member>) -> Option<NodeId> {
     servers(world)
         .filter(|server| world.is_up(server.id) && server.is_leader())
         .max_by_key(|server| server.term())

@@ -122,18 +122,6 @@ impl Configuration {
         has_majority(self.voters, agreeing) && (!self.is_joint() || has_majority(self.outgoing, agreeing))
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `all_voters`"]
-    pub fn electors(self) -> Servers {
-        self.all_voters()
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `is_quorum`"]
-    pub fn decides(self, agreeing: Servers) -> bool {
-        self.is_quorum(agreeing)
-    }
-
     /// Returns the configuration that results from a change, or `None` if the change is invalid, has no effect or
     /// leaves no voters.
     pub fn changed_by(self, change: Reconfiguration) -> Option<Self> {

@@ -28,12 +28,6 @@ impl Server {
         self.configuration_index > self.commit_index && before.all_voters().has(self.id)
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `can_campaign`"]
-    pub fn may_stand(&self) -> bool {
-        self.can_campaign()
-    }
-
     /// Resets the election timer if this server can become a candidate, and cancels it otherwise.
     pub(super) fn reset_election_timer(&self, out: &mut Out) {
         if self.can_campaign() {

@@ -95,7 +95,7 @@ impl fmt::Display for Payload {
 }
 
 /// Formats a number of entries, such as "1 entry" or "2 entries".
-pub fn count(entries: usize) -> String {
+pub(crate) fn count(entries: usize) -> String {
     if entries == 1 { "1 entry".to_owned() } else { format!("{entries} entries") }
 }
 

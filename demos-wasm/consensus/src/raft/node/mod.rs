@@ -1,17 +1,17 @@
 //! A node in the simulation: a server, or a client that exchanges messages with servers.
 
-pub mod client;
-pub mod config;
-pub mod configuration;
+pub(crate) mod client;
+pub(crate) mod config;
+pub(crate) mod configuration;
 mod election;
-pub mod log;
+pub(crate) mod log;
 mod membership;
-pub mod message;
-pub mod reads;
+pub(crate) mod message;
+pub(crate) mod reads;
 mod replication;
-pub mod server;
-pub mod snapshot;
-pub mod store;
+pub(crate) mod server;
+pub(crate) mod snapshot;
+pub(crate) mod store;
 
 use std::fmt;
 

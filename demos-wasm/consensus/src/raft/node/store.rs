@@ -46,12 +46,12 @@ impl fmt::Display for Operation {
 }
 
 /// Returns a key's display name, such as `x` or `y`.
-pub fn key_name(key: Key) -> &'static str {
+pub(crate) fn key_name(key: Key) -> &'static str {
     ["x", "y", "z"].get(key.0 as usize).copied().unwrap_or("another key")
 }
 
 /// Describes an operation's outcome as reported to the client.
-pub fn told(outcome: Outcome) -> String {
+pub(crate) fn told(outcome: Outcome) -> String {
     match outcome {
         Outcome::Done => "OK".to_owned(),
         Outcome::Mismatch => "failed, because the value did not match".to_owned(),

@@ -17,7 +17,7 @@ type View<'a> = Moment<'a, ZooKeeperReads>;
 pub(super) fn draw(moment: &View<'_>) -> Scene {
     let [Some(leader), Some(follower)] = [LEADER, FOLLOWER].map(|id| moment.world.node(id).process.server())
     else {
-        return Scene::new();
+        return moment.drawing().into();
     };
 
     let mut drawing = moment.drawing().with_height(420, 440).with_room_for_buttons(50, 0);

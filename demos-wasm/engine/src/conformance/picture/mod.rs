@@ -52,7 +52,7 @@ impl fmt::Display for Problem {
 pub fn problems(run: &DemoRun, cursor: u64) -> Vec<Problem> {
     let mut problems = Vec::new();
     for arrangement in [Arrangement::Wide, Arrangement::Narrow] {
-        let Some(layout) = run.layout(SimTime::from_micros(cursor), arrangement) else { break };
+        let layout = run.layout(SimTime::from_micros(cursor), arrangement);
         let mut frame = Frame::new(run, cursor, &layout.geometry, layout.bounds);
         for description in layout.problems() {
             frame.report(description, overlap::HELP);
@@ -69,13 +69,13 @@ pub fn problems(run: &DemoRun, cursor: u64) -> Vec<Problem> {
 
 /// Whether containers place the contents of the run's picture, so that it must pass every rule.
 pub fn is_arranged(run: &DemoRun) -> bool {
-    run.layout(run.now().time(), Arrangement::Wide).is_some_and(|layout| layout.geometry.is_arranged)
+    run.layout(run.now().time(), Arrangement::Wide).geometry.is_arranged
 }
 
 /// Whether the run's picture has an actor for a node.
 pub fn draws_node(run: &DemoRun, node: NodeId) -> bool {
     let layout = run.layout(run.now().time(), Arrangement::Wide);
-    layout.is_some_and(|layout| layout.anchors.iter().any(|(id, _)| *id == node))
+    layout.anchors.iter().any(|(id, _)| *id == node)
 }
 
 /// One arrangement of one instant, and the problems found in it so far.

@@ -40,7 +40,7 @@ const ROW: u8 = 1;
 const PEERS: u8 = 2;
 /// A row with faults that a demo can cause.
 const FAULTY: u8 = 3;
-/// The same faults without containers, as in a pack from an earlier release.
+/// The same faults without containers.
 const FAULTY_BY_HAND: u8 = 4;
 
 /// Servers that greet each other on request.
@@ -130,12 +130,7 @@ fn played<const LAYOUT: u8>(nodes: u8, actions: &str) -> Trial {
 }
 
 fn geometry(trial: &Trial) -> Geometry {
-    trial
-        .player
-        .run()
-        .layout(SimTime::from_micros(trial.player.cursor()), Arrangement::Wide)
-        .unwrap()
-        .geometry
+    trial.player.run().layout(SimTime::from_micros(trial.player.cursor()), Arrangement::Wide).geometry
 }
 
 /// Checks a picture against a run that it need not come from.

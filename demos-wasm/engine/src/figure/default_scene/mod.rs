@@ -6,51 +6,20 @@ mod topology;
 
 pub(super) use causes::facts;
 
-use super::{Demo, Frame, Moment};
-use crate::names::Names;
+use super::{Demo, Moment};
 use crate::scene::Scene;
-use crate::scene::drawing::Actor;
+use crate::scene::drawing::{Actor, Color, Style, Token};
 use crate::sim::NodeId;
-use crate::view::node_view::NodeView;
-use crate::view::ring::{NodeMark, Overlay};
-use crate::view::{Html, RenderContext};
+use crate::view::node_view::{Block, BlockState, NodeView};
 
 /// The maximum length of a caption, in characters. A longer caption is used only if the node has no shorter
 /// alternative.
 const CAPTION_MAX: i64 = 18;
-
-/// A sentinel overlay that marks the frame that [`has_picture`] passes to [`Demo::picture`]. It is recognized by
-/// pointer equality.
-static PROBE: Overlay = Overlay::NONE;
-
-impl<D: Demo> Frame<'_, D> {
-    pub(super) fn is_probe(&self) -> bool {
-        std::ptr::eq(self.looking.overlay, &raw const PROBE)
-    }
-}
-
-/// Whether the demo overrides [`Demo::picture`]. Rust can't detect an override, so this passes a probe frame, for which
-/// the default implementation draws nothing.
-fn has_picture<D: Demo>(demo: &D, moment: &Moment<'_, D>) -> bool {
-    let looking = RenderContext {
-        scheduler: moment.log.scheduler,
-        cursor: moment.log.time.micros(),
-        selected: None,
-        acted: None,
-        live: false,
-        names: Names(D::NAMES),
-        overlay: &PROBE,
-    };
-    let mut html = Html::new();
-    demo.picture(&Frame { demo, world: moment.world, ghost: moment.ghost, looking }, &mut html);
-    !html.as_str().is_empty()
-}
+/// The maximum number of recent log entries that a peer shows.
+const ENTRIES_MAX: usize = 6;
 
 /// Draws the nodes as rows of cards or, if there are too many, as peers.
 pub(super) fn scene<D: Demo>(demo: &D, moment: &Moment<'_, D>) -> Scene {
-    if has_picture(demo, moment) {
-        return Scene::new();
-    }
     let mut drawing = moment.drawing();
     let roster = moment.world.roster();
     let rows = topology::rows(demo.rows(), roster, D::NAMES);
@@ -86,15 +55,46 @@ fn countdown<D: Demo>(moment: &Moment<'_, D>, id: NodeId) -> Option<(u64, u64)> 
 
 fn peer<D: Demo>(moment: &Moment<'_, D>, id: NodeId) -> Actor {
     let view = view(moment, id);
-    let (class, caption) = (view.look.class(), view.caption(CAPTION_MAX).to_owned());
-    let mark = NodeMark { class, caption, inside: view.inside, log: view.log, ..NodeMark::hidden(id) };
-    let mut actor = mark.actor().timer(countdown(moment, id));
-    if let Some(color) = causes::color_of::<D>(id) {
-        actor = actor.color(color);
+    let class = view.look.class();
+    let role_color = match class {
+        "leader" => Color::Teal,
+        "candidate" => Color::Gold,
+        "follower asking" => Color::Purple,
+        "client" => Color::Blue,
+        _ => Color::Gray,
+    };
+    let mut actor = Actor::peer(id)
+        .color(causes::color_of::<D>(id).unwrap_or(role_color))
+        .filled(class == "leader")
+        .dashed(class == "outsider")
+        .timer(countdown(moment, id));
+    for line in [view.caption(CAPTION_MAX), &view.inside] {
+        if !line.is_empty() {
+            actor = actor.status(Token::text(line));
+        }
+    }
+    if !view.log.is_empty() {
+        actor = actor.status(log(&view.log));
     }
     if let Some((_, name)) = D::NAMES.iter().find(|(other, _)| *other == id) {
-        // Show the name as it was declared, without capitalizing it, to match the ring picture.
+        // Show the name as it was declared, without capitalizing it.
         actor = actor.short_name(*name);
     }
     actor
+}
+
+/// Draws the latest entries of a log as a row of blocks. Committed entries are solid, and a count replaces the older
+/// entries.
+fn log(entries: &[Block]) -> Token {
+    let (earlier, latest) = entries.split_at(entries.len().saturating_sub(ENTRIES_MAX));
+    let block = |entry: &Block| {
+        let block = Token::block(11, 11).color(Color::nth(entry.group as usize));
+        match entry.state {
+            BlockState::Committed | BlockState::Snapshot => block,
+            BlockState::Stored => block.style(Style::Outline),
+            BlockState::Erased => block.style(Style::Dashed).struck(),
+        }
+    };
+    let count = (!earlier.is_empty()).then(|| Token::note(format!("{} +", earlier.len())));
+    Token::row(count.into_iter().chain(latest.iter().map(block))).gap(3).min_size(0, 17)
 }

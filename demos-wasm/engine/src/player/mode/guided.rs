@@ -19,7 +19,7 @@ use crate::player::regions::{experiment, lesson, story};
 use crate::put;
 use crate::run::DemoRun;
 use crate::view::Html;
-use crate::view::ring::{Overlay, Pennant};
+use crate::view::{Overlay, Pennant};
 
 /// Judging needs a choice, so this one is used if the reader made no prediction.
 const ANY_CHOICE: Choice = Choice::Answer(0);

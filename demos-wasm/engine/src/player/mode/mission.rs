@@ -11,7 +11,7 @@ use crate::player::{Player, share};
 use crate::put;
 use crate::run::DemoRun;
 use crate::view::Html;
-use crate::view::ring::Overlay;
+use crate::view::Overlay;
 
 /// The number of interventions after which the player reveals why a mission is impossible. The explanation appears
 /// sooner if an invariant is violated. A smaller number could reveal it during the reader's first attempt, and a

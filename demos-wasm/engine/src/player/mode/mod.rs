@@ -20,7 +20,7 @@ use crate::lesson::Choice;
 use crate::run::DemoRun;
 use crate::sim::{Intervention, Tick, ViewState};
 use crate::view::Html;
-use crate::view::ring::Overlay;
+use crate::view::Overlay;
 pub(super) use example::ExampleMode;
 pub(super) use free_play::{FREE_PLAY, FreePlay};
 use guided::Guided;

@@ -14,8 +14,8 @@ const WAIT: SimTime = SimTime::from_millis(1_000);
 impl Transport {
     /// Whether the command moves to another point of the run, as opposed to starting or stopping playback or changing its speed.
     fn is_move(self) -> bool {
-        use Transport::{Aim, Continue, Faster, PlayOrPause, Slower, Speed, Suspend};
-        !matches!(self, PlayOrPause | Continue | Suspend | Aim | Speed | Faster | Slower)
+        use Transport::{Aim, Faster, PlayOrPause, Slower, Speed, Suspend};
+        !matches!(self, PlayOrPause | Suspend | Aim | Speed | Faster | Slower)
     }
 
     /// Whether the command chooses its own destination among the stops of an example.
@@ -36,7 +36,7 @@ impl Player {
         let (speed, fastest) = (self.playback.speed, SPEEDS.len() - 1);
         match (transport, self.clock()) {
             // The arms for a specific clock must precede those that match any clock.
-            (Transport::PlayOrPause | Transport::Continue, PlaybackClock::Example(example)) => {
+            (Transport::PlayOrPause, PlaybackClock::Example(example)) => {
                 self.play_or_pause_example(&example);
             }
             (Transport::Back, PlaybackClock::Example(example)) => self.back_in_example(&example),
@@ -45,7 +45,7 @@ impl Player {
             (Transport::NextNote, PlaybackClock::Steady) => {}
             (Transport::NextBeat, PlaybackClock::Steady) => self.play_to_beat(),
 
-            (Transport::PlayOrPause | Transport::Continue, _) => self.play_or_pause(),
+            (Transport::PlayOrPause, _) => self.play_or_pause(),
             (Transport::Suspend, _) => self.playback.suspend(),
             (Transport::Aim, _) if value == "true" => self.playback.hold_for_pointer(),
             (Transport::Aim, _) => self.playback.release_pointer(),

@@ -1,13 +1,12 @@
-//! Renders the scene with the player's overlays, such as prediction markers and callouts.
+//! Renders the scene with the player's overlays, such as prediction markers.
 
 use super::comparison::caption;
 use crate::player::Player;
 use crate::player::pace::FLIGHT_TIME;
 use crate::run::Usage;
 use crate::scene::Arrangement;
-use crate::sim::{EventKind, Weight};
 use crate::view::Html;
-use crate::view::ring::{Callout, Overlay};
+use crate::view::Overlay;
 
 pub(super) fn picture(player: &Player, html: &mut Html) {
     if let Some(comparison) = &player.comparison {
@@ -48,30 +47,5 @@ fn overlay(player: &Player) -> Overlay {
     {
         overlay.passing = Some((interval.end() - interval.start()).tick().0);
     }
-
-    // While paused, omit the callout if nodes are highlighted as a mission's result, so that it doesn't cover them.
-    if player.playback.is_playing() || overlay.evidence.is_empty() {
-        overlay.speech = callout(player);
-    }
     overlay
-}
-
-/// The callout for an important event, which is shown until time advances.
-fn callout(player: &Player) -> Option<Callout> {
-    let record = player.last_record()?;
-    let is_now = player.run.position() > player.run.opening() && player.shown_time() == record.at.time();
-    let is_important = record.weight != Weight::Routine && !record.sentence.is_empty();
-    // A step with a note needs no callout, because the narration already explains it. Notes don't apply to a recorded
-    // run.
-    let is_explained = record.note.is_some() && !player.mode.is_recorded();
-    if !is_now || !is_important || is_explained {
-        return None;
-    }
-
-    let cause = match record.happening {
-        EventKind::Arrival(message) => player.run.flights().get(message.index()),
-        _ => None,
-    };
-    let cause = cause.map(|flight| (flight.from, flight.mark.clone()));
-    Some(Callout { node: record.node, text: record.sentence.clone(), cause })
 }

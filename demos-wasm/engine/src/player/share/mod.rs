@@ -17,9 +17,6 @@ mod replay;
 mod saved;
 
 pub use replay::Replay;
-#[doc(hidden)]
-#[expect(deprecated, reason = "a released name")]
-pub use saved::renewed_link;
 pub use saved::{LinkError, SavedRun, migrate_link, run_of_link, saved_run};
 
 use super::Player;
@@ -73,12 +70,6 @@ pub fn safe_settings(figure: &dyn Figure, settings: &Settings) -> Settings {
     let needed = figure.sound().iter().map(|(name, value)| ((*name).to_owned(), parse_value(value)));
     settings.options.extend(needed);
     settings
-}
-
-#[doc(hidden)]
-#[deprecated = "renamed to `safe_settings`"]
-pub fn sound_settings(figure: &dyn Figure, settings: &Settings) -> Settings {
-    safe_settings(figure, settings)
 }
 
 pub(super) fn parse_value(text: &str) -> Value {

@@ -87,12 +87,6 @@ pub fn migrate_link(figure: &'static dyn Figure, text: &str) -> Option<String> {
     link
 }
 
-#[doc(hidden)]
-#[deprecated = "renamed to `migrate_link`"]
-pub fn renewed_link(figure: &'static dyn Figure, text: &str) -> Option<String> {
-    migrate_link(figure, text)
-}
-
 fn new_player(figure: &'static dyn Figure) -> Option<Player> {
     Player::new(figure, figure.info().id, Settings::default(), None).ok()
 }

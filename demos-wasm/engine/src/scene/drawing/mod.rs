@@ -125,8 +125,6 @@ pub struct Drawing {
     drag_areas: Vec<DragArea>,
     selection_hint: Option<&'static str>,
     pub(super) selection_caption: Option<String>,
-    /// Whether the drawing was made from panels, which choose their own messages.
-    is_stacked: bool,
     actors: Vec<Actor>,
     wires: Vec<Wire>,
     walls: Vec<[Point; 2]>,
@@ -167,7 +165,6 @@ impl Drawing {
             drag_areas: Vec::new(),
             selection_hint: None,
             selection_caption: None,
-            is_stacked: false,
             actors: Vec::new(),
             wires: Vec::new(),
             walls: Vec::new(),

@@ -196,12 +196,6 @@ where
         self.is_narration_disabled = true;
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `disable_narration`"]
-    pub fn hush(&mut self) {
-        self.disable_narration();
-    }
-
     /// Executes one step: the reader's intervention at this position, or else the scenario's first possible one, or else
     /// the next scheduled event. Also returns the index of the cue whose note follows the step, if any.
     fn perform(&mut self, narrate: bool) -> Option<(Taken, Option<usize>)> {
@@ -490,12 +484,6 @@ where
         &self.interventions
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `interventions`"]
-    pub fn deeds(&self) -> &[TimedIntervention] {
-        self.interventions()
-    }
-
     /// The run's progress through its scenario.
     pub fn progress(&self) -> Progress {
         self.moment.progress()
@@ -549,12 +537,6 @@ where
     /// The requests that a node accepts now, each with a button label.
     pub fn requests(&self, node: NodeId) -> Vec<(CommandId, String)> {
         self.moment.cluster.asks(node)
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `requests`"]
-    pub fn asks(&self, node: NodeId) -> Vec<(CommandId, String)> {
-        self.requests(node)
     }
 
     /// The link matrix.

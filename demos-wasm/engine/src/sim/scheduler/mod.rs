@@ -176,12 +176,6 @@ impl Scheduler {
         self.is_manual
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `is_manual`"]
-    pub fn is_by_hand(&self) -> bool {
-        self.is_manual()
-    }
-
     /// A seed that reproduces the choices and random numbers of the last action.
     pub(super) fn last_seed(&self) -> u64 {
         self.last_seed

@@ -13,7 +13,7 @@ use demos_engine::sim::{Fingerprint, NodeId};
 
 /// A property that a correct CRDT satisfies, and that disabling a rule can violate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Law {
+pub(crate) enum Law {
     /// Merging a state with itself changes nothing: a ⊔ a = a.
     Idempotent,
     /// The order of a merge's operands doesn't matter: a ⊔ b = b ⊔ a.
@@ -30,7 +30,7 @@ pub enum Law {
 
 /// One step of a history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Move {
+pub(crate) enum Move {
     /// A client requests an update at a replica.
     Update(NodeId, Update),
     /// A replica merges the payload of another.
@@ -51,7 +51,7 @@ pub enum Move {
 
 /// A violation of a law.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Counterexample {
+pub(crate) struct Counterexample {
     /// The violated law.
     pub law: Law,
     /// The sequence of updates, merges and deliveries that leads to the violation.
@@ -67,7 +67,7 @@ pub struct Counterexample {
 
 /// The result of a search.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Found {
+pub(crate) struct Found {
     /// The number of distinct states examined.
     pub examined: usize,
     /// The first violation that a client can observe, meaning that the two sides have different values. If no violation
@@ -93,7 +93,7 @@ struct SearchState {
 /// Searches all histories of at most `moves` steps for the shortest one that violates a law.
 ///
 /// The search is breadth-first. It prefers a violation that a client can observe to a shorter one that it can't.
-pub fn smallest(rules: Rules, replication: Replication, moves: usize) -> Found {
+pub(crate) fn smallest(rules: Rules, replication: Replication, moves: usize) -> Found {
     let replicas = usize::from(REPLICAS);
     let start = SearchState {
         payloads: vec![Payload::default(); replicas],
@@ -134,7 +134,7 @@ pub fn smallest(rules: Rules, replication: Replication, moves: usize) -> Found {
 impl Counterexample {
     /// Whether a client could observe the violation, because the two sides have different values or the value
     /// contradicts the specification.
-    pub fn is_visible(&self, kind: Kind) -> bool {
+    pub(crate) fn is_visible(&self, kind: Kind) -> bool {
         let [left, right] = &self.sides;
         self.meant.is_some() || left.value(kind) != right.value(kind)
     }

@@ -10,7 +10,7 @@ use crate::crdt::node::payload::{Element, Value, insert};
 
 /// An applied update and its causal context.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Record {
+pub(crate) struct Record {
     /// The update's ID.
     pub dot: Dot,
     /// The requested update. For last-writer-wins types, its `clock` field holds the time in the update's timestamp
@@ -39,7 +39,7 @@ impl Record {
 ///
 /// An update is later than every update that its replica had seen, regardless of clocks (RR-7506, §3.2.1).
 /// Last-writer-wins therefore compares timestamps only among updates that no other update has seen.
-pub fn meaning(kind: Kind, records: &[Record], seen: &Context) -> Value {
+pub(crate) fn meaning(kind: Kind, records: &[Record], seen: &Context) -> Value {
     let known: Vec<&Record> = records.iter().filter(|record| seen.contains(record.dot)).collect();
     if matches!(kind, Kind::GCounter | Kind::PnCounter) {
         let total = known.iter().map(|record| match record.request.update {
@@ -86,7 +86,7 @@ fn has_winning_stamp(record: &Record, known: &[&Record], is_rival: impl Fn(&Reco
 
 /// A register write that last-writer-wins discarded, although no write with a later timestamp had observed it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct LostWrite {
+pub(crate) struct LostWrite {
     /// The lost write.
     pub lost: Dot,
     /// The write that won.
@@ -98,7 +98,7 @@ pub struct LostWrite {
 /// The register writes that last-writer-wins discarded although the winner hadn't observed them, among the updates
 /// seen. All but one of a set of concurrent writes are lost by design, so no invariant forbids that. A write that had
 /// observed the winner is lost only if timestamps contradict causality, which [`meaning`] doesn't allow.
-pub fn lost_writes(records: &[Record], seen: &Context) -> Vec<LostWrite> {
+pub(crate) fn lost_writes(records: &[Record], seen: &Context) -> Vec<LostWrite> {
     let known: Vec<&Record> = records.iter().filter(|record| seen.contains(record.dot)).collect();
     let Some(winner) = known.iter().max_by_key(|record| record.stamp()) else { return Vec::new() };
 

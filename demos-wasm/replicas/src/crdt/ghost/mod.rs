@@ -5,8 +5,8 @@
 //! because they are joined only when all earlier deltas are known (Almeida, Shoker, Baquero 2018, proposition 2).
 
 pub(super) mod conflict;
-pub mod counterexample;
-pub mod meaning;
+pub(crate) mod counterexample;
+pub(crate) mod meaning;
 pub(super) mod trace;
 
 use super::node::context::{Context, Dot};
@@ -21,7 +21,7 @@ use trace::{Trace, Updates};
 
 /// Statistics about the messages sent.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
-pub struct Traffic {
+pub(crate) struct Traffic {
     /// The number of messages, including duplicates.
     pub messages: u32,
     /// The number of duplicates that the network created.
@@ -34,7 +34,7 @@ pub struct Traffic {
 
 /// The history of updates and messages that the invariants are checked against. Replicas can't read it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     /// All applied updates, in order.
     records: Vec<Record>,
     /// The updates that each replica has seen. The list is empty until the run's first step.
@@ -52,13 +52,13 @@ pub struct GhostState {
 
 impl GhostState {
     /// All applied updates, in order.
-    pub fn records(&self) -> &[Record] {
+    pub(crate) fn records(&self) -> &[Record] {
         &self.records
     }
 
     /// The writes that last-writer-wins has discarded across all replicas, each with whether it had observed the
     /// winning write.
-    pub fn lost_writes(&self) -> impl Iterator<Item = (&Record, bool)> {
+    pub(crate) fn lost_writes(&self) -> impl Iterator<Item = (&Record, bool)> {
         let mut seen = Context::default();
         for record in &self.records {
             seen.insert(record.dot);
@@ -71,22 +71,22 @@ impl GhostState {
     }
 
     /// Returns statistics about the messages sent so far.
-    pub fn traffic(&self) -> Traffic {
+    pub(crate) fn traffic(&self) -> Traffic {
         self.traffic
     }
 
     /// The updates that a replica has seen. `None` before the run's first step.
-    pub fn seen(&self, id: NodeId) -> Option<&Context> {
+    pub(crate) fn seen(&self, id: NodeId) -> Option<&Context> {
         self.seen.get(id.index())
     }
 
     /// The updates that a message in flight would make visible to its receiver.
-    pub fn carried(&self, message: MessageId) -> Option<&Context> {
+    pub(crate) fn carried(&self, message: MessageId) -> Option<&Context> {
         self.carried.iter().find(|(id, _)| *id == message).map(|(_, seen)| seen)
     }
 
     /// Updates the ghost state with the updates and messages of one step. `world` is the state after the step.
-    pub fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
+    pub(crate) fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
         self.seen.resize(world.nodes().len(), Context::default());
         let seen_before = change.node.map(|id| self.seen[id.index()].clone()).unwrap_or_default();
         // A message that has left the network is no longer tracked. `arrived` is what its sender had seen.
@@ -230,7 +230,7 @@ fn merging(world: &World<Replica>) -> Option<Rules> {
 }
 
 /// The CRDT laws that are checked as invariants, in the order in which violations are reported.
-pub const INVARIANTS: [Invariant<Replica, GhostState>; 7] = [
+pub(crate) const INVARIANTS: [Invariant<Replica, GhostState>; 7] = [
     Invariant::new(
         "Idempotent merge",
         "merging a state with itself changes nothing",
@@ -277,7 +277,7 @@ pub const INVARIANTS: [Invariant<Replica, GhostState>; 7] = [
 
 /// Strong Eventual Consistency: replicas that have seen the same updates are in the same state (Shapiro et al. 2011, SSS,
 /// definition 2). This is the invariant behind convergence.
-pub fn strong_eventual_consistency(
+pub(crate) fn strong_eventual_consistency(
     world: &World<Replica>,
     ghost: &GhostState,
     at: Option<NodeId>,
@@ -291,7 +291,7 @@ pub fn strong_eventual_consistency(
 }
 
 /// Checks that merging is commutative.
-pub fn merge_commutes(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
+pub(crate) fn merge_commutes(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
     let rules = merging(world)?;
 
     for (left, right) in pairs(world, at) {
@@ -307,7 +307,7 @@ pub fn merge_commutes(world: &World<Replica>, _: &GhostState, at: Option<NodeId>
 }
 
 /// Checks that merging is associative for replica `at` and each two consecutive running peers.
-pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
+pub(crate) fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
     let rules = merging(world)?;
     let others = pairs(world, at);
 
@@ -328,7 +328,11 @@ pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeI
 }
 
 /// Checks that merging is idempotent. A violation is reported once it has made the replica's value wrong.
-pub fn merge_is_idempotent(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
+pub(crate) fn merge_is_idempotent(
+    world: &World<Replica>,
+    ghost: &GhostState,
+    at: Option<NodeId>,
+) -> Option<String> {
     let at = alive(world, at)?;
     let rules = merging(world)?;
     let a = payload(world, at);
@@ -338,7 +342,11 @@ pub fn merge_is_idempotent(world: &World<Replica>, ghost: &GhostState, at: Optio
 
 /// Checks that concurrent operations commute: any two that a replica could apply next give the same result in either
 /// order.
-pub fn operations_commute(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
+pub(crate) fn operations_commute(
+    world: &World<Replica>,
+    ghost: &GhostState,
+    at: Option<NodeId>,
+) -> Option<String> {
     let at = alive(world, at)?;
     let replica = &world.node(at).process;
     let rules = replica.config().rules;
@@ -375,7 +383,11 @@ pub fn operations_commute(world: &World<Replica>, ghost: &GhostState, at: Option
 
 /// Checks that updates are inflationary: a replica's state after an update is at least its state before (Shapiro et al.
 /// 2011).
-pub fn updates_inflate(world: &World<Replica>, ghost: &GhostState, _: Option<NodeId>) -> Option<String> {
+pub(crate) fn updates_inflate(
+    world: &World<Replica>,
+    ghost: &GhostState,
+    _: Option<NodeId>,
+) -> Option<String> {
     // “At least” is defined by the merge. A sum defines no order, because it isn't idempotent.
     let is_sum = |rules: Rules| {
         rules.lacks(DisabledRule::SumForMax)
@@ -386,7 +398,11 @@ pub fn updates_inflate(world: &World<Replica>, ghost: &GhostState, _: Option<Nod
 }
 
 /// Checks that the value matches the specification for the updates seen.
-pub fn value_is_meant(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
+pub(crate) fn value_is_meant(
+    world: &World<Replica>,
+    ghost: &GhostState,
+    at: Option<NodeId>,
+) -> Option<String> {
     let at = alive(world, at)?;
     let replica = &world.node(at).process;
     let kind = replica.config().rules.kind;

@@ -108,10 +108,6 @@ pub enum DisabledRule {
     NoCausalOrder,
 }
 
-// An alias for compatibility. It is a re-export because a deprecated type alias would break `use Breach::*`.
-#[doc(hidden)]
-pub use DisabledRule as Breach;
-
 impl DisabledRule {
     /// All rules that can be disabled, in the order of the option's choices.
     pub const ALL: [Self; 9] = [

@@ -4,11 +4,11 @@
 //! data. A crash does lose the buffered deltas and the peers' acknowledgments, and the replica compensates by sending
 //! more.
 
-pub mod broadcast;
-pub mod context;
-pub mod kind;
-pub mod message;
-pub mod payload;
+pub(crate) mod broadcast;
+pub(crate) mod context;
+pub(crate) mod kind;
+pub(crate) mod message;
+pub(crate) mod payload;
 pub(crate) mod words;
 
 use std::ops::RangeInclusive;

@@ -37,10 +37,6 @@ pub enum Subject {
     Element(Element),
 }
 
-// An alias for compatibility. It is a re-export because a deprecated type alias would break `use Of::*`.
-#[doc(hidden)]
-pub use Subject as Of;
-
 /// The key of a slot, which is a payload entry whose value only grows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Slot {

@@ -23,7 +23,7 @@ const ITEMS: [&str; 7] = ["milk", "bread", "eggs", "tea", "rice", "jam", "soap"]
 const ADDRESSES: [&str; 3] = ["12 Old Street", "7 New Road", "3 Park Lane"];
 
 /// Returns the letter that represents an element in shared links, starting at `a` for element 1.
-pub fn element(element: Element) -> char {
+pub(crate) fn element(element: Element) -> char {
     char::from(b'`' + element.0.to_le_bytes()[0] % 27)
 }
 
@@ -87,7 +87,7 @@ fn braces(pieces: impl IntoIterator<Item = String>) -> String {
 }
 
 /// Formats a value, such as `3 likes`, `{milk, bread}` or a street address.
-pub fn value(kind: Kind, value: &Value) -> String {
+pub(crate) fn value(kind: Kind, value: &Value) -> String {
     match value {
         Value::Number(1) => "1 like".to_owned(),
         Value::Number(-1) => "−1 like".to_owned(),
@@ -108,12 +108,12 @@ pub(crate) fn reading(kind: Kind, payload: &Payload) -> String {
 }
 
 /// Formats an update's dot as a tag, such as `S1:2`.
-pub fn dot(dot: Dot) -> String {
+pub(crate) fn dot(dot: Dot) -> String {
     if dot.replica == SHARED_TAG { format!("shared:{}", dot.number - 1) } else { dot.to_string() }
 }
 
 /// Formats a causal context, such as `{S1:2, S2:1}`. Dots after a gap are listed in parentheses.
-pub fn context(context: &Context) -> String {
+pub(crate) fn context(context: &Context) -> String {
     let covered = context.vector().iter().copied().map(dot);
     braces(covered.chain(context.cloud().iter().map(|&tag| format!("({})", dot(tag)))))
 }
@@ -153,12 +153,12 @@ pub(crate) fn entries(kind: Option<Kind>, payload: &Payload) -> Vec<String> {
 }
 
 /// Formats each entry of a state: counts, elements with their timestamps, tags, and the causal context.
-pub fn parts(payload: &Payload) -> Vec<String> {
+pub(crate) fn parts(payload: &Payload) -> Vec<String> {
     entries(None, payload)
 }
 
 /// Formats a state as a set of entries, such as `{S1: 2, S2: 1}`.
-pub fn payload(payload: &Payload) -> String {
+pub(crate) fn payload(payload: &Payload) -> String {
     braces(parts(payload))
 }
 
@@ -168,7 +168,7 @@ pub(crate) fn state(kind: Kind, payload: &Payload) -> String {
 }
 
 /// The label of an update's button.
-pub fn update(update: Update) -> String {
+pub(crate) fn update(update: Update) -> String {
     capital(match update {
         Update::Increment => "like".to_owned(),
         Update::Decrement => "unlike".to_owned(),
@@ -179,7 +179,7 @@ pub fn update(update: Update) -> String {
 }
 
 /// Returns the command ID that represents an update in shared links, such as `add-a`.
-pub fn command(update: Update) -> CommandId {
+pub(crate) fn command(update: Update) -> CommandId {
     let (verb, operand) = match update {
         Update::Increment => return CommandId::new("more"),
         Update::Decrement => return CommandId::new("less"),
@@ -191,7 +191,7 @@ pub fn command(update: Update) -> CommandId {
 }
 
 /// Describes an update as a verb phrase, such as “adds a like”.
-pub fn does(update: Update) -> String {
+pub(crate) fn does(update: Update) -> String {
     match update {
         Update::Increment => "adds a like".to_owned(),
         Update::Decrement => "removes a like".to_owned(),
@@ -231,7 +231,7 @@ pub(crate) fn operation_label(operation: &Effect) -> String {
 }
 
 /// Describes the contents and the size of a message.
-pub fn message(message: &Message) -> String {
+pub(crate) fn message(message: &Message) -> String {
     let contents = match message {
         Message::State(state) if parts(state).is_empty() => "the empty state".to_owned(),
         Message::State(state) => format!("the state {}", payload(state)),

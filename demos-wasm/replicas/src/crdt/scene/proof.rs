@@ -31,7 +31,7 @@ fn sides(law: Law) -> (&'static str, [&'static str; 2]) {
 }
 
 /// Describes one step of a counterexample.
-pub fn moved(what: Move) -> String {
+pub(crate) fn moved(what: Move) -> String {
     match what {
         Move::Update(id, update) => format!("{id} {}", words::does(update)),
         Move::Merge { into, from } => format!("{into} merges the state of {from}"),

@@ -3,7 +3,7 @@
 use demos_engine::conformance::free_play::Trial;
 use demos_engine::scene::Arrangement;
 use demos_engine::view::Html;
-use demos_engine::view::ring::Overlay;
+use demos_engine::view::Overlay;
 
 /// The wide picture after these actions in free play.
 fn picture(settings: &str, actions: impl IntoIterator<Item = String>) -> String {

@@ -3,10 +3,10 @@
 //! Operations use reliable causal broadcast ([`crate::crdt::node::broadcast`]). Edits are written to disk before they
 //! are sent, so a crash loses only the editor's state, such as the caret.
 
-pub mod document;
-pub mod fugue;
-pub mod rga;
-pub mod words;
+pub(crate) mod document;
+pub(crate) mod fugue;
+pub(crate) mod rga;
+pub(crate) mod words;
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;

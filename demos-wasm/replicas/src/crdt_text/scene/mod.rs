@@ -3,8 +3,8 @@
 
 mod spans;
 pub(super) mod text_box;
-pub mod tie;
-pub mod tree;
+pub(crate) mod tie;
+pub(crate) mod tree;
 
 use super::demo::CrdtText;
 use super::node::Message;

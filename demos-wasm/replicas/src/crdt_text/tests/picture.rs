@@ -4,7 +4,7 @@ use demos_engine::conformance::free_play::Trial;
 use demos_engine::scene::Arrangement;
 use demos_engine::sim::Rng;
 use demos_engine::view::Html;
-use demos_engine::view::ring::Overlay;
+use demos_engine::view::Overlay;
 
 /// Replaces an editor's text, and gives the edits time to arrive.
 fn edit(trial: &mut Trial, editor: u8, text: &str) {

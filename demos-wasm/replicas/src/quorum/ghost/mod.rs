@@ -1,6 +1,6 @@
 //! The ghost state: the clients’ reads and writes, and the replicas in each quorum.
 
-pub mod comparisons;
+pub(crate) mod comparisons;
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -127,7 +127,7 @@ impl Siblings {
 }
 
 /// Formats a number of versions, such as "one version" or "2 siblings".
-pub fn count(versions: usize) -> String {
+pub(crate) fn count(versions: usize) -> String {
     match versions {
         0 => "no versions".to_owned(),
         1 => "one version".to_owned(),

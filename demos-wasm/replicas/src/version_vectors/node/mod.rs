@@ -57,10 +57,6 @@ pub enum CartAction {
     Prune,
 }
 
-// An alias for compatibility. It is a re-export because a deprecated type alias would break `use Deed::*`.
-#[doc(hidden)]
-pub use CartAction as Deed;
-
 /// A command that the reader gives to a client or server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Command {

@@ -11,7 +11,6 @@
 //! 7. `peers` lays out a whole cluster, as a ring or a grid.
 //! 8. `grid` is the layout of a large cluster.
 //! 9. `cards` is the layout of the default scene.
-//! 10. `stacked` serves scenes that are stacks of panels.
 
 pub(super) mod arrange;
 pub(super) mod attach;
@@ -21,7 +20,6 @@ pub(super) mod measure;
 pub(super) mod part;
 pub(super) mod peers;
 pub(super) mod routing;
-pub(super) mod stacked;
 #[cfg(test)]
 mod tests;
 pub(super) mod token_layout;

@@ -139,8 +139,8 @@ impl Drawing {
         let on_wires = || messages.iter().filter(|message| message.ends.is_none());
 
         let mut wires = self.all_wires(context);
-        // Free play shows even the quiet wires, unless there are too many or the scene consists of panels.
-        if !context.log.is_guided && !self.is_stacked && wires.len() <= PERMANENT_WIRES_MAX {
+        // Free play shows even the quiet wires, unless there are too many.
+        if !context.log.is_guided && wires.len() <= PERMANENT_WIRES_MAX {
             for wire in &mut wires {
                 wire.is_quiet = false;
             }

@@ -124,12 +124,6 @@ impl Drawing {
         self.messages(messages, traces, |transit| payload(transit).into());
     }
 
-    /// Describes one message, and shows it in a guided run.
-    #[deprecated = "describe all messages with `messages`, and use `MessageStyle::in_focus`"]
-    pub fn message<M>(&mut self, transit: &Transit<'_, M>, payload: Option<Token>) {
-        self.add_message(transit, payload.into(), None);
-    }
-
     /// Draws one message between two points instead of on its wire, as in a space-time diagram. Its path avoids
     /// the tokens in between, and it never expires.
     pub fn message_between<M>(
@@ -139,15 +133,6 @@ impl Drawing {
         from: impl Into<Point>,
         to: impl Into<Point>,
     ) {
-        self.add_message(transit, payload.into(), Some([from.into(), to.into()]));
-    }
-
-    pub(in crate::scene) fn add_message<M>(
-        &mut self,
-        transit: &Transit<'_, M>,
-        style: MessageStyle,
-        ends: Option<[Point; 2]>,
-    ) {
-        self.messages.push(Message::of(transit, style, ends));
+        self.messages.push(Message::of(transit, payload.into(), Some([from.into(), to.into()])));
     }
 }
