@@ -5,6 +5,9 @@ use crate::scene::drawing::DOTS_MAX;
 use crate::scene::drawing::paint::geometry::{Area, AreaKind, Look, Stroke, StrokeKind};
 use crate::sim::{Intervention, MessageId};
 
+/// The largest distance between a delivered payload and the end of its path.
+const REST_DISTANCE_MAX: i64 = 24;
+
 const FATE_HELP: &str = "pass each `Transit` from `moment.messages()` to the drawing unchanged.";
 const ENDS_HELP: &str =
     "give `message_between` or `Wire::ends` a point of the sender first, and then one of the receiver.";
@@ -26,6 +29,7 @@ impl Frame<'_> {
             };
             self.check_look(id, look);
             self.check_ends(stroke, id, look, if is_on_wire { 10 } else { 3 });
+            self.check_rest(stroke, id);
         }
         self.check_drop();
         self.check_completeness();
@@ -66,6 +70,18 @@ impl Frame<'_> {
             if let Some(other) = owners(reach).next().filter(|_| owners(20).all(|owner| owner != node)) {
                 self.report(format!("{} {verb} at {other}", self.stroke_name(stroke)), ENDS_HELP);
             }
+        }
+    }
+
+    /// Only a message in flight is on its wire. Whatever remains of a delivered one is at the end of its path.
+    fn check_rest(&mut self, stroke: &Stroke, id: MessageId) {
+        let Some([_, end]) = shapes::ends(&stroke.segments) else { return };
+        let remains = self.areas.iter().find(|area| area.kind.message() == Some((id, Look::Delivered)));
+        if remains.is_some_and(|area| !area.rect.grown(REST_DISTANCE_MAX).contains(end)) {
+            self.report(
+                format!("{} was delivered, but is not at its receiver", self.message_name(id)),
+                FATE_HELP,
+            );
         }
     }
 

@@ -1,7 +1,6 @@
 //! Draws messages as dots in the grid layout of a large cluster, where there is no room for their payloads.
 
-use super::messages::Message;
-use crate::scene::NodeStatus;
+use super::messages::{MIDDLE, Message};
 use crate::scene::drawing::layout::grid::Grid;
 use crate::scene::drawing::layout::routing::{End, direct};
 use crate::scene::drawing::links::wall::{self, Wall};
@@ -73,19 +72,18 @@ impl Drawing {
                             painter.path(class, color, &route.data());
                         }
 
-                        let traveled = route.until(if message.is_delayed { 500 } else { progress });
+                        let traveled = route.until(if message.is_delayed { MIDDLE } else { progress });
                         painter.tail(message, color, traveled);
                         front.add(&painter.layer(|painter| painter.dot(message, color, traveled.to)));
                         dots.drawn += 1;
                     }
                     Fate::Delivered if !context.log.is_guided => {}
                     Fate::Delivered => {
-                        painter.path("line", color, &route.data());
-                        painter.arrowhead("line head", color, route.control, route.to);
+                        painter.path("line past", color, &route.data());
+                        painter.arrowhead("line past", color, route.control, route.to);
                     }
                     Fate::Lost => {
-                        let end =
-                            if context.node_status(message.to) == NodeStatus::Crashed { 1_000 } else { 500 };
+                        let end = message.place_of_loss(&context.log).unwrap_or(MIDDLE);
                         let stop = wall::stop(walls, &route.into())
                             .filter(|_| context.is_blocked(message.from, message.to));
                         let trail = route.until(stop.unwrap_or(end));

@@ -80,9 +80,10 @@ impl MessageStyle {
         Self { ends: Some([from.into(), to.into()]), ..self }
     }
 
-    /// States whether a guided run's notes are about this message. A guided run omits a message that is out of focus,
-    /// and keeps one that is in focus on its wire after it has arrived or was lost. Free play draws every message in
-    /// flight, whatever its focus.
+    /// States whether a guided run's notes are about this message. A guided run omits a message that is out of focus.
+    /// It keeps one that is in focus after it has ended: crossed out where it was lost, or as a pale arrow with its
+    /// payload faded against the receiver. For the arrow alone, use [`MessageStyle::routine`]. Free play draws every
+    /// message in flight, whatever its focus.
     #[must_use]
     pub fn in_focus(self, is_in_focus: bool) -> Self {
         Self { is_in_focus: Some(is_in_focus), ..self }

@@ -1,9 +1,11 @@
 //! Places and paints the messages that readers study at rest: those of a guided run, and the past ones in a diagram.
+//!
+//! Only a message in flight is on its wire, or a lost one where it was lost. A delivered message is a pale arrow, and its
+//! payload, if the notes need it, rests against the receiver.
 
 use super::track::Track;
 use crate::put;
-use crate::scene::NodeStatus;
-use crate::scene::drawing::elements::token::Shape;
+use crate::scene::drawing::elements::token::{Shape, thousandths};
 use crate::scene::drawing::layout::token_layout::Inherited;
 use crate::scene::drawing::links::network::RoutedMessage;
 use crate::scene::drawing::paint::geometry::{AreaKind, Look};
@@ -11,7 +13,7 @@ use crate::scene::drawing::paint::painter::{ORIGIN, Painter};
 use crate::scene::drawing::{Color, Drawing, Fate, Icon, MessageStyle, Point, Rect, Role, Token, Transit};
 use crate::scene::route::Path;
 use crate::scene::{EventLog, units};
-use crate::sim::{MessageId, NodeId};
+use crate::sim::{EventKind, Intervention, MessageId, NodeId};
 use crate::view::Html;
 
 /// The maximum number of payloads on one wire. Further messages are dots.
@@ -22,6 +24,9 @@ const COPIES_MAX: usize = 4;
 const DOT_SIZE: i64 = 10;
 /// The diameter of the cross that marks a loss without a payload.
 pub(super) const CROSS_SIZE: i64 = 16;
+
+/// The position of a message that has none of its own, because it is held or was lost as it was sent.
+pub(super) const MIDDLE: i64 = 500;
 
 /// A message with its appearance.
 #[derive(Debug, Clone)]
@@ -50,6 +55,31 @@ impl Message {
 
     pub(crate) fn is_in_flight(&self) -> bool {
         matches!(self.fate, Fate::InFlight(_))
+    }
+
+    /// The payload that rests against the receiver. Only a delivery that is in focus or in a diagram keeps its payload.
+    fn resting_payload(&self) -> Option<&Token> {
+        let is_needed = self.style.is_in_focus == Some(true) || self.ends.is_some();
+        self.style.token.as_ref().filter(|_| self.fate == Fate::Delivered && is_needed)
+    }
+
+    /// How far a lost message had traveled, in thousandths of its path. `None` if it was lost as it was sent.
+    pub(super) fn place_of_loss(&self, log: &EventLog<'_>) -> Option<i64> {
+        let (record, _) = log.message(self.id)?;
+        let loss = log.records.get(record.ended_by?)?;
+        let happened = |what| log.interventions.iter().rev().any(|action| action.what == what);
+
+        // Without a drop, a step of its own means that the message found its receiver down.
+        if loss.happening == EventKind::Loss(self.id) && !happened(Intervention::Drop(self.id)) {
+            return Some(1_000);
+        }
+        if happened(Intervention::Hold(Some(self.id))) {
+            return Some(MIDDLE);
+        }
+
+        let flown = loss.at.time().saturating_sub(record.sent_at.time()).micros();
+        let typical = log.scheduler.links().get(self.from, self.to).typical_delay();
+        (flown > 0).then(|| thousandths(flown, typical.micros()))
     }
 
     /// The message's nodes, in the same order for both directions.
@@ -100,11 +130,22 @@ impl<'a> Traffic<'a> {
     ) -> Self {
         let mut traffic = Self { drawing, trails: Html::default(), payloads: Vec::new(), dots: Vec::new() };
         let is_narrow = !drawing.is_wide();
-        for routed in routed_messages {
+
+        // Deliveries are placed first, so that they stay still while other messages pass.
+        let (delivered, others): (Vec<&RoutedMessage>, Vec<_>) =
+            routed_messages.iter().partition(|routed| routed.message.fate == Fate::Delivered);
+        for routed in delivered {
+            traffic.paint_delivery(painter, routed);
+        }
+        let resting_count = traffic.payloads.len();
+
+        for routed in others {
             let is_dot = is_narrow && is_extra_copy(routed, routed_messages);
             traffic.paint_message(painter, routed, is_dot);
         }
 
+        // Their labels come last, because those of the other messages matter more.
+        traffic.payloads.rotate_left(resting_count);
         traffic.paint_labels(painter);
         traffic
     }
@@ -165,6 +206,24 @@ impl<'a> Traffic<'a> {
         })
     }
 
+    /// Paints a delivered message's arrow, and its payload if that is needed and there is room.
+    fn paint_delivery(
+        &mut self,
+        painter: &mut Painter<'_>,
+        RoutedMessage { message, path, .. }: &'a RoutedMessage,
+    ) {
+        let color = message.color(self.drawing);
+        let token = message.resting_payload();
+        let track = Track::new(path, token.map_or((0, 0), |token| painter.metrics.size(token, 100)));
+        self.trails.add(&painter.layer(|painter| track.paint_trail(painter, message, color, 1_000, false)));
+
+        if let Some(token) = token
+            && let Some(rect) = track.find_rest(&|rect| has_room(painter, rect, has_badge(token)))
+        {
+            self.paint_payload(painter, message, token, color, rect);
+        }
+    }
+
     /// Paints a message's trail, and its payload if there is room. Otherwise, a message in flight is queued as a dot, and
     /// a lost one gets a cross.
     fn paint_message(&mut self, painter: &mut Painter<'_>, routed: &'a RoutedMessage, is_dot: bool) {
@@ -174,25 +233,27 @@ impl<'a> Traffic<'a> {
         let track =
             Track::new(path, token.map_or((DOT_SIZE, DOT_SIZE), |token| painter.metrics.size(token, 100)));
 
-        // The preferred position, in thousandths of the path. A message lost to a crash is shown at its receiver.
-        // Other messages that aren't moving rest in the middle.
-        let wanted = match message.fate {
-            Fate::InFlight(_) if message.is_delayed => 500,
-            Fate::InFlight(progress) => track.first + (track.last - track.first) * progress / 1_000,
-            Fate::Lost if painter.context.node_status(message.to) == NodeStatus::Crashed => track.last,
-            Fate::Delivered | Fate::Lost => 500,
+        // The preferred position, in thousandths of the path.
+        let traveled = match message.fate {
+            Fate::InFlight(_) if message.is_delayed => None,
+            Fate::InFlight(progress) => Some(progress),
+            _ => message.place_of_loss(&painter.context.log),
         };
+        let wanted =
+            traveled.map_or(MIDDLE, |share| track.first + (track.last - track.first) * share / 1_000);
 
         // Find room for the payload: its position along the path, and its area.
-        let neighbors = self.payloads.iter().filter(|other| other.message.shares_wire(message)).count();
+        let neighbors = self
+            .payloads
+            .iter()
+            .filter(|other| other.message.fate != Fate::Delivered && other.message.shares_wire(message))
+            .count();
         let placement = if let Some(token) = token
             && !is_dot
             && units(neighbors) < PAYLOADS_PER_WIRE_MAX
         {
             let has_badge = message.fate == Fate::Lost || has_badge(token);
-            let fits = |rect: Rect| {
-                painter.is_free(rect.grown(1)) && (!has_badge || painter.is_free(badge_area(rect)))
-            };
+            let fits = |rect: Rect| has_room(painter, rect, has_badge);
             // Only the first payload on a wire may go beside it, so that payloads don't pile up.
             let sides: &[i64] = if neighbors == 0 { &[0, 1, -1, 2, -2] } else { &[0] };
             let room =
@@ -217,8 +278,7 @@ impl<'a> Traffic<'a> {
             (None, Fate::InFlight(actual_progress)) => {
                 self.dots.push((routed, color, if token.is_some() { progress } else { actual_progress }));
             }
-            (None, Fate::Lost) => self.paint_cross(painter, routed, color, progress),
-            (None, Fate::Delivered) => {}
+            (None, _) => self.paint_cross(painter, routed, color, progress),
         }
     }
 
@@ -245,7 +305,7 @@ impl<'a> Traffic<'a> {
         self.payloads.push(Shown { message, color, area });
     }
 
-    /// Paints a message's token in `rect`, faded and with a cross if it was lost, and reserves that area.
+    /// Paints a message's token in `rect`, and reserves that area. It is faded once it has ended, and crossed out if lost.
     fn paint_payload(
         &mut self,
         painter: &mut Painter<'_>,
@@ -255,10 +315,10 @@ impl<'a> Traffic<'a> {
         rect: Rect,
     ) {
         let is_lost = message.fate == Fate::Lost;
-        let shown = if is_lost {
-            token.clone().faded(true).with_badge(Icon::CROSS, Color::Red)
-        } else {
-            token.clone()
+        let shown = match message.fate {
+            Fate::InFlight(_) => token.clone(),
+            Fate::Delivered => token.clone().faded(true),
+            Fate::Lost => token.clone().faded(true).with_badge(Icon::CROSS, Color::Red),
         };
         let from = if message.is_in_flight() { self.source(message, token) } else { None };
 
@@ -342,6 +402,7 @@ fn label(message: &Message, color: Color) -> (&str, Color) {
         (Fate::Lost, _) => ("lost", Color::Red),
         _ if message.is_delayed => ("delayed", Color::Gray),
         _ if message.is_duplicate => ("duplicate", Color::Gray),
+        (Fate::Delivered, Some(token)) => (&token.message_label, Color::Gray),
         (_, token) => (token.as_ref().map_or("", |token| &token.message_label), color),
     }
 }
@@ -354,10 +415,11 @@ impl Painter<'_> {
         self.token(token, ORIGIN, Inherited::new(color));
     }
 
-    /// Paints a message as a dot at the origin.
+    /// Paints a message as a dot at the origin, which is pale once it has arrived.
     pub(super) fn message_dot(&mut self, message: &Message, color: Color, size: i64) {
         let (class, radius) =
             if message.style.is_hollow { ("hollow", size / 2 - 1) } else { ("solid rim", size / 2) };
+        let class = if message.fate == Fate::Delivered { "soft" } else { class };
         self.circle(class, color, ORIGIN, radius);
     }
 }
@@ -375,6 +437,10 @@ fn label_centers(area: Rect, width: i64, height: i64) -> [Point; 8] {
 
 fn covers_text(painter: &Painter<'_>, at: Point, radius: i64) -> bool {
     painter.labels.iter().any(|(area, _)| area.grown(radius).contains(at))
+}
+
+fn has_room(painter: &Painter<'_>, payload: Rect, has_badge: bool) -> bool {
+    painter.is_free(payload.grown(1)) && (!has_badge || painter.is_free(badge_area(payload)))
 }
 
 fn has_badge(token: &Token) -> bool {

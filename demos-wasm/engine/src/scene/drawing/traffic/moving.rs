@@ -1,11 +1,12 @@
 //! Paints the moving messages of free play.
 //!
 //! A token travels on the right of its wire, so requests and replies have separate sides. It may pass over anything, and
-//! therefore needs no search for room. Tokens that would cover each other on one side form a stack.
+//! therefore needs no search for room. Tokens that would cover each other on one side form a stack. After a flight
+//! that was too short to be seen, the token rests briefly at its receiver, faded.
 
 use std::cmp::Reverse;
 
-use super::messages::{CROSS_SIZE, Message};
+use super::messages::{CROSS_SIZE, MIDDLE, Message};
 use crate::order::in_order;
 use crate::put;
 use crate::scene::NodeStatus;
@@ -103,7 +104,7 @@ impl<'a> PlacedMessage<'a> {
 
     /// Whether this message would hide another that travels the same way. They may overlap by a fifth.
     fn covers(&self, other: &Self) -> bool {
-        let way = |it: &Self| (it.message().from, it.message().to, it.message().fate == Fate::Lost);
+        let way = |it: &Self| (it.message().from, it.message().to, it.message().look());
         way(self) == way(other) && 10 * self.at.distance(other.at) < 8 * (self.reach + other.reach)
     }
 
@@ -112,6 +113,7 @@ impl<'a> PlacedMessage<'a> {
         let message = self.message();
         match (message.fate, &message.style.token) {
             (Fate::Lost, Some(_)) if self.has_stopped => ("lost", Color::Red),
+            (Fate::Delivered, _) => ("", color),
             _ if message.is_delayed => ("delayed", Color::Gray),
             _ if message.is_duplicate => ("duplicate", Color::Gray),
             (Fate::InFlight(1_000), _) if context.node_status(message.to) == NodeStatus::Paused => {
@@ -165,35 +167,25 @@ fn outline(token: &Token) -> String {
 
 /// How far a message has traveled, in thousandths of its path, and whether it has reached the place of its loss.
 fn traveled(log: &EventLog<'_>, RoutedMessage { message, wall_at, .. }: &RoutedMessage) -> (i64, bool) {
-    let flight_min = log.view.flight_min;
+    // The log may be that of an earlier time.
     let (record, fate) = log.message(message.id).unzip();
-    let sent_at = record.map_or(SimTime::ZERO, |record| record.sent_at.time());
-
-    // The share of a duration that has passed since the message was sent. Without a running clock, all of it has.
-    let elapsed_share = |duration: SimTime| match flight_min {
-        SimTime::ZERO => 1_000,
-        _ => thousandths(log.time.saturating_sub(sent_at).micros(), duration.micros()),
-    };
-
-    // A token that outlasts a short flight eases out, so it spends the extra time near its receiver, which has already reacted.
-    let prolonged = 1_000 - (1_000 - elapsed_share(flight_min)).pow(3) / 1_000_000;
     match fate.unwrap_or(message.fate) {
-        Fate::InFlight(_) if message.is_delayed => return (500, false),
-        Fate::InFlight(progress) => return (progress.min(prolonged), false),
-        Fate::Delivered => return (prolonged, false),
+        Fate::InFlight(_) if message.is_delayed => return (MIDDLE, false),
+        Fate::InFlight(progress) => return (progress, false),
+        Fate::Delivered => return (1_000, false),
         Fate::Lost => {}
     }
-
-    let typical = log.scheduler.links().get(message.from, message.to).typical_delay();
-    let lost_at = record.and_then(|record| log.records.get(record.ended_by?));
-    let flown = lost_at.map_or(SimTime::ZERO, |step| step.at.time().saturating_sub(sent_at));
-    if flown > SimTime::ZERO {
-        return (thousandths(flown.micros(), typical.micros()), true);
+    if let Some(place) = message.place_of_loss(log) {
+        return (place, true);
     }
 
-    // The simulator loses a message at once if its link is cut, but its token still travels to the wall.
-    let end = wall_at.unwrap_or(500);
-    let share = elapsed_share(typical.max(flight_min));
+    // The simulator loses a message at once if its link is cut, but its token still travels to the wall. Without a
+    // running clock, it is there already.
+    let end = wall_at.unwrap_or(MIDDLE);
+    let Some(record) = record.filter(|_| log.view.flight_min > SimTime::ZERO) else { return (end, true) };
+    let typical = log.scheduler.links().get(message.from, message.to).typical_delay();
+    let elapsed = log.time.saturating_sub(record.sent_at.time());
+    let share = thousandths(elapsed.micros(), typical.max(log.view.flight_min).micros());
     (share.min(end), share >= end)
 }
 
@@ -283,6 +275,7 @@ impl Drawing {
             .map(PlacedMessage::message)
             .filter(|message| message.look() == Look::InFlight)
             .collect();
+        let is_delivered = message.fate == Fate::Delivered;
         let is_target = painter.context.view.live && !painter.context.awaits_node && !in_flight.is_empty();
 
         put!(painter.html, "<g class=\"message moving\"");
@@ -307,6 +300,7 @@ impl Drawing {
                         .message_token(&token.clone().faded(true).with_badge(Icon::CROSS, Color::Red), color);
                 }
                 _ if top.has_stopped => painter.badge(Icon::CROSS, Color::Red, ORIGIN, CROSS_SIZE * 3 / 4),
+                Some(token) if is_delivered => painter.message_token(&token.clone().faded(true), color),
                 Some(token) => painter.message_token(token, color),
                 None => painter.message_dot(message, color, DOT_SIZE),
             }
@@ -322,9 +316,14 @@ impl Drawing {
 }
 
 impl Painter<'_> {
-    /// Paints what shows a message's direction: a short trail on a wire, or its whole path in a diagram.
+    /// Paints what shows a message's direction: a short trail on a wire, its whole path in a diagram, or a pale arrow once
+    /// it has arrived.
     fn trail(&mut self, placed: &PlacedMessage<'_>, color: Color) {
         let (RoutedMessage { message, path, .. }, progress) = (placed.routed, placed.progress);
+        if message.fate == Fate::Delivered {
+            self.path("line faint", color, &path.data());
+            return self.arrowhead("line faint", color, path.last().control, path.last().to);
+        }
         if message.ends.is_some() {
             self.path("wire faulty", color, &path.data());
             return self.path("line", color, &path.until(progress).data());

@@ -152,8 +152,8 @@ impl Drawing {
     }
 }
 
-/// Whether free play shows a message: while it is in flight, until its token has reached the receiver, or briefly after
-/// its loss.
+/// Whether free play shows a message: while it is in flight, until it has been visible for the minimum time, or briefly
+/// after its loss.
 fn is_lingering(context: &DrawContext<'_>, id: MessageId) -> bool {
     let log = context.log;
     let Some((record, fate)) = log.message(id) else { return false };

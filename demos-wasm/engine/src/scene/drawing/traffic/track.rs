@@ -1,10 +1,14 @@
 //! Moves a payload along its path, and paints its trail and its direction.
 
 use super::messages::Message;
+use crate::order::in_order;
 use crate::scene::drawing::paint::geometry::StrokeKind;
 use crate::scene::drawing::paint::painter::Painter;
-use crate::scene::drawing::{Color, Fate, Rect};
+use crate::scene::drawing::{Color, Fate, Point, Rect};
 use crate::scene::route::Path;
+
+/// The distances from the end of its path at which a delivered payload may rest, nearest first.
+const REST_GAPS: [i64; 3] = [6, 14, 22];
 
 /// The part of a route along which a payload moves. `first` and `last` are its ends, in thousandths of the route, and
 /// keep the payload clear of both actors and the arrowhead.
@@ -60,6 +64,29 @@ impl<'a> Track<'a> {
             .find(|(_, rect)| fits(*rect))
     }
 
+    /// Finds a place that `fits` for a delivered payload, next to the end of its path. It covers the arrow only if there
+    /// is no other room.
+    pub(super) fn find_rest(&self, fits: &dyn Fn(Rect) -> bool) -> Option<Rect> {
+        let approach = self.path.last();
+        let (tip, behind) = (approach.to, approach.to.step(approach.control, 100));
+        // Places beside the tip come before those behind it, which are farther from the receiver.
+        let lag = |rect: &Rect| {
+            let center = rect.center();
+            ((center.x - tip.x) * (behind.x - tip.x) + (center.y - tip.y) * (behind.y - tip.y)).abs()
+        };
+
+        let mut on_arrow = None;
+        for gap in REST_GAPS {
+            for rect in in_order(around(tip, self.size, gap).filter(|rect| fits(*rect)), lag) {
+                if !approach.crosses(rect.grown(4)) {
+                    return Some(rect);
+                }
+                on_arrow = on_arrow.or(Some(rect));
+            }
+        }
+        on_arrow
+    }
+
     /// Paints a message's path, and a chevron ahead of its payload if that is shown and there is room.
     pub(super) fn paint_trail(
         &self,
@@ -96,6 +123,18 @@ impl<'a> Track<'a> {
     }
 }
 
+/// Sixteen boxes of this size that surround a point, each `gap` units from it.
+fn around(point: Point, (width, height): (i64, i64), gap: i64) -> impl Iterator<Item = Rect> {
+    let offsets = |side: i64| [-side / 2 - gap, 4 - side / 2, 0, side / 2 - 4, side / 2 + gap];
+    let (columns, rows) = (offsets(width), offsets(height));
+    let is_outer = |index| index == 0 || index == 4;
+
+    let cells = (0..5).flat_map(|row| (0..5).map(move |column| (row, column)));
+    cells
+        .filter(move |&(row, column)| is_outer(row) || is_outer(column))
+        .map(move |(row, column)| Rect::around(point.offset(columns[column], rows[row]), width, height))
+}
+
 /// The positions from `start` to `end` that are near `wanted`, nearest first, in thousandths of a path.
 fn nearby(wanted: i64, start: i64, end: i64) -> impl Iterator<Item = i64> {
     let positions = (0..24).flat_map(move |step| [wanted + step * 25, wanted - step * 25]);
@@ -105,7 +144,6 @@ fn nearby(wanted: i64, start: i64, end: i64) -> impl Iterator<Item = i64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene::drawing::Point;
     use crate::scene::drawing::paint::painter::ORIGIN;
     use crate::scene::route::Route;
 
