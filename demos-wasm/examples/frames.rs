@@ -15,6 +15,7 @@ use demos::put;
 use demos::run::DemoRun;
 use demos::scene::Arrangement;
 use demos::sim::Weight;
+use demos::time::SimTime;
 use demos::view::Html;
 use demos::view::Overlay;
 
@@ -36,7 +37,7 @@ const STYLE: &str = "body { display: block } \
 
 /// Draws the state of the run at `microseconds` after its last step.
 fn frame(html: &mut Html, run: &DemoRun, microseconds: u64, caption: &str) {
-    let cursor = run.now().0 * 1_000 + microseconds;
+    let cursor = run.now().time() + SimTime::from_micros(microseconds);
     put!(html, "<figure class=\"frame\">");
     for arrangement in [Arrangement::Wide, Arrangement::Narrow] {
         run.live_picture(arrangement, cursor, None, &Overlay::NONE, html);
@@ -80,7 +81,7 @@ fn free_frame(html: &mut Html, trial: &Trial) {
     let pieces = story.split('<').filter_map(|tag| tag.split_once('>')).map(|(_, text)| text.trim());
     let narration = pieces.filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" ");
     let caption = format!("[{} {}] {narration}", trial.settings, trial.actions.join(","));
-    frame(html, run, trial.player.cursor().saturating_sub(run.now().0 * 1_000), &caption);
+    frame(html, run, trial.player.cursor().saturating_sub(run.now().time()).micros(), &caption);
 }
 
 /// Draws six frames of a random trial for each seed, and the first frame with each problem.

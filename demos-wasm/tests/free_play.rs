@@ -13,7 +13,7 @@ fn pictures(demo: &str, settings: &str, actions: &str) -> [String; 2] {
     actions.split(',').for_each(|action| trial.act(action));
     [Arrangement::Wide, Arrangement::Narrow].map(|arrangement| {
         let (run, mut html) = (trial.player.run(), Html::new());
-        run.static_picture(arrangement, run.now().0 * 1_000, &mut html);
+        run.static_picture(arrangement, run.now().time(), &mut html);
         html.into_string()
     })
 }

@@ -94,7 +94,7 @@ fn three_seconds_of_the_servers_time_pass_with_a_few_taps() {
     for _ in 0..3 {
         player.handle("pass", "");
     }
-    assert!(player.cursor() >= 3_000_000, "{}", player.cursor());
+    assert!(player.cursor().micros() >= 3_000_000, "{}", player.cursor().micros());
     assert!(player.region("story").as_str().contains("Now crash one"));
     for command in ["select:2", "tool:crash", "pass", "pass"] {
         player.handle(command, "");
@@ -124,10 +124,15 @@ fn a_request_is_labeled_and_is_hidden_if_no_node_accepts_it() {
 fn waiting_advances_one_second_unless_an_invariant_is_violated() {
     for (figure, mission) in missions() {
         let mut player = open(figure, mission);
-        let before = player.cursor();
+        let before = player.cursor().micros();
         player.handle("pass", "");
         let is_broken = player.region("story").as_str().contains("class=\"violation\"");
-        assert!(player.cursor() == before + 1_000_000 || is_broken, "{} {}", figure.info().id, mission.id);
+        assert!(
+            player.cursor().micros() == before + 1_000_000 || is_broken,
+            "{} {}",
+            figure.info().id,
+            mission.id
+        );
     }
 }
 

@@ -3,7 +3,9 @@
 
 use demos::conformance::free_play::Trial;
 use demos::figure::{Figure, Settings, find_run};
-use demos::player::pace::{self, CALM, FLIGHT, GAP, HOLD, IntervalKind, is_stop, stretches};
+use demos::player::pace::{
+    self, CALM_TIME, FAST_FORWARD_MIN, FLIGHT_TIME, HOLD_TIME, IntervalKind, is_stop, stretches,
+};
 use demos::player::{Player, parse_settings};
 use demos::run::DemoRun;
 
@@ -49,12 +51,13 @@ fn the_beats_cover_the_run_without_a_gap_and_pause_at_every_stop() {
         let stretches = stretches(&run);
         let beats = stretches.concat();
         for pair in beats.windows(2) {
-            assert_eq!(pair[0].to, pair[1].from, "{name}: {pair:?}");
+            assert_eq!(pair[0].end, pair[1].start, "{name}: {pair:?}");
         }
-        assert_eq!(beats.last().map(|beat| beat.to), Some(run.now().0 * 1_000), "{name}");
-        for beat in beats.iter().filter(|beat| beat.to > beat.from) {
+        assert_eq!(beats.last().map(|beat| beat.end), Some(run.now().time()), "{name}");
+        for beat in beats.iter().filter(|beat| beat.end > beat.start) {
             assert!(
-                beat.lasts > 0 && (beat.show != IntervalKind::Skip || beat.lasts == GAP),
+                beat.duration.micros() > 0
+                    && (beat.show != IntervalKind::Skip || beat.duration == FAST_FORWARD_MIN),
                 "{name}: {beat:?}"
             );
         }
@@ -74,20 +77,20 @@ fn a_message_that_is_seen_flies_long_enough_to_be_followed() {
     for (name, run) in guided() {
         let beats = stretches(&run).concat();
         for flight in run.flights().iter().filter(|flight| flight.ended_by.is_some()) {
-            let (sent, ends) = (flight.sent_at.0 * 1_000, flight.ends_at.0 * 1_000);
+            let (sent, ends) = (flight.sent_at.time(), flight.ends_at.time());
             let within =
-                beats.iter().filter(|beat| beat.from >= sent && beat.to <= ends && beat.to > beat.from);
+                beats.iter().filter(|beat| beat.start >= sent && beat.end <= ends && beat.end > beat.start);
             let (mut covered, mut duration, mut is_seen) = (0, 0, true);
             for beat in within {
-                covered += beat.to - beat.from;
-                duration += beat.lasts;
+                covered += (beat.end - beat.start).micros();
+                duration += beat.duration.micros();
                 is_seen &= beat.show == IntervalKind::Flow;
             }
             // Check only messages whose entire flight is shown, which excludes those that are skipped or were sent
             // before playback starts.
-            if is_seen && ends > sent && covered == ends - sent {
+            if is_seen && ends > sent && covered == (ends - sent).micros() {
                 assert!(
-                    duration + 1_000 >= FLIGHT,
+                    duration + 1_000 >= FLIGHT_TIME.micros(),
                     "{name}: {duration} µs from {} to {}",
                     flight.from,
                     flight.to
@@ -105,9 +108,12 @@ fn normal_operation_is_seen_before_anything_is_held_or_explained() {
     let mut early = Vec::new();
     for (name, run) in guided() {
         let first = &stretches(&run)[0];
-        let calm: u64 =
-            first.iter().take_while(|beat| beat.show == IntervalKind::Flow).map(|beat| beat.lasts).sum();
-        if calm + 1_000 < CALM {
+        let calm: u64 = first
+            .iter()
+            .take_while(|beat| beat.show == IntervalKind::Flow)
+            .map(|beat| beat.duration.micros())
+            .sum();
+        if calm + 1_000 < CALM_TIME.micros() {
             early.push(format!("{name}: {calm}"));
         }
     }
@@ -124,14 +130,14 @@ fn important_events_are_held_and_idle_stretches_are_short() {
             for beat in beats {
                 match beat.show {
                     IntervalKind::Hold(step) => {
-                        assert!(beat.lasts == HOLD || is_stop(&run.records()[step], true), "{name}");
+                        assert!(beat.duration == HOLD_TIME || is_stop(&run.records()[step], true), "{name}");
                         since = 0;
                     }
                     IntervalKind::Skip => since = 0,
-                    IntervalKind::Flow => since += beat.lasts,
+                    IntervalKind::Flow => since += beat.duration.micros(),
                 }
                 if since > IDLE_MAX {
-                    idle_periods.push(format!("{name}: {since} at {} ms", beat.to / 1_000));
+                    idle_periods.push(format!("{name}: {since} at {} ms", beat.end.micros() / 1_000));
                 }
             }
         }
@@ -144,7 +150,7 @@ fn important_events_are_held_and_idle_stretches_are_short() {
 fn the_subject_of_the_question_begins_soon_after_the_prediction() {
     let mut late = Vec::new();
     for (name, run) in guided() {
-        let first: u64 = stretches(&run)[0].iter().map(|beat| beat.lasts).sum();
+        let first: u64 = stretches(&run)[0].iter().map(|beat| beat.duration.micros()).sum();
         if first > FIRST_MAX {
             let holds =
                 stretches(&run)[0].iter().filter(|beat| matches!(beat.show, IntervalKind::Hold(_))).count();

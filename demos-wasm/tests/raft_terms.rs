@@ -11,7 +11,7 @@ use demos::view::Html;
 fn count(run: &DemoRun, label: &str) -> [usize; 2] {
     [Arrangement::Wide, Arrangement::Narrow].map(|arrangement| {
         let mut html = Html::new();
-        run.static_picture(arrangement, run.now().0 * 1_000, &mut html);
+        run.static_picture(arrangement, run.now().time(), &mut html);
         html.as_str().matches(&format!(">{label}</text>")).count()
     })
 }

@@ -17,7 +17,7 @@ fn every_demo_has_its_own_drawing() {
                 figure.open(&Settings { scenario: Some(id.to_owned()), ..Settings::default() }).unwrap();
             assert!(run.has_own_scene(), "{} {id}", figure.info().id);
             let mut html = Html::new();
-            run.picture(run.now().0 * 1_000, None, true, &mut html);
+            run.picture(run.now().time(), None, true, &mut html);
             assert!(
                 is_arranged(&run),
                 "{} {id} has no containers, so its picture is not checked",

@@ -104,10 +104,10 @@ fn the_comparison_run_uses_the_same_seed_and_the_other_value() {
                 there.seek(0);
             }
             // While the runs match, exclude events at this exact time that the first run hasn't reached.
-            let has_happened = |at: Tick| at.0 * 1_000 < cursor || !is_same && at.0 * 1_000 == cursor;
+            let has_happened = |at: Tick| at.time() < cursor || !is_same && at.time() == cursor;
             while there.next_at().is_some_and(has_happened) && there.forward() {}
             let mut picture = Html::new();
-            there.picture(cursor.max(there.now().0 * 1_000), None, false, &mut picture);
+            there.picture(cursor.max(there.now().time()), None, false, &mut picture);
             let picture = picture.named(pair.figure.names()).into_string();
             assert!(pair.comparison_html().contains(&picture), "{}", pair.name());
             pair.player.handle("next", "");
@@ -173,14 +173,14 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
             pair.comparison_html()
         );
         // Step until the divergence, or until this run has no more events.
-        while pair.player.cursor() < at.0 * 1_000 {
+        while pair.player.cursor() < at.time() {
             let position = pair.player.position();
             pair.player.handle("next", "");
             if pair.player.position() == position {
                 break;
             }
         }
-        if pair.player.cursor() < at.0 * 1_000 {
+        if pair.player.cursor() < at.time() {
             continue;
         }
         // Only the Lab says how the runs differ.

@@ -12,10 +12,10 @@ use std::rc::Rc;
 
 use demos::conformance::depth;
 use demos::demo_cluster::DemoCluster;
-use demos::demos::raft::demo::RaftElection;
 use demos::explore::{Bounds, Exhaustive, UsedBounds};
 use demos::figure::{Demo, Value, Values};
 use demos::sim::{Action, Cluster, StepContext};
+use demos_consensus::raft::demo::RaftElection;
 use stateright::{Checker, Model, Property};
 
 /// A bounded demo as a Stateright model.

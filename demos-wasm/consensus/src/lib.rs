@@ -1,25 +1,20 @@
 //! Consensus and coordination: Raft, Paxos, leader election, locks, etcd and ZooKeeper.
 
 mod beats;
-#[doc(hidden)]
-pub mod etcd;
-#[doc(hidden)]
-pub mod leader_election;
-#[doc(hidden)]
-pub mod lock;
-#[doc(hidden)]
-pub mod paxos;
+mod etcd;
+mod leader_election;
+mod lock;
+mod paxos;
 #[doc(hidden)]
 pub mod raft;
-#[doc(hidden)]
-pub mod zookeeper;
-#[doc(hidden)]
-pub mod zookeeper_reads;
+mod zookeeper;
+mod zookeeper_reads;
 
 use demos_engine::figure::{Entry, Figure};
 use demos_engine::scene::drawing::{MessageStyle, Transit};
 
 /// The family's simulations.
+#[doc(hidden)]
 pub static DEMOS: &[&dyn Figure] = &LIST;
 
 /// If this array had no name, every crate that points into it would compile the demos' generic code again.

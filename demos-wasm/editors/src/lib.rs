@@ -2,16 +2,16 @@
 
 #[doc(hidden)]
 pub mod clocks;
-#[doc(hidden)]
-pub mod consistency;
+mod consistency;
 mod frame;
-pub mod jepsen;
 #[doc(hidden)]
-pub mod latency;
+pub mod jepsen;
+mod latency;
 
 use demos_engine::editor::Editor;
 
 /// The family's editors.
+#[doc(hidden)]
 pub static DEMOS: &[&dyn Editor] =
     &[&clocks::sheet::Clocks, &consistency::sheet::Consistency, &latency::sheet::Latency];
 

@@ -1,4 +1,4 @@
-//! Simulated and real time, as separate types. Public signatures use `u64` microseconds for both.
+//! Simulated and real time, as separate types.
 
 use std::iter::Sum;
 use std::ops::{Add, AddAssign, Div, Mul, Sub, SubAssign};
@@ -7,25 +7,30 @@ macro_rules! microseconds {
     ($(#[$doc:meta])* $name:ident) => {
         $(#[$doc])*
         #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-        pub(crate) struct $name(u64);
+        pub struct $name(u64);
 
         impl $name {
-            pub(crate) const ZERO: Self = Self(0);
+            /// The start of a run, or no time.
+            pub const ZERO: Self = Self(0);
             pub(crate) const MAX: Self = Self(u64::MAX);
 
-            pub(crate) const fn from_micros(microseconds: u64) -> Self {
+            /// Converts from microseconds.
+            pub const fn from_micros(microseconds: u64) -> Self {
                 Self(microseconds)
             }
 
-            pub(crate) const fn from_millis(milliseconds: u64) -> Self {
+            /// Converts from milliseconds.
+            pub const fn from_millis(milliseconds: u64) -> Self {
                 Self(milliseconds * 1_000)
             }
 
-            pub(crate) const fn micros(self) -> u64 {
+            /// The number of microseconds.
+            pub const fn micros(self) -> u64 {
                 self.0
             }
 
-            pub(crate) fn saturating_sub(self, other: Self) -> Self {
+            /// The difference, or zero if `other` is larger.
+            pub fn saturating_sub(self, other: Self) -> Self {
                 Self(self.0.saturating_sub(other.0))
             }
         }

@@ -1,20 +1,16 @@
 //! Partial failure and time: retries, failure detectors, CAP, vector clocks and Kubernetes.
 
-#[doc(hidden)]
-pub mod cap;
-#[doc(hidden)]
-pub mod failure_detector;
-#[doc(hidden)]
-pub mod kubernetes;
+mod cap;
+mod failure_detector;
+mod kubernetes;
 mod outage;
-#[doc(hidden)]
-pub mod uncertain_call;
-#[doc(hidden)]
-pub mod vector_clocks;
+mod uncertain_call;
+mod vector_clocks;
 
 use demos_engine::figure::{Entry, Figure};
 
 /// The family's simulations.
+#[doc(hidden)]
 pub static DEMOS: &[&dyn Figure] = &LIST;
 
 /// If this array had no name, every crate that points into it would compile the demos' generic code again.

@@ -1,20 +1,16 @@
 //! Replicated data: replication, version vectors, quorums and CRDTs.
 
-#[doc(hidden)]
-pub mod crdt;
-#[doc(hidden)]
-pub mod crdt_text;
-#[doc(hidden)]
-pub mod quorum;
-#[doc(hidden)]
-pub mod replication;
-#[doc(hidden)]
-pub mod version_vectors;
+mod crdt;
+mod crdt_text;
+mod quorum;
+mod replication;
+mod version_vectors;
 mod waiting;
 
 use demos_engine::figure::{Entry, Figure};
 
 /// The family's simulations.
+#[doc(hidden)]
 pub static DEMOS: &[&dyn Figure] = &LIST;
 
 /// If this array had no name, every crate that points into it would compile the demos' generic code again.

@@ -1,13 +1,9 @@
 //! The registry of all built-in demos, grouped into families.
 
-#[doc(hidden)]
-pub use demos_consensus::{etcd, leader_election, lock, paxos, raft, zookeeper, zookeeper_reads};
-#[doc(hidden)]
-pub use demos_editors::{clocks, consistency, latency};
-#[doc(hidden)]
-pub use demos_faults::{cap, failure_detector, kubernetes, uncertain_call, vector_clocks};
-#[doc(hidden)]
-pub use demos_replicas::{crdt, crdt_text, quorum, replication, version_vectors};
+use {
+    demos_consensus as consensus, demos_editors as drawings, demos_faults as faults,
+    demos_replicas as replicas,
+};
 
 use crate::editor::{DemoEntry, Editor};
 use crate::figure::Figure;
@@ -23,32 +19,12 @@ pub struct Family {
     pub entries: &'static [DemoEntry],
 }
 
-/// The demos of each family, in separate modules.
-pub mod members {
-    /// The demos of the family `consensus`.
-    pub mod consensus {
-        pub use demos_consensus::DEMOS;
-    }
-    /// The demos of the family `faults`.
-    pub mod faults {
-        pub use demos_faults::DEMOS;
-    }
-    /// The demos of the family `replicas`.
-    pub mod replicas {
-        pub use demos_replicas::DEMOS;
-    }
-    /// The demos of the family `drawings`.
-    pub mod drawings {
-        pub use demos_editors::DEMOS;
-    }
-}
-
 /// Lists the entries of some families of simulations, followed by those of some families of editors.
 macro_rules! entries {
     ($($simulations:ident),*; $($editors:ident),*) => {
-        &entries::<{ 0 $(+ members::$simulations::DEMOS.len())* $(+ members::$editors::DEMOS.len())* }>(
-            &[$(members::$simulations::DEMOS),*],
-            &[$(members::$editors::DEMOS),*],
+        &entries::<{ 0 $(+ $simulations::DEMOS.len())* $(+ $editors::DEMOS.len())* }>(
+            &[$($simulations::DEMOS),*],
+            &[$($editors::DEMOS),*],
         )
     };
 }

@@ -152,10 +152,10 @@ fn walk(snapshot: &mut TextSnapshot, figure: &dyn Figure, settings: &Settings) {
             snapshot.hear("describe", &run.describe());
             let mut picture = Html::new();
             let mut state = Html::new();
-            run.picture(run.now().0 * 1_000, None, true, &mut picture);
+            run.picture(run.now().time(), None, true, &mut picture);
             run.state(&mut state);
             let mut bench = Html::new();
-            run.panel(run.now().0 * 1_000, None, true, &mut bench);
+            run.panel(run.now().time(), None, true, &mut bench);
             snapshot.record_html("bench", bench.as_str());
             snapshot.record_html("picture", picture.as_str());
             snapshot.record_html("state", state.as_str());

@@ -4,7 +4,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use super::{Running, compare, free_port, installed_version, read, replay, words};
-use demos::parts::store::{Condition, LeaseId, Refusal, Revision, Store, Version, Write};
+use demos_parts::store::{Condition, LeaseId, Refusal, Revision, Store, Version, Write};
 
 #[test]
 fn the_store_responds_like_etcd() {

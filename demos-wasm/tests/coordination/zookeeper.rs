@@ -8,8 +8,8 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::Duration;
 
 use super::{Running, compare, free_port, installed_version, read, replay};
-use demos::parts::store::LeaseId;
-use demos::parts::znodes::{EventKind, Interest, Refusal, Session, Tree, Watches};
+use demos_parts::store::LeaseId;
+use demos_parts::znodes::{EventKind, Interest, Refusal, Session, Tree, Watches};
 
 /// The path of ZooKeeper's JAR file on Debian.
 const JAR: &str = "/usr/share/java/zookeeper.jar";

@@ -115,7 +115,7 @@ fn a_step_lasts_three_heartbeats_or_three_round_trips() {
         // This write has no outcome to wait for.
         let text = "S1: Force timeout\nS1: Isolate & S1: Client write";
         assert_eq!(
-            Script { demo: "raft-election", options: &options, text }.at_end().cursor(),
+            Script { demo: "raft-election", options: &options, text }.at_end().cursor().micros(),
             2 * time * 1_000
         );
     }
@@ -153,7 +153,7 @@ fn elections_stay_manual_in_free_play_and_in_links_until_the_reader_starts_over(
         for mut player in [reader, recipient] {
             let before = servers(&player);
             player.handle("pass", "");
-            assert!(player.cursor() >= 1_000_000);
+            assert!(player.cursor().micros() >= 1_000_000);
             assert_eq!(servers(&player), before);
             assert!(narration(&player).contains("Force timeout"), "{}", narration(&player));
 

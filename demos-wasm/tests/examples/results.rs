@@ -120,7 +120,7 @@ fn a_step_that_ends_in_a_wait_stops_exactly_there() {
     let end = example.at_end();
     let times: Vec<u64> = end.run().interventions().iter().map(|action| action.at.0 - start).collect();
     assert_eq!(times, [0, 0, 1]);
-    assert_eq!(end.cursor(), (start + 2_001) * 1_000);
+    assert_eq!(end.cursor().micros(), (start + 2_001) * 1_000);
 }
 
 #[test]

@@ -25,7 +25,7 @@ fn a_run_of_free_play_ends_where_it_was_shared_and_has_its_result() {
     assert_eq!(player.position(), 4);
 
     play(&mut player);
-    assert_eq!((player.position(), player.cursor()), (9, 135_000));
+    assert_eq!((player.position(), player.cursor().micros()), (9, 135_000));
     assert!(narration(&player).contains("[1,1,0]") && text.contains("[1,1,0]"), "{text}");
 }
 

@@ -36,7 +36,7 @@ fn a_link_keeps_its_time_if_the_only_scheduled_event_has_no_effect() {
     run_commands(&mut player, &["lab", "start", "pause:1", "next", "next", "crash:1", "next"]);
     player.handle("pass", "");
     let mut other = new_player();
-    assert!(other.restore(&player.fragment()) && player.cursor() > 0);
+    assert!(other.restore(&player.fragment()) && player.cursor().micros() > 0);
     assert_eq!(other.cursor(), player.cursor());
 }
 

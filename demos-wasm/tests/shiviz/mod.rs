@@ -6,13 +6,13 @@ mod program;
 
 use std::fs;
 
-use demos::demos::clocks::capture::Reading;
-use demos::demos::clocks::causality::{cones, reachable_from, relation};
-use demos::demos::clocks::import::{
+use demos_editors::clocks::capture::Reading;
+use demos_editors::clocks::causality::{cones, reachable_from, relation};
+use demos_editors::clocks::import::{
     Captured, EXPRESSION, ImportError, Imported, compare_clocks, header, import, missing_group,
 };
-use demos::demos::clocks::json::parse_clock;
-use demos::demos::clocks::{EventId, Relation, Stamps};
+use demos_editors::clocks::json::parse_clock;
+use demos_editors::clocks::{EventId, Relation, Stamps};
 
 /// Parses a ShiViz log with the given regular expression. If there is none, uses the expression in the log's header or
 /// else the default.

@@ -8,7 +8,7 @@ use demos_parts::store::{Revision, Version};
 
 /// The ghost state of the etcd demo: every change to the store, and the first occurrence of each anomaly.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     pub(super) changes: Vec<Version>,
     /// The first revision that the shop skipped without an error, although it received later ones.
     pub missed: Option<Revision>,
@@ -54,7 +54,7 @@ pub(super) fn unrecovered(world: &World<Node>, since: u64) -> Option<String> {
 
 impl GhostState {
     /// Records the changes and anomalies of one step. `world` is the state after that step.
-    pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
+    pub(crate) fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         let from = change.envelope.as_ref().map_or(id, |envelope| envelope.from);
 

@@ -15,7 +15,7 @@
 
 mod beats;
 mod ghost;
-pub mod node;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -54,7 +54,7 @@ options! {
 
 /// The `etcd` demo.
 #[derive(Debug, Clone)]
-pub struct Etcd {
+pub(crate) struct Etcd {
     rules: Rules,
 }
 

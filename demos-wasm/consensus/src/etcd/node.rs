@@ -9,13 +9,13 @@ use demos_engine::sim::{Effects, Event, NodeId, Process};
 use demos_parts::store::{Condition, LeaseId, Revision, Store, Version, Write};
 
 /// The node that runs the store.
-pub const STORE: NodeId = NodeId(0);
+pub(crate) const STORE: NodeId = NodeId(0);
 /// The client that watches the store.
-pub const SHOP: NodeId = NodeId(1);
+pub(crate) const SHOP: NodeId = NodeId(1);
 /// The clients that update the price.
-pub const DESKS: [NodeId; 2] = [NodeId(2), NodeId(3)];
+pub(crate) const DESKS: [NodeId; 2] = [NodeId(2), NodeId(3)];
 /// The key of the price.
-pub const PRICE: &str = "price";
+pub(crate) const PRICE: &str = "price";
 
 /// The time that a client waits for a response before it retries, in milliseconds.
 const RETRY_TIMEOUT: RangeInclusive<u64> = 250..=350;
@@ -26,7 +26,7 @@ const LEASE: u64 = 500;
 
 /// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// Requests the price.
     Get,
     /// The response to `Get`: the price, and the revision that last modified it.
@@ -57,7 +57,7 @@ pub enum Message {
 
 /// A command to a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Command {
+pub(crate) enum Command {
     /// Makes a client read the price and raise it by €1.
     Raise,
     /// Makes a client register as online, by acquiring a lease and creating its key.
@@ -68,7 +68,7 @@ pub enum Command {
 
 /// The protocol's safeguards, each of which can be disabled to show why it is needed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// Whether a write succeeds only if the price hasn't changed since it was read (compare-and-swap).
     pub compare: bool,
     /// Whether the shop, after a timeout, resumes its watch from the first revision that it hasn't received.
@@ -81,7 +81,7 @@ pub struct Rules {
 
 /// The in-memory state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Node {
+pub(crate) enum Node {
     /// The state of the etcd server, which runs the store.
     Server(Rules, Server),
     /// The state of the shop, the client that watches the store.
@@ -92,24 +92,24 @@ pub enum Node {
 
 impl Node {
     /// The store's state, if this node is the store.
-    pub fn server(&self) -> Option<&Server> {
+    pub(crate) fn server(&self) -> Option<&Server> {
         if let Self::Server(_, server) = self { Some(server) } else { None }
     }
 
     /// The shop's state, if this node is the shop.
-    pub fn shop(&self) -> Option<&Shop> {
+    pub(crate) fn shop(&self) -> Option<&Shop> {
         if let Self::Shop(_, shop) = self { Some(shop) } else { None }
     }
 
     /// The desk's state, if this node is a desk.
-    pub fn desk(&self) -> Option<&Desk> {
+    pub(crate) fn desk(&self) -> Option<&Desk> {
         if let Self::Desk(desk) = self { Some(desk) } else { None }
     }
 }
 
 /// The store and the state of its clients' connections.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Server {
+pub(crate) struct Server {
     /// All keys and their history.
     pub store: Store,
     /// The active lease of each registered client.
@@ -120,7 +120,7 @@ pub struct Server {
 
 /// The state of the shop, the client that watches the store.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Shop {
+pub(crate) struct Shop {
     /// All changes received, oldest first.
     pub heard: Vec<Version>,
     /// The first revision that the shop hasn't received, or [`Revision::NONE`] while the shop is waiting for a list of
@@ -132,7 +132,7 @@ pub struct Shop {
 
 /// The state of a desk, a client that updates the price.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub struct Desk {
+pub(crate) struct Desk {
     /// The progress of the desk's price update.
     pub raise: Raise,
     /// Whether the client has registered as online. This stays true even if its lease has expired.
@@ -143,7 +143,7 @@ pub struct Desk {
 
 /// The progress of a desk's attempt to raise the price.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub enum Raise {
+pub(crate) enum Raise {
     /// No update is in progress.
     #[default]
     Idle,
@@ -154,19 +154,19 @@ pub enum Raise {
 }
 
 /// Returns the name of the key that marks a client as online.
-pub fn key_of(desk: NodeId) -> String {
+pub(crate) fn key_of(desk: NodeId) -> String {
     format!("open/{desk}")
 }
 
 /// The latest price in a list of versions, and its revision.
-pub fn price(versions: &[Version]) -> Option<(u32, Revision)> {
+pub(crate) fn price(versions: &[Version]) -> Option<(u32, Revision)> {
     let latest = versions.iter().rev().find(|version| version.key == PRICE)?;
     Some((latest.value.as_ref()?.parse().ok()?, latest.revision))
 }
 
 impl Server {
     /// Creates a server with these keys and no clients.
-    pub fn new(store: Store) -> Self {
+    pub(crate) fn new(store: Store) -> Self {
         Self { store, leases: BTreeMap::new(), watch: None }
     }
 
@@ -414,7 +414,7 @@ impl Desk {
 
 /// The nodes' timers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// A client's request times out. The shop renews its watch, and a desk retries a read or abandons a write.
     Ask,
     /// A desk sends a keep-alive.
@@ -433,7 +433,7 @@ impl Timer {
 
 /// The durable state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Disk {
+pub(crate) enum Disk {
     /// The etcd server's keys and leases. Its pending watch isn't saved.
     Server(Server),
     /// The empty disk of a client, which saves nothing.

@@ -6,7 +6,7 @@ use demos_engine::sim::{Action, Change, NodeId, World};
 
 /// The ghost state: the history of leadership, which no server can see.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     /// The leader of the current epoch. The epoch ends when that server steps down or its lease expires at the store.
     /// This is tracked independently of epoch numbers and the store's records.
     owner: Option<NodeId>,

@@ -8,13 +8,13 @@
 
 mod beats;
 mod ghost;
-pub mod node;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
 
-pub use ghost::GhostState;
+pub(crate) use ghost::GhostState;
 
 use crate::beats::Step;
 use demos_engine::explore::{Bounds, Model};
@@ -40,7 +40,7 @@ options! {
 
 /// The `leader-election` demo.
 #[derive(Debug, Clone)]
-pub struct LeaderElection {
+pub(crate) struct LeaderElection {
     servers: u8,
     algorithm: Algorithm,
 }

@@ -20,7 +20,7 @@ const KEY: &str = "leader";
 
 choices! {
     /// The election algorithm.
-    pub enum Algorithm {
+    pub(crate) enum Algorithm {
         /// The highest-numbered server that responds wins (Garcia-Molina 1982).
         Bully = "bully",
         /// The highest-numbered server wins once its number has traveled all the way around the ring (Chang and Roberts
@@ -33,7 +33,7 @@ choices! {
 
 /// A message between nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// In the bully algorithm, asks whether a higher-numbered server is up.
     AreYouUp,
     /// In the bully algorithm, replies that the sender is up.
@@ -57,7 +57,7 @@ pub enum Message {
 
 /// A node's role.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Role {
+pub(crate) enum Role {
     /// The server follows a leader or is waiting for one.
     Follows,
     /// The server has started an election.
@@ -72,7 +72,7 @@ pub enum Role {
 
 /// A server, or the store.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Node {
+pub(crate) struct Node {
     /// The election algorithm.
     pub algorithm: Algorithm,
     /// The node's current role.
@@ -88,14 +88,14 @@ pub struct Node {
 }
 
 /// Returns the server that holds the leader key, and the ID of its lease.
-pub fn holder(store: &Store) -> Option<(NodeId, LeaseId)> {
+pub(crate) fn holder(store: &Store) -> Option<(NodeId, LeaseId)> {
     let held = store.get(KEY)?;
     Some((NodeId::read(held.value.as_deref()?)?, held.lease?))
 }
 
 impl Node {
     /// Creates a node that hasn't started yet.
-    pub fn new(algorithm: Algorithm, role: Role) -> Self {
+    pub(crate) fn new(algorithm: Algorithm, role: Role) -> Self {
         Self { algorithm, role, leader: None, lease: None, until: 0, store: Store::default() }
     }
 

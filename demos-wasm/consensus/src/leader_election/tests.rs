@@ -196,7 +196,7 @@ fn a_resumed_leader_is_shown_with_its_pause_and_its_expired_lease() {
     let settings = demos_engine::player::parse_settings("scenario=frozen-holder");
     let run = demos_engine::player::pace::guided(registered("leader-election"), &settings).unwrap();
     let mut html = demos_engine::view::Html::new();
-    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
+    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
     for label in [
         ">paused<",
         ">stale leader<",
@@ -218,7 +218,7 @@ fn labels_fit_with_every_algorithm_and_size() {
             let mut run = registered("leader-election").open(&settings).unwrap();
             while run.now().0 < 900 && run.forward() {
                 if run.position().is_multiple_of(5) {
-                    let problems = run.scene_problems(run.now().0 * 1_000);
+                    let problems = run.scene_problems(run.now().time());
                     assert_eq!(problems, [""; 0], "{scenario}, {algorithm}, {nodes} servers");
                 }
             }

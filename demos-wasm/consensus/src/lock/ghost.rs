@@ -8,7 +8,7 @@ use demos_parts::store::Revision;
 
 /// Tracks a sequence of tokens that should be in order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub struct Tokens {
+pub(crate) struct Tokens {
     highest: Revision,
     /// The first out-of-order token, and the highest token at that time.
     pub late: Option<(Revision, Revision)>,
@@ -25,7 +25,7 @@ impl Tokens {
 
 /// The history of tokens and orders.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     /// The tokens granted with the lock.
     pub granted: Tokens,
     /// The tokens of the writes that the storage service accepted.
@@ -38,7 +38,7 @@ pub struct GhostState {
 
 impl GhostState {
     /// Updates the ghost state after a simulation step.
-    pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
+    pub(crate) fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         // Skip steps in which no node ran, because a message sent in such a step is only a duplicate made by the
         // network.
         for sent in change.sent.iter().filter(|_| change.node.is_some()) {

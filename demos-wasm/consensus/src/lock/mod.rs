@@ -9,7 +9,7 @@
 
 mod beats;
 mod ghost;
-pub mod node;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -52,7 +52,7 @@ choices! {
 
 /// The `lock` demo.
 #[derive(Debug, Clone)]
-pub struct Lock {
+pub(crate) struct Lock {
     rules: Rules,
 }
 

@@ -8,9 +8,9 @@ use demos_engine::sim::{Effects, Event, NodeId, Process};
 use demos_parts::store::{LeaseId, Revision, Store};
 
 /// The lock service.
-pub const LOCK: NodeId = NodeId(0);
+pub(crate) const LOCK: NodeId = NodeId(0);
 /// The node that stores the file of orders.
-pub const FILE: NodeId = NodeId(1);
+pub(crate) const FILE: NodeId = NodeId(1);
 /// The lock's key in the store.
 const KEY: &str = "lock";
 
@@ -28,7 +28,7 @@ const SENDING: RangeInclusive<u64> = 5..=15;
 
 /// An order in the file, uniquely identified by its client's fencing token.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Order {
+pub(crate) struct Order {
     /// The client that took the order.
     pub till: NodeId,
     /// The client's fencing token.
@@ -37,7 +37,7 @@ pub struct Order {
 
 /// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// Requests the lock. The field is the time of the request, by the client's clock.
     Acquire(u64),
     /// Grants the lock with the given fencing token. The first field echoes the time of the request, which the client
@@ -61,7 +61,7 @@ pub enum Message {
 
 /// The protocol's safeguards, each of which can be disabled to show why it is needed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// Whether the storage service rejects a write whose token is lower than the highest token that it has seen.
     pub fencing: bool,
     /// Whether the storage service records the tokens of reads as well as writes.
@@ -74,7 +74,7 @@ pub struct Rules {
 
 /// The phase of a client's work.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// The client is waiting for a customer.
     Rests,
     /// The client is requesting the lock.
@@ -91,7 +91,7 @@ pub enum Phase {
 
 /// The in-memory state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Node {
+pub(crate) enum Node {
     /// The lock service.
     Lock(Rules, Store),
     /// The storage service that holds the order file.
@@ -102,7 +102,7 @@ pub enum Node {
 
 /// The file of orders.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct File {
+pub(crate) struct File {
     /// The current contents.
     pub orders: Vec<Order>,
     /// The orders that the last write erased.
@@ -113,7 +113,7 @@ pub struct File {
 
 /// A client, which represents a cash register.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Client {
+pub(crate) struct Client {
     /// The client's current phase.
     pub phase: Phase,
     /// The client's most recent token. It is saved to disk so that no token is used twice.
@@ -132,12 +132,12 @@ impl Rules {
 
 impl Client {
     /// Creates a client that hasn't started yet.
-    pub fn new(token: Revision) -> Self {
+    pub(crate) fn new(token: Revision) -> Self {
         Self { phase: Phase::Rests, token, until: 0 }
     }
 
     /// Returns whether the client believes that it holds the lock.
-    pub fn believes(&self) -> bool {
+    pub(crate) fn believes(&self) -> bool {
         !matches!(self.phase, Phase::Rests | Phase::Asks)
     }
 
@@ -284,7 +284,7 @@ impl File {
 
 /// Returns the lock's holder, its fencing token and its lease ID. The token is the revision at which the holder
 /// acquired the lock.
-pub fn holder(store: &Store) -> Option<(&str, Revision, LeaseId)> {
+pub(crate) fn holder(store: &Store) -> Option<(&str, Revision, LeaseId)> {
     let held = store.get(KEY)?;
     Some((held.value.as_deref()?, held.created, held.lease?))
 }
@@ -339,7 +339,7 @@ fn serve(store: &mut Store, rules: Rules, event: Event<Node>, out: &mut Effects<
 
 /// The nodes' timers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// A client releases the lock, requests it again, or retries a request, depending on its phase.
     Work,
     /// The lease expires, and the lock service releases the lock.
@@ -348,7 +348,7 @@ pub enum Timer {
 
 /// The durable state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Disk {
+pub(crate) enum Disk {
     /// The lock service saves its whole store.
     Lock(Store),
     /// The storage service saves its entire state.

@@ -85,7 +85,7 @@ fn the_holder_keeps_its_padlock_until_the_service_releases_the_lock() {
     let mut run = open("frozen", 0, &[]);
     while run.is_guided() && run.forward() {}
     let mut html = demos_engine::view::Html::new();
-    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
+    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
     assert!(run.describe().contains("holds the lock") && html.as_str().contains(">lock<"));
 }
 
@@ -95,7 +95,7 @@ fn tokens_are_mentioned_only_while_fencing_is_on() {
         let mut run = open(scenario, 0, &[]);
         let mut html = demos_engine::view::Html::new();
         while run.is_guided() && run.forward() {
-            run.picture(run.now().0 * 1_000, None, false, &mut html);
+            run.picture(run.now().time(), None, false, &mut html);
         }
         let mut text = html.into_string().replace("class=\"token", "");
         text.extend(run.records().iter().filter_map(|record| record.note.as_deref()));
@@ -109,7 +109,7 @@ fn labels_fit_when_the_file_is_long() {
     for scenario in ["frozen", "refused", "read-first"] {
         let mut run = open(scenario, 0, &[]);
         while run.now().0 < 8_000 && run.forward() {
-            assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0], "{scenario} at {}", run.now());
+            assert_eq!(run.scene_problems(run.now().time()), [""; 0], "{scenario} at {}", run.now());
         }
         assert!(run.describe().contains(" more"), "{}", run.describe());
     }

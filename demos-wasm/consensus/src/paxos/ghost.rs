@@ -10,7 +10,7 @@ use demos_engine::sim::{Change, Intervention, NodeId, World};
 
 /// The history of proposals, promises, and votes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     proposed: BTreeSet<Value>,
     /// The highest ballot that each server has ever promised.
     promised: BTreeMap<NodeId, Ballot>,
@@ -24,17 +24,17 @@ pub struct GhostState {
 
 impl GhostState {
     /// Returns the proposals chosen so far. Their values can differ only if a rule is disabled.
-    pub fn chosen(&self) -> &[(Ballot, Value)] {
+    pub(crate) fn chosen(&self) -> &[(Ballot, Value)] {
         &self.chosen
     }
 
     /// Returns whether every server has started.
-    pub fn all_started(&self, world: &World<Node>) -> bool {
+    pub(crate) fn all_started(&self, world: &World<Node>) -> bool {
         self.promised.len() == world.servers().count()
     }
 
     /// Updates the ghost state after a simulation step.
-    pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
+    pub(crate) fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         if let Some(Command::Propose(value)) = change.command {
             self.proposed.insert(value);
         }
@@ -57,20 +57,20 @@ impl GhostState {
     }
 
     /// Describes the violation if two different values were chosen.
-    pub fn two_values(&self) -> Option<String> {
+    pub(crate) fn two_values(&self) -> Option<String> {
         let (first, value) = *self.chosen.first()?;
         let (second, other) = self.chosen.iter().find(|(_, other)| *other != value)?;
         Some(format!("{} was chosen in ballot {first}, and {} in ballot {second}", name(value), name(*other)))
     }
 
     /// Describes the violation if a value was chosen but never proposed.
-    pub fn invented(&self) -> Option<String> {
+    pub(crate) fn invented(&self) -> Option<String> {
         let (ballot, value) = self.chosen.iter().find(|(_, value)| !self.proposed.contains(value))?;
         Some(format!("{} was chosen in ballot {ballot} but never proposed", name(*value)))
     }
 
     /// Describes the violation if an acceptor broke a promise.
-    pub fn violation_message(&self) -> Option<String> {
+    pub(crate) fn violation_message(&self) -> Option<String> {
         let (id, ballot, promised) = self.broken?;
         let (_, value) = self.accepted.keys().find(|(known, _)| *known == ballot)?;
         let outcome = self.two_values().unwrap_or_else(|| match self.chosen.first() {

@@ -9,7 +9,7 @@
 
 mod beats;
 mod ghost;
-pub mod node;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -68,7 +68,7 @@ options! {
 
 /// The `paxos` demo.
 #[derive(Debug, Clone)]
-pub struct Paxos {
+pub(crate) struct Paxos {
     servers: u8,
     rules: Rules,
 }

@@ -7,7 +7,7 @@ use demos_engine::explain;
 use demos_engine::sim::{Effects, Event, NodeId, Process};
 
 /// A value that the servers can agree on.
-pub type Value = char;
+pub(crate) type Value = char;
 
 /// Returns the display name of a value. In the demo's story, each value is a customer who wants the shop's last lamp.
 /// Shared links use the value's letter instead.
@@ -25,7 +25,7 @@ const RETRY_AFTER: std::ops::RangeInclusive<u64> = 80..=300;
 
 /// A proposal number, made unique by pairing a round with its proposer (§2.2). Round 0 precedes the first real round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Ballot {
+pub(crate) struct Ballot {
     /// The round number. A higher round takes precedence.
     pub round: u32,
     /// The proposer. Within a round, the higher server ID takes precedence.
@@ -34,7 +34,7 @@ pub struct Ballot {
 
 impl Ballot {
     /// A ballot lower than every real ballot.
-    pub const NONE: Self = Self { round: 0, proposer: NodeId(0) };
+    pub(crate) const NONE: Self = Self { round: 0, proposer: NodeId(0) };
 }
 
 impl fmt::Display for Ballot {
@@ -49,7 +49,7 @@ impl fmt::Display for Ballot {
 /// A message between servers. Phase 1 consists of a `Prepare` and the resulting promises, and phase 2 consists of an
 /// `Accept` and its responses (§2.2).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// Requests a promise not to accept any lower ballot.
     Prepare(Ballot),
     /// Promises not to accept any lower ballot, and reports the last accepted proposal, if any.
@@ -85,14 +85,14 @@ impl Message {
 
 /// A request to a server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Command {
+pub(crate) enum Command {
     /// Proposes this value.
     Propose(Value),
 }
 
 /// An acceptor's durable state (§2.5).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Disk {
+pub(crate) struct Disk {
     /// The promised ballot. The acceptor rejects all lower ballots.
     pub promised: Ballot,
     /// The most recently accepted proposal.
@@ -101,7 +101,7 @@ pub struct Disk {
 
 /// Protocol rules that can be disabled to show why each is needed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// Whether a proposer adopts the value of the highest ballot reported to it, and proposes its own value only if
     /// none is reported (P2c).
     pub adopt: bool,
@@ -127,7 +127,7 @@ pub(super) struct Attempt {
 
 /// A server.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Node {
+pub(crate) struct Node {
     pub(super) rules: Rules,
     /// The in-memory copy of the acceptor's durable state.
     pub disk: Disk,
@@ -142,13 +142,13 @@ pub struct Node {
 
 impl Node {
     /// Creates a server that has never run.
-    pub fn new(rules: Rules) -> Self {
+    pub(crate) fn new(rules: Rules) -> Self {
         let disk = Disk { promised: Ballot::NONE, accepted: None };
         Self { rules, disk, chosen: None, requested: None, attempt: None, latest_round: 0 }
     }
 
     /// Returns the ballot and value of the current attempt.
-    pub fn attempt(&self) -> Option<(Ballot, Value)> {
+    pub(crate) fn attempt(&self) -> Option<(Ballot, Value)> {
         self.attempt.as_ref().map(|attempt| (attempt.ballot, attempt.value))
     }
 

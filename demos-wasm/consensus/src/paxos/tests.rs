@@ -156,7 +156,7 @@ fn the_drawing_traces_the_chosen_value_through_both_ballots() {
     let settings = demos_engine::player::parse_settings("seed=1;scenario=overlap");
     let run = demos_engine::player::pace::guided(registered("paxos"), &settings).unwrap();
     let mut html = demos_engine::view::Html::new();
-    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
+    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
     for label in ["ballot 1", "chosen", "in both", "reports Ann", "ballot 2", "chosen again"] {
         assert!(html.as_str().contains(&format!(">{label}<")), "{label}");
     }
@@ -169,7 +169,7 @@ fn labels_fit_with_any_number_of_servers() {
         let settings = demos_engine::player::parse_settings(&format!("scenario={scenario};nodes={nodes}"));
         let mut run = registered("paxos").open(&settings).unwrap();
         while run.is_guided() && run.forward() {
-            assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0], "{scenario}, {nodes} servers");
+            assert_eq!(run.scene_problems(run.now().time()), [""; 0], "{scenario}, {nodes} servers");
         }
     }
 }

@@ -10,7 +10,7 @@ use demos_engine::sim::{Change, NodeId, World};
 /// The ghost state, which tracks the clients that are woken by changes to the queue and the clients that acquire the
 /// lock.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     /// The number of clients that were woken when a client last left the queue.
     pub woken: usize,
     /// The largest number of clients that a single change to the queue has woken.
@@ -70,7 +70,7 @@ impl GhostState {
     }
 
     /// Updates the ghost state after a simulation step.
-    pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
+    pub(crate) fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         match (before, &world.node(id).process) {
             (Node::Server(rules, before), Node::Server(_, after)) => {

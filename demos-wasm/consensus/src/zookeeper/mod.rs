@@ -16,7 +16,7 @@
 
 mod beats;
 mod ghost;
-pub mod node;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -57,7 +57,7 @@ options! {
 
 /// The `zookeeper` demo.
 #[derive(Debug, Clone)]
-pub struct ZooKeeper {
+pub(crate) struct ZooKeeper {
     rules: Rules,
     tills: usize,
 }

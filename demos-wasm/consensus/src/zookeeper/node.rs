@@ -9,9 +9,9 @@ use demos_engine::sim::{Effects, Event, NodeId, Process};
 use demos_parts::znodes::{Interest, Session, Tree, Watches};
 
 /// The node ID of the ZooKeeper server.
-pub const SERVER: NodeId = NodeId(0);
+pub(crate) const SERVER: NodeId = NodeId(0);
 /// The parent znode of the queue.
-pub const QUEUE: &str = "/lock";
+pub(crate) const QUEUE: &str = "/lock";
 /// The path prefix of the znodes in the queue, which is followed by a sequence number.
 const ZNODE_PREFIX: &str = "/lock/n-";
 
@@ -29,7 +29,7 @@ const REST: RangeInclusive<u64> = 100..=200;
 
 /// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// Requests a session.
     Connect,
     /// Reports that the session is open.
@@ -64,7 +64,7 @@ pub enum Message {
 
 /// Protocol rules that can be disabled to show why each is needed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// Whether a waiting client watches only the znode that precedes its own, instead of the whole queue.
     pub predecessor: bool,
     /// Whether a create request is executed only once, even if it arrives twice.
@@ -75,7 +75,7 @@ pub struct Rules {
 
 /// The in-memory state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Node {
+pub(crate) enum Node {
     /// The ZooKeeper server.
     Server(Rules, Server),
     /// A client that competes for the lock.
@@ -84,19 +84,19 @@ pub enum Node {
 
 impl Node {
     /// Returns the server's state, or `None` if this node is a client.
-    pub fn server(&self) -> Option<&Server> {
+    pub(crate) fn server(&self) -> Option<&Server> {
         if let Self::Server(_, server) = self { Some(server) } else { None }
     }
 
     /// Returns the client's state, or `None` if this node is the server.
-    pub fn client(&self) -> Option<&LockClient> {
+    pub(crate) fn client(&self) -> Option<&LockClient> {
         if let Self::Till(_, client) = self { Some(client) } else { None }
     }
 }
 
 /// A single-server ZooKeeper service.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Server {
+pub(crate) struct Server {
     /// All znodes.
     pub tree: Tree,
     /// The open sessions.
@@ -106,7 +106,7 @@ pub struct Server {
 
 /// The state that the server keeps for an open client session.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Client {
+pub(crate) struct Client {
     /// The client's ID.
     pub id: NodeId,
     /// The time at which the session expires, on the server's clock.
@@ -125,7 +125,7 @@ impl Default for Server {
 }
 
 /// Returns the sequence number in the path of a queue znode.
-pub fn number(path: &str) -> u32 {
+pub(crate) fn number(path: &str) -> u32 {
     path.trim_start_matches(ZNODE_PREFIX).parse().unwrap_or(0)
 }
 
@@ -275,7 +275,7 @@ impl Server {
 
 /// A client's phase in the lock protocol.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// The client isn't in the queue.
     #[default]
     Outside,
@@ -293,7 +293,7 @@ pub enum Phase {
 
 /// A client that competes for the lock.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct LockClient {
+pub(crate) struct LockClient {
     /// The client's current phase.
     pub phase: Phase,
     /// The path of the client's znode, or an empty string if it has none.
@@ -454,7 +454,7 @@ impl LockClient {
 
 /// The timers of the server and its clients.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// A client releases the lock, requests it again, or retries a request, depending on its phase.
     Work,
     /// A client sends a heartbeat.
@@ -467,7 +467,7 @@ pub enum Timer {
 
 /// The durable state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Disk {
+pub(crate) enum Disk {
     /// The server's state, except for watches.
     Server(Server),
     /// A client's most recent session.

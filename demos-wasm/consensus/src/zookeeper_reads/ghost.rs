@@ -8,7 +8,7 @@ use demos_engine::sim::{Change, Intervention, World};
 
 /// The ghost state, which compares the shop's reads with the writes that preceded them.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     /// The latest change that had been acknowledged to the office when the shop requested the price.
     pub(super) confirmed: Zxid,
     /// The leader's latest zxid when the shop called sync, or `None` if the next read isn't preceded by a sync.
@@ -42,7 +42,7 @@ pub(super) fn lag(world: &World<Node>) -> Option<String> {
 
 impl GhostState {
     /// Updates the ghost state after a simulation step.
-    pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
+    pub(crate) fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         // A crash discards the shop's pending request.
         if !world.is_up(SHOP) {
             self.synced = None;

@@ -14,7 +14,7 @@
 
 mod beats;
 mod ghost;
-pub mod node;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -60,7 +60,7 @@ options! {
 
 /// The `zookeeper-reads` demo.
 #[derive(Debug, Clone)]
-pub struct ZooKeeperReads {
+pub(crate) struct ZooKeeperReads {
     rules: Rules,
 }
 

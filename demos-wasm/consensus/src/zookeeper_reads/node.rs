@@ -10,13 +10,13 @@ use demos_parts::client::Requests;
 use demos_parts::znodes::{EventKind, Interest, Watches};
 
 /// The leader, which applies changes first.
-pub const LEADER: NodeId = NodeId(0);
+pub(crate) const LEADER: NodeId = NodeId(0);
 /// The follower, which replicates the leader's changes.
-pub const FOLLOWER: NodeId = NodeId(1);
+pub(crate) const FOLLOWER: NodeId = NodeId(1);
 /// The client that changes the price.
-pub const OFFICE: NodeId = NodeId(2);
+pub(crate) const OFFICE: NodeId = NodeId(2);
 /// The client that reads the price.
-pub const SHOP: NodeId = NodeId(3);
+pub(crate) const SHOP: NodeId = NodeId(3);
 /// The path of the znode that holds the price.
 const PRICE: &str = "/price";
 /// The price before the first change.
@@ -30,11 +30,11 @@ const RETRY_TIMEOUT: RangeInclusive<u64> = 400..=500;
 const RETRANSMISSIONS_MAX: u8 = 3;
 
 /// A ZooKeeper transaction ID, which identifies a change and the state after it. 0 is the initial state.
-pub type Zxid = u32;
+pub(crate) type Zxid = u32;
 
 /// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// The office's request to raise the price. The field is the request's sequence number, starting at 1.
     Raise(u32),
     /// Reports how many of the office's raises have been applied.
@@ -71,7 +71,7 @@ pub enum Message {
 
 /// A command that the reader gives to one of the two clients.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Command {
+pub(crate) enum Command {
     /// Raises the price by 1.
     Raise,
     /// Reads the price.
@@ -82,7 +82,7 @@ pub enum Command {
 
 /// The protocol rules that can be disabled, and the kind of watch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// Whether a server applies changes in zxid order, without gaps.
     pub order: bool,
     /// Whether the follower responds to a sync only after it has caught up with the leader.
@@ -93,7 +93,7 @@ pub struct Rules {
 
 /// The in-memory state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Node {
+pub(crate) enum Node {
     /// The leader or the follower.
     Server(Rules, Server),
     /// The client that changes the price. The fields are the numbers of requested and acknowledged price increases.
@@ -104,19 +104,19 @@ pub enum Node {
 
 impl Node {
     /// Returns the server's state, or `None` if this node is a client.
-    pub fn server(&self) -> Option<&Server> {
+    pub(crate) fn server(&self) -> Option<&Server> {
         if let Self::Server(_, server) = self { Some(server) } else { None }
     }
 
     /// Returns the shop, if this node is the shop.
-    pub fn shop(&self) -> Option<&Shop> {
+    pub(crate) fn shop(&self) -> Option<&Shop> {
         if let Self::Shop(shop) = self { Some(shop) } else { None }
     }
 }
 
 /// The state of a ZooKeeper server, either the leader or the follower.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Server {
+pub(crate) struct Server {
     /// The price after each applied change, in zxid order.
     pub log: Vec<u32>,
     watches: Watches<NodeId>,
@@ -139,12 +139,12 @@ fn count<T>(list: &[T]) -> u32 {
 
 impl Server {
     /// The zxid of the latest change that this server has applied.
-    pub fn zxid(&self) -> Zxid {
+    pub(crate) fn zxid(&self) -> Zxid {
         count(&self.log)
     }
 
     /// The current price on this server.
-    pub fn price(&self) -> u32 {
+    pub(crate) fn price(&self) -> u32 {
         self.log.last().copied().unwrap_or(FIRST_PRICE)
     }
 
@@ -295,7 +295,7 @@ impl Server {
 
 /// The client that reads the price from the follower and watches it for changes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Shop {
+pub(crate) struct Shop {
     /// The shop's pending request.
     pub requests: Requests<Phase>,
     /// The zxid and price that each completed read returned, in order.
@@ -306,7 +306,7 @@ pub struct Shop {
 
 /// The response that the shop is waiting for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// No request is pending.
     #[default]
     Idle,
@@ -318,7 +318,7 @@ pub enum Phase {
 
 impl Shop {
     /// The shop's current phase.
-    pub fn phase(&self) -> Phase {
+    pub(crate) fn phase(&self) -> Phase {
         self.requests.pending().unwrap_or_default()
     }
 
@@ -380,7 +380,7 @@ impl Shop {
 
 /// The durable state of each kind of node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Disk {
+pub(crate) enum Disk {
     /// A server's log of changes.
     Server(Vec<u32>),
     /// The number of times that the office has raised the price.

@@ -20,11 +20,11 @@ type Mistake = (String, String);
 pub(super) fn link_fields(script: &str, settings: &Settings) -> Result<String, SettingsError> {
     for (name, value) in &settings.options {
         if matches!(name.as_str(), "physical" | "hybrid") && *value == Value::Flag(true) {
-            return Err(SettingsError {
-                key: name.clone(),
-                message: format!("`{name}` needs times, but `steps` gives only the order of events"),
-                hint: Some("remove it, or draw the diagram and paste its link into `run`".to_owned()),
-            });
+            return Err(SettingsError::new(
+                name,
+                format!("`{name}` needs times, but `steps` gives only the order of events"),
+                Some("remove it, or draw the diagram and paste its link into `run`".to_owned()),
+            ));
         }
     }
 

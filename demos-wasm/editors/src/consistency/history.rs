@@ -6,22 +6,20 @@
 
 use std::fmt;
 
-pub use super::import::import;
-
 /// The maximum number of operations in a history. The limit lets a set of operations fit in a 32-bit mask.
-pub const OPERATIONS_MAX: usize = 30;
+pub(crate) const OPERATIONS_MAX: usize = 30;
 /// The maximum number of clients in a history.
-pub const CLIENTS_MAX: usize = 5;
+pub(crate) const CLIENTS_MAX: usize = 5;
 /// The maximum number of items that clients can read and write.
-pub const ITEMS_MAX: usize = 3;
+pub(crate) const ITEMS_MAX: usize = 3;
 /// The duration of an operation that the reader adds, in the drawing's time steps.
-pub const LENGTH: u16 = 7;
+pub(crate) const LENGTH: u16 = 7;
 /// The latest time at which an operation can end.
-pub const TIME_MAX: u16 = 999;
+pub(crate) const TIME_MAX: u16 = 999;
 
 /// A read or write by one client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Operation {
+pub(crate) struct Operation {
     /// The client's index in [`History::clients`].
     pub client: usize,
     /// The item's index in [`History::items`].
@@ -38,7 +36,7 @@ pub struct Operation {
 
 /// A history of reads and writes by several clients. See the module documentation for its invariants.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct History {
+pub(crate) struct History {
     /// The names of the clients.
     pub clients: Vec<String>,
     /// The names of the items.
@@ -61,13 +59,13 @@ impl Default for History {
 
 impl History {
     /// A short label for an operation, such as `write paid = 1` or `read paid = nil`.
-    pub fn label(&self, operation: &Operation) -> String {
+    pub(crate) fn label(&self, operation: &Operation) -> String {
         let verb = if operation.is_write { "write" } else { "read" };
         format!("{verb} {} = {}", self.items[operation.item], value_text(operation.value))
     }
 
     /// A clause that describes an operation, such as `cart reads paid = nil`.
-    pub fn told(&self, index: usize) -> String {
+    pub(crate) fn told(&self, index: usize) -> String {
         let Operation { client, item, is_write, value, .. } = self.operations[index];
         let verb = if is_write { "writes" } else { "reads" };
         format!("{} {verb} {} = {}", client_text(&self.clients[client]), self.items[item], value_text(value))
@@ -75,7 +73,7 @@ impl History {
 
     /// Returns the index of the write whose value a read returned, or `None` if the read returned nil or the operation
     /// is a write.
-    pub fn seen(&self, read: &Operation) -> Option<usize> {
+    pub(crate) fn seen(&self, read: &Operation) -> Option<usize> {
         if read.is_write {
             return None;
         }
@@ -85,14 +83,14 @@ impl History {
     }
 
     /// A value that hasn't been written to this item yet.
-    pub fn fresh(&self, item: usize) -> u32 {
+    pub(crate) fn fresh(&self, item: usize) -> u32 {
         let writes = self.operations.iter().filter(|operation| operation.is_write && operation.item == item);
         writes.filter_map(|operation| operation.value).max().unwrap_or(0).saturating_add(1)
     }
 
     /// Returns the start time nearest to `at` at which an operation of this length fits between the client's other
     /// operations. The operation with the index `except` is ignored.
-    pub fn room(&self, client: usize, length: u16, at: u16, except: Option<usize>) -> Option<u16> {
+    pub(crate) fn room(&self, client: usize, length: u16, at: u16, except: Option<usize>) -> Option<u16> {
         let fits = |from: &u16| {
             let others = self.operations.iter().enumerate().filter(|(index, _)| Some(*index) != except);
             let mut own = others.filter(|(_, other)| other.client == client);
@@ -102,7 +100,7 @@ impl History {
     }
 
     /// Removes an operation. If it is a write, any reads that returned its value are changed to return nil.
-    pub fn remove(&mut self, index: usize) {
+    pub(crate) fn remove(&mut self, index: usize) {
         let removed = self.operations.remove(index);
         for operation in &mut self.operations {
             if removed.is_write
@@ -116,7 +114,7 @@ impl History {
 
     /// Describes the first problem, if there is one: an exceeded size limit, an invalid client, key or time, or a
     /// violation of the rules in the [module documentation](self).
-    pub fn flaw(&self) -> Option<String> {
+    pub(crate) fn flaw(&self) -> Option<String> {
         if self.clients.len() > CLIENTS_MAX
             || self.items.len() > ITEMS_MAX
             || self.operations.len() > OPERATIONS_MAX
@@ -192,7 +190,7 @@ impl fmt::Display for History {
 
 /// Parses the encoding of a [`History`]. Returns `None` if the text is malformed or the history has a
 /// [flaw](History::flaw).
-pub fn parse(text: &str, clients: Vec<String>, items: Vec<String>) -> Option<History> {
+pub(crate) fn parse(text: &str, clients: Vec<String>, items: Vec<String>) -> Option<History> {
     let mut history = History { clients, items, operations: Vec::new() };
     for call in text.split('-').filter(|call| !call.is_empty()) {
         let mut parts = call.split('.');

@@ -7,18 +7,14 @@ use demos_engine::check::linearizability::{self as recorded, Kind, Outcome, Valu
 /// The maximum length of a client's or key's name, in characters.
 const NAME_MAX: usize = 40;
 
-/// Reads a history in any format that [`jepsen`] supports.
+/// Reads a history in any format that [`jepsen`] supports, and returns it with notes on assumptions and omitted
+/// operations.
 ///
 /// Failed operations are left out, because they had no effect. A write with an unknown outcome is kept if a read
 /// returned its value. Otherwise it may never have happened, so it is left out too.
 ///
 /// # Errors
 /// Reports the first line that can't be parsed or drawn, with the reason and a suggested fix.
-pub fn import(log: &str) -> Result<History, String> {
-    import_with_notes(log).map(|(history, _)| history)
-}
-
-/// Like [`import`], but also returns notes on assumptions and omitted operations.
 pub(super) fn import_with_notes(input: &str) -> Result<(History, Vec<String>), String> {
     let log = jepsen::read(input, &Options::default())
         .map_err(|error| format!("line {}: {}", error.line, error.message))?;

@@ -12,13 +12,13 @@
 //! compare-and-set. Eventual consistency, because no finite history can violate it.
 
 mod examples;
-pub mod history;
+pub(crate) mod history;
 mod import;
-pub mod model;
+pub(crate) mod model;
 mod picture;
 mod register;
 mod search;
-pub mod sheet;
+pub(crate) mod sheet;
 mod witness;
 
 #[cfg(test)]

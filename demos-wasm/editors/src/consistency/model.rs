@@ -25,11 +25,11 @@ use super::search::Search;
 const ALL_SETS_UP_TO: usize = 10;
 
 /// A set of operations, as a bit mask.
-pub type Calls = u32;
+pub(crate) type Calls = u32;
 
 /// A consistency model. The variants are listed from strongest to weakest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Model {
+pub(crate) enum Model {
     /// The store behaves like a single copy, and each operation takes effect at one instant between its invocation and
     /// its response.
     Linearizable,
@@ -51,7 +51,7 @@ pub enum Model {
 
 impl Model {
     /// All models.
-    pub const ALL: [Self; 8] = [
+    pub(crate) const ALL: [Self; 8] = [
         Self::Linearizable,
         Self::Sequential,
         Self::Causal,
@@ -62,21 +62,8 @@ impl Model {
         Self::ReadYourWrites,
     ];
 
-    /// The models that this one directly implies.
-    pub fn implies(self) -> &'static [Self] {
-        match self {
-            Self::Linearizable => &[Self::Sequential],
-            Self::Sequential => &[Self::Causal],
-            Self::Causal => &[Self::Pram, Self::WritesFollowReads],
-            Self::Pram => &[Self::MonotonicWrites, Self::MonotonicReads, Self::ReadYourWrites],
-            Self::WritesFollowReads | Self::MonotonicWrites | Self::MonotonicReads | Self::ReadYourWrites => {
-                &[]
-            }
-        }
-    }
-
     /// Whether a single order must explain all operations.
-    pub fn is_for_all(self) -> bool {
+    pub(crate) fn is_for_all(self) -> bool {
         matches!(self, Self::Linearizable | Self::Sequential)
     }
 
@@ -154,7 +141,7 @@ fn observe_in_order(history: &History, calls: Calls, seen: &[(usize, usize)], be
 }
 
 /// Whether the set `calls` contains the operation with index `place`.
-pub fn has(calls: Calls, place: usize) -> bool {
+pub(crate) fn has(calls: Calls, place: usize) -> bool {
     (calls >> place) & 1 == 1
 }
 
@@ -179,17 +166,17 @@ pub(super) fn close(before: &mut [Calls], calls: Calls) {
 
 /// The orders of operations that explain a history, each paired with the client that observes it. A client of `None`
 /// marks a single order shared by all clients.
-pub type Orders = Vec<(Option<usize>, Vec<usize>)>;
+pub(crate) type Orders = Vec<(Option<usize>, Vec<usize>)>;
 
 /// Returns orders of the operations in `calls` that explain their reads under `model`, or `None` if those operations
 /// violate the model.
-pub fn explain(history: &History, model: Model, calls: Calls) -> Option<Orders> {
+pub(crate) fn explain(history: &History, model: Model, calls: Calls) -> Option<Orders> {
     Search::new(history).explain(model, calls)
 }
 
 /// Returns a minimal set of operations that violates the model by itself, or `None` if the history satisfies the model.
 /// For histories of up to ten operations, the result is also a smallest such set.
-pub fn contradiction(history: &History, model: Model) -> Option<Calls> {
+pub(crate) fn contradiction(history: &History, model: Model) -> Option<Calls> {
     contradiction_in(&mut Search::new(history), model)
 }
 

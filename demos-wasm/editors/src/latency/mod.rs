@@ -24,9 +24,9 @@
 mod examples;
 mod fan_out;
 mod options;
-pub mod page;
+pub(crate) mod page;
 mod picture;
-pub mod sheet;
+pub(crate) mod sheet;
 mod waterfall;
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use demos_engine::sim::Rng;
 
 /// The number of page loads shown at a time.
-pub const PAGES: u64 = 2_000;
+pub(crate) const PAGES: u64 = 2_000;
 
 /// The minimum latency of a slow call, excluding the network round trip, in microseconds.
 const SLOW: u64 = 500_000;
@@ -18,7 +18,7 @@ const PAUSE: (u64, u64) = (800_000, 400_000);
 
 /// A page and the servers that it calls.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Page {
+pub(crate) struct Page {
     /// The number of calls, each to a different server. At least 1.
     pub calls: u64,
     /// The distance to the servers, in kilometers.
@@ -38,7 +38,7 @@ pub struct Page {
 
 /// The result of a page load.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Loaded {
+pub(crate) struct Loaded {
     /// The load time, in microseconds.
     pub time: u64,
     /// Whether any call in the page load was slow.
@@ -61,17 +61,17 @@ pub(super) struct Call {
 impl Page {
     /// Returns the round-trip time for light in optical fiber, in microseconds. A round trip takes 1 ms per 100 km of
     /// distance.
-    pub fn way(&self) -> u64 {
+    pub(crate) fn way(&self) -> u64 {
         self.distance_km * 10
     }
 
     /// Returns the page's minimum load time in microseconds, counting only network round trips.
-    pub fn floor(&self) -> u64 {
+    pub(crate) fn floor(&self) -> u64 {
         if self.is_in_turn { self.calls * self.way() } else { self.way() }
     }
 
     /// Loads the page `count` times.
-    pub fn load(&self, seed: u64, count: u64) -> Vec<Loaded> {
+    pub(crate) fn load(&self, seed: u64, count: u64) -> Vec<Loaded> {
         self.simulate(seed, count, |_, _| {})
     }
 
@@ -141,20 +141,20 @@ impl Page {
     }
 
     /// Returns the expected share of slow pages if calls are independent, 1 − (1 − p)ⁿ, in parts per million.
-    pub fn expected_slow(&self) -> u64 {
+    pub(crate) fn expected_slow(&self) -> u64 {
         let fast = (0..self.calls).fold(1 << 32, |fast, _| fast * (100 - self.slow_percent) / 100);
         1_000_000 - ((fast * 1_000_000) >> 32)
     }
 }
 
 /// Returns the share of page loads that are slow, in parts per million.
-pub fn slow(pages: &[Loaded]) -> u64 {
+pub(crate) fn slow(pages: &[Loaded]) -> u64 {
     let count = pages.iter().filter(|page| page.is_slow).count() as u64;
     (count * 1_000_000).checked_div(pages.len() as u64).unwrap_or(0)
 }
 
 /// Returns a percentile of the load times, by the nearest-rank method, or 0 if there are no pages.
-pub fn percentile(pages: &[Loaded], percent: usize) -> u64 {
+pub(crate) fn percentile(pages: &[Loaded], percent: usize) -> u64 {
     let mut times: Vec<u64> = pages.iter().map(|page| page.time).collect();
     let rank = (times.len() * percent).div_ceil(100);
     rank.checked_sub(1).map_or(0, |place| *times.select_nth_unstable(place).1)

@@ -11,7 +11,7 @@ use demos_engine::view::{Flag, Html};
 
 /// The `latency` demo.
 #[derive(Debug)]
-pub struct Latency;
+pub(crate) struct Latency;
 
 const fn key(key: &'static str, command: &'static str, shown: &'static str, meaning: &'static str) -> Key {
     Key { key, command, shown, meaning }

@@ -3,6 +3,7 @@
 //! * [`linearizability`] checks whether a single order explains a history of reads, writes, and compare-and-swaps.
 //! * [`just_in_time`] answers the same question with only yes, no, or undecided, in much less code.
 
+#[doc(hidden)]
 pub mod just_in_time;
 pub mod linearizability;
 mod search;

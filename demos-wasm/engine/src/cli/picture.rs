@@ -30,7 +30,7 @@ pub fn picture(figure: &dyn Figure, settings: &Settings, at: Option<usize>) -> R
     let now = run.now().time();
     let next = run.next_at().map_or(now, |tick| tick.time()).max(now);
     let mut html = Html::new();
-    run.static_picture(Arrangement::Wide, (now + (next - now) * 6 / 10).micros(), &mut html);
+    run.static_picture(Arrangement::Wide, now + (next - now) * 6 / 10, &mut html);
     put!(html, "<style>{}</style>", STYLE);
     // A standalone SVG file must declare its namespace and contain its own styles.
     let drawn = html.into_string().replace("</svg><style>", "<style>").replacen(

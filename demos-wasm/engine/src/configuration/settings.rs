@@ -175,30 +175,48 @@ pub struct SettingsError {
     pub message: String,
     /// The suggested fix, if there is one.
     pub hint: Option<String>,
+    /// The cause, if a scenario refuses the value of the option `key`.
+    pub(crate) unmet_requirement: Option<UnmetRequirement>,
+}
+
+/// A scenario's refusal of an option's value. Values are in their [numeric form](Values).
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct UnmetRequirement {
+    /// The ID of the scenario or mission.
+    pub(crate) scenario: &'static str,
+    pub(crate) value: i64,
+    pub(crate) allowed: Vec<i64>,
+}
+
+impl UnmetRequirement {
+    /// The allowed values as alternatives, such as `3 or 5`.
+    pub(crate) fn alternatives(&self, format: &dyn Fn(i64) -> String) -> String {
+        self.allowed.iter().map(|value| format(*value)).collect::<Vec<_>>().join(" or ")
+    }
 }
 
 impl SettingsError {
+    /// Creates an error for the setting `key`.
+    pub fn new(key: &str, message: String, hint: Option<String>) -> Self {
+        Self { key: key.to_owned(), message, hint, unmet_requirement: None }
+    }
+
     /// The error for an unknown option.
     pub(crate) fn no_option(name: &str, known: &[OptionSpec]) -> Self {
-        Self {
-            key: name.to_owned(),
-            message: format!("there is no option `{name}`"),
-            hint: Some(format!("the options are {}", names(known.iter().map(|spec| spec.name)))),
-        }
+        let hint = format!("the options are {}", names(known.iter().map(|spec| spec.name)));
+        Self::new(name, format!("there is no option `{name}`"), Some(hint))
     }
 
     /// The error for an unknown scenario. `known` lists the valid ones.
     pub(crate) fn no_scenario(demo: &str, settings: &Settings, known: String) -> Self {
         let id = settings.scenario.as_deref().unwrap_or_default();
-        Self {
-            key: "scenario".to_owned(),
-            message: format!("`{demo}` has no scenario `{id}`"),
-            hint: Some(format!("the scenarios are {known}")),
-        }
+        Self::new(
+            "scenario",
+            format!("`{demo}` has no scenario `{id}`"),
+            Some(format!("the scenarios are {known}")),
+        )
     }
-}
 
-impl SettingsError {
     /// Formats the message and the hint as sentences for readers of a page. Backticks are removed, because the page
     /// would show them literally.
     pub(crate) fn notice(&self) -> String {
@@ -344,7 +362,7 @@ impl OptionKind {
             Self::Flag { .. } => format!("write `{name} = true` or `false`"),
             Self::Choice { values } => format!("use one of {}", names(values.iter().copied())),
         };
-        Err(SettingsError { key: name.to_owned(), message, hint: Some(hint) })
+        Err(SettingsError::new(name, message, Some(hint)))
     }
 }
 
@@ -370,29 +388,20 @@ impl Values {
             let value = self.get(name);
             let Some(spec) = specs.iter().find(|spec| spec.name == *name) else { continue };
 
-            let mut needed = String::new();
-            for (_, allowed) in requires.iter().filter(|(known, _)| known == name) {
-                if *allowed == value {
-                    needed.clear();
-                    break;
-                }
-                needed.push_str(if needed.is_empty() { "" } else { " or " });
-                needed.push_str(&spec.kind.shown(*allowed));
+            let allowed: Vec<i64> =
+                requires.iter().filter(|(known, _)| known == name).map(|(_, it)| *it).collect();
+            if allowed.contains(&value) {
+                continue;
             }
 
-            if !needed.is_empty() {
-                // `Player::unmet_requirement` parses the message and the hint.
-                return Err(SettingsError {
-                    key: (*name).to_owned(),
-                    message: format!(
-                        "`{scenario}` can't be played with `{name} = {}`",
-                        spec.kind.shown(value)
-                    ),
-                    hint: Some(format!(
-                        "it needs `{name} = {needed}`; use another scenario for other values"
-                    )),
-                });
-            }
+            let unmet = UnmetRequirement { scenario, value, allowed };
+            let needed = unmet.alternatives(&|value| spec.kind.shown(value));
+            return Err(SettingsError {
+                key: (*name).to_owned(),
+                message: format!("`{scenario}` can't be played with `{name} = {}`", spec.kind.shown(value)),
+                hint: Some(format!("it needs `{name} = {needed}`; use another scenario for other values")),
+                unmet_requirement: Some(unmet),
+            });
         }
 
         Ok(())

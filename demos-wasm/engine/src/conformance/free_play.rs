@@ -10,6 +10,7 @@ use crate::figure::{Figure, OptionKind};
 use crate::player::{Player, command_for, parse_settings};
 use crate::run::DemoRun;
 use crate::sim::{Intervention, Rng};
+use crate::time::SimTime;
 
 /// The number of actions in a random trial.
 pub const ACTIONS: usize = 16;
@@ -204,7 +205,7 @@ impl fmt::Display for Finding {
 /// If the demo rejects its own settings.
 pub fn survey(figure: &'static dyn Figure, seeds: Range<u64>) -> Result<Vec<Finding>, String> {
     let mut findings: Vec<Finding> = Vec::new();
-    let mut examine = |run: &DemoRun, cursor: u64, place: String| {
+    let mut examine = |run: &DemoRun, cursor: SimTime, place: String| {
         for problem in problems(run, cursor) {
             let finding = Finding { problem, is_arranged: is_arranged(run), place: place.clone() };
             let is_same = |known: &&mut Finding| {
@@ -227,7 +228,7 @@ pub fn survey(figure: &'static dyn Figure, seeds: Range<u64>) -> Result<Vec<Find
             if is_stop {
                 examine(
                     &run,
-                    run.now().time().micros(),
+                    run.now().time(),
                     format!("the guided run `{}`, at step {}", scenario.id, run.position()),
                 );
             }

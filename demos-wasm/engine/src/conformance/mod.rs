@@ -119,6 +119,7 @@ macro_rules! conformance {
 ///
 /// # Panics
 /// If the check fails.
+#[doc(hidden)]
 #[track_caller]
 pub fn run(demos: &[DemoEntry], check: fn(&[DemoEntry]) -> Outcome) {
     if let Err(failures) = check(&selected(demos)) {
@@ -130,6 +131,7 @@ pub fn run(demos: &[DemoEntry], check: fn(&[DemoEntry]) -> Outcome) {
 ///
 /// # Panics
 /// If it lists an ID that none of the demos has, so that a typo can't make the checks pass.
+#[doc(hidden)]
 pub fn selected(demos: &[DemoEntry]) -> Vec<DemoEntry> {
     let ids = std::env::var_os("DEMOS").unwrap_or_default();
     runner::select(demos, &ids.to_string_lossy()).unwrap_or_else(|problem| panic!("{problem}"))
@@ -144,6 +146,7 @@ pub fn selected(demos: &[DemoEntry]) -> Vec<DemoEntry> {
 ///
 /// # Panics
 /// If the variable has an unknown value, so that a typo can't weaken a full run.
+#[doc(hidden)]
 pub fn depth<T>(default: T, full: T) -> T {
     if Depth::from_environment() == Depth::Full { full } else { default }
 }

@@ -68,7 +68,7 @@ pub fn wait(player: &mut Player, seconds: u64) {
 }
 
 /// Performs `count` random reader actions, determined by `seed`, and runs the simulation briefly after each.
-pub fn play_at_random(player: &mut Player, seed: u64, count: usize) {
+pub(crate) fn play_at_random(player: &mut Player, seed: u64, count: usize) {
     let mut generator = Rng::new(seed);
     for _ in 0..count {
         let command = match below(&mut generator, 12) {

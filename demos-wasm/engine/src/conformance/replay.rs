@@ -82,7 +82,8 @@ pub fn share_links_restore_the_run(demos: &[DemoEntry]) -> Outcome {
              options, choices and commands."
         );
         let other = follow(figure, &link)?;
-        let instant = |player: &Player| format!("step {} at {} µs", player.position(), player.cursor());
+        let instant =
+            |player: &Player| format!("step {} at {} µs", player.position(), player.cursor().micros());
         reproduced(&instant(&player), &instant(&other), &format!("#{link} opens at another instant"))?;
         reproduced(&state(&player), &state(&other), &format!("#{link} shows another state"))
     })

@@ -29,12 +29,12 @@ fn each_run(demos: &[DemoEntry], check: impl Fn(DemoRun, u64) -> Outcome + Sync)
 
 fn picture(run: &DemoRun) -> String {
     let mut html = Html::new();
-    run.picture(run.now().time().micros(), None, true, &mut html);
+    run.picture(run.now().time(), None, true, &mut html);
     html.into_string()
 }
 
 fn labels_fit(run: &DemoRun) -> Outcome {
-    let problems = run.scene_problems(run.now().time().micros());
+    let problems = run.scene_problems(run.now().time());
     ensure!(
         problems.is_empty(),
         "at step {}: {}\nhelp: shorten the text or move it.",

@@ -10,7 +10,6 @@ use crate::player::Player;
 use crate::scene::Arrangement;
 use crate::scene::drawing::Point;
 use crate::sim::NodeId;
-use crate::time::SimTime;
 
 /// The real time between two frames, in microseconds, and the number of frames for a word at 300 words a minute.
 const FRAME: u64 = 100_000;
@@ -109,7 +108,7 @@ struct Places {
 impl Places {
     fn update(&mut self, player: &Player, arrangement: Arrangement) -> Outcome {
         let run = player.run();
-        let layout = run.layout(SimTime::from_micros(player.cursor()), arrangement);
+        let layout = run.layout(player.cursor(), arrangement);
         let actors: Vec<_> =
             run.roster().ids().filter(|id| layout.anchors.iter().any(|(node, _)| node == id)).collect();
         if actors != self.actors {

@@ -11,7 +11,6 @@ use crate::player::command_for;
 use crate::run::DemoRun;
 use crate::scene::Arrangement;
 use crate::sim::{Intervention, MessageId, NodeId};
-use crate::time::SimTime;
 
 /// The real time between two frames, and the number of frames that a message must appear in: 0.4 s.
 const FRAME: u64 = 100_000;
@@ -95,7 +94,7 @@ pub fn clients_can_send_again_after_repairs(demos: &[DemoEntry]) -> Outcome {
         (0..depth(8, 60)).try_for_each(|seed| {
             let mut trial = Trial::new(figure, "", seed)?;
             let run = trial.player.run();
-            let layout = run.layout(SimTime::from_micros(trial.player.cursor()), Arrangement::Wide);
+            let layout = run.layout(trial.player.cursor(), Arrangement::Wide);
             if !run.has_own_scene() || !layout.has_buttons {
                 return Ok(());
             }

@@ -82,7 +82,6 @@ pub struct CounterexampleSearch {
     progress: Progress,
     found: Option<Counterexample>,
     inconclusive: u64,
-    shrink_events: u64,
     /// Whether the searched runs have FIFO links, which a report of the result must state.
     pub(crate) has_fifo_links: bool,
 }
@@ -167,16 +166,7 @@ impl CounterexampleSearch {
     fn new(figure: &'static dyn Figure, settings: Settings, search: Search) -> Self {
         let progress = Progress { phase: Phase::Searching, states: 0, schedules: 0, depth: 0, frontier: 0 };
         let has_fifo_links = figure.open(&settings).is_ok_and(|run| run.cluster().has_fifo_links());
-        Self {
-            figure,
-            settings,
-            search,
-            progress,
-            found: None,
-            inconclusive: 0,
-            shrink_events: 0,
-            has_fifo_links,
-        }
+        Self { figure, settings, search, progress, found: None, inconclusive: 0, has_fifo_links }
     }
 
     /// Whether the search has ended.
@@ -190,7 +180,6 @@ impl CounterexampleSearch {
             return self.progress;
         }
         if self.progress.phase == Phase::Shrinking {
-            self.shrink_events = self.shrink_events.saturating_add(events as u64);
             self.shrink(events);
         } else {
             self.look_for_violation(events);
@@ -298,11 +287,6 @@ impl CounterexampleSearch {
     /// The number of schedules of a liveness search that reached the event limit before their deadline.
     pub fn inconclusive(&self) -> u64 {
         self.inconclusive
-    }
-
-    /// The approximate number of events played while shrinking. [`Progress::states`] doesn't include them.
-    pub fn shrink_events(&self) -> u64 {
-        self.shrink_events
     }
 
     /// The reasons why an exhaustive search was incomplete. Empty for a random search, which is never complete.

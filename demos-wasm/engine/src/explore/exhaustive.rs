@@ -254,7 +254,7 @@ impl Exhaustive {
     }
 
     /// Like [`Exhaustive::found`], with the [seed](crate::sim::StepContext::seed) that reproduces each action's choices.
-    pub fn found_with_seeds(&self) -> Option<(Vec<(Action, u64)>, &Violation)> {
+    pub(crate) fn found_with_seeds(&self) -> Option<(Vec<(Action, u64)>, &Violation)> {
         let (state, violation) = self.found.as_ref()?;
 
         let mut actions = Vec::new();

@@ -5,7 +5,7 @@ use super::schedule::take_over;
 use super::shrink::seeded;
 use crate::figure::{Figure, Settings};
 use crate::run::DemoRun;
-use crate::sim::{Action, Directive, Intervention, Tick};
+use crate::sim::{Action, Intervention, Tick};
 
 /// The minimum delay before each intervention, in milliseconds. It is long enough to tell consecutive interventions
 /// apart in the picture.
@@ -84,7 +84,7 @@ fn fix_seed(run: &mut DemoRun, action: Action, seed: u64) {
     let mut probe = run.cluster().box_clone();
     let node = probe.apply(action, seeded(seed)).and_then(|report| report.node);
     if let Some((node, seed)) = node.zip(probe.last_inputs().seed) {
-        run.intervene(run.now(), Directive::Seed(node, seed).into());
+        run.intervene(run.now(), Intervention::Seed(node, seed));
     }
 }
 

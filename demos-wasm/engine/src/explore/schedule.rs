@@ -6,7 +6,7 @@ use super::random::RandomSchedule;
 use super::shrink::MessageMatcher;
 use crate::run::DemoRun;
 use crate::sim::history::STEPS_MAX;
-use crate::sim::{Directive, Intervention, Tick, TimedIntervention};
+use crate::sim::{Intervention, Tick, TimedIntervention};
 
 /// The source of a schedule's faults.
 pub(super) enum FaultSource {
@@ -112,7 +112,7 @@ impl Schedule {
             Stage::Waiting { requests_at, deadline } => {
                 if !forward_until(run, requests_at.unwrap_or(*deadline)) {
                     let Some(at) = requests_at.take() else {
-                        run.intervene(*deadline, Directive::Deadline.into());
+                        run.intervene(*deadline, Intervention::Deadline);
                         return Some(if has_stalled(run) { Outcome::Violated } else { Outcome::Passed });
                     };
 
@@ -128,7 +128,7 @@ impl Schedule {
     }
 
     fn start_waiting(&mut self, at: Tick) {
-        self.run.intervene(at, Directive::Recovered.into());
+        self.run.intervene(at, Intervention::Recovered);
         let property = self.run.cluster().liveness(0);
         let (within, baseline) = property.map_or((0, 0), |property| (property.within, property.baseline));
         let after = |milliseconds: u64| Tick(self.run.now().0.saturating_add(milliseconds));

@@ -44,7 +44,6 @@ pub struct StallConfig {
     long_schedules: u64,
     faults: Option<&'static [Fault]>,
     delay_percent: u8,
-    fault_events: usize,
     pub(super) event_limit: usize,
     pub(super) shrink_limit: u64,
 }
@@ -58,7 +57,6 @@ impl StallConfig {
             long_schedules: 0,
             faults: None,
             delay_percent: Hint::ANYTHING.late,
-            fault_events: 300,
             event_limit: STEPS_MAX,
             shrink_limit: 2_000_000,
         }
@@ -66,7 +64,7 @@ impl StallConfig {
 
     /// Adds this many [long](RunLength::Long) schedules after the short ones.
     #[must_use]
-    pub const fn with_long_schedules(self, long_schedules: u64) -> Self {
+    pub(crate) const fn with_long_schedules(self, long_schedules: u64) -> Self {
         Self { long_schedules, ..self }
     }
 
@@ -80,12 +78,6 @@ impl StallConfig {
     #[must_use]
     pub const fn with_delay_percent(self, delay_percent: u8) -> Self {
         Self { delay_percent, ..self }
-    }
-
-    /// Sets the maximum length of a short schedule's fault injection phase, in events. The default is 300.
-    #[must_use]
-    pub const fn with_fault_events(self, fault_events: usize) -> Self {
-        Self { fault_events, ..self }
     }
 
     /// Sets the number of events after which a schedule is abandoned as [inconclusive](super::CounterexampleSearch::inconclusive). The
@@ -106,7 +98,7 @@ impl StallConfig {
         let mut run = figure.open(settings).ok()?;
         let faults = self.faults.unwrap_or(run.cluster().liveness(0)?.assumptions.faults);
         let (events, stretch_max) = match length {
-            RunLength::Short => (self.fault_events, 30),
+            RunLength::Short => (300, 30),
             RunLength::Long => (12_000, 6_000),
         };
         take_over(&mut run);

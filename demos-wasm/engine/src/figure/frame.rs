@@ -4,7 +4,7 @@ use super::Demo;
 use crate::names::Names;
 use crate::scene::EventLog;
 use crate::scene::drawing::{Drawing, Part, Transit};
-use crate::sim::{CommandId, NodeId, Process, Tick, World};
+use crate::sim::{CommandId, NodeId, Process, World};
 use crate::view::node_view::{NodeStyle, NodeView};
 use crate::view::nodes::{self, Shown};
 use crate::view::{Html, RenderContext};
@@ -107,14 +107,6 @@ impl<'a, D: Demo> Moment<'a, D> {
     ) -> Option<Transit<'a, <D::Process as Process>::Message>> {
         Transit::of(&self.log, id)
     }
-}
-
-/// The fraction of the interval from `start` to `end` that has elapsed at `cursor`, in thousandths. `cursor` is in
-/// microseconds.
-pub fn progress(cursor: u64, (start, end): (Tick, Tick)) -> u64 {
-    let (start, end) = (start.time().micros(), end.time().micros());
-    let passed = cursor.clamp(start, end) - start;
-    (passed * 1_000).checked_div(end - start).unwrap_or(1_000)
 }
 
 /// Returns the displayed state of every node, with a placeholder for a node that the demo hides.

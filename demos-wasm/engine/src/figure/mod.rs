@@ -19,16 +19,23 @@ use crate::view::node_view::{MessageView, NodeView};
 use crate::view::{Html, nodes};
 use frame::shown;
 
+#[doc(hidden)]
 pub use entry::{Entry, Figure};
-pub use frame::{Frame, Moment, progress};
+pub use frame::{Frame, Moment};
 
-pub use crate::invariant::{Invariant, InvariantInfo, Judge};
-pub use crate::lesson::{Cue, Now, Scenario, ScenarioInfo, ScenarioText};
+pub use crate::invariant::{Invariant, Judge};
+pub use crate::lesson::{Cue, Now, Scenario};
 use crate::lesson::{FaultTool, Mission, Pace, Question, Showcase};
 pub use crate::liveness::Liveness;
 pub use crate::run::Typing;
 pub(crate) use crate::settings::names;
-pub use crate::settings::{OptionKind, OptionLabel, OptionSpec, Settings, SettingsError, Value, Values};
+pub use crate::settings::{OptionKind, OptionLabel, OptionSpec, Values};
+#[doc(hidden)]
+pub use crate::{
+    invariant::InvariantInfo,
+    lesson::{ScenarioInfo, ScenarioText},
+    settings::{Settings, SettingsError, Value},
+};
 
 /// A guided run of the demo `D`.
 pub type ScenarioOf<D> = Scenario<<D as Demo>::Process, <D as Demo>::GhostState>;

@@ -25,17 +25,9 @@ pub struct Manifest {
     pub source: String,
     /// Whether the demo is an editor, which readers edit instead of playing.
     pub is_editor: bool,
-    /// Whether the demo's player offers the free play mode. This is false for editors and for packs built with an
-    /// earlier engine.
-    pub has_free_play: bool,
-    /// Whether the demo's pack supports the [`inspect`] operation. False for editors and for packs built with an
-    /// earlier engine.
-    pub has_inspection: bool,
-    /// Whether the demo's player supports `showcase = true`. False for editors and for packs built with an earlier engine.
-    pub has_showcase: bool,
-    /// Whether the demo plays a script in `steps`. False for packs built with an earlier engine.
+    /// Whether the demo plays a script in `steps`. Every simulation does.
     pub has_steps: bool,
-    /// Whether a script can `cut` a link. False for editors and for packs built with an earlier engine.
+    /// Whether a script can `cut` a link. False for editors.
     pub has_cuts: bool,
     /// Whether the demo accepts `elections = "manual"` beside a script.
     pub has_manual_elections: bool,
@@ -207,9 +199,6 @@ pub fn manifest(entry: DemoEntry) -> Manifest {
         summary: info.summary.to_owned(),
         source: info.source.to_owned(),
         is_editor: entry.sheet().is_some(),
-        has_free_play: entry.run().is_some(),
-        has_inspection: entry.run().is_some(),
-        has_showcase: entry.run().is_some(),
         has_steps: entry.sheet().is_none_or(|editor| editor.script_reader().is_some()),
         has_cuts: entry.run().is_some(),
         has_manual_elections: entry.run().is_some_and(|figure| figure.manual_scenario().is_some()),
@@ -305,13 +294,11 @@ fn settings_errors(entry: DemoEntry, request: &Request) -> Vec<SettingsError> {
     let settings = &request.settings;
     let manual = entry.run().and_then(|figure| figure.manual_scenario());
     if manual.is_some() && manual == settings.scenario.as_deref() && request.run.is_none() {
-        return vec![SettingsError {
-            key: "scenario".to_owned(),
-            message: "manual elections need `steps`, so this scenario is only for links".to_owned(),
-            hint: Some(
-                "replace it with `elections = \"manual\"` and `steps = 'S1: Force timeout'`".to_owned(),
-            ),
-        }];
+        return vec![SettingsError::new(
+            "scenario",
+            "manual elections need `steps`, so this scenario is only for links".to_owned(),
+            Some("replace it with `elections = \"manual\"` and `steps = 'S1: Force timeout'`".to_owned()),
+        )];
     }
 
     let has_elections =
@@ -359,7 +346,7 @@ pub fn duration(entry: DemoEntry, request: &Request) -> Option<u64> {
     settings.options.retain(|(name, _)| name != COMPARISON_KEY);
     let run = pace::guided(figure, &settings)?;
     let intervals = pace::stretches_at(figure.pace(), &run).concat();
-    Some(intervals.iter().map(|interval| interval.lasts).sum::<u64>() / 1_000_000)
+    Some(intervals.iter().map(|interval| interval.duration.micros()).sum::<u64>() / 1_000_000)
 }
 
 /// Plays the run twice, and reports any differences between the two runs and any labels that don't fit. The report is

@@ -130,9 +130,6 @@ impl Message for Vec<Manifest> {
         for demo in self {
             writer.put("demo", &demo.id).put("title", &demo.title).put("summary", &demo.summary);
             writer.put("source", &demo.source).put("editor", &demo.is_editor.to_string());
-            writer.put("free-play", &demo.has_free_play.to_string());
-            writer.put("inspection", &demo.has_inspection.to_string());
-            writer.put("showcase", &demo.has_showcase.to_string());
             writer.put("steps", &demo.has_steps.to_string());
             writer.put("cuts", &demo.has_cuts.to_string());
             writer.put("manual-elections", &demo.has_manual_elections.to_string());
@@ -199,9 +196,6 @@ fn read_manifest_field(demo: &mut Manifest, name: &str, value: &str) -> Result<(
         "summary" => demo.summary = text,
         "source" => demo.source = text,
         "editor" => demo.is_editor = parsed(name, value)?,
-        "free-play" => demo.has_free_play = parsed(name, value)?,
-        "inspection" => demo.has_inspection = parsed(name, value)?,
-        "showcase" => demo.has_showcase = parsed(name, value)?,
         "steps" => demo.has_steps = parsed(name, value)?,
         "cuts" => demo.has_cuts = parsed(name, value)?,
         "manual-elections" => demo.has_manual_elections = parsed(name, value)?,
@@ -270,9 +264,7 @@ impl Message for Validation {
         for &[name, value] in pairs(fields)? {
             let text = value.to_owned();
             match name {
-                "error" => {
-                    validation.errors.push(SettingsError { key: String::new(), message: text, hint: None })
-                }
+                "error" => validation.errors.push(SettingsError::new("", text, None)),
                 "error.key" => last(&mut validation.errors, name)?.key = text,
                 "error.hint" => last(&mut validation.errors, name)?.hint = Some(text),
                 "node" => validation.nodes.push(NodeManifest { name: text, actions: Vec::new() }),

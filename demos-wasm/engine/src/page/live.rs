@@ -302,7 +302,7 @@ impl<H: Host> LiveDemo<H> {
             self.host.set_solved(&self.widget.solved());
             self.host.set_figure_attribute("data-position", &self.widget.position().to_string());
         }
-        self.host.set_figure_attribute("data-time", &self.widget.cursor().to_string());
+        self.host.set_figure_attribute("data-time", &self.widget.cursor().micros().to_string());
     }
 
     fn keep_playing(&mut self) {

@@ -97,7 +97,7 @@ impl Player {
     /// Applies an intervention and returns whether it was accepted. The first intervention in a guided or recorded run
     /// takes control of it, which cancels its remaining cues.
     pub(super) fn try_intervene(&mut self, intervention: Intervention) -> bool {
-        let at = self.shown_time().tick();
+        let at = self.cursor().tick();
         // Leaving an example changes the mode, so it comes before the mode is read.
         self.leave_example_for(at, intervention);
 
@@ -209,13 +209,13 @@ impl Player {
     fn slash(&mut self, ends: [Point; 2]) {
         self.input.has_dragged = true;
         let arrangement = self.page.arrangement.unwrap_or(Arrangement::Wide);
-        if let Some((id, request)) = self.run.dragged_request(arrangement, self.shown_time(), ends)
+        if let Some((id, request)) = self.run.dragged_request(arrangement, self.cursor(), ends)
             && self.input.tool.is_none()
         {
             return self.request(id, request);
         }
 
-        let cut = self.run.cut(arrangement, self.shown_time(), ends);
+        let cut = self.run.cut(arrangement, self.cursor(), ends);
         self.input.tool = None;
         // The line divides all nodes into two groups.
         if cut.is_whole {
@@ -304,7 +304,7 @@ impl Player {
         if self.run.view.is_offline(self.run.links(), id) {
             // A device synchronizes as soon as it is online, but a server's timers may start an election. A scene with
             // switches is assumed to show devices.
-            let layout = self.run.layout(self.shown_time(), Arrangement::Wide);
+            let layout = self.run.layout(self.cursor(), Arrangement::Wide);
             return if layout.has_switches { self.rejoin(id) } else { self.reconnect(id) };
         }
 

@@ -111,7 +111,7 @@ impl Player {
                 self.reopen(self.settings.clone());
                 self.withdraw_prediction();
             }
-            self.run.intervene(self.shown_time().tick(), Intervention::TakeOver);
+            self.run.intervene(self.cursor().tick(), Intervention::TakeOver);
             self.playback.unpause();
             self.resume();
         }

@@ -88,11 +88,11 @@ impl Comparison {
     /// The same as [`Comparison::open`], and also if the text doesn't specify an option and a value.
     pub(super) fn read(figure: &dyn Figure, settings: &Settings, text: &str) -> Result<Self, SettingsError> {
         let Some((name, value)) = text.split_once(':') else {
-            return Err(SettingsError {
-                key: "beside".to_owned(),
-                message: format!("the comparison `beside={text}` is missing a value"),
-                hint: Some("specify an option and its value, such as `beside=nodes:3`".to_owned()),
-            });
+            return Err(SettingsError::new(
+                "beside",
+                format!("the comparison `beside={text}` is missing a value"),
+                Some("specify an option and its value, such as `beside=nodes:3`".to_owned()),
+            ));
         };
 
         let option = figure.options().iter().find(|spec| spec.name == name);
@@ -250,11 +250,7 @@ pub const COMPARISON_KEY: &str = "beside";
 /// # Errors
 /// If the option is unknown, the scenario can't be played with the value, or both runs would be the same.
 pub fn comparison(figure: &dyn Figure, settings: &Settings, wanted: &str) -> Result<String, SettingsError> {
-    let error = |message, hint: &str| SettingsError {
-        key: "compare".to_owned(),
-        message,
-        hint: Some(hint.to_owned()),
-    };
+    let error = |message, hint: &str| SettingsError::new("compare", message, Some(hint.to_owned()));
 
     let (name, value) = match wanted.split_once('=') {
         Some((name, value)) => (name.trim(), Some(value.trim())),

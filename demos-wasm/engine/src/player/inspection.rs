@@ -108,7 +108,7 @@ fn difference(one: &DemoRun, other: &DemoRun) -> Option<String> {
 
     let picture = |run: &DemoRun| {
         let mut html = Html::new();
-        run.static_picture(Arrangement::Wide, run.now().time().micros(), &mut html);
+        run.static_picture(Arrangement::Wide, run.now().time(), &mut html);
         html
     };
     if picture(one) != picture(other) {
@@ -130,7 +130,7 @@ fn layout_problem(run: &mut DemoRun) -> Option<String> {
 
     for position in positions {
         run.seek(position);
-        let problems = run.scene_problems(run.now().time().micros());
+        let problems = run.scene_problems(run.now().time());
         if let Some((problem, others)) = problems.split_first() {
             let more = if others.is_empty() { String::new() } else { format!(", and {} more", others.len()) };
             return Some(format!("at step {position}, {problem}{more}"));

@@ -7,6 +7,7 @@ use super::{PageRequest, Place, Player, REGIONS};
 use crate::editor::{DemoEntry, Editor};
 use crate::figure::{Figure, Settings, SettingsError};
 use crate::scene::Arrangement;
+use crate::time::SimTime;
 use crate::view::Html;
 
 /// A region of the player, identified in the page by `data-region`.
@@ -82,9 +83,9 @@ pub trait Widget {
     fn checkpoint(&self) -> usize {
         0
     }
-    /// The virtual time shown, in microseconds.
-    fn cursor(&self) -> u64 {
-        0
+    /// The simulated time that is shown.
+    fn cursor(&self) -> SimTime {
+        SimTime::ZERO
     }
     /// Whether playback is running.
     fn is_playing(&self) -> bool {
@@ -160,7 +161,7 @@ impl Widget for Player {
         fn solved() -> String;
         fn is_lab() -> bool;
         fn position() -> usize;
-        fn cursor() -> u64;
+        fn cursor() -> SimTime;
         fn is_playing() -> bool;
         fn is_busy() -> bool;
     }

@@ -238,7 +238,7 @@ impl Player {
     }
 
     /// Sets the URL of the page that shows this demo alone, which readers can embed.
-    pub fn set_home(&mut self, home: String) {
+    pub(crate) fn set_home(&mut self, home: String) {
         self.page.home = home;
     }
 
@@ -262,12 +262,8 @@ impl Player {
         &self.run
     }
 
-    /// The simulated time that is shown, in microseconds.
-    pub fn cursor(&self) -> u64 {
-        self.shown_time().micros()
-    }
-
-    fn shown_time(&self) -> SimTime {
+    /// The simulated time that is shown.
+    pub fn cursor(&self) -> SimTime {
         self.playback.shown_time()
     }
 
@@ -286,7 +282,7 @@ impl Player {
     }
 
     /// Sets the IDs of the missions that the reader has completed, separated by spaces.
-    pub fn set_solved(&mut self, missions: &str) {
+    pub(crate) fn set_solved(&mut self, missions: &str) {
         self.page.set_solved(missions);
     }
 

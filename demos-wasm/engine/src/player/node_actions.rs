@@ -99,7 +99,7 @@ impl Player {
             return None;
         }
 
-        let wires = self.run.layout(self.shown_time(), Arrangement::Wide).wires;
+        let wires = self.run.layout(self.cursor(), Arrangement::Wide).wires;
         // A client belongs to the server if it has a wire, and all its wires lead there.
         let is_own = |client: &NodeId| {
             let mut ends = wires.iter().filter(|(a, b)| a == client || b == client).peekable();

@@ -13,24 +13,18 @@ use crate::sim::history::{MessageRecord, Record};
 use crate::sim::{EventKind, Weight};
 use crate::time::{RealTime, SimTime};
 
-/// The minimum time for which a message is shown in flight, in real microseconds at 1×.
-pub const FLIGHT: u64 = FLIGHT_TIME.micros();
-/// The time for which playback pauses on an important event, in microseconds of real time.
-pub const HOLD: u64 = Pace::NORMAL.hold.micros();
-/// The shortest playback time of a fast-forwarded routine period, and the longest of an idle period, in microseconds of real
-/// time.
-pub const GAP: u64 = FAST_FORWARD_MIN.micros();
-/// The length of the period at the start of playback in which there are no automatic delays or fast-forwarding, in
-/// microseconds of real time.
-pub const CALM: u64 = CALM_TIME.micros();
-
-pub(super) const FLIGHT_TIME: RealTime = RealTime::from_millis(1_200);
-pub(super) const FAST_FORWARD_MIN: RealTime = RealTime::from_millis(500);
-const CALM_TIME: RealTime = RealTime::from_millis(2_000);
-/// The factor by which time is slowed while no message is in flight. Such a period takes at most [`GAP`].
+/// The minimum time for which a message is shown in flight.
+pub const FLIGHT_TIME: RealTime = RealTime::from_millis(1_200);
+/// The time for which playback pauses on an important event, at the normal pace.
+pub const HOLD_TIME: RealTime = Pace::NORMAL.hold;
+/// The shortest playback time of a fast-forwarded routine period, and the longest of an idle period.
+pub const FAST_FORWARD_MIN: RealTime = RealTime::from_millis(500);
+/// The length of the period at the start of playback in which there are no automatic delays or fast-forwarding.
+pub const CALM_TIME: RealTime = RealTime::from_millis(2_000);
+/// The factor by which time is slowed while no message is in flight. Such a period takes at most [`FAST_FORWARD_MIN`].
 ///
 /// With a smaller factor, events that are a few milliseconds apart would seem simultaneous. With a larger one, more
-/// periods would take all of [`GAP`], so playback would be longer and their lengths would look alike.
+/// periods would take all of [`FAST_FORWARD_MIN`], so playback would be longer and their lengths would look alike.
 const SLOW_DOWN: u64 = 100;
 /// The longest playback time of a routine period in a [time lapse](Pace::with_time_lapse).
 ///
@@ -58,38 +52,23 @@ pub struct PlaybackInterval {
     pub show: IntervalKind,
     /// The number of steps taken when the interval starts.
     pub position: usize,
-    /// The start time, in simulated microseconds.
-    pub from: u64,
-    /// The end time, in simulated microseconds.
-    pub to: u64,
-    /// The duration, in real microseconds at 1×.
-    pub lasts: u64,
+    /// The simulated time at the start.
+    pub start: SimTime,
+    /// The simulated time at the end.
+    pub end: SimTime,
+    /// The duration at 1×.
+    pub duration: RealTime,
 }
 
 impl PlaybackInterval {
     fn new(show: IntervalKind, position: usize, start: SimTime, end: SimTime, duration: RealTime) -> Self {
-        Self { show, position, from: start.micros(), to: end.micros(), lasts: duration.micros() }
+        Self { show, position, start, end, duration }
     }
 
-    /// The simulated time after `spent` real microseconds of the interval.
-    pub fn at(&self, spent: u64) -> u64 {
-        self.from + (self.to - self.from) * spent.min(self.lasts) / self.lasts.max(1)
-    }
-
+    /// The simulated time after `spent` of the interval has played.
     pub(super) fn time_after(&self, spent: RealTime) -> SimTime {
-        SimTime::from_micros(self.at(spent.micros()))
-    }
-
-    pub(super) fn start(&self) -> SimTime {
-        SimTime::from_micros(self.from)
-    }
-
-    pub(super) fn end(&self) -> SimTime {
-        SimTime::from_micros(self.to)
-    }
-
-    pub(crate) fn duration(&self) -> RealTime {
-        RealTime::from_micros(self.lasts)
+        self.start
+            + (self.end - self.start) * spent.min(self.duration).micros() / self.duration.micros().max(1)
     }
 }
 
@@ -123,7 +102,7 @@ pub(crate) fn stretches_at(pace: Pace, run: &DemoRun) -> Vec<Vec<PlaybackInterva
     while position < records.len() {
         let input = PlanInput { records, flights, is_told: true, is_opening: position == run.opening() };
         let start = records[..position].last().map_or(SimTime::ZERO, |record| record.at.time());
-        let intervals = input.plan_at(pace, position, start);
+        let intervals = input.plan(pace, position, start);
 
         let Some(last) = intervals.last() else { break };
         position = last.position;
@@ -146,13 +125,8 @@ pub struct PlanInput<'a> {
 }
 
 impl PlanInput<'_> {
-    /// Plans the playback of the steps after `position`, from the simulated time `cursor`, in microseconds, to the next stop.
-    pub fn plan(&self, position: usize, cursor: u64) -> Vec<PlaybackInterval> {
-        self.plan_at(Pace::NORMAL, position, SimTime::from_micros(cursor))
-    }
-
-    /// Like [`PlanInput::plan`], at a demo's own pace.
-    pub(crate) fn plan_at(&self, pace: Pace, position: usize, start: SimTime) -> Vec<PlaybackInterval> {
+    /// Plans the playback of the steps after `position`, from the simulated time `start` to the next stop.
+    pub(crate) fn plan(&self, pace: Pace, position: usize, start: SimTime) -> Vec<PlaybackInterval> {
         // The prologue leads from the opening to the first note. A reader who has made a prediction is waiting for its outcome,
         // so the prologue has no holds, and is fast-forwarded as much as possible.
         let has_note = || self.records.iter().skip(position).any(|record| record.note.is_some());
@@ -264,12 +238,10 @@ impl PlanInput<'_> {
         let mut period_start = 0;
         for interval in intervals {
             let has_important_message = !is_prologue
-                && traffic
-                    .throughout(interval.start(), interval.end())
-                    .any(|flight| self.is_important(flight));
+                && traffic.throughout(interval.start, interval.end).any(|flight| self.is_important(flight));
             let is_routine =
                 interval.show == IntervalKind::Flow && !has_important_message && !self.is_calm(played);
-            played += interval.duration();
+            played += interval.duration;
 
             // An interval that isn't routine ends the period before it.
             if !is_routine {
@@ -325,17 +297,18 @@ impl<'a> Traffic<'a> {
 }
 
 fn total_duration(intervals: &[PlaybackInterval]) -> RealTime {
-    intervals.iter().map(PlaybackInterval::duration).sum()
+    intervals.iter().map(|interval| interval.duration).sum()
 }
 
-/// Lengthens the period before the first important event to [`CALM`], so that the reader can see normal operation.
+/// Lengthens the period before the first important event to [`CALM_TIME`], so that the reader can see normal operation.
 fn lengthen_calm_period(intervals: &mut [PlaybackInterval]) {
     let count = intervals.iter().take_while(|interval| interval.show == IntervalKind::Flow).count();
     let duration = total_duration(&intervals[..count]).micros();
-    if duration > 0 && duration < CALM {
+    if duration > 0 && duration < CALM_TIME.micros() {
         for interval in &mut intervals[..count] {
-            // Rounding down could leave the total short of `CALM`.
-            interval.lasts = (interval.lasts * CALM).div_ceil(duration);
+            // Rounding down could leave the total short of `CALM_TIME`.
+            interval.duration =
+                RealTime::from_micros((interval.duration.micros() * CALM_TIME.micros()).div_ceil(duration));
         }
     }
 }
@@ -347,8 +320,8 @@ fn merge(intervals: &mut Vec<PlaybackInterval>, first: usize, duration: RealTime
         intervals.push(PlaybackInterval::new(
             IntervalKind::Skip,
             begin.position,
-            begin.start(),
-            end.end(),
+            begin.start,
+            end.end,
             duration,
         ));
     }

@@ -233,7 +233,7 @@ impl Player {
 
     /// Cancels the scenario's cues, and lets the cluster run in this mode.
     fn take_over(&mut self, mode: Box<dyn Mode>) {
-        self.run.intervene(self.shown_time().tick(), Intervention::TakeOver);
+        self.run.intervene(self.cursor().tick(), Intervention::TakeOver);
         self.mode = mode;
         self.input.selection = Selection::None;
         self.playback.unpause();
@@ -398,37 +398,34 @@ impl Player {
         self.page.notice = self.unmet_requirement(problem).unwrap_or_else(|| problem.notice());
     }
 
-    /// Rewrites a scenario's refusal of an option with the title and the labels that readers see. Returns `None` for
+    /// Describes a scenario's refusal of an option with the title and the labels that readers see. Returns `None` for
     /// any other error.
     ///
     /// ```text
-    /// `split` can't be played with `wait = false` (hint: it needs `wait = true`; …)
     /// “Split brain” can't be played with “Commit wait” set to off. It needs “Commit wait” set to on; …
     /// ```
-    ///
-    /// This parses the text of `Values::check_requirements`, because the error arrives through the public `Figure`
-    /// trait, and a new field in [`SettingsError`] would break code that constructs one.
     fn unmet_requirement(&self, problem: &SettingsError) -> Option<String> {
-        let (id, _) = problem.message.strip_prefix('`')?.split_once("` can't be played")?;
+        let unmet = problem.unmet_requirement.as_ref()?;
+        let id = unmet.scenario;
         let scenario = self.figure.scenarios().iter().find(|run| run.id == id).map(|run| run.title);
         let title =
             scenario.or_else(|| Some(self.figure.missions().iter().find(|run| run.id == id)?.title))?;
 
-        // Keep the text after “can't”, and replace the option's values and then its name with their labels.
         let key = &problem.key;
-        let mut rest = problem.notice().split_once(" can't")?.1.to_owned();
-        match self.figure.options().iter().find(|spec| spec.name == key)?.kind {
-            OptionKind::Choice { values } => {
-                for (index, value) in values.iter().enumerate() {
-                    let label = OptionLabel::of_choice(self.figure.labels(), key, index);
-                    rest = rest.replace(&format!("\"{value}\""), label.unwrap_or(value));
-                }
+        let kind = self.figure.options().iter().find(|spec| spec.name == key)?.kind;
+        let format = |value: i64| match kind.value(value) {
+            Value::Flag(is_on) => if is_on { "on" } else { "off" }.to_owned(),
+            Value::Integer(number) => number.to_string(),
+            Value::Text(name) => {
+                let index = usize::try_from(value).unwrap_or(0);
+                OptionLabel::of_choice(self.figure.labels(), key, index).map_or(name, str::to_owned)
             }
-            OptionKind::Flag { .. } => rest = rest.replace("= true", "= on").replace("= false", "= off"),
-            OptionKind::Integer { .. } => {}
-        }
+        };
 
-        let rest = rest.replace(&format!("{key} ="), &format!("“{}” set to", self.label(key)));
-        Some(format!("“{title}” can't{rest}"))
+        let (label, value, needed) = (self.label(key), format(unmet.value), unmet.alternatives(&format));
+        Some(format!(
+            "“{title}” can't be played with “{label}” set to {value}. It needs “{label}” set to {needed}; use another \
+             scenario for other values."
+        ))
     }
 }

@@ -111,7 +111,7 @@ impl Player {
     }
 
     /// Opens a counterexample at the event that violates the invariant.
-    pub fn show_counterexample(&mut self, found: Counterexample) {
+    pub(crate) fn show_counterexample(&mut self, found: Counterexample) {
         self.reopen(found.settings);
         self.run.replay(found.deeds);
         self.run.seek(found.events);

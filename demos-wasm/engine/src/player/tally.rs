@@ -23,8 +23,6 @@ const NOUNS: [(&str, &str); 3] = [("crash", "crashes"), ("partition", "partition
 impl Kind {
     fn of(intervention: Intervention) -> Option<Self> {
         match intervention {
-            // An instruction to the engine is encoded as a request, but is not one.
-            _ if intervention.directive().is_some() => None,
             Intervention::Crash(_) | Intervention::PowerFailure(_) => Some(Self::Crash),
             Intervention::Partition(_) => Some(Self::Partition),
             // Cutting a link cuts both of its directions, so only one direction counts.

@@ -242,7 +242,7 @@ impl Player {
             },
             Tool::Request(request) if nodes_accepting(&self.run, request).contains(&id) => {
                 // A request that the node ignores is not recorded, because it would use up a serial number or a value to write.
-                match self.run.ignored_request(self.shown_time().tick(), id, request) {
+                match self.run.ignored_request(self.cursor().tick(), id, request) {
                     Some(reason) => self.explain_refusal(&reason),
                     None => self.intervene(Intervention::Request(id, request)),
                 }

@@ -16,7 +16,7 @@ use crate::sim::{
     Action, Beat, Change, CommandId, Intervention, Lane, Links, MessageId, MessageMark, NodeId, Process,
     Roster, StepContext, StepInputs, Tick, TimerId, Weight, World,
 };
-use crate::time::RealTime;
+use crate::time::{RealTime, SimTime};
 use crate::view::{Html, RenderContext};
 
 /// A running demo: its nodes, its scenario, and the ghost state that records history for the invariants.
@@ -412,8 +412,8 @@ impl<D: Demo> Cluster for DemoCluster<D> {
         status
     }
 
-    fn simulated_time(&self, real: u64, links: &Links) -> u64 {
-        D::PACE.typical_flight(links).simulated_in(RealTime::from_micros(real)).micros()
+    fn simulated_time(&self, real: RealTime, links: &Links) -> SimTime {
+        D::PACE.typical_flight(links).simulated_in(real)
     }
 
     fn sent_content(&self, message: MessageId) -> Option<Content> {

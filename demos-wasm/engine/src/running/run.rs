@@ -13,7 +13,7 @@ use crate::scene::{Arrangement, Cut, DrawContext, EventLog, Layout, Nodes, Scene
 use crate::settings::Values;
 use crate::sim::cluster::{Cluster, Progress};
 use crate::sim::history::{Record, Violation};
-use crate::sim::{CommandId, Directive, Fingerprint, History, Intervention, Links, MessageId, NodeId};
+use crate::sim::{CommandId, Fingerprint, History, Intervention, Links, MessageId, NodeId};
 use crate::time::SimTime;
 use crate::view::Overlay;
 use crate::view::geometry::Point;
@@ -119,7 +119,7 @@ pub trait ClusterView: Cluster {
     fn liveness(&self, _baseline: u64) -> Option<LivenessStatus> {
         None
     }
-    /// The status of the liveness property, once a [`Directive::Recovered`] has started its time bound.
+    /// The status of the liveness property, once a [`Intervention::Recovered`] has started its time bound.
     fn liveness_verdict(&self) -> Option<Verdict> {
         None
     }
@@ -275,7 +275,7 @@ impl DemoRun {
         let scheduler = self.scheduler();
         RenderContext {
             scheduler,
-            cursor: time.micros(),
+            cursor: time,
             selected,
             acted,
             live,
@@ -303,7 +303,7 @@ impl DemoRun {
         let (facts, interventions) = self.logged();
         let sent = self.flights().partition_point(|flight| flight.sent_by < self.position());
         let (records, flights) = (self.past(), &self.flights()[..sent]);
-        let time = SimTime::from_micros(view.cursor);
+        let time = view.cursor;
         let log = EventLog {
             records,
             flights,
@@ -330,12 +330,12 @@ impl DemoRun {
         scene.layout(&context, false)
     }
 
-    /// Describes the parts of the scene that are clipped or overlap at time `cursor`, in microseconds. A demo's tests
+    /// Describes the parts of the scene that are clipped or overlap at time `cursor`. A demo's tests
     /// should check that the list is empty.
-    pub fn scene_problems(&self, cursor: u64) -> Vec<String> {
+    pub fn scene_problems(&self, cursor: SimTime) -> Vec<String> {
         let mut problems = Vec::new();
         for arrangement in [Arrangement::Wide, Arrangement::Narrow] {
-            let found = self.layout(SimTime::from_micros(cursor), arrangement).problems();
+            let found = self.layout(cursor, arrangement).problems();
             problems.extend(found.into_iter().map(|problem| format!("{problem} ({})", arrangement.class())));
         }
         problems
@@ -381,24 +381,24 @@ impl DemoRun {
         Cut::along(self.roster(), ends, &place)
     }
 
-    /// Draws the picture at time `cursor`, in microseconds. `live` makes it interactive.
+    /// Draws the picture at time `cursor`. `live` makes it interactive.
     ///
     /// A live [drawing](crate::scene::drawing) uses the wide arrangement. A static drawing is written in both
     /// arrangements, and the style sheet shows the one that fits.
-    pub fn picture(&self, cursor: u64, selected: Option<NodeId>, live: bool, html: &mut Html) {
+    pub fn picture(&self, cursor: SimTime, selected: Option<NodeId>, live: bool, html: &mut Html) {
         self.picture_with(cursor, selected, live, &Overlay::NONE, html);
     }
 
     /// Like [`DemoRun::picture`], with an overlay on the cluster.
-    pub fn picture_with(
+    pub(crate) fn picture_with(
         &self,
-        cursor: u64,
+        cursor: SimTime,
         selected: Option<NodeId>,
         live: bool,
         overlay: &Overlay,
         html: &mut Html,
     ) {
-        let view = self.context(SimTime::from_micros(cursor), selected, live, overlay);
+        let view = self.context(cursor, selected, live, overlay);
         let usage = if live { Usage::Single } else { Usage::Paired };
         self.draw(view, Arrangement::Wide, usage, html);
         if !live {
@@ -420,36 +420,25 @@ impl DemoRun {
     }
 
     /// Draws a static picture in one arrangement, as for a file or a thumbnail.
-    pub fn static_picture(&self, arrangement: Arrangement, cursor: u64, html: &mut Html) {
-        self.draw(
-            self.context(SimTime::from_micros(cursor), None, false, &Overlay::NONE),
-            arrangement,
-            Usage::Single,
-            html,
-        );
+    pub fn static_picture(&self, arrangement: Arrangement, cursor: SimTime, html: &mut Html) {
+        self.draw(self.context(cursor, None, false, &Overlay::NONE), arrangement, Usage::Single, html);
     }
 
     /// Like [`DemoRun::picture_with`], but draws an interactive picture in only the given arrangement.
     pub fn live_picture(
         &self,
         arrangement: Arrangement,
-        cursor: u64,
+        cursor: SimTime,
         selected: Option<NodeId>,
         overlay: &Overlay,
         html: &mut Html,
     ) {
-        self.draw(
-            self.context(SimTime::from_micros(cursor), selected, true, overlay),
-            arrangement,
-            Usage::Single,
-            html,
-        );
+        self.draw(self.context(cursor, selected, true, overlay), arrangement, Usage::Single, html);
     }
 
     /// Writes the demo's interactive panel. The arguments are the same as for [`DemoRun::picture`].
-    pub fn panel(&self, cursor: u64, selected: Option<NodeId>, live: bool, html: &mut Html) {
-        self.cluster()
-            .bench(self.context(SimTime::from_micros(cursor), selected, live, &Overlay::NONE), html);
+    pub fn panel(&self, cursor: SimTime, selected: Option<NodeId>, live: bool, html: &mut Html) {
+        self.cluster().bench(self.context(cursor, selected, live, &Overlay::NONE), html);
     }
 
     /// A text description of the picture.
@@ -503,9 +492,7 @@ impl DemoRun {
     /// position, so that a recorded violation always has a name.
     fn liveness_verdict(&self) -> Option<Verdict> {
         self.cluster().liveness_verdict().or_else(|| {
-            self.interventions()
-                .iter()
-                .rfind(|action| action.what.directive() == Some(Directive::Recovered))?;
+            self.interventions().iter().rfind(|action| action.what == Intervention::Recovered)?;
             let undecided = Some("the faults haven’t stopped yet".to_owned());
             Some(Verdict { undecided, ..Verdict::of_liveness(self.cluster().liveness(0)?.claim) })
         })

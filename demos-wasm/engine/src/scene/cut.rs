@@ -45,11 +45,11 @@ impl Cut {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::view::geometry::on_ring;
 
     /// Cuts a ring of five servers, the first of which is at the top.
     fn through(from: (i64, i64), to: (i64, i64)) -> Cut {
-        let place = |id: NodeId| Some(on_ring(id.index(), 5, Point { x: 210, y: 196 }, (126, 116)));
+        let ring = [(210, 80), (330, 160), (284, 289), (136, 289), (90, 160)];
+        let place = |id: NodeId| Some(ring[id.index()].into());
         Cut::along(Roster { servers: 5, clients: 0 }, [from.into(), to.into()], &place)
     }
 

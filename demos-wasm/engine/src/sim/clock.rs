@@ -21,18 +21,13 @@ impl Default for Clock {
 
 impl Clock {
     /// The minimum rate, in percent.
-    pub const SLOWEST: u16 = 10;
+    pub(crate) const SLOWEST: u16 = 10;
     /// The maximum rate, in percent.
-    pub const FASTEST: u16 = 1_000;
+    pub(crate) const FASTEST: u16 = 1_000;
 
     /// The rate, in percent of real time.
-    pub fn rate(self) -> u16 {
+    pub(crate) fn rate(self) -> u16 {
         self.rate
-    }
-
-    /// Whether the clock matches real time and runs at the normal rate.
-    pub fn is_right(self, now: Tick) -> bool {
-        self.rate == 100 && self.read(now) == now.0
     }
 
     /// The local time at `now`, in milliseconds; never below 0.
@@ -41,7 +36,7 @@ impl Clock {
     }
 
     /// The offset from real time, in milliseconds; negative if the clock is behind.
-    pub fn ahead(self, now: Tick) -> i64 {
+    pub(crate) fn ahead(self, now: Tick) -> i64 {
         self.signed(now) - i64::try_from(now.0).unwrap_or(i64::MAX)
     }
 
@@ -73,12 +68,12 @@ impl Clock {
     }
 
     /// Sets the rate from `now` on, in percent. The caller must keep it between [`Self::SLOWEST`] and [`Self::FASTEST`].
-    pub fn set_rate(&mut self, now: Tick, percent: u16) {
+    pub(crate) fn set_rate(&mut self, now: Tick, percent: u16) {
         *self = Self { since: now, shown: self.signed(now), rate: percent };
     }
 
     /// Moves the clock forward, or backward if `milliseconds` is negative.
-    pub fn jump(&mut self, milliseconds: i64) {
+    pub(crate) fn jump(&mut self, milliseconds: i64) {
         self.shown += milliseconds;
     }
 }
@@ -88,26 +83,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_clock_is_right_until_it_is_set_wrong_or_runs_at_another_rate() {
-        let (mut early, mut fast) = (Clock::default(), Clock::default());
-        assert!(early.is_right(Tick(0)) && early.is_right(Tick(1_600)));
-        early.jump(5);
-        assert!(!early.is_right(Tick(1_600)));
-        fast.set_rate(Tick(1_000), 200);
-        assert!(
-            !fast.is_right(Tick(1_000)) && !fast.is_right(Tick(1_600)),
-            "it shows real time for an instant"
-        );
-    }
-
-    #[test]
     fn a_fast_clock_gains_and_keeps_what_it_gained() {
         let mut clock = Clock::default();
         clock.set_rate(Tick(1_000), 200);
         assert_eq!(clock.read(Tick(1_500)), 2_000);
         clock.set_rate(Tick(1_500), 100);
         assert_eq!(clock.read(Tick(1_600)), 2_100);
-        assert!(!clock.is_right(Tick(1_600)));
     }
 
     #[test]

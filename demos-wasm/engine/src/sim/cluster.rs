@@ -16,6 +16,7 @@ use super::network::Links;
 use super::process::{NodeId, Roster, TimerId, Weight};
 use super::scheduler::Tick;
 use super::world::{Action, Disk, MessageId, StepContext};
+use crate::time::{RealTime, SimTime};
 
 /// A message that was sent in a step.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -183,11 +184,11 @@ pub trait Cluster {
     fn status(&self, _query: &StatusQuery<'_>) -> Option<Beat> {
         None
     }
-    /// The simulated time that free play covers in this much real time at its constant speed, in microseconds. The
+    /// The simulated time that free play covers in this much real time at its constant speed. The
     /// speed depends on the links, because it is chosen so that a typical message takes a fixed real time.
     #[doc(hidden)]
-    fn simulated_time(&self, real: u64, _links: &Links) -> u64 {
-        real
+    fn simulated_time(&self, real: RealTime, _links: &Links) -> SimTime {
+        SimTime::from_micros(real.micros())
     }
     /// The content of a message that the last step sent, if that step was narrated.
     #[doc(hidden)]

@@ -5,10 +5,6 @@ use std::fmt;
 /// The maximum length of a command ID, in characters.
 const LENGTH_MAX: usize = 15;
 
-/// The first character of an ID that is reserved for the simulator's own use. [`CommandId::read`] rejects this
-/// character.
-const RESERVED: u8 = b'#';
-
 /// Identifies a request. The demo defines the meaning of each ID, such as `add-milk`. An ID has at most 15 letters,
 /// digits, and hyphens, and appears unescaped in links and in the page's commands.
 ///
@@ -47,22 +43,6 @@ impl CommandId {
             place += 1;
         }
         Some(Self(letters))
-    }
-
-    /// Creates an ID that no demo can construct. It holds the low 84 bits of `payload`, six bits per character.
-    pub(super) fn reserved(mut payload: u128) -> Self {
-        let mut letters = [RESERVED; LENGTH_MAX];
-        for letter in &mut letters[1..] {
-            *letter = b'0' + (payload.to_le_bytes()[0] & 63);
-            payload >>= 6;
-        }
-        Self(letters)
-    }
-
-    /// Returns the payload of a [reserved](Self::reserved) ID, or `None` for an ordinary ID.
-    pub(super) fn reserved_payload(self) -> Option<u128> {
-        let [RESERVED, letters @ ..] = self.0 else { return None };
-        Some(letters.iter().rfold(0, |payload, letter| (payload << 6) | u128::from(letter - b'0')))
     }
 
     /// The ID as a string.

@@ -3,14 +3,14 @@
 use std::str::FromStr;
 
 use super::command::CommandId;
-use super::input::{Code, Input};
 use super::network::LinkFault;
 use super::process::{NodeId, TimerId};
 use super::world::MessageId;
 use std::fmt;
 
-/// An external action on a run, by a reader or a scenario. Each intervention is one step in the run's history.
+/// An external action on a run, by a reader, a scenario, or a search. Each intervention is one step in the run's history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[non_exhaustive]
 pub enum Intervention {
     /// Crashes a node. Everything that it has written to disk is preserved.
     Crash(NodeId),
@@ -58,6 +58,15 @@ pub enum Intervention {
     Skew(NodeId, i32),
     /// Gives the reader control of the run. The scenario performs no more actions and shows no more notes.
     TakeOver,
+    /// Sets the seed of a node's next step, which determines that step's choices and random numbers.
+    #[doc(hidden)]
+    Seed(NodeId, u64),
+    /// Marks the end of all faults, and starts the time bound of the liveness property.
+    #[doc(hidden)]
+    Recovered,
+    /// Evaluates the liveness property. It is possible only after the time bound has passed.
+    #[doc(hidden)]
+    Deadline,
 }
 
 /// Assigns each node to a partition group from 0 to 3. Stores two bits per node, in roster order, for at most 16 nodes. For a
@@ -112,6 +121,12 @@ impl Intervention {
         Self::Trouble(from, to, fault)
     }
 
+    /// Whether this is an instruction that a search leaves in a counterexample. It reaches neither the nodes nor a scene.
+    #[doc(hidden)]
+    pub fn is_directive(self) -> bool {
+        matches!(self, Self::Seed(..) | Self::Recovered | Self::Deadline)
+    }
+
     /// The nodes that the intervention refers to.
     pub fn nodes(self) -> (Option<NodeId>, Option<NodeId>) {
         match self {
@@ -125,7 +140,8 @@ impl Intervention {
             | Self::Pause(id)
             | Self::Resume(id)
             | Self::Rate(id, _)
-            | Self::Skew(id, _) => (Some(id), None),
+            | Self::Skew(id, _)
+            | Self::Seed(id, _) => (Some(id), None),
             Self::Cut(from, to) | Self::Mend(from, to) | Self::Trouble(from, to, _) => (Some(from), Some(to)),
             Self::Partition(_)
             | Self::Heal
@@ -135,13 +151,14 @@ impl Intervention {
             | Self::Hold(_)
             | Self::Release(_)
             | Self::Swap(..)
-            | Self::TakeOver => (None, None),
+            | Self::TakeOver
+            | Self::Recovered
+            | Self::Deadline => (None, None),
         }
     }
 
     /// Returns the letter and numbers that encode the intervention in a share link. Servers are numbered from 1, and
-    /// clients from 65. In the link, the numbers are joined with hyphens, and a request is followed by its command ID.
-    /// The letters `i`, `n`, and `q` are taken by [`Input::code`].
+    /// clients from 65. In the link, the numbers are joined with hyphens, and followed by a request's command ID or a seed.
     fn code(self) -> (char, [Option<i64>; 3]) {
         let node = |id: NodeId| Some(i64::from(id.0) + 1);
         let message = |id: MessageId| [Some(i64::from(id.0)), None, None];
@@ -169,15 +186,15 @@ impl Intervention {
             Self::Rate(id, percent) => ('k', [node(id), Some(i64::from(percent)), None]),
             Self::Skew(id, milliseconds) => ('j', [node(id), Some(i64::from(milliseconds)), None]),
             Self::TakeOver => ('o', [None; 3]),
+            Self::Seed(id, _) => ('q', [node(id), None, None]),
+            Self::Recovered => ('n', [None; 3]),
+            Self::Deadline => ('i', [None; 3]),
         }
     }
 }
 
 impl fmt::Display for Intervention {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Ok(code) = Input::from(*self).code() {
-            return code.fmt(formatter);
-        }
         let (letter, numbers) = self.code();
         write!(formatter, "{letter}")?;
         for (place, number) in numbers.into_iter().flatten().enumerate() {
@@ -185,6 +202,7 @@ impl fmt::Display for Intervention {
         }
         match self {
             Self::Request(_, ask) if *ask != CommandId::USUAL => write!(formatter, "-{ask}"),
+            Self::Seed(_, seed) => write!(formatter, "-{seed}"),
             _ => Ok(()),
         }
     }
@@ -198,22 +216,20 @@ impl FromStr for Intervention {
     type Err = NotAnIntervention;
 
     fn from_str(text: &str) -> Result<Self, NotAnIntervention> {
-        if let Some(input) = Code::parse(text).and_then(Code::input) {
-            return Ok(input.into());
-        }
         // Avoid slicing, because its panic message pulls in character-formatting code that adds 3 KB to the WASM
         // module.
         let mut characters = text.chars();
         let letter = characters.next().ok_or(NotAnIntervention)?;
-        // Only a request has more than numbers: `w1-order` has the command ID `order`.
+        // A request ends with its command ID, as in `w1-order`, and `q3-17` with a seed, which may not fit in an `i64`.
         let (rest, word) = match characters.as_str().split_once('-') {
-            Some((node, word)) if letter == 'w' => (node, word),
+            Some((node, word)) if matches!(letter, 'w' | 'q') => (node, word),
             Some(_) | None => (characters.as_str(), ""),
         };
         match read(letter, numbers(rest)?).ok_or(NotAnIntervention)? {
             Self::Request(id, _) => {
                 CommandId::read(word).map(|ask| Self::Request(id, ask)).ok_or(NotAnIntervention)
             }
+            Self::Seed(id, _) => word.parse().ok().map(|seed| Self::Seed(id, seed)).ok_or(NotAnIntervention),
             other => Ok(other),
         }
     }
@@ -284,6 +300,9 @@ fn read(letter: char, numbers: [Option<i64>; 3]) -> Option<Intervention> {
         'k' => Intervention::Rate(first_node?, u16::try_from(second?).ok()?),
         'j' => Intervention::Skew(first_node?, i32::try_from(second?).ok()?),
         'o' => Intervention::TakeOver,
+        'q' => Intervention::Seed(first_node?, 0),
+        'n' => Intervention::Recovered,
+        'i' => Intervention::Deadline,
         _ => return None,
     };
 
@@ -335,6 +354,22 @@ mod tests {
         }
         assert_eq!(Intervention::Request(s3, CommandId::new("add-milk")).to_string(), "w3-add-milk");
         assert_eq!(Intervention::Request(c1, CommandId::USUAL).to_string(), "w65");
+    }
+
+    #[test]
+    fn directives_keep_their_letters() {
+        for (directive, text) in [
+            (Intervention::Seed(NodeId(2), 17), "q3-17"),
+            (Intervention::Seed(NodeId::client(63), u64::MAX), "q128-18446744073709551615"),
+            (Intervention::Recovered, "n"),
+            (Intervention::Deadline, "i"),
+        ] {
+            assert_eq!(directive.to_string(), text);
+            assert_eq!(text.parse(), Ok(directive));
+        }
+        for text in ["q", "q1", "q0-1", "q1--1", "q1-2-3", "q1-18446744073709551616", "n1", "i-"] {
+            assert_eq!(text.parse::<Intervention>(), Err(NotAnIntervention), "{text}");
+        }
     }
 
     #[test]

@@ -23,44 +23,63 @@
 //! | Ghost state | A record of the past that invariants can read, but nodes can't |
 
 mod choice;
+#[doc(hidden)]
 pub mod clock;
+#[doc(hidden)]
 pub mod cluster;
+#[doc(hidden)]
 pub mod command;
 pub(crate) mod episode;
 mod fact;
 mod fault;
+#[doc(hidden)]
 pub mod fingerprint;
+#[doc(hidden)]
 pub mod history;
-mod input;
+#[doc(hidden)]
 pub mod intervention;
+#[doc(hidden)]
 pub mod look;
+#[doc(hidden)]
 pub mod network;
 mod partition;
+#[doc(hidden)]
 pub mod process;
+#[doc(hidden)]
 pub mod rng;
+#[doc(hidden)]
 pub mod scheduler;
+#[doc(hidden)]
 pub mod world;
 
 #[cfg(test)]
 mod tests;
 
-pub use choice::StepInputs;
-pub use clock::Clock;
-pub use cluster::{Cluster, Progress, Report, Sent};
+pub use cluster::Progress;
 pub use command::CommandId;
 pub use episode::{Beat, Episode};
 pub use fact::{Fact, Logged};
 pub use fault::Fault;
-pub use fingerprint::Fingerprint;
-pub use history::{EventKind, History, MessageRecord, Record, TimedIntervention, Violation};
-pub use input::Directive;
+pub use history::{EventKind, MessageRecord, Record, TimedIntervention, Violation};
 pub use intervention::{Groups, Intervention};
 pub(crate) use look::ViewState;
 pub use look::{Lane, MessageMark};
 pub use network::{Link, LinkFault, Links};
-pub use partition::Partition;
 pub(crate) use partition::uses_cuts;
-pub use process::{Effect, Effects, Event, NodeContext, NodeId, Process, Roster, TimerId, Weight};
-pub use rng::Rng;
-pub use scheduler::{Scheduler, Step, Tick};
-pub use world::{Action, Change, Disk, Envelope, MessageId, Node, StepContext, World};
+pub use process::{Effects, Event, NodeId, Process, Roster, TimerId, Weight};
+pub use scheduler::Tick;
+pub use world::{Action, Change, Disk, Envelope, MessageId, Node, World};
+
+#[doc(hidden)]
+pub use self::{
+    choice::StepInputs,
+    clock::Clock,
+    cluster::{Cluster, Report, Sent},
+    fingerprint::Fingerprint,
+    history::History,
+    partition::Partition,
+    process::{Effect, NodeContext},
+    rng::Rng,
+    scheduler::{Scheduler, Step},
+    world::StepContext,
+};

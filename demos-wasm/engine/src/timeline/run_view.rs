@@ -7,9 +7,7 @@ use super::geometry::Point;
 use super::layout::{Layout, NUMBERS};
 use super::plan::Plan;
 use super::{Arrangement, svg};
-use crate::names::Names;
 use crate::put;
-use crate::view::diagram::{Diagram, concurrent, relations};
 use crate::view::{Flag, Html};
 
 const LEGEND: &str = "● receipt\u{2003}◆ timer\u{2003}■ request\u{2003}✕ crash or lost message";
@@ -65,19 +63,6 @@ impl RunView {
         put!(html, "</svg></div></div>");
         self.drawn.replace(Some(drawn));
         omitted
-    }
-}
-
-impl Diagram<'_> {
-    /// Draws the run as an `svg` element, in causal order and without its routine traffic.
-    pub fn draw(&self, html: &mut Html) {
-        let Self { roster, records, flights, position, selected, live, .. } = *self;
-        let run =
-            Recording { roster, records, flights, interventions: &[], names: Names::default(), hidden: None };
-        let concurrent = concurrent(&relations(records, flights, selected));
-        let drawn = Drawn::new(Excerpt::new(&run, position, false, live));
-        drawn.write(0, &Marks { position, concurrent: &concurrent, is_live: live }, html);
-        html.write(format_args!("{}</svg>", drawn.names));
     }
 }
 

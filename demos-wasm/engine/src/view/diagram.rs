@@ -1,28 +1,9 @@
-//! The space-time diagram of a run, and the happens-before relation that it shows (Lamport 1978).
+//! The happens-before relation that the space-time diagram of a run shows (Lamport 1978).
 
+use crate::sim::EventKind;
 use crate::sim::history::{MessageRecord, Record};
-use crate::sim::{EventKind, Roster};
 
 pub use crate::sim::{Lane, MessageMark};
-
-/// The data from which a diagram is drawn.
-#[derive(Debug, Clone, Copy)]
-pub struct Diagram<'a> {
-    /// The nodes, each of which gets a line.
-    pub roster: Roster,
-    /// All recorded steps.
-    pub records: &'a [Record],
-    /// All recorded messages.
-    pub flights: &'a [MessageRecord],
-    /// The number of steps taken so far. Later records are drawn as future steps.
-    pub position: usize,
-    /// The current playback position, in microseconds of virtual time. It does not affect the diagram, which is not to scale.
-    pub cursor: u64,
-    /// The step whose concurrent steps are circled.
-    pub selected: Option<usize>,
-    /// Whether the diagram is interactive.
-    pub live: bool,
-}
 
 /// The causal relation of a step to the selected step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -115,12 +115,6 @@ pub fn sine(tenths_of_degree: i64) -> i64 {
     sign * (low + (high - low) * (quarter % 50) / 50)
 }
 
-/// The position of node `index` of `count` on a ring around `center`. Nodes run clockwise from the top.
-pub fn on_ring(index: usize, count: usize, center: Point, radius: (i64, i64)) -> Point {
-    let turn = i64::try_from(index * 3_600 / count.max(1)).unwrap_or(0);
-    Point { x: center.x + radius.0 * sine(turn) / 10_000, y: center.y - radius.1 * sine(turn + 900) / 10_000 }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -148,19 +142,6 @@ mod tests {
     fn letters_are_characters_and_not_bytes() {
         for text in ["", "vote?", "1·w2", "→ ÄÖ"] {
             assert_eq!(letters(text), i64::try_from(text.chars().count()).expect("few"), "{text}");
-        }
-    }
-
-    #[test]
-    fn nodes_of_a_ring_are_apart_and_on_it() {
-        for count in 3..=9 {
-            let places: Vec<Point> =
-                (0..count).map(|index| on_ring(index, count, Point { x: 0, y: 0 }, (1_000, 1_000))).collect();
-            for (index, place) in places.iter().enumerate() {
-                assert!((990..=1_010).contains(&place.distance(Point { x: 0, y: 0 })), "{index} of {count}");
-                let next = places[(index + 1) % count];
-                assert!(place.distance(next) > 600, "{index} of {count} touches the next");
-            }
         }
     }
 }

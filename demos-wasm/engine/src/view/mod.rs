@@ -2,29 +2,39 @@
 //!
 //! The same markup becomes the static preview at build time, and is patched into the page's document by `web`.
 
+#[doc(hidden)]
 pub mod diagram;
+#[doc(hidden)]
 pub mod geometry;
+#[doc(hidden)]
 pub mod html;
+#[doc(hidden)]
 pub mod node_cards;
 pub mod node_view;
+#[doc(hidden)]
 pub mod nodes;
 mod overlay;
-pub mod ring;
+#[doc(hidden)]
 pub mod table;
 
-pub use html::{Flag, Html};
+#[doc(hidden)]
+pub use html::Flag;
+pub use html::Html;
+#[doc(hidden)]
 pub use overlay::{Overlay, Pennant};
 
 use crate::names::Names;
 use crate::sim::{NodeId, Scheduler};
+use crate::time::SimTime;
 
 /// The context in which a picture is drawn.
+#[doc(hidden)]
 #[derive(Debug, Clone, Copy)]
 pub struct RenderContext<'a> {
     /// The scheduler, which provides links, clocks, and message timings.
     pub scheduler: &'a Scheduler,
-    /// The current playback position, in microseconds of virtual time. It lies between the last step and the next.
-    pub cursor: u64,
+    /// The current playback position. It lies between the last step and the next.
+    pub cursor: SimTime,
     /// The node that the reader has selected.
     pub selected: Option<NodeId>,
     /// The node that took the last step.

@@ -11,7 +11,12 @@ pub fn begin(html: &mut Html, what: &str) {
 
 /// Begins a node's card, given the node's status class and a short summary of its data. The card's button selects the
 /// node. Write each item with [`part`].
-pub fn begin_card(html: &mut Html, (id, class): (NodeId, &str), looking: &RenderContext<'_>, value: &str) {
+pub(crate) fn begin_card(
+    html: &mut Html,
+    (id, class): (NodeId, &str),
+    looking: &RenderContext<'_>,
+    value: &str,
+) {
     put!(
         html,
         "<li class=\"holding {}\" data-key=\"{}\"><p><button type=\"button\" data-do=\"select:{}\" aria-pressed=\"{}\"{}>{}\
@@ -32,7 +37,7 @@ pub fn part(html: &mut Html, class: &str, notation: &str, words: &str) {
 }
 
 /// Ends a card.
-pub fn end_card(html: &mut Html) {
+pub(crate) fn end_card(html: &mut Html) {
     put!(html, "</ul></li>");
 }
 

@@ -1,4 +1,4 @@
-//! A node's appearance, as plain data. The engine derives the ring, the cards, the table, the timeline, and the text for screen readers
+//! A node's appearance, as plain data. The engine derives the scene, the cards, the table, the timeline, and the text for screen readers
 //! from it, so that a demo specifies each detail once.
 
 use std::fmt::Display;

@@ -31,7 +31,7 @@ pub fn end(html: &mut Html) {
 
 /// Begins a cell for a row of `count` boxes, such as log entries. If `count` is 0, the cell reads “empty”. Write each box with
 /// [`boxed`], then close the cell with `</td>`.
-pub fn begin_boxes(html: &mut Html, count: usize) {
+pub(crate) fn begin_boxes(html: &mut Html, count: usize) {
     if count == 0 {
         put!(html, "<td class=\"log empty\">empty");
     } else {
@@ -40,7 +40,7 @@ pub fn begin_boxes(html: &mut Html, count: usize) {
 }
 
 /// Writes one box, given its CSS class, a short label, and a description.
-pub fn boxed(html: &mut Html, class: &dyn Display, text: &dyn Display, words: &dyn Display) {
+pub(crate) fn boxed(html: &mut Html, class: &dyn Display, text: &dyn Display, words: &dyn Display) {
     put!(
         html,
         "<span class=\"{}\" title=\"{}\"><span aria-hidden=\"true\">{}</span>\

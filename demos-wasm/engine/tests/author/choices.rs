@@ -63,7 +63,7 @@ fn hunt_shrinks_a_run_that_depends_on_choices_or_random_numbers() {
         assert_link_shows(&answer.text, "S20 delivered the rumor twice");
         // The shrinker turns crashes, partitions, and delays into the deliveries and timeouts that the bug needs.
         let is_essential = |what: Intervention| {
-            what.directive().is_some()
+            what.is_directive()
                 || matches!(
                     what,
                     Intervention::Deliver(_) | Intervention::Duplicate(_) | Intervention::Hurry(..)

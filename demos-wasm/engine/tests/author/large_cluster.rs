@@ -38,7 +38,7 @@ fn split(run: &mut DemoRun, count: usize) {
 
 fn picture(run: &DemoRun, arrangement: Arrangement) -> String {
     let mut html = Html::new();
-    run.live_picture(arrangement, run.now().0 * 1_000, None, &Overlay::NONE, &mut html);
+    run.live_picture(arrangement, run.now().time(), None, &Overlay::NONE, &mut html);
     html.into_string()
 }
 
@@ -58,7 +58,7 @@ fn any_number_of_peers_fits_and_can_be_selected_also_with_faults() {
         apply(&mut run, Intervention::Pause(NodeId(1)));
         split(&mut run, 1);
         let context = format!("{} with {nodes} nodes", figure.info().id);
-        assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0], "{context}");
+        assert_eq!(run.scene_problems(run.now().time()), [""; 0], "{context}");
         for picture in [Arrangement::Wide, Arrangement::Narrow].map(|arrangement| picture(&run, arrangement))
         {
             assert_eq!(picture.matches("data-do=\"select:").count(), nodes, "{context}");
@@ -100,7 +100,7 @@ fn a_chart_and_the_legend_agree_with_the_run() {
     let informed = past.iter().filter(|record| record.sentence.contains("learns")).count();
     assert!((2..25).contains(&informed), "{informed}");
     assert!(run.describe().contains(&format!("Informed peers: {informed} of 25")), "{}", run.describe());
-    assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0]);
+    assert_eq!(run.scene_problems(run.now().time()), [""; 0]);
     let description = running(MINIMAL, 25).describe();
     assert!(description.starts_with("25 nodes: ") && description.contains(" waiting"), "{description}");
 }

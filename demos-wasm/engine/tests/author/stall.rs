@@ -8,7 +8,7 @@ use demos_engine::figure::{Entry, Figure, Settings};
 use demos_engine::player::Player;
 use demos_engine::player::{parse_settings, preview, run_of_link};
 use demos_engine::prelude::*;
-use demos_engine::sim::{Directive, Node, Tick};
+use demos_engine::sim::{Node, Tick};
 
 use crate::payment::{NO_LIVENESS, Payment};
 use crate::sampled_gossip::{GOSSIP, command, open_link, player};
@@ -140,11 +140,11 @@ fn a_stall_shrinks_to_two_faults_at_most_whatever_the_slice_size() {
         });
         assert_eq!(small, large);
         let is_fault = |what: Intervention| {
-            what.directive().is_none()
+            !what.is_directive()
                 && !matches!(what, Intervention::Heal | Intervention::Restart(_) | Intervention::Resume(_))
         };
         assert!(small.deeds.iter().filter(|action| is_fault(action.what)).count() <= 2, "{small:?}");
-        assert_eq!(small.deeds.last().unwrap().what.directive(), Some(Directive::Deadline));
+        assert_eq!(small.deeds.last().unwrap().what, Intervention::Deadline);
     }
 }
 
@@ -197,11 +197,11 @@ fn a_saved_stall_has_a_preview() {
 #[test]
 fn the_deadline_cannot_come_early_and_reports_a_property_that_holds() {
     let mut run = GREETER.open(&Settings::default()).unwrap();
-    assert!(!run.intervene(Tick(0), Directive::Deadline.into()));
-    assert!(run.intervene(Tick(0), Directive::Recovered.into()));
+    assert!(!run.intervene(Tick(0), Intervention::Deadline));
+    assert!(run.intervene(Tick(0), Intervention::Recovered));
     while run.forward() {}
-    assert!(!run.intervene(Tick(499), Directive::Deadline.into()));
-    assert!(run.intervene(Tick(500), Directive::Deadline.into()));
+    assert!(!run.intervene(Tick(499), Intervention::Deadline));
+    assert!(run.intervene(Tick(500), Intervention::Deadline));
     assert!(run.records().last().unwrap().sentence.contains("holds: both servers are greeted"));
     assert!(run.verdicts().iter().all(|verdict| verdict.broken.is_none() && verdict.undecided.is_none()));
 }

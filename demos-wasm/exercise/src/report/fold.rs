@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use demos_engine::sim::{Action, Directive, Fingerprint, Intervention, MessageId};
+use demos_engine::sim::{Action, Fingerprint, Intervention, MessageId};
 
 use super::stall;
 use super::view::Moment;
@@ -30,7 +30,7 @@ pub(super) fn kind(entry: &Entry) -> Option<&'static str> {
         (_, Some(Intervention::Resume(_))) => "resume",
         (_, Some(Intervention::Partition(_) | Intervention::Cut(..))) => "partition",
         (_, Some(Intervention::Heal)) => "heal",
-        (_, Some(what)) if what.directive() == Some(Directive::Deadline) => "deadline",
+        (_, Some(Intervention::Deadline)) => "deadline",
         _ => return None,
     })
 }

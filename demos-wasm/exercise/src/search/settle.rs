@@ -1,6 +1,6 @@
 //! The settling period: faults are repaired, the network is fair and timed, and liveness is judged at its end.
 
-use demos_engine::sim::{Directive, Intervention};
+use demos_engine::sim::Intervention;
 
 use super::plan::Sides;
 use crate::model::model;
@@ -18,7 +18,7 @@ pub(super) fn beginning() -> Vec<Intervention> {
         let requests = ending.requests.iter().filter_map(|(node, name)| model.request(node, name));
         interventions.extend(requests.map(|(node, request)| Intervention::Request(node, request)));
     }
-    interventions.extend((!model.liveness.is_empty()).then(|| Intervention::from(Directive::Recovered)));
+    interventions.extend((!model.liveness.is_empty()).then_some(Intervention::Recovered));
     interventions
 }
 
@@ -69,7 +69,7 @@ impl Settling {
     /// Takes one step. Returns false once the period is over.
     pub(super) fn step(&mut self, run: &mut Simulation) -> bool {
         let Some(next) = run.next_at().filter(|next| *next <= self.deadline) else {
-            run.intervene(self.deadline, Directive::Deadline.into());
+            run.intervene(self.deadline, Intervention::Deadline);
             return false;
         };
         !self.probe.succeeds(run, next) && run.advance()

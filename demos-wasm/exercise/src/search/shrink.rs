@@ -71,8 +71,12 @@ impl Shrinker {
 
     /// Whether the failure needs a settling period, which is played again in full for every candidate.
     fn settles(&self) -> bool {
-        let is_at_deadline =
-            self.smallest.log.last().and_then(|entry| entry.intervention()?.directive()).is_some();
+        let is_at_deadline = self
+            .smallest
+            .log
+            .last()
+            .and_then(|entry| entry.intervention())
+            .is_some_and(|what| what.is_directive());
         is_at_deadline && self.smallest.settled_from.is_some()
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use demos_engine::sim::{Directive, Intervention, MessageId, NodeId};
+use demos_engine::sim::{Intervention, MessageId, NodeId};
 
 use super::adversary::Adversary;
 use super::plan::{Item, MessageFault, MessageKey, Plan};
@@ -37,7 +37,7 @@ impl Timed {
         // All faults are repaired by `duration`, so the time limit for liveness can start right afterward.
         agenda.extend(settle::beginning().into_iter().map(|what| (model.duration + 1, what)));
         if !model.liveness.is_empty() {
-            agenda.push((model.deadline() + 1, Directive::Deadline.into()));
+            agenda.push((model.deadline() + 1, Intervention::Deadline));
         }
 
         let fault =

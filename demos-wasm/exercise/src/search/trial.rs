@@ -87,7 +87,7 @@ impl Trial {
             return Self::timed(link.test, link.seed);
         }
         // The settling period is left out. Its deadline would be unfair at a position that different code reaches sooner.
-        let actions = link.actions.iter().copied().take_while(|action| action.what.directive().is_none());
+        let actions = link.actions.iter().copied().take_while(|action| !action.what.is_directive());
         let driver = Driver::Retry(actions.collect(), link.length);
         Self::new(Simulation::new(link.test, link.seed), driver, false)
     }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use demos_engine::demo_cluster::DemoCluster;
 use demos_engine::figure::{Demo, Values};
 use demos_engine::sim::{
-    Action, Cluster, Directive, Intervention, MessageId, NodeId, Scheduler, Step, Tick, TimerId, World,
+    Action, Cluster, Intervention, MessageId, NodeId, Scheduler, Step, Tick, TimerId, World,
 };
 
 use super::demo::Exercise;
@@ -137,7 +137,7 @@ impl Simulation {
 
     /// The index of the entry at which the time limit for liveness began.
     pub(crate) fn recovered_at(&self) -> Option<usize> {
-        self.log.iter().rposition(|entry| entry.intervention() == Some(Directive::Recovered.into()))
+        self.log.iter().rposition(|entry| entry.intervention() == Some(Intervention::Recovered))
     }
 
     /// The index of the entry that created a record.

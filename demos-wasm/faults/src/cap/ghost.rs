@@ -28,7 +28,7 @@ struct Latest {
 
 /// The history of all requests, and the first violation of each invariant.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     history: History,
     latest: BTreeMap<NodeId, Latest>,
     /// The prices that each node has set or received. All nodes know the initial price.
@@ -52,12 +52,12 @@ fn value(price: Price) -> Value {
 impl GhostState {
     /// The latency of a client's latest request in milliseconds, and the number of servers that were down when it
     /// completed. Both are 0 while the request is pending.
-    pub fn latest(&self, client: NodeId) -> (u64, usize) {
+    pub(crate) fn latest(&self, client: NodeId) -> (u64, usize) {
         self.latest.get(&client).and_then(|latest| latest.answered).unwrap_or_default()
     }
 
     /// Updates the history and checks the invariants after a step. `world` is the state after that step.
-    pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
+    pub(crate) fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         let node = &world.node(id).process;
         if let Some(ask) = node.asked.filter(|_| node.disk.numbers != before.disk.numbers) {

@@ -10,7 +10,7 @@
 
 mod beats;
 mod ghost;
-pub mod node;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -41,7 +41,7 @@ const REFUSE: CommandId = CommandId::new("refuse");
 
 /// The `cap` demo.
 #[derive(Debug, Clone)]
-pub struct Cap {
+pub(crate) struct Cap {
     servers: u8,
     rules: Rules,
 }

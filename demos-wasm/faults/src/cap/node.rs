@@ -14,17 +14,17 @@ use demos_engine::{choices, explain};
 const QUORUM_TIMEOUT: RangeInclusive<u64> = 120..=120;
 
 /// A price in euros.
-pub type Price = u32;
+pub(crate) type Price = u32;
 
 /// The initial price.
-pub const FIRST_PRICE: Price = 10;
+pub(crate) const FIRST_PRICE: Price = 10;
 
 /// A request ID: the client's ID and its request number, which starts at 1.
-pub type Ticket = (NodeId, u32);
+pub(crate) type Ticket = (NodeId, u32);
 
 /// A price with its version. Later versions compare as greater.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Version {
+pub(crate) struct Version {
     pub(super) round: u32,
     by: Ticket,
     /// The price.
@@ -33,7 +33,7 @@ pub struct Version {
 
 /// A client’s request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Ask {
+pub(crate) enum Ask {
     /// Reads the price.
     Price,
     /// Writes the price.
@@ -42,7 +42,7 @@ pub enum Ask {
 
 /// The response to a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Answer {
+pub(crate) enum Answer {
     /// The result of a read.
     Price(Price),
     /// Acknowledges a write.
@@ -53,7 +53,7 @@ pub enum Answer {
 
 /// A message between nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// A client's request, with its number.
     Ask(u32, Ask),
     /// The response to the request with this number.
@@ -81,7 +81,7 @@ impl Message {
     }
 
     /// The price that the message carries, if any.
-    pub fn price(&self) -> Option<Price> {
+    pub(crate) fn price(&self) -> Option<Price> {
         match *self {
             Self::Ask(_, Ask::Set(price)) | Self::Answer(_, Answer::Price(price)) => Some(price),
             Self::Have(_, version) | Self::Store(_, version) => Some(version.price),
@@ -92,7 +92,7 @@ impl Message {
 
 /// A command that the reader or a scenario gives to a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Command {
+pub(crate) enum Command {
     /// Makes a client send a request to its server.
     Ask(Ask),
     /// Makes a server that lacks a majority respond from its local copy.
@@ -103,7 +103,7 @@ pub enum Command {
 
 choices! {
     /// A server's policy when no majority responds.
-    pub enum Alone {
+    pub(crate) enum Alone {
         /// The server keeps the client waiting.
         Waits = "waits",
         /// The server rejects the request.
@@ -115,7 +115,7 @@ choices! {
 
 /// The settings that determine how servers trade consistency for availability.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// Whether a server consults a majority before responding.
     pub majority: bool,
     /// The servers' policy when no majority responds.
@@ -123,13 +123,13 @@ pub struct Rules {
 }
 
 /// The server that a client uses: the server with the client's number, or the last server if there is no such server.
-pub fn beside(client: NodeId, servers: u8) -> NodeId {
+pub(crate) fn beside(client: NodeId, servers: u8) -> NodeId {
     NodeId((client.number() - 1).min(servers - 1))
 }
 
 /// The durable state, which survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Disk {
+pub(crate) struct Disk {
     /// The latest price that the node knows.
     pub version: Version,
     /// Each client’s latest request number, for detecting duplicates.
@@ -138,7 +138,7 @@ pub struct Disk {
 
 /// A request in progress on a server.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Pending {
+pub(crate) struct Pending {
     /// The ID of the request: its client and request number.
     pub ticket: Ticket,
     ask: Ask,
@@ -164,7 +164,7 @@ impl Pending {
 
 /// A server or a client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Node {
+pub(crate) struct Node {
     /// The settings that determine whether a server consults a majority, and what it does if no majority responds.
     pub rules: Rules,
     /// The node's durable state.
@@ -179,7 +179,7 @@ pub struct Node {
 
 impl Node {
     /// Creates a node in its initial state.
-    pub fn new(rules: Rules) -> Self {
+    pub(crate) fn new(rules: Rules) -> Self {
         let version = Version { round: 0, by: (NodeId(0), 0), price: FIRST_PRICE };
         let disk = Disk { version, numbers: BTreeMap::new() };
         Self { rules, disk, pending: None, asked: None, told: None }

@@ -12,7 +12,7 @@ pub(crate) const TIMEOUTS: [u64; 5] = [200, 300, 400, 500, 600];
 
 /// The ghost state for the invariants and the guided runs.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     /// For each timeout in [`TIMEOUTS`], the number of false alarms that it would have raised, not counting silences
     /// that are still ongoing.
     alarms: [u16; TIMEOUTS.len()],
@@ -26,7 +26,7 @@ pub struct GhostState {
 
 impl GhostState {
     /// Updates the ghost state after a simulation step.
-    pub fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
+    pub(crate) fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
         if let Action::Crash(id) | Action::PowerFailure(id) = action {
             self.was_down.extend(world.servers().map(|watcher| (watcher, id)));
         }
@@ -52,7 +52,12 @@ impl GhostState {
 
     /// Returns the number of false alarms that `timeout`, which is one of [`TIMEOUTS`], would have raised so far,
     /// including ongoing silences. `clock` reads a server's local clock.
-    pub fn alarms_with(&self, timeout: u64, world: &World<Node>, clock: &dyn Fn(NodeId) -> u64) -> u16 {
+    pub(crate) fn alarms_with(
+        &self,
+        timeout: u64,
+        world: &World<Node>,
+        clock: &dyn Fn(NodeId) -> u64,
+    ) -> u16 {
         let ids = || world.servers().filter(|&id| world.is_up(id));
         let pairs = ids().flat_map(|watcher| ids().map(move |other| (watcher, other)));
         let lasting = pairs.filter(|&(watcher, other)| {

@@ -10,7 +10,7 @@
 
 mod beats;
 mod ghost;
-pub mod node;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -53,7 +53,7 @@ options! {
 
 /// The `failure-detector` demo.
 #[derive(Debug, Clone)]
-pub struct FailureDetector {
+pub(crate) struct FailureDetector {
     rules: Rules,
     /// The percentage of messages that are slow.
     slow: u8,

@@ -6,7 +6,7 @@ use demos_engine::sim::{Effects, Event, NodeId, Process};
 use demos_engine::{choices, explain};
 
 /// The heartbeat interval, in milliseconds.
-pub const BEAT: u64 = 100;
+pub(crate) const BEAT: u64 = 100;
 /// The time that a server waits for the result of an indirect probe, in milliseconds.
 const PROBE_TIMEOUT: u64 = 150;
 /// The number of heartbeat intervals that a server keeps for each peer.
@@ -23,7 +23,7 @@ const TIMEOUT_MAX: u64 = 1_000;
 
 choices! {
     /// The method by which a server decides that a peer has failed.
-    pub enum Detector {
+    pub(crate) enum Detector {
         /// Suspects a peer after a fixed timeout.
         Timeout = "timeout",
         /// Suspects a peer after a silence that is unlikely, given the recent heartbeat intervals (Hayashibara et al.
@@ -36,7 +36,7 @@ choices! {
 
 /// The detector's configuration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// The detection method.
     pub detector: Detector,
     /// The timeout, in milliseconds.
@@ -49,7 +49,7 @@ pub struct Rules {
 
 /// A message between servers. Any message shows that its sender is alive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// A heartbeat.
     Beat,
     /// Asks the receiver to probe the given server.
@@ -64,7 +64,7 @@ pub enum Message {
 
 /// A server's timers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// Fires when the given peer has been silent for too long.
     Silence(NodeId),
     /// The next heartbeat is due.
@@ -89,7 +89,7 @@ struct Peer {
 
 /// A server.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Node {
+pub(crate) struct Node {
     rules: Rules,
     peers: BTreeMap<NodeId, Peer>,
     /// The time at which the server last detected that it had been paused, by its local clock.
@@ -100,7 +100,7 @@ pub struct Node {
 
 impl Node {
     /// Creates a server that hasn't started yet.
-    pub fn new(rules: Rules) -> Self {
+    pub(crate) fn new(rules: Rules) -> Self {
         Self { rules, peers: BTreeMap::new(), resumed_at: None, has_looked: false }
     }
 
@@ -110,28 +110,28 @@ impl Node {
     }
 
     /// Returns the peers that this server suspects of having crashed.
-    pub fn suspects(&self) -> impl Iterator<Item = NodeId> + '_ {
+    pub(crate) fn suspects(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.peers.iter().filter(|(_, peer)| peer.is_suspected).map(|(id, _)| *id)
     }
 
     /// Returns whether `id` is one of this server's peers. A server has no peers until it starts.
-    pub fn knows(&self, id: NodeId) -> bool {
+    pub(crate) fn knows(&self, id: NodeId) -> bool {
         self.peers.contains_key(&id)
     }
 
     /// Returns the local time of the last message from a peer. The time is reset when this server starts or resumes
     /// from a pause.
-    pub fn heard_at(&self, id: NodeId) -> u64 {
+    pub(crate) fn heard_at(&self, id: NodeId) -> u64 {
         self.peers.get(&id).map_or(0, |peer| peer.heard_at)
     }
 
     /// Returns the length of the interval before a peer's last message, in milliseconds.
-    pub fn last_silence(&self, id: NodeId) -> Option<u64> {
+    pub(crate) fn last_silence(&self, id: NodeId) -> Option<u64> {
         self.peers.get(&id)?.last_silence
     }
 
     /// Returns the current timeout for a peer, in milliseconds.
-    pub fn timeout_for(&self, id: NodeId) -> u64 {
+    pub(crate) fn timeout_for(&self, id: NodeId) -> u64 {
         let silences = self.peers.get(&id).map(|peer| &peer.silences);
         match (self.rules.detector, silences) {
             (Detector::Phi, Some(silences)) if silences.len() >= WINDOW_MIN => phi_timeout(silences),

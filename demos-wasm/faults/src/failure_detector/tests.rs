@@ -226,7 +226,7 @@ fn the_scene_reveals_the_cause_only_after_the_curtain_opens() {
         for at in (run.now().0..1_500).step_by(7) {
             while run.next_at().is_some_and(|next| next.0 <= at) && run.forward() {}
             let mut html = Html::new();
-            run.static_picture(Arrangement::Wide, at * 1_000, &mut html);
+            run.static_picture(Arrangement::Wide, demos_engine::sim::Tick(at).time(), &mut html);
             let marks = ["c-purple", "c-red", "c-ink", "c-gold", "<text", "wall", "faded"];
             view.push((
                 marks.map(|mark| html.as_str().matches(mark).count()),

@@ -8,7 +8,7 @@ use demos_engine::sim::{Change, NodeId, World};
 
 /// An interval in which a machine ran a pod. Times are in milliseconds and are taken from the nodes' local clocks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Shift {
+pub(crate) struct Shift {
     /// The machine that ran the pod.
     pub machine: NodeId,
     /// The pod's name.
@@ -21,7 +21,7 @@ pub struct Shift {
 
 /// The ghost state of a run: where each pod has run, and which anomalies have occurred.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     /// The intervals in which pods ran, in order of start time.
     pub shifts: Vec<Shift>,
     /// The latest time read from any node's clock.
@@ -100,7 +100,7 @@ pub(super) fn divergence(world: &World<Node>) -> Option<String> {
 
 impl GhostState {
     /// Updates the ghost state after a simulation step.
-    pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
+    pub(crate) fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         self.now = self.now.max(change.clock);
         self.observe_force(world, change);
         self.observe_running_pods(world);

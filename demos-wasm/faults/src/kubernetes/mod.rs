@@ -15,7 +15,7 @@
 
 mod beats;
 mod ghost;
-pub mod node;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -72,7 +72,7 @@ const STATEFUL_SET: &[(&str, i64)] = &[Options::kind.named("statefulset")];
 
 /// The `kubernetes` demo.
 #[derive(Debug, Clone)]
-pub struct Kubernetes {
+pub(crate) struct Kubernetes {
     rules: Rules,
 }
 

@@ -346,7 +346,7 @@ fn the_order_to_stop_stays_at_the_wall_for_as_long_as_the_node_lacks_it() {
         let end = run.now().0 + milliseconds;
         while run.now().0 < end && run.forward() {}
         let mut html = Html::new();
-        run.static_picture(Arrangement::Wide, run.now().0 * 1_000, &mut html);
+        run.static_picture(Arrangement::Wide, run.now().time(), &mut html);
         html.as_str().contains(">stop<")
     };
     assert!(!shows_order_after(&mut run, 100_000));

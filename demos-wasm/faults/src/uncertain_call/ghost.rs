@@ -8,7 +8,7 @@ use demos_engine::sim::{Action, Change, CommandId, Intervention, World};
 
 /// The facts about past payments that are needed by the invariants and guided runs but are not stored on any node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     /// Returns the customers who were notified that their payment succeeded.
     thanked: BTreeSet<Buyer>,
     /// The customers whose payment confirmation has reached the shop, on time or late.
@@ -22,12 +22,12 @@ pub struct GhostState {
 
 impl GhostState {
     /// Returns the customers who were notified that their payment succeeded.
-    pub fn thanked(&self) -> impl Iterator<Item = Buyer> + '_ {
+    pub(crate) fn thanked(&self) -> impl Iterator<Item = Buyer> + '_ {
         self.thanked.iter().copied()
     }
 
     /// Updates the ghost state after a simulation step.
-    pub fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
+    pub(crate) fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
         for sent in &change.sent {
             if let Message::Thanks(buyer) = sent.message {
                 self.thanked.insert(buyer);

@@ -8,7 +8,7 @@
 
 mod beats;
 mod ghost;
-pub mod node;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -57,7 +57,7 @@ choices! {
 
 /// The `uncertain-call` demo.
 #[derive(Debug, Clone)]
-pub struct UncertainCall {
+pub(crate) struct UncertainCall {
     rules: Rules,
 }
 

@@ -7,14 +7,14 @@ use demos_engine::sim::{Effects, Event, NodeId, Process, Weight};
 use demos_engine::{choices, explain};
 
 /// The shop, which sells lamps and sends charges to the payment service.
-pub const SHOP: NodeId = NodeId(0);
+pub(crate) const SHOP: NodeId = NodeId(0);
 /// The payment service, which processes charges one at a time.
-pub const PAYMENT: NodeId = NodeId(1);
+pub(crate) const PAYMENT: NodeId = NodeId(1);
 /// The node for all customers, which receives charge notifications and the shop's responses.
-pub const BUYER: NodeId = NodeId(2);
+pub(crate) const BUYER: NodeId = NodeId(2);
 
 /// The price of a lamp, in euros.
-pub const PRICE: usize = 30;
+pub(crate) const PRICE: usize = 30;
 /// The time that the payment service takes to process a request, in milliseconds.
 pub(super) const PROCESSING_TIME: u64 = 16;
 /// The shop's timeout for the first attempt, in milliseconds.
@@ -29,7 +29,7 @@ const KEY_RETENTION: u64 = 1_000;
 
 /// A customer, numbered in order of arrival.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Buyer(pub u16);
+pub(crate) struct Buyer(pub u16);
 
 impl fmt::Display for Buyer {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -46,7 +46,7 @@ impl fmt::Display for Buyer {
 
 /// A request's idempotency key, which the shop chooses. Requests with the same key are treated as the same payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct RequestId {
+pub(crate) struct RequestId {
     /// The customer to charge.
     pub buyer: Buyer,
     /// The attempt number if the shop generates a new key for each attempt, and otherwise 1.
@@ -55,7 +55,7 @@ pub struct RequestId {
 
 /// A message between nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// The shop asks the payment service to charge a customer for one lamp.
     Charge(RequestId),
     /// The payment service reports to the shop that the charge succeeded.
@@ -70,7 +70,7 @@ pub enum Message {
 
 /// The timers of the shop and the payment service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// The next customer arrives at the shop.
     Buyer,
     /// The shop times out on the payment that has waited longest.
@@ -81,7 +81,7 @@ pub enum Timer {
 
 choices! {
     /// The shop's retry policy.
-    pub enum Retry {
+    pub(crate) enum Retry {
         /// Exponential backoff with jitter. The timeout doubles with each attempt and is randomly increased by up to
         /// 50%.
         Backoff = "backoff",
@@ -94,7 +94,7 @@ choices! {
 
 /// The protocol's options.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// Whether the payment service records the idempotency keys of completed requests, so that it never executes a
     /// request twice.
     pub ids: bool,
@@ -129,7 +129,7 @@ struct Sale {
 
 /// The shop.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Shop {
+pub(crate) struct Shop {
     rules: Rules,
     /// The number of customers so far. It is stored on disk so that no two payments have the same idempotency key.
     came: u16,
@@ -145,7 +145,7 @@ impl Shop {
     }
 
     /// Returns the customers whose payments are pending.
-    pub fn waits_for(&self) -> impl ExactSizeIterator<Item = Buyer> + '_ {
+    pub(crate) fn waits_for(&self) -> impl ExactSizeIterator<Item = Buyer> + '_ {
         self.open.iter().map(|sale| sale.buyer)
     }
 
@@ -243,7 +243,7 @@ impl Shop {
 
 /// The payment service's records.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Ledger {
+pub(crate) struct Ledger {
     /// The number of lamps that each customer has paid for.
     pub paid: BTreeMap<Buyer, usize>,
     /// The idempotency keys of completed requests, oldest first, each with its completion time by the service's clock.
@@ -252,7 +252,7 @@ pub struct Ledger {
 
 /// The payment service.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Payment {
+pub(crate) struct Payment {
     rules: Rules,
     /// The unprocessed requests, oldest first.
     pub queue: Vec<RequestId>,
@@ -328,7 +328,7 @@ impl Payment {
 
 /// The notifications that customers have received.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Purse {
+pub(crate) struct Purse {
     /// The number of charges for each customer.
     pub taken: BTreeMap<Buyer, usize>,
     /// The number of customers who received a lamp.
@@ -354,7 +354,7 @@ impl Purse {
 
 /// One of the demo's three nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Node {
+pub(crate) enum Node {
     /// The [`SHOP`] node.
     Shop(Shop),
     /// The [`PAYMENT`] node.
@@ -365,7 +365,7 @@ pub enum Node {
 
 impl Node {
     /// Creates all three nodes, in order of ID.
-    pub fn all(rules: Rules) -> [Self; 3] {
+    pub(crate) fn all(rules: Rules) -> [Self; 3] {
         let payment = Payment { rules, queue: Vec::new(), ledger: Ledger::default() };
         [Self::Shop(Shop::new(rules, 0)), Self::Payment(payment), Self::Buyer(Purse::default())]
     }
@@ -373,7 +373,7 @@ impl Node {
 
 /// The state that survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Disk {
+pub(crate) enum Disk {
     /// The number of customers that the shop has had.
     Shop(u16),
     /// The payment service's charges and idempotency keys.

@@ -47,7 +47,7 @@ pub(super) struct Comparison {
 
 /// The ghost state, which records every event in the order in which it occurred.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     pub(super) events: Vec<Event>,
     /// The comparison in progress. The next event clears it.
     pub(super) comparison: Option<Comparison>,

@@ -40,7 +40,7 @@ const COLORS: [Color; PROCESSES] = [Color::Gold, Color::Blue, Color::Purple];
 
 /// The `vector-clocks` demo.
 #[derive(Debug, Clone)]
-pub struct VectorClocks {
+pub(crate) struct VectorClocks {
     takes_maximum: bool,
 }
 

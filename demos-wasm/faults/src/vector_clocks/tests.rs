@@ -59,7 +59,7 @@ fn the_last_frames_show_the_vectors_that_the_questions_name() {
 fn events_are_drawn_in_the_order_of_their_names() {
     let run = guided("scenario=merge");
     let mut html = demos_engine::view::Html::new();
-    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
+    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
     let x = |name: char| -> i64 {
         let before = html.as_str().rsplit_once(&format!(">{name}</text>")).unwrap().0;
         before.rsplit_once("translate(").unwrap().1.split(['p', ' ', ',']).next().unwrap().parse().unwrap()
@@ -130,7 +130,7 @@ fn arrows_go_forward_in_time_and_miss_the_cards_of_the_middle_lane() {
 fn the_panel_names_the_events_of_a_merge() {
     let run = guided("scenario=merge");
     let mut html = demos_engine::view::Html::new();
-    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
+    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
     let count = |name| html.as_str().matches(&format!(">{name}</text>")).count();
     assert_eq!(['d', 'e', 'f', 'g'].map(count), [1, 2, 2, 2]);
 }

@@ -3,8 +3,10 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
+use super::beats;
 use super::ghost::counterexample::Counterexample;
 use super::ghost::{self, GhostState, INVARIANTS, value_is_meant};
+use super::node::kind::Update;
 use super::node::kind::{DisabledRule, Replication, Rules};
 use super::node::message::Message;
 use super::node::payload::Element;
@@ -12,7 +14,6 @@ use super::node::{Config, Replica, words};
 use super::options::Options;
 use super::scenarios::{self, missions};
 use super::scene::{self, proof};
-use super::{Update, beats};
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
 use demos_engine::figure::{
     Demo, Frame, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values,

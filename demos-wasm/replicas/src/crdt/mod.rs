@@ -21,7 +21,7 @@
 //!    - [`kind`]: the types, the effects of updates, and the rules that can be disabled.
 //!    - [`broadcast`]: exactly-once causal delivery over an unreliable network.
 //!    - [`message`]: messages and their sizes in bytes.
-//!    - [`Replica`]: the [`Process`](demos_engine::sim::Process), which explains its steps with [`words`].
+//!    - [`Replica`](node::Replica): the [`Process`](demos_engine::sim::Process), which explains its steps with [`words`].
 //! 2. `ghost/` has the invariants that are checked after every step:
 //!    - [`meaning`]: the specification of values without payloads, and the writes that last-writer-wins loses.
 //!    - [`counterexample`]: the search for the smallest violation of a law.
@@ -55,8 +55,4 @@ mod scene;
 #[cfg(test)]
 mod tests;
 
-pub use node::context::{Context, Dot};
-pub use node::kind::{DisabledRule, Kind, Replication, Request, Rules, Update};
-pub use node::message::Message;
-pub use node::payload::{Element, Payload, Value};
-pub use node::{Config, Replica, Reply};
+pub(crate) use node::context::{Context, Dot};

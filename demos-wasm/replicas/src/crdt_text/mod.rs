@@ -14,7 +14,7 @@
 //! 1. `node/` is the protocol:
 //!    - [`document`]: characters, operations and tombstones, in both orders.
 //!    - [`fugue`] and [`rga`]: the position of a new character.
-//!    - [`Replica`]: a [`Process`](demos_engine::sim::Process) over [`crate::crdt::node::broadcast`], which explains its
+//!    - [`Replica`](node::Replica): a [`Process`](demos_engine::sim::Process) over [`crate::crdt::node::broadcast`], which explains its
 //!      steps with [`words`].
 //! 2. `ghost` has the invariants that are checked after every step.
 //! 3. `demo` defines the demo. `requests` converts text box changes to keystrokes, and encodes them for links.
@@ -39,11 +39,8 @@ pub(crate) mod demo;
 mod ghost;
 mod node;
 mod requests;
-pub mod scenarios;
+pub(crate) mod scenarios;
 mod scene;
 
 #[cfg(test)]
 mod tests;
-
-pub use node::document::{Algorithm, Document, Edit, Element, Insertion, Side};
-pub use node::{Config, Key, LETTERS_MAX, Message, Replica, Stroke};

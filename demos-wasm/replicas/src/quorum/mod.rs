@@ -9,7 +9,7 @@
 
 mod beats;
 mod ghost;
-pub mod node;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -48,7 +48,7 @@ const COMMANDS: [(CommandId, &str, Command); 5] = [
 
 /// The `quorum` demo.
 #[derive(Debug, Clone)]
-pub struct Quorum {
+pub(crate) struct Quorum {
     rules: Rules,
     trees: TreesShown,
 }

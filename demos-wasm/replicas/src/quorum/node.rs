@@ -11,9 +11,9 @@ use demos_engine::explain;
 use demos_engine::sim::{Effects, Event, Fingerprint, NodeId, Process};
 
 /// The three replicas, each of which stores every key.
-pub const OWNERS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
+pub(crate) const OWNERS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 /// The fallback node, which replaces an unreachable replica in a sloppy quorum.
-pub const HELPER: NodeId = NodeId(3);
+pub(crate) const HELPER: NodeId = NodeId(3);
 
 /// The time that a client waits for a quorum before it retries, in milliseconds.
 const RETRY_AFTER: RangeInclusive<u64> = 400..=400;
@@ -29,7 +29,7 @@ const BRANCHES: u16 = 4;
 
 /// An order's delivery address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Address {
+pub(crate) enum Address {
     /// The initial address of every order.
     Home,
     /// The alternative delivery address.
@@ -38,7 +38,7 @@ pub enum Address {
 
 impl Address {
     /// Returns the address as a single word.
-    pub fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         match self {
             Self::Home => "home",
             Self::Office => "office",
@@ -55,7 +55,7 @@ impl fmt::Display for Address {
 
 /// An address with its version. Later versions compare as greater.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Entry {
+pub(crate) struct Entry {
     /// The entry's version, which consists of a counter, the ID of the writing client, and that client's request
     /// number.
     pub change: (u32, NodeId, u32),
@@ -65,7 +65,7 @@ pub struct Entry {
 
 impl Entry {
     /// The initial value.
-    pub const FIRST: Self = Self { change: (0, NodeId(0), 0), address: Address::Home };
+    pub(crate) const FIRST: Self = Self { change: (0, NodeId(0), 0), address: Address::Home };
 
     /// Returns the version number that the demo displays. The initial value has version 1.
     pub(super) fn version(self) -> u64 {
@@ -79,12 +79,12 @@ impl Entry {
 }
 
 /// A range of keys, given as the first order number and the length.
-pub type Part = (u16, u16);
+pub(crate) type Part = (u16, u16);
 
 /// A message between nodes. A `u32` field is the client's request number, or 0 for a background repair. A `u16` field
 /// is an order number.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// Reads an order’s address.
     Get(u32, u16),
     /// The response to a read.
@@ -103,7 +103,7 @@ pub enum Message {
 
 /// A client’s request to read or write an order’s address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Command {
+pub(crate) struct Command {
     /// The order number.
     pub order: u16,
     /// The new address, or `None` for a read.
@@ -112,7 +112,7 @@ pub struct Command {
 
 /// The result of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Reply {
+pub(crate) struct Reply {
     /// The request.
     pub command: Command,
     /// The address read or written.
@@ -123,7 +123,7 @@ pub struct Reply {
 
 /// The quorum settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// R: the number of responses that a read needs.
     pub read: usize,
     /// W: the number of acknowledgments that a write needs.
@@ -136,7 +136,7 @@ pub struct Rules {
 
 /// The state that survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Disk {
+pub(crate) struct Disk {
     /// The addresses that have been changed, by order number.
     pub entries: BTreeMap<u16, Entry>,
     /// The keys that the node stores on behalf of other replicas, for hinted handoff.
@@ -147,7 +147,7 @@ pub struct Disk {
 
 /// A client’s request in progress.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Operation {
+pub(crate) struct Operation {
     /// The request.
     pub command: Command,
     found: BTreeMap<NodeId, Entry>,
@@ -171,7 +171,7 @@ impl Operation {
 
 /// A replica or a client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Node {
+pub(crate) struct Node {
     /// The quorum settings.
     pub rules: Rules,
     /// Whether the node is a client.
@@ -191,7 +191,7 @@ pub struct Node {
 
 impl Node {
     /// Creates a node in its initial state.
-    pub fn new(rules: Rules, is_customer: bool) -> Self {
+    pub(crate) fn new(rules: Rules, is_customer: bool) -> Self {
         Self {
             rules,
             is_customer,
@@ -204,12 +204,12 @@ impl Node {
     }
 
     /// Returns the replica's entry for an order, or the initial value if the order has never been written.
-    pub fn entry(&self, order: u16) -> Entry {
+    pub(crate) fn entry(&self, order: u16) -> Entry {
         self.disk.entries.get(&order).copied().unwrap_or(Entry::FIRST)
     }
 
     /// Returns the hash of the entries in a range of keys.
-    pub fn checksum(&self, (from, count): Part) -> u64 {
+    pub(crate) fn checksum(&self, (from, count): Part) -> u64 {
         Fingerprint::of(&(from, count, self.disk.entries.range(from..from + count).collect::<Vec<_>>()))
     }
 

@@ -9,7 +9,7 @@ use demos_engine::sim::{Change, Intervention, NodeId, World};
 
 /// The ghost state: the responses that clients received.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     /// The orders that were acknowledged to their clients.
     pub(super) confirmed: BTreeSet<Order>,
     /// The orders that each pending read must return: the client's own orders that were acknowledged before the read

@@ -8,13 +8,13 @@
 
 mod beats;
 mod ghost;
-pub mod node;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
 mod tests;
 
-pub use ghost::GhostState;
+pub(crate) use ghost::GhostState;
 
 use demos_engine::explore::{Bounds, Fault, Hint, Model};
 use demos_engine::figure::{
@@ -44,7 +44,7 @@ options! {
 
 /// The `replication` demo.
 #[derive(Debug, Clone)]
-pub struct Replication {
+pub(crate) struct Replication {
     rules: Rules,
 }
 

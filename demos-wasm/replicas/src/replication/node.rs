@@ -20,7 +20,7 @@ const RETRY_AFTER: RangeInclusive<u64> = 250..=250;
 
 choices! {
     /// The replication mode: which replicas must store an order before it is acknowledged.
-    pub enum ReplicationMode {
+    pub(crate) enum ReplicationMode {
         /// Only the leader must store the order.
         Asynchronous = "asynchronous",
         /// The leader and one follower must store the order.
@@ -36,7 +36,7 @@ choices! {
 
 impl ReplicationMode {
     /// Returns whether this mode has a single leader that accepts all orders.
-    pub fn has_leader(self) -> bool {
+    pub(crate) fn has_leader(self) -> bool {
         !matches!(self, Self::SeveralLeaders | Self::Leaderless)
     }
 
@@ -52,7 +52,7 @@ impl ReplicationMode {
 
 /// The replication settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// The replication mode, which determines when an order is acknowledged.
     pub way: ReplicationMode,
     /// Whether a new leader first fetches the latest log from a majority.
@@ -61,7 +61,7 @@ pub struct Rules {
 
 /// An order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Order {
+pub(crate) struct Order {
     /// The order's sequence number in the run, starting at 1.
     pub number: u32,
     /// The client that placed the order.
@@ -70,11 +70,11 @@ pub struct Order {
 
 /// A period of leadership: the number of failovers so far, and the leader.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Epoch(u32, NodeId);
+pub(crate) struct Epoch(u32, NodeId);
 
 /// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// A client places an order.
     Order(Order),
     /// Acknowledges an order. In leaderless mode, this means only that the sender has stored the order.
@@ -97,7 +97,7 @@ pub enum Message {
 
 /// A client’s request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Command {
+pub(crate) enum Command {
     /// Places an order with this number.
     Order(u32),
     /// Reads the orders.
@@ -106,7 +106,7 @@ pub enum Command {
 
 /// The result of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Reply {
+pub(crate) enum Reply {
     /// The order is acknowledged.
     Confirmed(Order),
     /// The orders that a read returned.
@@ -115,7 +115,7 @@ pub enum Reply {
 
 /// The state that survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Disk {
+pub(crate) struct Disk {
     /// The latest epoch that the replica has joined. It rejects messages from earlier epochs.
     promised: Epoch,
     /// The replica's log, paired with the epoch of the leader that the log came from.
@@ -133,7 +133,7 @@ impl Disk {
 
 /// A client’s state.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Customer {
+pub(crate) struct Customer {
     /// The unacknowledged orders, each with the replicas that have stored it and the number of attempts so far.
     pub open: BTreeMap<Order, (BTreeSet<NodeId>, u8)>,
     /// The index of the replica to which the client sends its next order.
@@ -145,7 +145,7 @@ pub struct Customer {
 
 /// A replica or a client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Node {
+pub(crate) struct Node {
     /// The replication settings.
     pub rules: Rules,
     /// The node's stored state.
@@ -162,19 +162,19 @@ pub struct Node {
 
 impl Node {
     /// Creates a node in its initial state.
-    pub fn new(rules: Rules, customer: Option<Customer>) -> Self {
+    pub(crate) fn new(rules: Rules, customer: Option<Customer>) -> Self {
         let first = Epoch(0, NodeId(0));
         let disk = Disk { promised: first, list: (first, Vec::new()), confirmed: 0 };
         Self { rules, disk, erased: Vec::new(), copies: None, found: None, customer }
     }
 
     /// Returns the orders that this replica stores.
-    pub fn orders(&self) -> &[Order] {
+    pub(crate) fn orders(&self) -> &[Order] {
         &self.disk.list.1
     }
 
     /// Returns the latest epoch that this replica has joined.
-    pub fn epoch(&self) -> Epoch {
+    pub(crate) fn epoch(&self) -> Epoch {
         self.disk.promised
     }
 
@@ -466,12 +466,12 @@ impl Customer {
 }
 
 /// Returns the replica nearest to a client, which serves that client's reads.
-pub fn near(customer: NodeId) -> NodeId {
+pub(crate) fn near(customer: NodeId) -> NodeId {
     NodeId(3 - customer.number())
 }
 
 /// Formats orders for a sentence, such as “orders 1 and 2”.
-pub fn format_orders(orders: &[Order]) -> String {
+pub(crate) fn format_orders(orders: &[Order]) -> String {
     let sorted = demos_engine::order::in_order(orders, |order| order.number);
     let numbers: Vec<String> = sorted.iter().map(|order| order.number.to_string()).collect();
     match &numbers[..] {

@@ -134,7 +134,7 @@ fn the_steps_that_lose_an_order_are_numbered() {
     let settings = demos_engine::player::parse_settings("scenario=leader-dies");
     let run = demos_engine::player::pace::guided(registered("replication"), &settings).unwrap();
     let mut html = demos_engine::view::Html::new();
-    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
+    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
     for step in [">1. OK<", ">2. not copied<", ">3. overwrite<"] {
         assert_eq!(html.as_str().matches(step).count(), 1, "{step}");
     }

@@ -26,8 +26,8 @@
 //!   information in less space, and interval version vectors.
 
 mod beats;
-pub mod ghost;
-pub mod node;
+pub(crate) mod ghost;
+pub(crate) mod node;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -49,7 +49,7 @@ use node::{CartAction, Client, Command, Message, Node, Server, State};
 
 /// The `version-vectors` demo, in which clients update a shopping cart that is replicated on several servers.
 #[derive(Debug, Clone)]
-pub struct VersionVectors {
+pub(crate) struct VersionVectors {
     servers: u8,
     clients: u8,
     mechanism: Mechanism,

@@ -6,7 +6,7 @@ use clap::{Args, Parser, Subcommand, ValueEnum};
 use demos::check::linearizability::CONFIGURATIONS_MAX;
 use demos::cli::commands::{self, Answer};
 use demos::figure::{Figure, REGISTRY, Settings};
-use demos::jepsen::{self, Literal};
+use demos_editors::jepsen::{self, Literal};
 
 use super::history;
 

@@ -1,22 +1,8 @@
-//! Decodes a history file. Invalid bytes are tolerated, because logs often have a few bytes in a legacy encoding, in
-//! text that doesn't affect the result.
-
-use std::borrow::Cow;
+//! Finds the invalid bytes of a history file that matter. Others are tolerated, because logs often have a few bytes in a
+//! legacy encoding, in text that doesn't affect the result.
 
 use demos::check::linearizability::{Kind, Operation, Outcome};
-use demos::jepsen::Log;
-
-/// Decodes UTF-8, or UTF-16 with a byte order mark. Invalid bytes become U+FFFD. Returns the text and whether any bytes
-/// were invalid.
-pub(super) fn decode(bytes: &[u8]) -> (Cow<'_, str>, bool) {
-    let (rest, unit): (_, fn([u8; 2]) -> u16) = match bytes {
-        [0xFF, 0xFE, rest @ ..] => (rest, u16::from_le_bytes),
-        [0xFE, 0xFF, rest @ ..] => (rest, u16::from_be_bytes),
-        _ => return (String::from_utf8_lossy(bytes), std::str::from_utf8(bytes).is_err()),
-    };
-    let units: Vec<u16> = rest.chunks(2).map(|pair| pair.try_into().map_or(0xD800, unit)).collect();
-    (String::from_utf16_lossy(&units).into(), String::from_utf16(&units).is_err())
-}
+use demos_editors::jepsen::Log;
 
 /// Returns the first line on which an invalid byte is part of a process, key or value. Such a line is an error, because
 /// different values might compare as equal after decoding.

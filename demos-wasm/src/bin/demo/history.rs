@@ -5,7 +5,7 @@ use std::path::Path;
 
 use demos::check::linearizability::{Kind, Operation, Outcome, Value, Verdict, check_within};
 use demos::cli::commands::Answer;
-use demos::jepsen::{self, Log, Options};
+use demos_editors::jepsen::{self, Log, Options};
 
 use super::encoding;
 
@@ -23,7 +23,8 @@ pub(super) fn check_file(file: &Path, options: &Options, states_max: usize) -> R
     };
     let bytes = bytes.map_err(|problem| format!("{name} can't be read: {problem}"))?;
 
-    let (input, has_invalid_bytes) = encoding::decode(&bytes);
+    // A byte order mark selects UTF-16.
+    let (input, _, has_invalid_bytes) = encoding_rs::UTF_8.decode(&bytes);
     let invalid_on = |line| encoding::error_on_line(&input, line).filter(|_| has_invalid_bytes);
     let log = jepsen::read(&input, options)
         .map_err(|error| format!("{name}:{}", invalid_on(error.line).unwrap_or_else(|| error.to_string())))?;

@@ -100,10 +100,10 @@ fn manifest(demo: &Demo) -> Value {
         "id": info.id,
         "isEditor": info.is_editor,
         "hasSteps": info.has_steps,
-        "hasCuts": info.has_cuts,
+        "hasCuts": !info.is_editor,
         "hasManualElections": info.has_manual_elections,
-        "hasFreePlay": info.has_free_play,
-        "hasShowcase": info.has_showcase,
+        "hasFreePlay": !info.is_editor,
+        "hasShowcase": !info.is_editor,
         "options": options.collect::<serde_json::Map<_, _>>(),
         "scenarios": guided.chain(missions).collect::<Vec<_>>(),
     })

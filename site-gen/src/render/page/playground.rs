@@ -84,7 +84,7 @@ impl RenderContext<'_> {
         context.insert("url", &url);
         context.insert("summary", &info.summary);
         context.insert("overview", &relative_url(&url, &playground.url()));
-        context.insert("free_play", &info.has_free_play.then(|| format!("#demo:{}:free", info.id)));
+        context.insert("free_play", &(!info.is_editor).then(|| format!("#demo:{}:free", info.id)));
         context.insert("scenarios", &scenarios.collect::<Vec<_>>());
         context.insert("missions", &missions.collect::<Vec<_>>());
         context.insert("lessons", &lessons(&url, demo));

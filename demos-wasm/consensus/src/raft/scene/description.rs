@@ -102,7 +102,7 @@ mod tests {
         run.seek(step.unwrap() + 1);
 
         let mut html = Html::new();
-        run.static_picture(Arrangement::Wide, run.now().0 * 1_000, &mut html);
+        run.static_picture(Arrangement::Wide, run.now().time(), &mut html);
         html.as_str().to_owned()
     }
 

@@ -8,7 +8,7 @@ use demos_engine::run::DemoRun;
 use demos_engine::scene::Arrangement;
 use demos_engine::sim::{Groups, Intervention, NodeId, Rng, Weight};
 use demos_engine::view::Html;
-use demos_engine::view::ring::Overlay;
+use demos_engine::view::Overlay;
 
 /// Plays a guided run to the first pause whose narration contains `words`, or to its last pause if `words` is empty.
 fn pause(demo: &str, settings: &str, words: &str) -> DemoRun {
@@ -25,7 +25,11 @@ fn pause(demo: &str, settings: &str, words: &str) -> DemoRun {
 
 fn svg(run: &DemoRun, milliseconds_later: u64) -> String {
     let mut html = Html::new();
-    run.static_picture(Arrangement::Wide, (run.now().0 + milliseconds_later) * 1_000, &mut html);
+    run.static_picture(
+        Arrangement::Wide,
+        demos_engine::sim::Tick(run.now().0 + milliseconds_later).time(),
+        &mut html,
+    );
     html.as_str().to_owned()
 }
 
@@ -323,7 +327,7 @@ fn the_joint_run_pauses_with_both_majorities() {
 }
 
 fn problems(run: &DemoRun, context: &str) -> Vec<String> {
-    let found = run.scene_problems(run.now().0 * 1_000).into_iter();
+    let found = run.scene_problems(run.now().time()).into_iter();
     found.map(|problem| format!("{context}, step {}: {problem}", run.position())).collect()
 }
 

@@ -8,7 +8,7 @@ use demos_engine::lesson::{Choices, MissionInfo, QuestionInfo};
 
 /// The `consistency` demo.
 #[derive(Debug)]
-pub struct Consistency;
+pub(crate) struct Consistency;
 
 const fn key(key: &'static str, command: &'static str, shown: &'static str, meaning: &'static str) -> Key {
     Key { key, command, shown, meaning }

@@ -14,7 +14,7 @@ use super::history::{History, Operation, parse};
 use super::model::{Calls, Model, contradiction, explain};
 use super::picture::Scale;
 use super::witness::Witness;
-pub use demo::Consistency;
+pub(crate) use demo::Consistency;
 use demos_engine::editor::Document as _;
 pub(super) use words::name;
 

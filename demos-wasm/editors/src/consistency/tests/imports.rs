@@ -1,7 +1,7 @@
 //! Tests that importing a pasted history never truncates, merges or drops anything silently.
 
-use super::super::history::import;
 use super::super::model::{Model, contradiction};
+use super::import;
 use super::{part, sheet};
 
 /// Builds a log of sequential operations, each given as `process operation value`.

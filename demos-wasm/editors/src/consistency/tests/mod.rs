@@ -3,7 +3,8 @@
 mod imports;
 mod verdicts;
 
-use super::history::{History, Operation, import, parse};
+use super::history::{History, Operation, parse};
+use super::import::import_with_notes;
 use super::model::{Model, contradiction, explain, has};
 use super::sheet::Consistency;
 use super::witness::Witness;
@@ -138,6 +139,10 @@ fn by_brute_force(history: &History, model: Model) -> bool {
         };
         any_order(&mut (0..count).filter(is_seen).collect(), 0, &mut |order| explains(order))
     })
+}
+
+fn import(log: &str) -> Result<History, String> {
+    import_with_notes(log).map(|(history, _)| history)
 }
 
 #[test]

@@ -144,7 +144,7 @@ fn a_stronger_model_never_holds_where_a_weaker_fails_in_100_000_histories() {
         let history = random(&mut generator, if round % 50 == 0 { OPERATIONS_MAX } else { 4 + round % 9 }, 2);
         let held: Vec<Model> = Model::ALL.into_iter().filter(|model| holds(&history, *model)).collect();
         for model in Model::ALL {
-            for weaker in model.implies() {
+            for weaker in implies(model) {
                 assert!(!held.contains(&model) || held.contains(weaker), "{model:?}, {weaker:?}: {history}");
                 if held.contains(&model) != held.contains(weaker) {
                     apart.insert((model, weaker));
@@ -152,7 +152,7 @@ fn a_stronger_model_never_holds_where_a_weaker_fails_in_100_000_histories() {
             }
         }
     }
-    assert_eq!(apart.len(), Model::ALL.iter().flat_map(|model| model.implies()).count(), "each arrow is met");
+    assert_eq!(apart.len(), Model::ALL.iter().flat_map(|model| implies(*model)).count(), "each arrow is met");
 }
 
 #[test]
@@ -224,6 +224,19 @@ fn thirty_calls_are_judged_in_few_steps_with_a_witness_or_a_contradiction() {
                 search.explain(model, without).is_some(),
                 "{model:?} doesn’t need call {place}: {hardest}"
             );
+        }
+    }
+}
+
+/// The models that `model` directly implies.
+fn implies(model: Model) -> &'static [Model] {
+    match model {
+        Model::Linearizable => &[Model::Sequential],
+        Model::Sequential => &[Model::Causal],
+        Model::Causal => &[Model::Pram, Model::WritesFollowReads],
+        Model::Pram => &[Model::MonotonicWrites, Model::MonotonicReads, Model::ReadYourWrites],
+        Model::WritesFollowReads | Model::MonotonicWrites | Model::MonotonicReads | Model::ReadYourWrites => {
+            &[]
         }
     }
 }

@@ -48,11 +48,11 @@ impl fmt::Display for Problem {
     }
 }
 
-/// The problems of a run's picture at time `cursor`, in microseconds, in both arrangements.
-pub fn problems(run: &DemoRun, cursor: u64) -> Vec<Problem> {
+/// The problems of a run's picture at time `cursor`, in both arrangements.
+pub fn problems(run: &DemoRun, cursor: SimTime) -> Vec<Problem> {
     let mut problems = Vec::new();
     for arrangement in [Arrangement::Wide, Arrangement::Narrow] {
-        let layout = run.layout(SimTime::from_micros(cursor), arrangement);
+        let layout = run.layout(cursor, arrangement);
         let mut frame = Frame::new(run, cursor, &layout.geometry, layout.bounds);
         for description in layout.problems() {
             frame.report(description, overlap::HELP);
@@ -90,9 +90,9 @@ struct Frame<'a> {
 }
 
 impl<'a> Frame<'a> {
-    fn new(run: &'a DemoRun, cursor: u64, geometry: &'a Geometry, bounds: Rect) -> Self {
+    fn new(run: &'a DemoRun, cursor: SimTime, geometry: &'a Geometry, bounds: Rect) -> Self {
         let Geometry { areas, strokes, .. } = geometry;
-        Self { run, now: SimTime::from_micros(cursor).tick().0, areas, strokes, bounds, found: Vec::new() }
+        Self { run, now: cursor.tick().0, areas, strokes, bounds, found: Vec::new() }
     }
 
     fn check(mut self) -> Vec<(String, &'static str)> {

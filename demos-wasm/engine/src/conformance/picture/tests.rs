@@ -9,7 +9,6 @@ use crate::figure::{Entry, Figure};
 use crate::prelude::*;
 use crate::scene::drawing::paint::geometry::Look;
 use crate::scene::drawing::{Actor, Drawing, Fate, Line, Part, Point, Silhouette, Token};
-use crate::time::SimTime;
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 struct Greeter;
@@ -130,7 +129,7 @@ fn played<const LAYOUT: u8>(nodes: u8, actions: &str) -> Trial {
 }
 
 fn geometry(trial: &Trial) -> Geometry {
-    trial.player.run().layout(SimTime::from_micros(trial.player.cursor()), Arrangement::Wide).geometry
+    trial.player.run().layout(trial.player.cursor(), Arrangement::Wide).geometry
 }
 
 /// Checks a picture against a run that it need not come from.

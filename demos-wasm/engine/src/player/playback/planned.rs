@@ -71,7 +71,7 @@ impl Player {
 
             // Any time beyond the end of this interval carries over to the next one.
             let plan = &mut self.playback.plan;
-            let spent = (plan.spent + remaining).min(interval.duration());
+            let spent = (plan.spent + remaining).min(interval.duration);
             remaining -= spent - plan.spent;
             plan.spent = spent;
             self.playback.show(time_to_show(interval, spent, animation));
@@ -85,7 +85,7 @@ impl Player {
 
             // The plan itself took these steps, so it is still valid.
             self.playback.plan.key = PlanKey::of(&self.run);
-            if spent < interval.duration() {
+            if spent < interval.duration {
                 return;
             }
             self.finish_interval(interval);
@@ -122,7 +122,7 @@ impl Player {
     }
 
     fn finish_interval(&mut self, interval: PlaybackInterval) {
-        self.playback.show(interval.end());
+        self.playback.show(interval.end);
         self.playback.plan.index += 1;
         self.playback.plan.spent = RealTime::ZERO;
 
@@ -144,7 +144,7 @@ impl Player {
             if self.phase() == Phase::Answered {
                 break;
             }
-            self.play_planned(interval.duration(), Animation::Smooth);
+            self.play_planned(interval.duration, Animation::Smooth);
         }
         self.playback.plan.discard();
     }
@@ -171,7 +171,7 @@ impl Player {
         let is_opening = position == self.run.opening();
         let input = PlanInput { records, flights: future.flights(), is_told: is_narrated, is_opening };
         self.playback.plan = PlaybackPlan {
-            intervals: input.plan_at(self.figure.pace(), position, self.playback.shown_time),
+            intervals: input.plan(self.figure.pace(), position, self.playback.shown_time),
             index: 0,
             spent: RealTime::ZERO,
             key: PlanKey::of(&self.run),
@@ -199,9 +199,9 @@ fn record_to_stop(future: &mut DemoRun, position: usize, ahead: usize, is_stop: 
 fn time_to_show(interval: PlaybackInterval, spent: RealTime, animation: Animation) -> SimTime {
     let progress = match (animation, interval.show) {
         // The one frame is just past the middle, so that messages are visibly in flight.
-        (Animation::Reduced, IntervalKind::Flow) => interval.duration() * 6 / 10,
+        (Animation::Reduced, IntervalKind::Flow) => interval.duration * 6 / 10,
         // A time lapse is long, so it gets one frame for each duration of an ordinary fast-forward.
-        (Animation::Reduced, IntervalKind::Skip) if interval.duration() > FAST_FORWARD_MIN => {
+        (Animation::Reduced, IntervalKind::Skip) if interval.duration > FAST_FORWARD_MIN => {
             FAST_FORWARD_MIN * (spent.micros() / FAST_FORWARD_MIN.micros())
         }
         _ => spent,

@@ -154,7 +154,7 @@ pub(in crate::player) fn step_button(player: &Player) -> Button<'static> {
     let command =
         if player.panels.lab || player.input.tool.is_some() { Transport::Step } else { Transport::NextBeat };
     // After the last event, an episode may still be waiting for its turn to be shown.
-    let has_queued_episode = || player.run.latest_episode_shown_from() > player.shown_time();
+    let has_queued_episode = || player.run.latest_episode_shown_from() > player.cursor();
     Button::new(command, "Step").enabled(player.run.next_at().is_some() || has_queued_episode())
 }
 
@@ -177,7 +177,7 @@ pub(in crate::player) fn wait_button(player: &Player) -> Button<'static> {
 }
 
 fn simulated_time(player: &Player) -> String {
-    let milliseconds = player.shown_time().tick().0;
+    let milliseconds = player.cursor().tick().0;
     format!("{}.{:03} s", milliseconds / 1_000, milliseconds % 1_000)
 }
 

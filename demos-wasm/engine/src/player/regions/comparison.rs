@@ -38,7 +38,7 @@ pub(super) fn second_run(player: &Player, html: &mut Html) {
     caption(player, option, run, html);
 
     // The second run may have opened later than the first, and a picture can't precede its run's last step.
-    let cursor = player.shown_time().max(run.now().time()).micros();
+    let cursor = player.cursor().max(run.now().time());
     match player.page.arrangement {
         Some(arrangement) => run.static_picture(arrangement, cursor, html),
         None => run.picture(cursor, None, false, html),
@@ -65,7 +65,7 @@ fn difference(player: &Player, comparison: &Comparison, html: &mut Html) {
             put!(html, "No significant difference yet. Your faults and requests apply to both runs.");
         }
         None => put!(html, "No significant difference was found between the two runs."),
-        Some(found) if player.shown_time() < found.at.time() => {
+        Some(found) if player.cursor() < found.at.time() => {
             let so_far = if comparison.is_identical(&player.run) {
                 "The two runs match so far."
             } else {

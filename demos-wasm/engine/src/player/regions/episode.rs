@@ -13,7 +13,7 @@ use crate::view::{Flag, Html};
 impl Player {
     /// The episode that the panel shows, unless a selection takes its place.
     pub(crate) fn episode(&self) -> Option<&Episode> {
-        self.run.episode(self.shown_time())
+        self.run.episode(self.cursor())
     }
 
     fn is_stopped_by_violation(&self) -> bool {
@@ -118,7 +118,7 @@ pub(in crate::player) fn step_panel(player: &Player, step: &Step, html: &mut Htm
 /// The outcome of an episode that began and ended in this step, but isn't shown yet.
 fn queued_outcome<'a>(player: &'a Player, step: &Step) -> Option<&'a Beat> {
     let latest = player.run.visible_episodes().next()?;
-    let is_queued = latest.start() >= step.start && latest.shown_from > player.shown_time();
+    let is_queued = latest.start() >= step.start && latest.shown_from > player.cursor();
     if is_queued && !latest.is_open() { latest.beats.last() } else { None }
 }
 
@@ -187,7 +187,7 @@ fn wait(player: &Player, wait: &Beat, html: &mut Html) {
     phrase(player, wait.words(), html);
     put!(html, "…");
     if let Some(deadline) = deadline {
-        let left = duration(deadline.0.saturating_sub(player.shown_time().tick().0));
+        let left = duration(deadline.0.saturating_sub(player.cursor().tick().0));
         put!(html, " <span class=\"countdown\" aria-hidden=\"true\">{}</span>", left);
     }
     put!(html, "</p>");

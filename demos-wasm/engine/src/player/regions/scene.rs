@@ -18,7 +18,7 @@ pub(super) fn picture(player: &Player, html: &mut Html) {
     // While a tool waits for a node, messages must not take the click.
     let awaits_node = player.input.tool.is_some_and(|tool| !tool.targets_messages());
     if is_live && awaits_node {
-        let context = run.context(player.shown_time(), selected, is_live, &overlay);
+        let context = run.context(player.cursor(), selected, is_live, &overlay);
         run.draw(context, player.page.arrangement.unwrap_or(Arrangement::Wide), Usage::NodePicker, html);
         return;
     }
@@ -43,9 +43,9 @@ fn overlay(player: &Player) -> Overlay {
 
     // A fast-forward replaces the messages with the elapsed time, unless it is a time lapse, which is slow enough to show them.
     if let Some(interval) = player.playback.fast_forward()
-        && interval.duration() <= FLIGHT_TIME
+        && interval.duration <= FLIGHT_TIME
     {
-        overlay.passing = Some((interval.end() - interval.start()).tick().0);
+        overlay.passing = Some((interval.end - interval.start).tick().0);
     }
     overlay
 }

@@ -174,7 +174,7 @@ impl Player {
         text.push_str(&format!(";scenario={};v={}", self.run.scenario(), self.figure.version()));
         // The fingerprint comes before the actions, so that a truncated link can be detected.
         let fingerprint = replay::fingerprint(&self.run);
-        text.push_str(&format!(";fp={fingerprint};at={};t={}", self.run.position(), self.cursor()));
+        text.push_str(&format!(";fp={fingerprint};at={};t={}", self.run.position(), self.cursor().micros()));
         if !self.run.interventions().is_empty() {
             text.push_str(";do=");
             text.push_str(&actions_text(self.run.interventions()));

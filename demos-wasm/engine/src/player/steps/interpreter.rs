@@ -145,7 +145,7 @@ impl Player {
     }
 
     fn wait(&mut self, milliseconds: u64) -> Result<(), Mistake> {
-        let time = self.shown_time() + SimTime::from_millis(milliseconds);
+        let time = self.cursor() + SimTime::from_millis(milliseconds);
         let end = time.tick();
         while self.run.next_at().is_some_and(|next| next <= end) && self.run.forward() {
             self.check_length()?;
@@ -250,7 +250,7 @@ impl Player {
         }
         for action in &self.node_actions(id) {
             let is_ignored = matches!(action.group, Group::Request(request)
-                if self.run.ignored_request(self.shown_time().tick(), id, request).is_some());
+                if self.run.ignored_request(self.cursor().tick(), id, request).is_some());
             if action.is_enabled && !is_ignored {
                 choices.push(full_label(action));
             }

@@ -12,7 +12,6 @@ mod text_box;
 pub(super) use ending::finish_step;
 pub(crate) use interpreter::opening_actions;
 pub(super) use opening::prepare;
-pub use syntax::has_cut;
 
 use crate::figure::{OptionSpec, Settings, SettingsError};
 
@@ -90,7 +89,7 @@ pub fn lines(script: &str) -> Result<Vec<(usize, &str)>, SettingsError> {
 
 /// Creates the error for a mistake in a one-based line of a script.
 pub fn error(line: usize, message: String, hint: String) -> SettingsError {
-    SettingsError { key: format!("{KEY}:{line}"), message, hint: Some(hint) }
+    SettingsError::new(&format!("{KEY}:{line}"), message, Some(hint))
 }
 
 /// The one-based line of the script that an error refers to. `None` if it is about another setting.

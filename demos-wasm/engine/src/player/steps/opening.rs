@@ -36,5 +36,5 @@ pub(super) fn starting_settings(figure: &dyn Figure, settings: Settings) -> Sett
 }
 
 fn error(message: &str, hint: &str) -> SettingsError {
-    SettingsError { key: ELECTIONS_KEY.to_owned(), message: message.to_owned(), hint: Some(hint.to_owned()) }
+    SettingsError::new(ELECTIONS_KEY, message.to_owned(), Some(hint.to_owned()))
 }

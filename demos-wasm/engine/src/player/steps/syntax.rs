@@ -117,12 +117,6 @@ fn cut(ends: &str) -> Option<Instruction<'_>> {
     (is_name(from) && is_name(to)).then(|| Instruction::Cut { from: from.trim(), to: to.trim(), is_one_way })
 }
 
-/// Whether a line of a script has a `cut`, which packs compiled with version 0.7 reject.
-pub fn has_cut(text: &str) -> bool {
-    let Ok(Line::Step(actions)) = line(text.trim()) else { return false };
-    actions.iter().any(|action| matches!(action, Instruction::Cut { .. }))
-}
-
 pub(super) fn not_an_action(text: &str) -> Mistake {
     let message = match text {
         "" => "an action is missing beside `&`".to_owned(),

@@ -5,7 +5,7 @@ use crate::sim::{Cluster, Intervention, Tick};
 
 /// The fault-free period after the opening of a guided run, in milliseconds. It lets the reader see normal operation first.
 ///
-/// This is simulated time. The player's `pace::CALM` is a separate setting: the minimum real time before the first
+/// This is simulated time. The player's `pace::CALM_TIME` is a separate setting: the minimum real time before the first
 /// important event. Cues that [disturb](disturbs) the cluster wait for this period, so another value can change guided
 /// runs and their share links.
 pub(super) const CALM: u64 = 60;

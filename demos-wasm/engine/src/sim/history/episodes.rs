@@ -207,9 +207,7 @@ where
         // The extra word only delays the next episode and the skipping of a wait. The run's events don't depend on it.
         let words = if self.uses_sentences() { WORDS_MIN.max(words + 1) } else { WORDS_MIN };
         let real = WORD_TIME * words as u64;
-        SimTime::from_micros(
-            self.cluster().simulated_time(real.micros(), self.checkpoints[0].scheduler.links()),
-        )
+        self.cluster().simulated_time(real, self.checkpoints[0].scheduler.links())
     }
 
     /// Whether the demo supplies no beats, so that its sentences take their place. The default `Demo::beats` returns

@@ -20,7 +20,6 @@ use super::cluster::{Cluster, Progress};
 use super::command::CommandId;
 use super::episode::{Beat, Episode};
 use super::fact::Fact;
-use super::input::Input;
 use super::intervention::Intervention;
 use super::look::ViewState;
 use super::network::Links;
@@ -39,7 +38,7 @@ const CHECKPOINT_EVERY: usize = 64;
 const CHECKPOINTS_MAX: usize = 400;
 
 /// The maximum number of steps in a run, even if the protocol would continue forever.
-pub const STEPS_MAX: usize = 100_000;
+pub(crate) const STEPS_MAX: usize = 100_000;
 
 /// The maximum number of steps to play in search of a scenario's opening state, so that an opening condition that never
 /// holds can't hang the page.
@@ -81,27 +80,13 @@ impl<C: Cluster + ?Sized> RunState<C> {
         Progress { now: self.scheduler.now(), cue_at: self.cue_at, cues_given: self.cues_given }
     }
 
-    fn intervene(&mut self, at: Tick, what: Intervention, narrate: bool) -> Option<Taken> {
-        let input = Input::from(what);
-        if input == Input::Intervene(Intervention::TakeOver) {
+    fn intervene(&mut self, at: Tick, what: Intervention, narrate: bool) -> Option<Step> {
+        if what == Intervention::TakeOver {
             self.is_own = true;
             self.pending.clear();
         }
 
-        let step = self.scheduler.apply(&mut *self.cluster, at, input, narrate)?;
-        Some(Taken { step, input: Some(input) })
-    }
-}
-
-/// A step, and the input that caused it unless it was scheduled.
-struct Taken {
-    step: Step,
-    input: Option<Input>,
-}
-
-impl Taken {
-    fn intervention(&self) -> Option<Intervention> {
-        if let Some(Input::Intervene(what)) = self.input { Some(what) } else { None }
+        self.scheduler.intervene(&mut *self.cluster, at, what, narrate)
     }
 }
 
@@ -198,7 +183,7 @@ where
 
     /// Executes one step: the reader's intervention at this position, or else the scenario's first possible one, or else
     /// the next scheduled event. Also returns the index of the cue whose note follows the step, if any.
-    fn perform(&mut self, narrate: bool) -> Option<(Taken, Option<usize>)> {
+    fn perform(&mut self, narrate: bool) -> Option<(Step, Option<usize>)> {
         let next = self.interventions.partition_point(|event| event.step < self.position);
         if let Some(&event) = self.interventions.get(next)
             && event.step == self.position
@@ -221,7 +206,7 @@ where
         // Drop the scenario's remaining interventions, none of which was possible. If there was no step to take,
         // they stay pending.
         pending.clear();
-        Some((Taken { step, input: None }, None))
+        Some((step, None))
     }
 
     /// Advances one step, replaying it if it was already recorded. Returns false at the end of the run.
@@ -245,7 +230,7 @@ where
         // The order matters: a record's sentence reads the logged interventions, and an episode reads the record.
         if is_new {
             self.log(&step);
-            let action = step.intervention();
+            let action = step.logged_intervention();
             self.record(step, notes, violations_before);
             if has_episodes {
                 self.record_episode(action);
@@ -347,7 +332,7 @@ where
     /// description.
     pub(crate) fn ignored_request(&self, at: Tick, node: NodeId, request: CommandId) -> Option<String> {
         let mut after = self.moment.clone();
-        let report = after.intervene(at, Intervention::Request(node, request), true)?.step.report;
+        let report = after.intervene(at, Intervention::Request(node, request), true)?.report;
 
         let is_unchanged = after.cluster.digest() == self.moment.cluster.digest()
             && after.cluster.ghost_digest() == self.moment.cluster.ghost_digest();

@@ -1,8 +1,7 @@
 //! Records each new step, its messages, and its facts.
 
 use super::sentence::{RecentChanges, network_sentence};
-use super::{EventKind, History, MessageRecord, Record, Taken, TimedIntervention};
-use crate::sim::input::Input;
+use super::{EventKind, History, MessageRecord, Record, TimedIntervention};
 use crate::sim::{Action, Cluster, Intervention, MessageId, NodeId, Sent, Step, Tick, Weight, uses_cuts};
 
 impl<C: Cluster + ?Sized> History<C>
@@ -10,22 +9,25 @@ where
     Box<C>: Clone,
 {
     /// Adds the facts and the intervention of the current step to the event log.
-    pub(super) fn log(&mut self, taken: &Taken) {
+    pub(super) fn log(&mut self, taken: &Step) {
         // Log the time at which the step ran. The scheduler may have clamped the time that an intervention asked for.
         let (step, at) = (self.position, self.now());
-        self.all_interventions.extend(taken.intervention().map(|what| TimedIntervention { step, at, what }));
+        self.all_interventions.extend(taken.logged_intervention().map(|what| TimedIntervention {
+            step,
+            at,
+            what,
+        }));
         // Skip steps that only change the network or a clock. They don't reach the cluster, so its facts would be those
         // of an earlier step.
-        if taken.step.action.is_some() && !self.is_narration_disabled {
+        if taken.action.is_some() && !self.is_narration_disabled {
             self.facts.extend(self.moment.cluster.facts().iter().map(|fact| fact.stamped(step, at)));
         }
     }
 
     /// Records the current step. `cues` holds the indexes of the cues whose notes follow it, and
     /// `violations_before` is the number of violations that the cluster had before it.
-    pub(super) fn record(&mut self, taken: Taken, cues: [Option<usize>; 2], violations_before: usize) {
-        let intervention = taken.intervention();
-        let Taken { step, input } = taken;
+    pub(super) fn record(&mut self, step: Step, cues: [Option<usize>; 2], violations_before: usize) {
+        let intervention = step.logged_intervention();
         let index = self.position;
         let now = self.moment.scheduler.now();
 
@@ -78,7 +80,7 @@ where
         // A node's line in the timeline changes when its role does, for example.
         let changes_lane = lane.is_some() && previous.is_some_and(|step| self.records[step].lane != lane);
         let is_important = step.report.weight == Weight::Important
-            || input.is_some_and(is_visible)
+            || step.by.is_some_and(is_visible)
             || note.is_some()
             || violation.is_some()
             || changes_lane;
@@ -218,11 +220,15 @@ where
     }
 }
 
-/// Whether an input is an event for readers. Taking over and fixing a seed change nothing that they can see.
-fn is_visible(input: Input) -> bool {
-    match input {
-        Input::Intervene(Intervention::TakeOver) | Input::Seed(..) => false,
-        Input::Intervene(_) | Input::Recovered | Input::Deadline => true,
+/// Whether an intervention is an event for readers. Taking over and fixing a seed change nothing that they can see.
+fn is_visible(what: Intervention) -> bool {
+    !matches!(what, Intervention::TakeOver | Intervention::Seed(..))
+}
+
+impl Step {
+    /// The intervention that caused the step, as the event log shows it to scenes and episodes.
+    pub(super) fn logged_intervention(&self) -> Option<Intervention> {
+        self.by.filter(|what| !what.is_directive())
     }
 }
 

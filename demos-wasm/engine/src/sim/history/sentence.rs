@@ -75,7 +75,10 @@ pub(super) fn network_sentence(
         | Intervention::Request(..)
         | Intervention::Hurry(..)
         | Intervention::Deliver(_)
-        | Intervention::Drop(_) => "Something changes".to_owned(),
+        | Intervention::Drop(_)
+        | Intervention::Seed(..)
+        | Intervention::Recovered
+        | Intervention::Deadline => "Something changes".to_owned(),
     };
 
     // A scene may hide routine traffic and retransmissions, so a count could contradict the picture. Only

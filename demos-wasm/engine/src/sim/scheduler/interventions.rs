@@ -1,7 +1,6 @@
 //! Applies interventions: decides whether each is possible, and changes the nodes, messages, links, or clocks.
 
 use super::{Due, ScheduledEvent, Scheduler, Step, Tick};
-use crate::sim::input::Input;
 use crate::sim::{Action, Clock, Cluster, Intervention, MessageId, NodeId, Report, TimerId};
 
 /// The maximum time by which an intervention can delay events that are due before it, in milliseconds.
@@ -9,6 +8,11 @@ use crate::sim::{Action, Clock, Cluster, Intervention, MessageId, NodeId, Report
 ///
 /// This limit also clamps the times in a share link, so another value can change the runs of existing links.
 const POSTPONEMENT_MAX: u64 = 1_000;
+
+/// A step that consists only of its sentence.
+fn narrated(sentence: String) -> Step {
+    Step { report: Report { sentence, ..Report::default() }, ..Step::default() }
+}
 
 impl Scheduler {
     /// Applies an intervention by the reader, a scenario, or a search at time `at`, but never before the last step.
@@ -22,44 +26,19 @@ impl Scheduler {
         what: Intervention,
         narrate: bool,
     ) -> Option<Step> {
-        let step = self.apply(cluster, at, what.into(), narrate)?;
-        Some(Step { by: Some(what), ..step })
-    }
-
-    /// Like [`Self::intervene`], for any input, including the seeds and liveness checks that a search adds.
-    pub(in crate::sim) fn apply(
-        &mut self,
-        cluster: &mut (impl Cluster + ?Sized),
-        at: Tick,
-        input: Input,
-        narrate: bool,
-    ) -> Option<Step> {
         // Time may advance to the next event, or by `POSTPONEMENT_MAX` if that is later. It advances before the checks
         // below, because whether a deadline is overdue depends on it.
         let latest = self.next_at().unwrap_or(at).max(Tick(self.now.0 + POSTPONEMENT_MAX));
         self.now = at.clamp(self.now, latest);
 
-        let sentence = match input {
-            Input::Intervene(what) if self.overtakes_a_deadline(cluster, what) => return None,
-            Input::Intervene(what) if self.violates_fifo(cluster, what) => return None,
-            Input::Intervene(what) => {
-                let step = self.apply_intervention(cluster, what, narrate)?;
-                self.update_turns(cluster);
-                return Some(step);
-            }
-            Input::Seed(node, _) if !self.roster.has(node) => return None,
-            Input::Seed(node, seed) => {
-                // Discard the node's earlier seed, if any.
-                self.take_fixed_seed(node);
-                self.fixed_seeds.push((node, seed));
-                cluster.in_words(format!(
-                    "The search fixes the next random choice of {node}, and its next step shows the result."
-                ))
-            }
-            Input::Recovered => cluster.start_liveness_bound(self.now)?,
-            Input::Deadline => cluster.check_liveness(self.now)?,
-        };
-        Some(Step { report: Report { sentence, ..Report::default() }, ..Step::default() })
+        if self.overtakes_a_deadline(cluster, what) || self.violates_fifo(cluster, what) {
+            return None;
+        }
+        let step = self.apply_intervention(cluster, what, narrate)?;
+        if !what.is_directive() {
+            self.update_turns(cluster);
+        }
+        Some(Step { by: Some(what), ..step })
     }
 
     /// Whether the intervention would make a node take a step before it handles an overdue deadline.
@@ -170,6 +149,16 @@ impl Scheduler {
             }
             // This concerns only the history, which cancels the remaining cues.
             Intervention::TakeOver => Some(Step::default()),
+            Intervention::Seed(id, seed) => {
+                // Discard the node's earlier seed, if any.
+                self.take_fixed_seed(id);
+                self.fixed_seeds.push((id, seed));
+                Some(narrated(cluster.in_words(format!(
+                    "The search fixes the next random choice of {id}, and its next step shows the result."
+                ))))
+            }
+            Intervention::Recovered => cluster.start_liveness_bound(self.now).map(narrated),
+            Intervention::Deadline => cluster.check_liveness(self.now).map(narrated),
             Intervention::Cut(..)
             | Intervention::Mend(..)
             | Intervention::Trouble(..)

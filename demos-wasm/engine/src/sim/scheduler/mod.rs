@@ -87,7 +87,7 @@ pub struct Scheduler {
     steps: u64,
     /// Whether delivery is manual, so that messages arrive only through interventions.
     is_manual: bool,
-    /// The seeds that [`Input::Seed`](super::input::Input::Seed) has set for nodes' next steps.
+    /// The seeds that [`Intervention::Seed`] has set for nodes' next steps.
     fixed_seeds: Vec<(NodeId, u64)>,
     /// A seed that reproduces the last action.
     last_seed: u64,
@@ -148,7 +148,7 @@ impl Scheduler {
     }
 
     /// The scheduled arrival time of each message in flight, in the order in which they were scheduled.
-    pub fn journeys(&self) -> impl Iterator<Item = (MessageId, Tick)> {
+    pub(crate) fn journeys(&self) -> impl Iterator<Item = (MessageId, Tick)> {
         in_order(&self.due, |due| due.order).into_iter().filter_map(Due::journey)
     }
 

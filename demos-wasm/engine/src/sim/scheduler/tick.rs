@@ -9,7 +9,9 @@ use crate::time::SimTime;
 pub struct Tick(pub u64);
 
 impl Tick {
-    pub(crate) fn time(self) -> SimTime {
+    /// The same instant, at the resolution of frames.
+    #[doc(hidden)]
+    pub fn time(self) -> SimTime {
         SimTime::from_millis(self.0)
     }
 }

@@ -11,14 +11,14 @@ use demos_engine::sim::{Effect, Effects, Event, NodeId, Process};
 use plan::Step;
 
 /// The node that decides where pods run. It combines the controllers and the scheduler.
-pub const CONTROLLER: NodeId = NodeId(0);
+pub(crate) const CONTROLLER: NodeId = NodeId(0);
 /// The API server, backed by etcd, which stores all objects.
-pub const API: NodeId = NodeId(2);
+pub(crate) const API: NodeId = NodeId(2);
 /// The machines that run pods, each with a kubelet.
-pub const MACHINES: [NodeId; 2] = [NodeId(1), NodeId(3)];
+pub(crate) const MACHINES: [NodeId; 2] = [NodeId(1), NodeId(3)];
 
 /// The maximum desired number of payment pods.
-pub const WANTED_MAX: usize = 3;
+pub(crate) const WANTED_MAX: usize = 3;
 /// The interval at which a kubelet renews its lease, in milliseconds.
 const LEASE_RENEWAL: u64 = 10_000;
 /// The duration of a lease, in milliseconds.
@@ -27,14 +27,14 @@ const LEASE: u64 = 40_000;
 const MONITOR_PERIOD: u64 = 5_000;
 /// The time without a heartbeat after which a machine's status becomes unknown, in milliseconds
 /// (`node-monitor-grace-period`, as of Kubernetes 1.32).
-pub const GRACE: u64 = 50_000;
+pub(crate) const GRACE: u64 = 50_000;
 
 /// A counter of changes to all objects. It is 0 before the first change.
-pub type Revision = u32;
+pub(crate) type Revision = u32;
 
 /// The number that identifies a pod.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct PodName(pub u32);
+pub(crate) struct PodName(pub u32);
 
 impl fmt::Display for PodName {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -44,7 +44,7 @@ impl fmt::Display for PodName {
 
 /// A pod's API object.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Pod {
+pub(crate) struct Pod {
     /// The machine that the pod is assigned to.
     pub machine: NodeId,
     /// Whether the machine has reported that the pod is running.
@@ -57,7 +57,7 @@ pub struct Pod {
 
 /// A snapshot of all API objects at one revision.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Objects {
+pub(crate) struct Objects {
     /// The revision of the latest change in this snapshot.
     pub revision: Revision,
     /// The desired number of payment pods (`replicas`).
@@ -80,17 +80,17 @@ impl Objects {
     }
 
     /// Returns the version of a pod, or 0 if the pod doesn't exist.
-    pub fn version(&self, name: PodName) -> Revision {
+    pub(crate) fn version(&self, name: PodName) -> Revision {
         self.pods.get(&name).map_or(0, |pod| pod.version)
     }
 
     /// Returns the pods that aren't terminating.
-    pub fn live(&self) -> Vec<(PodName, Pod)> {
+    pub(crate) fn live(&self) -> Vec<(PodName, Pod)> {
         self.pods.iter().filter(|(_, pod)| !pod.is_ending).map(|(name, pod)| (*name, *pod)).collect()
     }
 
     /// Returns the pods that should run on `machine`.
-    pub fn on(&self, machine: NodeId) -> Vec<PodName> {
+    pub(crate) fn on(&self, machine: NodeId) -> Vec<PodName> {
         self.live().into_iter().filter(|(_, pod)| pod.machine == machine).map(|(name, _)| name).collect()
     }
 
@@ -105,7 +105,7 @@ impl Objects {
 
 /// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// A heartbeat with the sender's latest revision. It renews the lease and resumes the watch from that revision.
     Alive(Revision),
     /// The given machine's heartbeat, which the API server forwards to the controller.
@@ -135,7 +135,7 @@ pub enum Message {
 
 /// An operator's command to the API server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Command {
+pub(crate) enum Command {
     /// Increases the desired number of payment pods by one.
     More,
     /// Decreases the desired number of payment pods by one.
@@ -146,7 +146,7 @@ pub enum Command {
 
 /// The cluster's configuration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// Whether pods keep their names, as in a StatefulSet. In a Deployment, each pod gets a new name.
     pub is_named: bool,
     /// The time that a machine with unknown status has to recover before its pods are evicted, in milliseconds
@@ -162,7 +162,7 @@ pub struct Rules {
 
 /// The controller's view of a machine's health.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Health {
+pub(crate) enum Health {
     /// The machine sent a heartbeat recently.
     Ready,
     /// The machine is silent but may recover.
@@ -173,7 +173,7 @@ pub enum Health {
 
 /// The controller's state for one machine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Machine {
+pub(crate) struct Machine {
     /// The time of the last heartbeat, by the controller's clock.
     pub heard_at: u64,
     /// The machine's health, as inferred from the time of its last heartbeat.
@@ -182,7 +182,7 @@ pub struct Machine {
 
 /// A node's timers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// The next heartbeat is due.
     Report,
     /// The controller's timeout for a silent machine. It fires once to mark the machine unknown, and again to evict its
@@ -192,7 +192,7 @@ pub enum Timer {
 
 /// The controller, the API server or a machine.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Node {
+pub(crate) struct Node {
     /// The node's ID.
     pub id: NodeId,
     /// The cluster's configuration.
@@ -210,7 +210,7 @@ pub struct Node {
 
 impl Node {
     /// Creates a node that hasn't started yet. One payment pod is already running on the first machine.
-    pub fn new(id: NodeId, rules: Rules) -> Self {
+    pub(crate) fn new(id: NodeId, rules: Rules) -> Self {
         let mut objects = Objects::default();
         if id == API {
             objects.wanted = 1;
@@ -221,7 +221,7 @@ impl Node {
     }
 
     /// Returns the controller's state for a machine.
-    pub fn machine(&self, id: NodeId) -> Machine {
+    pub(crate) fn machine(&self, id: NodeId) -> Machine {
         self.machines.get(&id).copied().unwrap_or(Machine { heard_at: 0, health: Health::Ready })
     }
 

@@ -10,7 +10,7 @@ pub(crate) const PROCESSES: usize = 3;
 
 /// A vector timestamp, which holds the number of known events for each process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub struct Vector(pub(crate) [u64; PROCESSES]);
+pub(crate) struct Vector(pub(crate) [u64; PROCESSES]);
 
 impl Vector {
     /// Returns this vector with the entry for `process` incremented.

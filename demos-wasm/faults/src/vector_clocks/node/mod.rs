@@ -16,7 +16,7 @@ const RETRY_INTERVAL: RangeInclusive<u64> = 100..=140;
 
 /// A message between processes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// An application message, with its unique number and the timestamp of the event that sent it.
     Data(u32, Vector),
     /// Acknowledges the message with this number.
@@ -25,7 +25,7 @@ pub enum Message {
 
 /// A command that the reader gives to a process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Command {
+pub(crate) enum Command {
     /// Performs a local event.
     Work,
     /// Sends a message to the given process. The second field is the message's unique number.
@@ -37,7 +37,7 @@ pub enum Command {
 
 /// The state that survives a crash. A process that lost its clock would reuse timestamps.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Disk {
+pub(crate) struct Disk {
     pub(super) clock: Vector,
     /// The receiver and timestamp of each unacknowledged message.
     pub(super) outbox: BTreeMap<u32, (NodeId, Vector)>,
@@ -46,7 +46,7 @@ pub struct Disk {
 
 /// A process that maintains a vector clock.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Node {
+pub(crate) struct Node {
     pub(super) takes_maximum: bool,
     pub(super) disk: Disk,
     /// The numbers of the messages that were unacknowledged when the retry timer last fired. They are resent if they

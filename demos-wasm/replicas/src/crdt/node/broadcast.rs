@@ -14,7 +14,7 @@ use demos_engine::sim::NodeId;
 
 /// An update that is broadcast to every replica.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Operation<B> {
+pub(crate) struct Operation<B> {
     /// The update's ID.
     pub dot: Dot,
     /// The operations that the originating replica had already applied.
@@ -23,16 +23,11 @@ pub struct Operation<B> {
     pub body: B,
 }
 
-impl<B> Operation<B> {
-    /// Whether neither operation happened before the other.
-    pub fn is_concurrent_with(&self, other: &Self) -> bool {
-        self.dot != other.dot && !self.past.contains(other.dot) && !other.past.contains(self.dot)
-    }
-}
+impl<B> Operation<B> {}
 
 /// A replica's durable record of operations.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Log<B> {
+pub(crate) struct Log<B> {
     /// The operations that the replica has applied.
     pub applied: Context,
     /// The applied operations that may need retransmission, in the order in which they were applied.
@@ -47,7 +42,7 @@ impl<B> Default for Log<B> {
 
 /// The delivery guarantees of the broadcast. Both are enabled unless an option of the demo disables one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Promises {
+pub(crate) struct Promises {
     /// Whether each operation is delivered exactly once.
     pub once: bool,
     /// Whether operations are delivered in causal order.
@@ -56,12 +51,12 @@ pub struct Promises {
 
 impl Promises {
     /// The setting with both exactly-once and causal delivery enabled.
-    pub const KEPT: Self = Self { once: true, causal: true };
+    pub(crate) const KEPT: Self = Self { once: true, causal: true };
 }
 
 /// One replica's broadcast state.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Broadcast<B> {
+pub(crate) struct Broadcast<B> {
     /// The durable state, which survives a crash.
     pub log: Log<B>,
     /// The operations that arrived before their dependencies, in order of arrival.
@@ -74,20 +69,20 @@ pub struct Broadcast<B> {
 
 impl<B: Clone + Debug + Eq + Hash> Broadcast<B> {
     /// Creates the state for one replica in a group of `replicas`.
-    pub fn new(replicas: u8, promises: Promises, log: Log<B>) -> Self {
+    pub(crate) fn new(replicas: u8, promises: Promises, log: Log<B>) -> Self {
         let acknowledged = vec![Context::default(); usize::from(replicas)];
         Self { log, early: Vec::new(), acknowledged, promises }
     }
 
     /// Records a local update that has just been applied, and returns the operation to broadcast.
-    pub fn announce(&mut self, dot: Dot, body: B) -> Operation<B> {
+    pub(crate) fn announce(&mut self, dot: Dot, body: B) -> Operation<B> {
         let operation = Operation { dot, past: self.log.applied.clone(), body };
         self.note(&operation);
         operation
     }
 
     /// Handles an operation from the network, and returns the operations that are now ready to apply, in order.
-    pub fn receive(&mut self, operation: Operation<B>) -> Vec<Operation<B>> {
+    pub(crate) fn receive(&mut self, operation: Operation<B>) -> Vec<Operation<B>> {
         let is_known = |known: &Operation<B>| known.dot == operation.dot;
         if self.promises.once && (self.log.applied.contains(operation.dot) || self.early.iter().any(is_known))
         {
@@ -119,7 +114,7 @@ impl<B: Clone + Debug + Eq + Hash> Broadcast<B> {
 
     /// Records the operations that another replica has applied. Discards *stable* operations, which all replicas have
     /// applied (Shapiro et al. 2011, §4.1). Returns whether the log changed.
-    pub fn acknowledge(&mut self, me: NodeId, from: NodeId, applied: &Context) -> bool {
+    pub(crate) fn acknowledge(&mut self, me: NodeId, from: NodeId, applied: &Context) -> bool {
         if let Some(known) = self.acknowledged.get_mut(from.index()) {
             known.join(applied);
         }
@@ -131,7 +126,7 @@ impl<B: Clone + Debug + Eq + Hash> Broadcast<B> {
     }
 
     /// Returns the operations that replica `at` hasn't acknowledged, in an order in which it can apply them.
-    pub fn missing(&self, at: NodeId) -> impl Iterator<Item = &Operation<B>> {
+    pub(crate) fn missing(&self, at: NodeId) -> impl Iterator<Item = &Operation<B>> {
         let known = self.acknowledged.get(at.index());
         self.log.kept.iter().filter(move |kept| known.is_none_or(|known| !known.contains(kept.dot)))
     }

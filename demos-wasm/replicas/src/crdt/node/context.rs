@@ -7,7 +7,7 @@ use demos_engine::sim::NodeId;
 /// The ID of an update: its replica and a sequence number that starts at 1. It is unique as long as no replica loses
 /// its counter (Almeida, Shoker, Baquero 2018, §7.2; a *unique tag* in Shapiro et al. 2011, §3.3.5).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Dot {
+pub(crate) struct Dot {
     /// The replica that made the update.
     pub replica: NodeId,
     /// The update's sequence number at that replica, starting at 1.
@@ -26,7 +26,7 @@ impl fmt::Display for Dot {
 /// the *dot cloud*. The representation is canonical: the cloud never contains a dot that the vector covers or that
 /// would extend it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
-pub struct Context {
+pub(crate) struct Context {
     /// The last dot of each replica's contiguous prefix, sorted by replica. Replicas with an empty prefix are omitted.
     vector: Vec<Dot>,
     /// The dots that follow a gap in their replica's sequence, sorted.
@@ -34,31 +34,24 @@ pub struct Context {
 }
 
 impl Context {
-    /// Creates a set that contains one dot.
-    pub fn one(dot: Dot) -> Self {
-        let mut context = Self::default();
-        context.insert(dot);
-        context
-    }
-
     /// Returns the number of a replica's consecutive dots in the set, counting from its first update.
-    pub fn prefix(&self, replica: NodeId) -> u32 {
+    pub(crate) fn prefix(&self, replica: NodeId) -> u32 {
         self.vector.iter().find(|last| last.replica == replica).map_or(0, |last| last.number)
     }
 
     /// Whether a dot is in the set.
-    pub fn contains(&self, dot: Dot) -> bool {
+    pub(crate) fn contains(&self, dot: Dot) -> bool {
         dot.number <= self.prefix(dot.replica) || self.cloud.binary_search(&dot).is_ok()
     }
 
     /// Whether every dot of `other` is in the set.
-    pub fn includes(&self, other: &Self) -> bool {
+    pub(crate) fn includes(&self, other: &Self) -> bool {
         let covers = |last: &Dot| self.prefix(last.replica) >= last.number;
         other.vector.iter().all(covers) && other.cloud.iter().all(|&dot| self.contains(dot))
     }
 
     /// Adds a dot if it isn't already in the set.
-    pub fn insert(&mut self, dot: Dot) {
+    pub(crate) fn insert(&mut self, dot: Dot) {
         if !self.contains(dot)
             && let Err(index) = self.cloud.binary_search(&dot)
         {
@@ -68,7 +61,7 @@ impl Context {
     }
 
     /// Adds every dot of `other`.
-    pub fn join(&mut self, other: &Self) {
+    pub(crate) fn join(&mut self, other: &Self) {
         for &last in &other.vector {
             if last.number > self.prefix(last.replica) {
                 self.extend_prefix(last);
@@ -81,7 +74,7 @@ impl Context {
     }
 
     /// All dots: first the contiguous prefix of each replica, then the cloud.
-    pub fn dots(&self) -> impl Iterator<Item = Dot> + '_ {
+    pub(crate) fn dots(&self) -> impl Iterator<Item = Dot> + '_ {
         let covered = self
             .vector
             .iter()
@@ -90,18 +83,18 @@ impl Context {
     }
 
     /// The version vector: the last dot of each replica before its first gap.
-    pub fn vector(&self) -> &[Dot] {
+    pub(crate) fn vector(&self) -> &[Dot] {
         &self.vector
     }
 
     /// Returns the dot cloud: the dots that follow a gap in their replica's sequence, which the version vector can't
     /// represent.
-    pub fn cloud(&self) -> &[Dot] {
+    pub(crate) fn cloud(&self) -> &[Dot] {
         &self.cloud
     }
 
     /// Whether the set is empty.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.vector.is_empty() && self.cloud.is_empty()
     }
 
@@ -154,7 +147,8 @@ mod tests {
         assert_eq!(forwards, backwards);
         assert_eq!(forwards.vector(), [dot(0, 2), dot(1, 2)]);
         assert_eq!(forwards.cloud(), [dot(0, 4)]);
-        let mut joined = Context::one(dot(0, 3));
+        let mut joined = Context::default();
+        joined.insert(dot(0, 3));
         joined.join(&forwards);
         assert_eq!(joined.vector(), [dot(0, 4), dot(1, 2)]);
         assert!(joined.cloud().is_empty());

@@ -6,7 +6,7 @@ use demos_engine::sim::NodeId;
 
 /// A replicated data type. Section numbers refer to Shapiro et al. 2011 (RR-7506).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Kind {
+pub(crate) enum Kind {
     /// A grow-only counter, whose value is the sum of one count per replica (§3.1.2).
     GCounter,
     /// A counter that supports decrements, made of two grow-only counters (§3.1.3).
@@ -28,7 +28,7 @@ pub enum Kind {
 
 impl Kind {
     /// All types, in the order of the option's choices.
-    pub const ALL: [Self; 8] = [
+    pub(crate) const ALL: [Self; 8] = [
         Self::GCounter,
         Self::PnCounter,
         Self::GSet,
@@ -45,7 +45,7 @@ impl Kind {
     }
 
     /// All updates that this type supports for these elements, regardless of state.
-    pub fn updates(self, elements: &[Element]) -> Vec<Update> {
+    pub(crate) fn updates(self, elements: &[Element]) -> Vec<Update> {
         let each = |update: fn(Element) -> Update| elements.iter().map(move |element| update(*element));
         match self {
             Self::GCounter => vec![Update::Increment],
@@ -61,7 +61,7 @@ impl Kind {
 
 /// An update that a client requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Update {
+pub(crate) enum Update {
     /// Adds 1 to a counter.
     Increment,
     /// Subtracts 1 from a counter.
@@ -76,7 +76,7 @@ pub enum Update {
 
 /// A requested update, and the replica's clock reading at the time of the request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Request {
+pub(crate) struct Request {
     /// The requested update.
     pub update: Update,
     /// The reading of the node's local clock, in milliseconds.
@@ -85,7 +85,7 @@ pub struct Request {
 
 /// A way to break a CRDT by disabling one of the rules that its correctness depends on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum DisabledRule {
+pub(crate) enum DisabledRule {
     /// A counter merge sums the entries instead of taking their maximum.
     SumForMax,
     /// All replicas share one counter entry, which is merged by taking the maximum.
@@ -110,7 +110,7 @@ pub enum DisabledRule {
 
 impl DisabledRule {
     /// All rules that can be disabled, in the order of the option's choices.
-    pub const ALL: [Self; 9] = [
+    pub(crate) const ALL: [Self; 9] = [
         Self::SumForMax,
         Self::OneEntry,
         Self::NoTombstones,
@@ -123,7 +123,7 @@ impl DisabledRule {
     ];
 
     /// Whether disabling the rule affects this type under this replication mode.
-    pub fn concerns(self, kind: Kind, replication: Replication) -> bool {
+    pub(crate) fn concerns(self, kind: Kind, replication: Replication) -> bool {
         let is_counter = matches!(kind, Kind::GCounter | Kind::PnCounter);
         let has_dots = matches!(kind, Kind::OrSet | Kind::MvRegister);
         let merges = replication != Replication::Operation;
@@ -144,7 +144,7 @@ impl DisabledRule {
 
 /// The replication mode, which determines how updates propagate between replicas.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Replication {
+pub(crate) enum Replication {
     /// Replicas periodically send their whole payload (Shapiro et al. 2011).
     State,
     /// Replicas send the changes since the receiver's last acknowledgment (Almeida, Shoker, Baquero 2018, algorithm 2).
@@ -155,12 +155,12 @@ pub enum Replication {
 
 impl Replication {
     /// All modes, in the order of the option's choices.
-    pub const ALL: [Self; 3] = [Self::State, Self::Delta, Self::Operation];
+    pub(crate) const ALL: [Self; 3] = [Self::State, Self::Delta, Self::Operation];
 }
 
 /// The replicated type and its disabled rules, if any.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// The data type.
     pub kind: Kind,
     /// A bit mask of the disabled rules, indexed by position in [`DisabledRule::ALL`].
@@ -170,7 +170,7 @@ pub struct Rules {
 /// The effect of an update, as determined at its source replica. This is the downstream part of an operation (Shapiro
 /// et al. 2011).
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Effect {
+pub(crate) enum Effect {
     /// Adds 1 to a counter's total of increments or of decrements.
     Count(Half),
     /// Sets the slot to the maximum of the given weight and the slot's current weight.
@@ -191,25 +191,25 @@ pub(crate) const SHARED_TAG: NodeId = NodeId(63);
 
 impl Rules {
     /// Creates the rules for a data type, with all of them enabled.
-    pub fn of(kind: Kind) -> Self {
+    pub(crate) fn of(kind: Kind) -> Self {
         Self { kind, missing: 0 }
     }
 
     /// Returns a copy in which `rule` is also disabled.
     #[must_use]
-    pub fn without(self, rule: DisabledRule) -> Self {
+    pub(crate) fn without(self, rule: DisabledRule) -> Self {
         Self { missing: self.missing | (1 << rule as u8), ..self }
     }
 
     /// Whether `rule` is disabled.
-    pub fn lacks(self, rule: DisabledRule) -> bool {
+    pub(crate) fn lacks(self, rule: DisabledRule) -> bool {
         (self.missing >> rule as u8) & 1 == 1
     }
 
     /// The time for an update's timestamp: the clock reading, or just after the latest timestamp seen if that is later.
     /// This keeps timestamps consistent with causality despite clock skew (RR-7506, §3.2.1, using the method of Lamport
     /// 1978). If that rule is disabled, the result is the raw clock reading.
-    pub fn time(self, payload: &Payload, clock: u64) -> u64 {
+    pub(crate) fn time(self, payload: &Payload, clock: u64) -> u64 {
         if self.lacks(DisabledRule::ClockAlone) {
             return clock;
         }
@@ -226,7 +226,7 @@ impl Rules {
     /// Computes an update's effect from this payload. `dot` is the update's ID. Returns `None` if the type doesn't
     /// support the update, or if it removes an absent element, which violates the precondition in the paper's
     /// specifications.
-    pub fn prepare(self, payload: &Payload, request: Request, dot: Dot) -> Option<Effect> {
+    pub(crate) fn prepare(self, payload: &Payload, request: Request, dot: Dot) -> Option<Effect> {
         let stamped = |element: Element| {
             let dot = if self.lacks(DisabledRule::TiesByArrival) { NO_TIE_BREAK } else { dot };
             Weight::Written(Stamp { time: self.time(payload, request.clock), dot }, element)
@@ -281,7 +281,7 @@ impl Rules {
     /// The change that an effect makes to the payload of `replica`, expressed as a small payload. This is the
     /// delta-mutator of Almeida, Shoker, Baquero 2018, §4. Joining the delta into any payload applies the update, and
     /// joining it again changes nothing.
-    pub fn delta(self, payload: &Payload, replica: NodeId, effect: &Effect) -> Payload {
+    pub(crate) fn delta(self, payload: &Payload, replica: NodeId, effect: &Effect) -> Payload {
         let mut delta = Payload::default();
         match effect {
             Effect::Count(half) => {
@@ -309,7 +309,7 @@ impl Rules {
     }
 
     /// Applies an update at a state-based replica and returns the delta.
-    pub fn mutate(self, payload: &mut Payload, replica: NodeId, effect: &Effect) -> Payload {
+    pub(crate) fn mutate(self, payload: &mut Payload, replica: NodeId, effect: &Effect) -> Payload {
         let delta = self.delta(payload, replica, effect);
 
         // Apply the local update directly instead of merging it. Otherwise, a type with a disabled rule would fail even
@@ -335,7 +335,7 @@ impl Rules {
 
     /// Applies an operation at an operation-based replica. It relies on exactly-once causal delivery and so needs less
     /// state: a counter is a single number (§3.1.1), and no context records removals (§3.3.5).
-    pub fn apply(self, payload: &mut Payload, effect: &Effect) {
+    pub(crate) fn apply(self, payload: &mut Payload, effect: &Effect) {
         match effect {
             Effect::Count(half) => {
                 let slot = Slot { half: *half, of: Subject::Object };

@@ -7,7 +7,7 @@ use super::payload::{Payload, Slot, Subject, Weight};
 
 /// A message between replicas. The sender and receiver are stored in the message's envelope.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// A replica's whole payload.
     State(Payload),
     /// The sender's changes since the receiver's last acknowledgment, up to but excluding delta number `end`.
@@ -45,7 +45,7 @@ impl Message {
     /// The size in bytes in a simple binary encoding: 4 for a number or element, 1 for a replica ID, 8 for a clock
     /// reading, 1 for the tag of each message and slot, and 2 for the length of each list. There is no compression, and
     /// transport headers aren't counted.
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         TAG + match self {
             Self::State(payload) => payload.bytes(),
             Self::Delta { delta, .. } => NUMBER + TAG + delta.bytes(),
@@ -58,7 +58,7 @@ impl Message {
 
 impl Context {
     /// The size in bytes, in the encoding of [`Message::bytes`].
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         2 * LENGTH + DOT * (self.vector().len() + self.cloud().len())
     }
 }
@@ -66,7 +66,7 @@ impl Context {
 impl Payload {
     /// Returns the payload's size in bytes, in the encoding of [`Message::bytes`]. An empty causal context isn't sent,
     /// so it adds nothing.
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         let slots: usize = self.slots().iter().map(|(slot, weight)| slot.bytes() + weight.bytes()).sum();
         let context = if self.context().is_empty() { 0 } else { LENGTH + self.context().bytes() };
         LENGTH + slots + context + self.dots().len() * (DOT + NUMBER)

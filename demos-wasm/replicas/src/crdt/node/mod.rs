@@ -24,7 +24,7 @@ use words::does;
 
 /// The configuration that all replicas share.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Config {
+pub(crate) struct Config {
     /// The number of replicas, which is fixed and known to all of them (Shapiro et al. 2011, §3.1.2).
     pub replicas: u8,
     /// The data type and its disabled rules.
@@ -37,14 +37,14 @@ pub struct Config {
 
 /// The replica's only timer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// Starts a gossip round.
     Gossip,
 }
 
 /// The reply to a client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Reply {
+pub(crate) enum Reply {
     /// The update was applied. Holds the new value.
     Done(Value),
     /// The update was rejected because the element to remove is absent at this replica.
@@ -53,7 +53,7 @@ pub enum Reply {
 
 /// The state on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
-pub struct Durable {
+pub(crate) struct Durable {
     /// The replicated state.
     pub payload: Payload,
     /// The number of local updates. A replica that lost this count would reuse dots.
@@ -67,7 +67,7 @@ pub struct Durable {
 
 /// One replica.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Replica {
+pub(crate) struct Replica {
     id: NodeId,
     config: Config,
     payload: Payload,
@@ -83,7 +83,7 @@ pub struct Replica {
 
 impl Replica {
     /// Creates a replica that has seen no updates.
-    pub fn new(id: NodeId, config: Config) -> Self {
+    pub(crate) fn new(id: NodeId, config: Config) -> Self {
         Self::with(id, config, Durable::default())
     }
 
@@ -105,37 +105,37 @@ impl Replica {
     }
 
     /// The shared configuration.
-    pub fn config(&self) -> &Config {
+    pub(crate) fn config(&self) -> &Config {
         &self.config
     }
 
     /// The replicated state.
-    pub fn payload(&self) -> &Payload {
+    pub(crate) fn payload(&self) -> &Payload {
         &self.payload
     }
 
     /// The value that a client reads at this replica.
-    pub fn value(&self) -> Value {
+    pub(crate) fn value(&self) -> Value {
         self.payload.value(self.config.rules.kind)
     }
 
     /// The value as text.
-    pub fn reads(&self) -> String {
+    pub(crate) fn reads(&self) -> String {
         words::reading(self.config.rules.kind, &self.payload)
     }
 
     /// The number of local updates.
-    pub fn updates(&self) -> u32 {
+    pub(crate) fn updates(&self) -> u32 {
         self.updates
     }
 
     /// The broadcast state: operations that are applied, kept for retransmission, or waiting for dependencies.
-    pub fn broadcast(&self) -> &Broadcast<Effect> {
+    pub(crate) fn broadcast(&self) -> &Broadcast<Effect> {
         &self.broadcast
     }
 
     /// The number of deltas buffered for other replicas.
-    pub fn deltas(&self) -> usize {
+    pub(crate) fn deltas(&self) -> usize {
         self.deltas.len()
     }
 

@@ -14,12 +14,12 @@ use demos_engine::sim::NodeId;
 
 /// A set element or register value, identified by a number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Element(pub u32);
+pub(crate) struct Element(pub u32);
 
 /// The half of a payload that a slot belongs to: increments (P) or decrements (N) in a PN-Counter, and additions (A) or
 /// removals (R) in a two-phase or LWW set. The other types use only `Added`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Half {
+pub(crate) enum Half {
     /// Increments (P) or additions (A).
     Added,
     /// Decrements (N) or removals (R).
@@ -28,7 +28,7 @@ pub enum Half {
 
 /// The subject of a slot: the whole object, one replica, or one set element.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Subject {
+pub(crate) enum Subject {
     /// The whole object, for types with a single slot.
     Object,
     /// One replica, as in a counter that has an entry per replica.
@@ -39,7 +39,7 @@ pub enum Subject {
 
 /// The key of a slot, which is a payload entry whose value only grows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Slot {
+pub(crate) struct Slot {
     /// Whether the slot records additions and increments, or removals and decrements.
     pub half: Half,
     /// The object, replica or element that the slot describes.
@@ -49,7 +49,7 @@ pub struct Slot {
 /// The timestamp of a write, based on its replica's clock and the timestamps that it had seen. `dot` makes timestamps
 /// unique and breaks ties (Shapiro et al. 2011, §3.2.1: "timestamps are assumed unique, totally ordered").
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Stamp {
+pub(crate) struct Stamp {
     /// The time in milliseconds; see [`Rules::time`].
     pub time: u64,
     /// The ID of the update that made the write, which breaks ties between equal times.
@@ -58,7 +58,7 @@ pub struct Stamp {
 
 /// The content of a slot. Each slot always holds the same variant, and the greater value wins a merge.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Weight {
+pub(crate) enum Weight {
     /// The element is present.
     Present,
     /// The number of increments or decrements in a counter's slot.
@@ -69,7 +69,7 @@ pub enum Weight {
 
 /// The value that a client reads.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Value {
+pub(crate) enum Value {
     /// A counter's value.
     Number(i64),
     /// The sorted elements of a set or register. Empty for a register that was never written.
@@ -78,7 +78,7 @@ pub enum Value {
 
 /// The state of one replica, or a delta, which is a part of that state that can be sent separately.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
-pub struct Payload {
+pub(crate) struct Payload {
     /// The slots and their weights, sorted by slot.
     pub(crate) slots: Vec<(Slot, Weight)>,
     /// The current elements, each with the dot of the update that added it. Sorted by dot.
@@ -89,23 +89,23 @@ pub struct Payload {
 
 impl Payload {
     /// Returns the weight stored in a slot, or `None` if the slot is empty.
-    pub fn slot(&self, slot: Slot) -> Option<Weight> {
+    pub(crate) fn slot(&self, slot: Slot) -> Option<Weight> {
         let index = self.slots.binary_search_by_key(&slot, |(known, _)| *known).ok()?;
         Some(self.slots[index].1)
     }
 
     /// All slots, sorted.
-    pub fn slots(&self) -> &[(Slot, Weight)] {
+    pub(crate) fn slots(&self) -> &[(Slot, Weight)] {
         &self.slots
     }
 
     /// The current elements with their dots.
-    pub fn dots(&self) -> &[(Dot, Element)] {
+    pub(crate) fn dots(&self) -> &[(Dot, Element)] {
         &self.dots
     }
 
     /// Returns the causal context: all dots that this payload has seen, including those of removed entries.
-    pub fn context(&self) -> &Context {
+    pub(crate) fn context(&self) -> &Context {
         &self.context
     }
 
@@ -134,7 +134,7 @@ impl Payload {
 
     /// Replaces this payload with the least upper bound of itself and `other` (Shapiro et al. 2011; for dots,
     /// Almeida, Shoker, Baquero 2018, §7.3). Disabled `rules` can make the merge incorrect.
-    pub fn join(&mut self, other: &Self, rules: Rules) {
+    pub(crate) fn join(&mut self, other: &Self, rules: Rules) {
         for &(slot, theirs) in &other.slots {
             let mine = self.slot(slot);
             self.put(slot, mine.map_or(theirs, |mine| rules.winner(mine, theirs)));
@@ -157,14 +157,14 @@ impl Payload {
 
     /// Returns the result of merging this payload with `other`, leaving both unchanged.
     #[must_use]
-    pub fn joined(&self, other: &Self, rules: Rules) -> Self {
+    pub(crate) fn joined(&self, other: &Self, rules: Rules) -> Self {
         let mut both = self.clone();
         both.join(other, rules);
         both
     }
 
     /// The value that a client reads, which is the `query` of the paper's specifications.
-    pub fn value(&self, kind: Kind) -> Value {
+    pub(crate) fn value(&self, kind: Kind) -> Value {
         let total = |half: Half| -> i64 {
             let of_half = self.slots.iter().filter(|(slot, _)| slot.half == half);
             of_half.map(|(slot, _)| i64::from(self.count(*slot))).sum()
@@ -195,7 +195,7 @@ impl Payload {
     }
 
     /// Whether an element is in the set.
-    pub fn has(&self, element: Element, kind: Kind) -> bool {
+    pub(crate) fn has(&self, element: Element, kind: Kind) -> bool {
         matches!(self.value(kind), Value::Elements(elements) if elements.contains(&element))
     }
 

@@ -67,7 +67,7 @@ pub(crate) fn write(rules: Rules, found: &Counterexample, html: &mut Html) {
     put!(html, "</ul></section>");
 }
 
-fn side(html: &mut Html, rules: Rules, name: &str, state: &crate::crdt::Payload) {
+fn side(html: &mut Html, rules: Rules, name: &str, state: &crate::crdt::node::payload::Payload) {
     let value = words::value(rules.kind, &state.value(rules.kind));
     let text = words::NAMES.put(format!("= {}, which reads {value}", words::state(rules.kind, state)));
     node_cards::part(html, "", name, &text);

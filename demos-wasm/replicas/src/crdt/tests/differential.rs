@@ -7,7 +7,8 @@ use crdts::lwwreg::LWWReg;
 use crdts::{CmRDT, CvRDT, GCounter, GSet, MVReg, Orswot, PNCounter};
 
 use super::{Element, Kind, ReplicaGroup, Update};
-use crate::crdt::{Request, Value};
+use crate::crdt::node::kind::Request;
+use crate::crdt::node::payload::Value;
 use demos_engine::conformance::cases;
 use demos_engine::sim::Rng;
 

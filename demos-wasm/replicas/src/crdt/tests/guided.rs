@@ -1,7 +1,7 @@
 //! Tests that guided runs match their narration for any network delays, and that the page reports violations.
 
 use crate::crdt::demo::Crdt;
-use crate::crdt::{DisabledRule, Kind, Replication};
+use crate::crdt::node::kind::{DisabledRule, Kind, Replication};
 use crate::registered;
 use demos_engine::conformance::cases;
 use demos_engine::figure::{Demo, Entry, Figure, OptionKind, Settings, Value};
@@ -127,7 +127,7 @@ fn deltas_are_shorter_than_states_and_the_page_says_what_a_wrong_clock_lost() {
 /// have had. The last number is omitted for state-based replication.
 fn tally(run: &DemoRun) -> Vec<u32> {
     let mut html = Html::new();
-    run.panel(run.now().0 * 1_000, None, true, &mut html);
+    run.panel(run.now().time(), None, true, &mut html);
     let bench = html.into_string();
     let (_, rest) = bench.split_once("Sent so far: ").unwrap();
     let (line, _) = rest.split_once("</p>").unwrap();
@@ -379,7 +379,7 @@ fn the_scene_fits_with_every_type_and_every_replication() {
             let count = ("replicas".to_owned(), Value::Integer(replicas));
             let run =
                 guided("duplicates", vec![text("type", kind), text("replication", replication), count], 1);
-            assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0], "{kind} by {replication}");
+            assert_eq!(run.scene_problems(run.now().time()), [""; 0], "{kind} by {replication}");
         }
     }
 }
@@ -481,7 +481,7 @@ fn four_replicas_fit_on_a_phone_in_every_guided_run() {
         let options = vec![("replicas".to_owned(), Value::Integer(4))];
         let mut run = FIGURE.open(&settings(scenario.id, options, 0)).unwrap();
         while run.is_guided() && run.forward() {
-            let cursor = run.now().0 * 1_000;
+            let cursor = run.now().time();
             assert_eq!(run.scene_problems(cursor), [""; 0], "{}", scenario.id);
         }
     }

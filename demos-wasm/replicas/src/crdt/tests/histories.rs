@@ -3,7 +3,8 @@
 
 use super::{Element, Kind, Rules};
 use crate::crdt::ghost::{GhostState, INVARIANTS};
-use crate::crdt::{Config, DisabledRule, Replica, Replication};
+use crate::crdt::node::kind::{DisabledRule, Replication};
+use crate::crdt::node::{Config, Replica};
 use demos_engine::conformance::cases;
 use demos_engine::sim::{Action, Change, CommandId, MessageId, NodeId, Rng, StepContext, TimerId, World};
 

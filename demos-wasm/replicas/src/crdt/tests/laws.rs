@@ -5,7 +5,8 @@ use proptest::test_runner::RngSeed;
 
 use super::{REPLICAS, ReplicaGroup};
 use crate::crdt::ghost::meaning::meaning;
-use crate::crdt::{Kind, Payload};
+use crate::crdt::node::kind::Kind;
+use crate::crdt::node::payload::Payload;
 use demos_engine::conformance::cases;
 
 fn kinds() -> impl Strategy<Value = Kind> {

@@ -14,7 +14,8 @@ use super::ghost::meaning::Record;
 use super::node::broadcast::Operation;
 use super::node::context::{Context, Dot};
 use super::node::kind::Effect;
-use super::{Element, Kind, Payload, Request, Rules, Update};
+use super::node::kind::{Kind, Request, Rules, Update};
+use super::node::payload::{Element, Payload};
 use demos_engine::sim::NodeId;
 
 const REPLICAS: u8 = 3;

@@ -2,7 +2,8 @@
 
 use super::{Kind, Payload, ReplicaGroup};
 use crate::crdt::node::broadcast::{Broadcast, Log, Promises};
-use crate::crdt::{Element, Rules};
+use crate::crdt::node::kind::Rules;
+use crate::crdt::node::payload::Element;
 use demos_engine::sim::Rng;
 
 /// Calls `visit` with every permutation of `items`, using Heap's algorithm.

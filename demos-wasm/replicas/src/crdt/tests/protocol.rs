@@ -4,8 +4,10 @@ use super::{Element, Kind, NodeId, Rules, Update};
 use crate::crdt::ghost::meaning::lost_writes;
 use crate::crdt::ghost::{GhostState, INVARIANTS, value_is_meant};
 use crate::crdt::node::Timer;
+use crate::crdt::node::kind::{DisabledRule, Replication};
 use crate::crdt::node::message::Message;
-use crate::crdt::{Config, DisabledRule, Replica, Replication, Reply, Value};
+use crate::crdt::node::payload::Value;
+use crate::crdt::node::{Config, Replica, Reply};
 use demos_engine::sim::{Action, CommandId, Effect, Event, MessageId, Process, StepContext, TimerId, World};
 
 const S1: NodeId = NodeId(0);

@@ -2,7 +2,8 @@
 
 use super::{Element, Kind, Rules, Update};
 use crate::crdt::ghost::counterexample::{Law, Move, smallest};
-use crate::crdt::{DisabledRule, Replication, Value};
+use crate::crdt::node::kind::{DisabledRule, Replication};
+use crate::crdt::node::payload::Value;
 use demos_engine::sim::NodeId;
 
 const S1: NodeId = NodeId(0);

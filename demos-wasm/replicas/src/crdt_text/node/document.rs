@@ -5,7 +5,7 @@ use crate::crdt::node::context::Dot;
 
 /// The algorithm that orders the characters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Algorithm {
+pub(crate) enum Algorithm {
     /// Fugue, which keeps concurrently typed words intact. See [`fugue`].
     Fugue,
     /// RGA, the replicated growable array, which can interleave words that are typed backward. See [`rga`].
@@ -14,7 +14,7 @@ pub enum Algorithm {
 
 /// The side of its parent that a character is on in Fugue's tree.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Side {
+pub(crate) enum Side {
     /// The character is a left child, so it precedes its parent in the text.
     Left,
     /// The character is a right child, so it follows its parent in the text.
@@ -24,7 +24,7 @@ pub enum Side {
 /// The content of an insertion, apart from the dot that becomes the character's ID. It holds the data for both Fugue
 /// and RGA, so either algorithm can order the same operations.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Insertion {
+pub(crate) struct Insertion {
     /// The inserted character.
     pub letter: char,
     /// The Lamport time: one more than the largest time of any character that the replica knew, starting at 1 (Lamport
@@ -41,7 +41,7 @@ pub struct Insertion {
 
 /// The change that an operation makes to a document: an insertion, a deletion, or an undo.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Edit {
+pub(crate) enum Edit {
     /// Inserts a character, whose ID is the operation's dot.
     Insert(Insertion),
     /// Deletes the character with this ID.
@@ -59,7 +59,7 @@ pub enum Edit {
 
 /// A character in the document.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Element {
+pub(crate) struct Element {
     /// The character's ID, which is the dot of its insertion.
     pub id: Dot,
     /// The inserted character, with the data that determines its position.
@@ -82,7 +82,7 @@ struct Applied {
 
 /// All characters that a replica knows of, including deleted ones.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
-pub struct Document {
+pub(crate) struct Document {
     fugue: Vec<Element>,
     rga: Vec<Element>,
     /// All insertions and deletions, sorted by dot.
@@ -96,7 +96,7 @@ pub(crate) fn find(elements: &[Element], id: Dot) -> Option<usize> {
 
 impl Document {
     /// All characters in order, including deleted ones.
-    pub fn elements(&self, algorithm: Algorithm) -> &[Element] {
+    pub(crate) fn elements(&self, algorithm: Algorithm) -> &[Element] {
         match algorithm {
             Algorithm::Fugue => &self.fugue,
             Algorithm::Rga => &self.rga,
@@ -104,30 +104,30 @@ impl Document {
     }
 
     /// The characters that are not deleted, in order.
-    pub fn visible(&self, algorithm: Algorithm) -> impl Iterator<Item = &Element> {
+    pub(crate) fn visible(&self, algorithm: Algorithm) -> impl Iterator<Item = &Element> {
         self.elements(algorithm).iter().filter(|element| !element.is_deleted)
     }
 
     /// The visible text.
-    pub fn text(&self, algorithm: Algorithm) -> String {
+    pub(crate) fn text(&self, algorithm: Algorithm) -> String {
         self.visible(algorithm).map(|element| element.inserted.letter).collect()
     }
 
     /// Creates the edit that inserts a character after `left`, or at the start, based on this document.
-    pub fn insert_after(&self, left: Option<Dot>, letter: char) -> Edit {
+    pub(crate) fn insert_after(&self, left: Option<Dot>, letter: char) -> Edit {
         let (parent, side) = fugue::parent(&self.fugue, left);
         let latest = self.rga.iter().map(|element| element.inserted.time).max();
         Edit::Insert(Insertion { letter, time: latest.unwrap_or(0) + 1, left, parent, side })
     }
 
     /// Creates the edit that undoes an insertion or deletion, or redoes it if it is already undone.
-    pub fn undo(&self, operation: Dot) -> Edit {
+    pub(crate) fn undo(&self, operation: Dot) -> Edit {
         let length = self.place(operation).map_or(0, |place| self.applied[place].undo_length);
         Edit::Undo { operation, length: length + 1 }
     }
 
     /// The character that an insertion or deletion affects, or `None` if the operation is unknown.
-    pub fn character(&self, operation: Dot) -> Option<&Element> {
+    pub(crate) fn character(&self, operation: Dot) -> Option<&Element> {
         let character = self.applied[self.place(operation).ok()?].character;
         self.fugue.iter().find(|element| element.id == character)
     }
@@ -139,7 +139,7 @@ impl Document {
 
     /// Applies an operation. Operations must be applied exactly once and in causal order, which
     /// [`crate::crdt::node::broadcast`] guarantees.
-    pub fn apply(&mut self, dot: Dot, edit: &Edit) {
+    pub(crate) fn apply(&mut self, dot: Dot, edit: &Edit) {
         let (operation, character, undo_length) = match *edit {
             Edit::Insert(inserted) => {
                 let element = Element { id: dot, inserted, is_deleted: false };

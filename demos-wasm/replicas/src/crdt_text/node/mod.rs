@@ -20,11 +20,11 @@ use words::{describe_edit, quote};
 
 /// The maximum number of characters in a document, including deleted ones. The limit is low because a whole run must
 /// fit in a link.
-pub const LETTERS_MAX: usize = 250;
+pub(crate) const LETTERS_MAX: usize = 250;
 
 /// The configuration that all replicas share.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Config {
+pub(crate) struct Config {
     /// The number of replicas.
     pub replicas: u8,
     /// The algorithm whose order is shown and edited.
@@ -35,7 +35,7 @@ pub struct Config {
 
 /// A key press.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Key {
+pub(crate) enum Key {
     /// Types this character.
     Letter(char),
     /// Deletes the character before the caret.
@@ -61,7 +61,7 @@ struct UndoEntry {
 
 /// A keystroke that an editor sends to its replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Stroke {
+pub(crate) struct Stroke {
     /// The number of visible characters before the caret, clamped to the end of the text. If `None`, the caret stays
     /// after the same character, regardless of other editors' changes.
     pub at: Option<usize>,
@@ -71,7 +71,7 @@ pub struct Stroke {
 
 /// A message between replicas.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// An operation with its causal context.
     Operation(Operation<Edit>),
     /// Acknowledges operations by listing all those that the sender has applied.
@@ -80,14 +80,14 @@ pub enum Message {
 
 /// The replica's only timer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// Retransmits unacknowledged operations.
     Gossip,
 }
 
 /// A replica's durable state, which survives a crash: its document, operation counter and broadcast log.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
-pub struct Durable {
+pub(crate) struct Durable {
     document: Rc<Document>,
     operations: u32,
     log: Log<Edit>,
@@ -95,7 +95,7 @@ pub struct Durable {
 
 /// One replica of the document, together with its editor's caret and undo history.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Replica {
+pub(crate) struct Replica {
     id: NodeId,
     config: Rc<Config>,
     document: Rc<Document>,
@@ -112,7 +112,7 @@ pub struct Replica {
 
 impl Replica {
     /// Creates a replica with an empty document.
-    pub fn new(id: NodeId, config: Rc<Config>) -> Self {
+    pub(crate) fn new(id: NodeId, config: Rc<Config>) -> Self {
         Self::with(id, config, Durable::default())
     }
 
@@ -131,59 +131,59 @@ impl Replica {
     }
 
     /// The shared configuration.
-    pub fn config(&self) -> &Config {
+    pub(crate) fn config(&self) -> &Config {
         &self.config
     }
 
     /// The document, with every character that this replica knows of.
-    pub fn document(&self) -> &Document {
+    pub(crate) fn document(&self) -> &Document {
         &self.document
     }
 
     /// The text that the editor shows.
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         self.document.text(self.config.algorithm)
     }
 
     /// A short phrase that quotes the editor's text.
-    pub fn shows(&self) -> String {
+    pub(crate) fn shows(&self) -> String {
         format!("sees “{}”", quote(&self.text(), 24))
     }
 
     /// The operations that this replica has applied.
-    pub fn applied(&self) -> &Context {
+    pub(crate) fn applied(&self) -> &Context {
         &self.broadcast.log.applied
     }
 
     /// The number of applied operations. Delivery is causal, so there are no gaps.
-    pub fn count(&self) -> usize {
+    pub(crate) fn count(&self) -> usize {
         self.applied().vector().iter().map(|last| last.number as usize).sum()
     }
 
     /// The replica's ID.
-    pub fn id(&self) -> NodeId {
+    pub(crate) fn id(&self) -> NodeId {
         self.id
     }
 
     /// The replica's broadcast state.
-    pub fn broadcast(&self) -> &Broadcast<Edit> {
+    pub(crate) fn broadcast(&self) -> &Broadcast<Edit> {
         &self.broadcast
     }
 
     /// The number of visible characters before the caret.
-    pub fn caret(&self) -> usize {
+    pub(crate) fn caret(&self) -> usize {
         let Some(index) = self.caret.and_then(|caret| find(self.elements(), caret)) else { return 0 };
         self.elements()[..=index].iter().filter(|element| !element.is_deleted).count()
     }
 
     /// The number of [`Key::Undo`] keystrokes needed to undo the last gesture, or 0 if there is none.
-    pub fn undoable(&self) -> usize {
+    pub(crate) fn undoable(&self) -> usize {
         let done = &self.done[..self.in_force];
         done.iter().rposition(|done| done.begins).map_or(0, |first| done.len() - first)
     }
 
     /// The number of [`Key::Redo`] keystrokes needed to redo the last undone gesture, or 0 if there is none.
-    pub fn redoable(&self) -> usize {
+    pub(crate) fn redoable(&self) -> usize {
         let undone = &self.done[self.in_force..];
         let next = undone.iter().skip(1).position(|done| done.begins);
         next.map_or(undone.len(), |next| next + 1)

@@ -1,7 +1,8 @@
 //! Tests the outcomes of the guided runs with many seeds.
 
 use crate::crdt_text::demo::CrdtText;
-use crate::crdt_text::{Key, Stroke, requests};
+use crate::crdt_text::node::{Key, Stroke};
+use crate::crdt_text::requests;
 use crate::registered;
 use demos_engine::figure::{Demo, Settings, Value};
 use demos_engine::player::Player;
@@ -118,7 +119,7 @@ fn the_trees_fit_whatever_is_typed() {
         let request = requests::ask(Stroke { at, key: Key::Letter(letter) });
         assert!(run.intervene(run.now(), Intervention::Request(NodeId(u8::from(letter > 'm')), request)));
         run.seek(run.position() + below(&mut random, 4));
-        assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0], "{}", run.describe());
+        assert_eq!(run.scene_problems(run.now().time()), [""; 0], "{}", run.describe());
     }
 }
 

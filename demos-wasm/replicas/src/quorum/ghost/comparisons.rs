@@ -7,7 +7,7 @@ use demos_engine::sim::{Action, Change, MessageId, NodeId, World};
 
 /// The parts of two Merkle trees that were compared.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Trees {
+pub(crate) struct Trees {
     /// The replica that started the comparison, and its peer.
     pub servers: [NodeId; 2],
     /// The key ranges that were compared at each level of the trees, from the root down, with each replica's hash of
@@ -29,7 +29,7 @@ struct Round {
 /// Tracks the Merkle tree comparisons between replicas. A comparison is no longer tracked if one of its messages is
 /// lost or a disk is wiped while it runs, because it then guarantees nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Comparisons {
+pub(crate) struct Comparisons {
     rounds: Vec<Round>,
     /// The latest comparison that found a difference.
     pub drawn: Option<Trees>,
@@ -41,7 +41,7 @@ pub struct Comparisons {
 
 impl Comparisons {
     /// Updates the comparisons after a simulation step. `world` is the state after the step.
-    pub fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
+    pub(crate) fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
         if let Some(index) = self.rounds.iter().position(|round| action == Action::Deliver(round.message)) {
             let round = self.rounds.remove(index);
             self.advance(round, world, change);

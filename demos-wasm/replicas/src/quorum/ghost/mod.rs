@@ -17,7 +17,7 @@ type AcknowledgedWrite = (Entry, BTreeSet<NodeId>);
 
 /// The history of all operations, and the first violation of each invariant.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     history: History,
     /// For each client, its latest operation in the history, and the latest write to the same order that was
     /// acknowledged before the operation began.
@@ -48,7 +48,7 @@ fn names(servers: &BTreeSet<NodeId>) -> String {
 
 impl GhostState {
     /// Returns the orders whose latest acknowledged write is no longer on any disk.
-    pub fn lost(&self, world: &World<Node>) -> Vec<u16> {
+    pub(crate) fn lost(&self, world: &World<Node>) -> Vec<u16> {
         let is_lost = |order: u16, entry: Entry| {
             world
                 .servers()
@@ -60,12 +60,12 @@ impl GhostState {
 
     /// Returns the address in the newest version of `order` that `customer` has read, or `Address::Home` if that client
     /// hasn't read the order.
-    pub fn newest(&self, customer: NodeId, order: u16) -> Address {
+    pub(crate) fn newest(&self, customer: NodeId, order: u16) -> Address {
         self.newest.get(&(customer, order)).map_or(Address::Home, |entry| entry.address)
     }
 
     /// Updates the ghost state after a simulation step. `world` is the state after the step.
-    pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
+    pub(crate) fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         let node = &world.node(id).process;
 

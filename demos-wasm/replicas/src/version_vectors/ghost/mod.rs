@@ -6,7 +6,7 @@
 
 pub(super) mod trace;
 
-pub use super::node::mark::Mark;
+pub(crate) use super::node::mark::Mark;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,7 +31,7 @@ pub(super) struct Write {
 
 /// The causal history of every write, and the first violation of each invariant.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct GhostState {
+pub(crate) struct GhostState {
     pub(super) writes: BTreeMap<Mark, Write>,
     /// For each client, the writes in the causal history of the cart that it currently holds.
     seen: BTreeMap<NodeId, Writes>,
@@ -77,7 +77,7 @@ impl GhostState {
     }
 
     /// Updates the causal histories after a simulation step and records any invariant violation.
-    pub fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
+    pub(crate) fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         let message = change.envelope.as_ref().map(|envelope| &envelope.message);
 

@@ -27,7 +27,7 @@ use demos_engine::sim::NodeId;
 
 /// An item that can be added to a cart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Item {
+pub(crate) enum Item {
     /// A book. Readers can remove it from the cart but have no button to add it.
     Book,
     /// Milk.
@@ -40,11 +40,11 @@ pub enum Item {
 
 /// The contents of a cart.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Cart(pub BTreeSet<Item>);
+pub(crate) struct Cart(pub BTreeSet<Item>);
 
 /// The ID that nodes use for a write: its client and that client's write count, starting at 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct WriteId {
+pub(crate) struct WriteId {
     /// The client that made the write.
     pub client: NodeId,
     /// The client's sequence number for the write.
@@ -53,7 +53,7 @@ pub struct WriteId {
 
 /// The state of a cart after one write.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Version {
+pub(crate) struct Version {
     /// The write that created this version.
     pub write: WriteId,
     /// The ghost state's identifier for the write.
@@ -68,21 +68,11 @@ pub struct Version {
     pub past: VersionVector,
 }
 
-impl Version {
-    /// Formats the version's metadata, such as `(S1:3) {S2:1}` for a version with a dot. Empty if siblings share a
-    /// vector.
-    pub fn label(&self) -> String {
-        match self.dot {
-            Some(dot) => format!("{dot} {}", self.past),
-            None if self.past.is_empty() => String::new(),
-            None => self.past.to_string(),
-        }
-    }
-}
+impl Version {}
 
 /// The versions of a cart that a replica stores. None of them is known to supersede another.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Siblings {
+pub(crate) struct Siblings {
     /// The versions, sorted by write ID.
     pub versions: Vec<Version>,
     /// The vector that all siblings share with [`Mechanism::PerObject`]. Otherwise empty.
@@ -92,14 +82,14 @@ pub struct Siblings {
 impl Siblings {
     /// Returns the union of the siblings' carts. This is Amazon's merge rule, which never loses an added item but
     /// restores an item that was removed from only some siblings (DeCandia and others 2007, §4.4).
-    pub fn union(&self) -> Cart {
+    pub(crate) fn union(&self) -> Cart {
         let mut union = Cart::default();
         union.0.extend(self.versions.iter().flat_map(|version| &version.cart.0));
         union
     }
 
     /// Returns the causal context of a client that has read these siblings.
-    pub fn context(&self) -> VersionVector {
+    pub(crate) fn context(&self) -> VersionVector {
         let mut seen = self.shared.clone();
         for version in &self.versions {
             seen.merge(&version.past);
@@ -111,12 +101,12 @@ impl Siblings {
     }
 
     /// Returns whether one of the siblings was created by `write`.
-    pub fn has(&self, write: WriteId) -> bool {
+    pub(crate) fn has(&self, write: WriteId) -> bool {
         self.versions.iter().any(|version| version.write == write)
     }
 
     /// Formats the number of siblings, such as "one version" or "2 siblings".
-    pub fn count(&self) -> String {
+    pub(crate) fn count(&self) -> String {
         count(self.versions.len())
     }
 
@@ -137,7 +127,7 @@ pub(crate) fn count(versions: usize) -> String {
 
 impl Item {
     /// Returns the item's name for use in a sentence, such as "milk" or "the book".
-    pub fn told(self) -> String {
+    pub(crate) fn told(self) -> String {
         format!("{}{self}", if self == Self::Book { "the " } else { "" })
     }
 }
@@ -182,7 +172,7 @@ impl fmt::Display for Siblings {
 
 /// A client's write request.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Put {
+pub(crate) struct Put {
     /// The write's ID.
     pub write: WriteId,
     /// The ghost state's identifier for the write.
@@ -197,7 +187,7 @@ pub struct Put {
 
 /// A mechanism for ordering versions. See the module documentation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Mechanism {
+pub(crate) enum Mechanism {
     /// One vector per version, with one entry per server.
     PerServer,
     /// One vector per object, with one entry per server.
@@ -213,26 +203,26 @@ pub enum Mechanism {
 
 impl Mechanism {
     /// The mechanism with one vector entry per client and no pruning.
-    pub const PER_CLIENT: Self = Self::PerClient { entries_max: usize::MAX };
+    pub(crate) const PER_CLIENT: Self = Self::PerClient { entries_max: usize::MAX };
 
     /// Whether the mechanism can order two versions. It can't if all siblings share one vector.
-    pub fn compares_versions(self) -> bool {
+    pub(crate) fn compares_versions(self) -> bool {
         self != Self::PerObject
     }
 
     /// Returns whether the mechanism supports pruning vector entries. Pruning applies only if a vector is each
     /// version's sole metadata, because a dot would still identify the write afterward.
-    pub fn can_be_pruned(self) -> bool {
+    pub(crate) fn can_be_pruned(self) -> bool {
         matches!(self, Self::PerServer | Self::PerClient { .. })
     }
 
     /// Returns whether vectors have one entry per client rather than one per server.
-    pub fn is_counted_by_clients(self) -> bool {
+    pub(crate) fn is_counted_by_clients(self) -> bool {
         matches!(self, Self::PerClient { .. })
     }
 
     /// Compares two versions by their metadata.
-    pub fn compare(self, left: &Version, right: &Version) -> Order {
+    pub(crate) fn compare(self, left: &Version, right: &Version) -> Order {
         match (self, left.dot, right.dot) {
             (Self::Dotted, Some(l), Some(r)) => {
                 // A version covers another if and only if it includes the other's dot.
@@ -249,7 +239,7 @@ impl Mechanism {
     /// the order determines which superseded siblings remain, and replicas can be left permanently with equal vectors
     /// but different siblings.
     #[must_use]
-    pub fn sync(self, left: &Siblings, right: &Siblings) -> Siblings {
+    pub(crate) fn sync(self, left: &Siblings, right: &Siblings) -> Siblings {
         if self == Self::PerObject {
             return match left.shared.compare(&right.shared) {
                 Order::Equal | Order::After => left.clone(),
@@ -270,7 +260,7 @@ impl Mechanism {
     }
 
     /// Applies a write at a server.
-    pub fn put(self, siblings: &mut Siblings, server: NodeId, put: Put) {
+    pub(crate) fn put(self, siblings: &mut Siblings, server: NodeId, put: Put) {
         let Put { write, mark, cart, context, stamp } = put;
         let next = |seen: &VersionVector| Dot { actor: server, counter: seen.get(server) + 1 };
         let mut version = Version { write, mark, cart, dot: None, past: VersionVector::default() };

@@ -22,7 +22,7 @@ const GOSSIP_EVERY: std::ops::RangeInclusive<u64> = 400..=600;
 
 /// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// A client's read request.
     Get,
     /// The response to a read, with the server's siblings.
@@ -39,7 +39,7 @@ pub enum Message {
 
 /// An action on the cart. Clients perform all actions except [`CartAction::Prune`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum CartAction {
+pub(crate) enum CartAction {
     /// Reads the cart.
     Read,
     /// Merges the siblings that the client has read, adds the item, and writes the result.
@@ -59,7 +59,7 @@ pub enum CartAction {
 
 /// A command that the reader gives to a client or server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Command {
+pub(crate) struct Command {
     /// The action to perform.
     pub deed: CartAction,
     /// The server that the action goes through or applies to.
@@ -70,7 +70,7 @@ pub struct Command {
 
 /// A server's state. All of it is written to disk before any message reveals it.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Server {
+pub(crate) struct Server {
     /// The versions of the cart that the server stores.
     pub siblings: Siblings,
     /// The number of the latest accepted write from each client, so that a duplicate message doesn't cause a second
@@ -80,7 +80,7 @@ pub struct Server {
 
 /// A client's state. Like a cookie, all of it survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct Client {
+pub(crate) struct Client {
     /// The cart that the client shows: the versions that it last read, or its own write if that is more recent.
     pub view: Siblings,
     /// The number of writes that the client has made.
@@ -89,7 +89,7 @@ pub struct Client {
 
 /// A node's role and state.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub enum State {
+pub(crate) enum State {
     /// A server, which stores the cart.
     Server(Server),
     /// A client, which reads and writes the cart.
@@ -98,7 +98,7 @@ pub enum State {
 
 impl State {
     /// The versions that a server stores or that a client shows.
-    pub fn siblings(&self) -> &Siblings {
+    pub(crate) fn siblings(&self) -> &Siblings {
         match self {
             Self::Server(server) => &server.siblings,
             Self::Client(client) => &client.view,
@@ -108,7 +108,7 @@ impl State {
 
 /// A server or a client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Node {
+pub(crate) struct Node {
     /// The mechanism for ordering versions.
     pub mechanism: Mechanism,
     /// The node's state.

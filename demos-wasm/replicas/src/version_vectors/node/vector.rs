@@ -12,7 +12,7 @@ use demos_engine::sim::NodeId;
 
 /// A *dot*, which identifies one write by its actor and that actor's counter at the time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Dot {
+pub(crate) struct Dot {
     /// The server or client whose counter identifies the write.
     pub actor: NodeId,
     /// The actor's counter, starting at 1.
@@ -32,11 +32,11 @@ struct Entry {
 /// A version vector, which maps each actor to the number of its writes that the vector covers. An actor without an
 /// entry has a count of 0.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct VersionVector(BTreeMap<NodeId, Entry>);
+pub(crate) struct VersionVector(BTreeMap<NodeId, Entry>);
 
 /// The causal order of two versions or vectors. It is displayed as a verb phrase, such as “is newer than”.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Order {
+pub(crate) enum Order {
     /// The two vectors are equal.
     Equal,
     /// The first vector is older: the second covers all of its writes and more.
@@ -49,7 +49,7 @@ pub enum Order {
 
 impl Order {
     /// Returns the order of two vectors, given whether each is covered by the other.
-    pub fn of(first_is_covered: bool, second_is_covered: bool) -> Self {
+    pub(crate) fn of(first_is_covered: bool, second_is_covered: bool) -> Self {
         match (first_is_covered, second_is_covered) {
             (true, true) => Self::Equal,
             (true, false) => Self::Before,
@@ -61,17 +61,17 @@ impl Order {
 
 impl VersionVector {
     /// The number of actors that have an entry.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.0.len()
     }
 
     /// Whether the vector covers no writes.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// The number of an actor's writes that the vector covers.
-    pub fn get(&self, actor: NodeId) -> u32 {
+    pub(crate) fn get(&self, actor: NodeId) -> u32 {
         self.0.get(&actor).map_or(0, |entry| entry.counter)
     }
 
@@ -81,22 +81,22 @@ impl VersionVector {
     }
 
     /// Returns whether the vector covers the write that `dot` identifies.
-    pub fn has(&self, dot: Dot) -> bool {
+    pub(crate) fn has(&self, dot: Dot) -> bool {
         dot.counter <= self.get(dot.actor)
     }
 
     /// Whether the vector covers every write that `other` covers.
-    pub fn covers(&self, other: &Self) -> bool {
+    pub(crate) fn covers(&self, other: &Self) -> bool {
         other.0.iter().all(|(actor, entry)| entry.counter <= self.get(*actor))
     }
 
     /// Returns the causal order of this vector relative to `other`.
-    pub fn compare(&self, other: &Self) -> Order {
+    pub(crate) fn compare(&self, other: &Self) -> Order {
         Order::of(other.covers(self), self.covers(other))
     }
 
     /// Raises an actor's entry to cover a dot. Does nothing if the dot is already covered.
-    pub fn raise(&mut self, Dot { actor, counter }: Dot, stamp: u64) {
+    pub(crate) fn raise(&mut self, Dot { actor, counter }: Dot, stamp: u64) {
         let entry = self.0.entry(actor).or_default();
         if entry.counter < counter {
             *entry = Entry { counter, stamp };
@@ -104,14 +104,14 @@ impl VersionVector {
     }
 
     /// Merges `other` into this vector by taking the entrywise maximum.
-    pub fn merge(&mut self, other: &Self) {
+    pub(crate) fn merge(&mut self, other: &Self) {
         for (&actor, &Entry { counter, stamp }) in &other.0 {
             self.raise(Dot { actor, counter }, stamp);
         }
     }
 
     /// Removes the oldest entries until at most `entries_max` remain. On a tie, the lower actor ID is removed first.
-    pub fn prune(&mut self, entries_max: usize) {
+    pub(crate) fn prune(&mut self, entries_max: usize) {
         while self.len() > entries_max {
             let oldest = self.0.iter().min_by_key(|(_, entry)| entry.stamp).map(|(actor, _)| *actor);
             self.0.retain(|actor, _| Some(*actor) != oldest);

@@ -152,7 +152,7 @@ fn the_graph_labels_each_edit_and_shows_each_vector_once() {
         [("ancestor-or-conflict", [1, 1, 0, 1, 2, 1, 0]), ("lost-update", [1, 1, 0, 1, 1, 0, 1])]
     {
         let (run, mut html) = (guided(scenario, Vec::new(), 7), demos_engine::view::Html::new());
-        run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
+        run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
         let count = |label| html.as_str().matches(&format!(">{label}</text>")).count();
         assert_eq!(labels.map(count), expected, "{scenario}");
     }
@@ -165,7 +165,7 @@ fn a_pause_shows_the_two_vectors_while_the_partition_lasts() {
     let is_stored = |note: &String| note.contains("has stored the milk");
     let step = run.records().iter().position(|it| it.note.as_ref().is_some_and(is_stored)).unwrap();
     run.seek(step + 1);
-    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
+    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
     for label in ["partition", "A:1", "B:1", "concurrent: neither wins"] {
         assert!(html.as_str().contains(&format!(">{label}</text>")), "{label}");
     }

@@ -305,9 +305,6 @@ impl Reader<'_> {
             _ if manifest.is_editor => {
                 (format!("`{}` is an editor, which can't be a showcase", manifest.id), "remove `showcase`")
             }
-            _ if !manifest.has_showcase => {
-                (format!("the pack of `{}` is too old for `showcase`", manifest.id), "compile the pack again")
-            }
             _ if is_mission || sets_own_key(table, "compare", manifest) => {
                 ("a showcase can't have a mission or `compare`".to_owned(), "remove one of them")
             }
@@ -424,7 +421,7 @@ impl Reader<'_> {
     /// Reports a setting that the demo rejected. For a misspelled scenario, suggests the nearest one.
     fn refused(&mut self, table: &DeTable<'_>, manifest: &Manifest, error: SettingsError) {
         if let Some(line) = steps::line_of(&error) {
-            return self.script_error(table, manifest, line, error);
+            return self.script_error(table, line, error);
         }
 
         let written = table.get("scenario").and_then(|value| value.get_ref().as_str());

@@ -19,9 +19,8 @@ impl Reader<'_> {
         let script = self.text(table, steps::KEY)?;
 
         if !manifest.has_steps {
-            let hint = if manifest.is_editor { "remove `steps`" } else { "compile its pack again" };
             let message = format!("`{}` does not support `steps`", manifest.id);
-            self.fault(value_place(table, steps::KEY), message, Some(hint.to_owned()));
+            self.fault(value_place(table, steps::KEY), message, Some("remove `steps`".to_owned()));
             return None;
         }
 
@@ -41,20 +40,7 @@ impl Reader<'_> {
     }
 
     /// Reports an error at a one-based line of the script.
-    pub(super) fn script_error(
-        &mut self,
-        table: &DeTable<'_>,
-        manifest: &Manifest,
-        line: usize,
-        mut error: SettingsError,
-    ) {
-        let script = table.get(steps::KEY).and_then(|value| value.get_ref().as_str()).unwrap_or_default();
-        let has_cut = script.lines().nth(line.saturating_sub(1)).is_some_and(steps::has_cut);
-        if has_cut && !manifest.has_cuts && !manifest.is_editor {
-            error.message = format!("`{}` does not support `cut`", manifest.id);
-            error.hint = Some("compile its pack again".to_owned());
-        }
-
+    pub(super) fn script_error(&mut self, table: &DeTable<'_>, line: usize, error: SettingsError) {
         match self.line_place(table, line) {
             Some(place) => self.fault(Some(place), error.message, error.hint),
             None => {
