@@ -1,5 +1,5 @@
 // Plays the simulations of the book's modules, and checks that in every mode the scene, the words and the controls are inside
-// the window together. Also checks the editors' verdicts, and that the home page and its links open with a button in the window.
+// the window together, and that a lesson leaves little height unused. Also checks the editors' verdicts, and that the home page and its links open with a button in the window.
 // Then plays freely in every other place that shows a player: exercises, comparisons, embeds, and a new pack.
 //
 //   node tests/html/fit.mjs DIST [--sample] [--pack SITE]
@@ -75,6 +75,16 @@ async function visitModes(figure, { labelMin }) {
     if (Math.min(...sizes) < labelMin - 0.05) report(`a label has ${Math.min(...sizes).toFixed(1)} px`);
   };
 
+  const box = (selector) => find(selector).getBoundingClientRect();
+  const sceneHeight = () => box(".picture").height;
+  const barOffset = () => box(".strip > .bar").top - box(".player").top;
+
+  /** The share of the player's height that is blank between the words and the bar. */
+  const blankShare = () => {
+    const wordsEnd = Math.max(...[...figure.querySelectorAll(".story p")].map((line) => line.getBoundingClientRect().bottom));
+    return (box(".strip > .bar").top - wordsEnd) / box(".player").height;
+  };
+
   const makeRequest = async (when) => {
     const request = ".picture .request[aria-disabled=false]";
     if (!find(request)) return;
@@ -93,13 +103,25 @@ async function visitModes(figure, { labelMin }) {
   expectInWindow("question", ".ask .question, .answers button");
   const questionSize = parseFloat(getComputedStyle(find(".ask .question")).fontSize);
   const mainWidth = find(".bar > .main").offsetWidth;
+  const barAtQuestion = barOffset();
 
   skipToEnd();
   expectInWindow("verdict", ".verdict");
   if (find(".bar > .main").offsetWidth < mainWidth) problems.push(`${figure.id}: the main button shrinks at the verdict`);
   if (!find(".told .answer")) await press(".bar > .main");
   expectInWindow("conclusion", ".told .answer");
-  for (await press("[data-do=back]"); phase() !== "asking"; await press("[data-do=back]")) expectInWindow("step", ".told p");
+  const isLaptop = innerWidth >= 1000;
+  if (isLaptop && Math.abs(barOffset() - barAtQuestion) > 1) problems.push(`${figure.id}: the bar moves at the verdict`);
+
+  const steps = [];
+  for (await press("[data-do=back]"); phase() !== "asking"; await press("[data-do=back]")) {
+    expectInWindow("step", ".told p");
+    if (phase() !== "guided") continue;
+    if (find(".ask .question").checkVisibility()) problems.push(`${figure.id}: a step repeats the question`);
+    steps.push({ blank: blankShare(), scene: sceneHeight() });
+  }
+  const typicalStep = steps.sort((one, other) => one.blank - other.blank)[(steps.length - 1) >> 1];
+  if (isLaptop && typicalStep?.blank > 0.15) problems.push(`${figure.id}: ${Math.round(typicalStep.blank * 100)}% of a step is blank`);
 
   skipToEnd();
   if (!find(".told .answer")) await press(".bar > .main");
@@ -107,12 +129,15 @@ async function visitModes(figure, { labelMin }) {
   while (find(".bar > .main").textContent === "Continue") await frame();
   const mission = find(".offers button")?.dataset.do;
   if (find("[data-do=try-it]")) {
+    const isComparison = find(".other") !== null;
     await press("[data-do=try-it]");
     // When a comparison closes, the scene gets its wide arrangement after the next layout.
     await frame();
     expectInWindow("Try it", ".tools .try, .experiment :is(input, select, button)");
     if (parseFloat(getComputedStyle(find(".tools .try")).fontSize) < questionSize * 0.9)
       problems.push(`${figure.id}: the challenge is small`);
+    if (isLaptop && !isComparison && phase() === "free" && Math.abs(sceneHeight() - typicalStep?.scene) > 8)
+      problems.push(`${figure.id}: Try it resizes the scene`);
     const field = find(".experiment :is([type=checkbox], select)");
     if (field) {
       if (field.options) field.value = [...field.options].find(({ text }) => find(".tools .try").textContent.includes(`“${text}”`)).value;

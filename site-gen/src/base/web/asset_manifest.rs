@@ -30,6 +30,7 @@ pub(crate) const DEMO_SHEET: ThemeAsset = ThemeAsset {
         "player/bar.css",
         "player/comparison.css",
         "player/side-panel.css",
+        "player/lesson.css",
         "player/example.css",
         "player/showcase.css",
         "player/short-window.css",
