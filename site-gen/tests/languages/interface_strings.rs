@@ -113,3 +113,10 @@ fn another_language_gets_a_note_until_it_has_a_file() {
     assert_eq!(Project::with("language = 'fi'", &[("templates/words/fi.toml", "")]).built().problems(), []);
     assert_eq!(Project::with("language = 'en-GB'", &[]).built().problems(), []);
 }
+
+#[test]
+fn a_sites_file_overrides_single_strings_of_the_built_in_translation() {
+    let files = [("templates/words/uk.toml", "\"Color scheme\" = \"Тема\"")];
+    let site = Project::with("language = \"uk\"", &files).built();
+    assert_contains(site.text("index.html"), &["<legend>Тема</legend>", "Перейти до вмісту"]);
+}

@@ -2,7 +2,6 @@
 
 mod detection;
 mod interface_strings;
-mod renamed_strings;
 mod translated_links;
 mod translated_navigation;
 mod translated_pages;

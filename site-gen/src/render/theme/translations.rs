@@ -3,10 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::base::locale::language;
-use crate::base::locale::words::with_former_keys;
 use crate::render::assets;
-use crate::site::source::{Theme, is_built_in};
-use crate::site::{Site, branding};
+use crate::site::Site;
+use crate::site::source::Theme;
 use crate::{Diagnostic, Output};
 
 fn languages(site: &Site) -> BTreeSet<&str> {
@@ -15,16 +14,11 @@ fn languages(site: &Site) -> BTreeSet<&str> {
 
 /// Adds the interface strings that scripts need, for each language other than English.
 pub(crate) fn add_scripts(site: &Site, theme: &Theme, output: &mut Output, assets: &mut assets::AssetUrls) {
-    let is_own_script = |(name, bytes): (&String, &Vec<u8>)| {
-        name.ends_with(".js") && !name.starts_with(branding::FOLDER) && !is_built_in(name, bytes)
-    };
-    let has_own_scripts = theme.statics.iter().any(is_own_script);
     for language in languages(site) {
         let words = theme.words.of(language);
         if words.is_empty() {
             continue;
         }
-        let words = if has_own_scripts { &with_former_keys(words) } else { words };
         let script = format!("globalThis.bookWords={};", serde_json::json!(words));
         let name = format!("words/{language}.js");
         let url = assets::hashed_name(&name, script.as_bytes());

@@ -4,13 +4,10 @@
 //! Strings that are missing from a table stay in English. A site can add a language by putting such a file in its own
 //! `templates/`.
 
-mod aliases;
-
 use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::OnceLock;
 
-use self::aliases::ALIASES;
 use super::language::TAG_MAX;
 
 /// A map from English strings to their translations. It is empty for English.
@@ -47,11 +44,6 @@ impl Tables {
     /// Returns the parse error and its location if the table is invalid.
     pub fn add(&mut self, language: &str, text: &str) -> Result<(), toml::de::Error> {
         let mut words: Words = toml::from_str(text)?;
-        for (former, current) in ALIASES {
-            if let Some(translation) = words.get(*former).cloned() {
-                words.entry((*current).to_owned()).or_insert(translation);
-            }
-        }
         self.edit(language).own.append(&mut words);
         Ok(())
     }
@@ -116,15 +108,5 @@ fn fallbacks(language: &str) -> Vec<String> {
 /// Translates an interface string.
 #[must_use]
 pub fn say<'a>(words: &'a Words, english: &'a str) -> &'a str {
-    let by_alias = || words.get(ALIASES.iter().find(|(former, _)| *former == english)?.1);
-    words.get(english).or_else(by_alias).map_or(english, String::as_str)
-}
-
-/// Returns the interface strings under both their current and former keys, because a site's own copy of a script may
-/// still use the former keys.
-pub(crate) fn with_former_keys(words: &Words) -> Words {
-    let former = ALIASES
-        .iter()
-        .filter_map(|(former, current)| Some(((*former).to_owned(), words.get(*current)?.clone())));
-    former.chain(words.clone()).collect()
+    words.get(english).map_or(english, String::as_str)
 }
