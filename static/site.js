@@ -258,8 +258,6 @@ globalThis.bookSay = (english, values = {}) => {
     root.classList.remove('measuring');
     boxes.forEach((box, index) => {
       const { whole, part } = widths[index];
-      // Style sheets that were copied from version 0.6 split the words of any table without this class.
-      if (box.matches('table')) box.classList.toggle('fits', whole <= 44);
       // A table that would need a font below 5pt wraps instead.
       if (box.matches('table') && whole > 83) return;
       // A formula that would become too small to read wraps between its terms.

@@ -321,11 +321,6 @@ onPage("a printed table fits the sheet, and splits no number or short word", "ta
   assert.deepEqual(damaged, []);
 });
 
-onPage("a narrow printed table has the class that the style sheet of version 0.6 needs", "lines", DESKTOP, async (tab) => {
-  await tab.evaluate(() => dispatchEvent(new Event("beforeprint")));
-  assert.equal(await tab.locator("table.fits").count(), 2);
-});
-
 /**
  * Returns the words and flags that are split across lines, and the punctuation that starts a line.
  * @param {Element} prose

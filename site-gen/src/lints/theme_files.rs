@@ -1,4 +1,4 @@
-//! `copied-script` and `lfs-pointer`: one of a theme's static files may not work.
+//! `copied-script`, `lfs-pointer` and `template`: one of a theme's files may not work.
 
 use std::path::PathBuf;
 
@@ -19,7 +19,7 @@ pub(crate) fn check(theme: &Theme, config: &Config, folders: &[(PathBuf, PathBuf
     let is_branding =
         |file: &PathBuf| file.canonicalize().is_ok_and(|it| config.brand_assets.names.contains_key(&it));
 
-    let mut found = Vec::new();
+    let mut found = titles_as_progress_keys(theme, folders);
     for (name, bytes) in &theme.statics {
         // A template may refer to the file, so it stays in the theme.
         if lfs::is_pointer(bytes)
@@ -42,6 +42,28 @@ pub(crate) fn check(theme: &Theme, config: &Config, folders: &[(PathBuf, PathBuf
                 "after each upgrade, move it out of the site, run `site-gen template {name}`, and repeat your changes"
             );
             found.push(Diagnostic::warning("copied-script", displayed(file), message).hint(hint).note());
+        }
+    }
+    found
+}
+
+/// Reports each template that stores progress under the site's title. The title is inferred and translated, so readers
+/// would lose their progress without any change to the configuration.
+fn titles_as_progress_keys(theme: &Theme, folders: &[(PathBuf, PathBuf)]) -> Vec<Diagnostic> {
+    const ATTRIBUTE: &str = "data-book=\"{{ site.title }}\"";
+    let mut found = Vec::new();
+    for (name, text) in &theme.templates {
+        let mut files = folders.iter().rev().map(|(templates, _)| templates.join(name));
+        if let Some(start) = text.find(ATTRIBUTE)
+            && let Some(file) = files.find(|file| file.is_file())
+        {
+            let message = "readers' progress cannot be stored under the site's title";
+            let error = Diagnostic::error("template", displayed(file), message);
+            found.push(
+                error
+                    .at(text, start..start + ATTRIBUTE.len())
+                    .hint("write `data-book=\"{{ site.progress_key }}\"`"),
+            );
         }
     }
     found

@@ -72,12 +72,11 @@ fn init_prints_the_key_that_an_existing_configuration_lacks() {
 }
 
 #[test]
-fn a_template_that_ignores_the_key_is_reported() {
-    let site = Project::of(&[("site.toml", "progress_key = 'fruit'"), ("content/README.md", "# Pears")]);
+fn a_template_that_stores_progress_under_the_title_stops_the_build() {
+    let site = Project::of(&[("site.toml", ""), ("content/README.md", "# Pears")]);
     run(&site, "template base.html", 0);
     site.write("templates/base.html", site.read("templates/base.html").replace("progress_key", "title"));
-    assert_contains(&run(&site, "check --strict", 0), &["`progress_key` is ignored"]);
-    assert_eq!(key(&site), "Pears");
+    assert_contains(&run(&site, "check", 1), &["templates/base.html:", "{{ site.progress_key }}"]);
 }
 
 #[test]

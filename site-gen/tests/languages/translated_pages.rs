@@ -22,9 +22,6 @@ fn a_sites_own_texts_are_translated_and_share_its_progress() {
         assert_contains(built.text(page), &["data-book=\"Sprinkler\""]);
     }
     assert_lacks(built.text("index.html"), &texts);
-
-    site.write("templates/page.html", "<html data-book=\"{{ site.title }}\">");
-    assert_contains(site.built().text("de/care/index.html"), &["data-book=\"Sprinkler\""]);
 }
 
 #[test]

@@ -16,10 +16,6 @@ fn notes_without_a_home_page_are_named_after_their_folder_and_keep_their_progres
             &["<title>Pears · project", "data-book=\"Apples\""],
         );
     }
-
-    site.write("templates/base.html", site.read("templates/base.html").replace("progress_key", "title"));
-    build_cached_strictly(&site);
-    assert_contains(&site.read("dist/pears/index.html"), &["data-book=\"Apples\""]);
 }
 
 #[test]

@@ -79,7 +79,7 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     // Earlier versions published the files of nested sites, so those still count for the progress key.
     let progress_key_pages = pages_for_progress_key(&documents, &parsed.progress_key_documents);
     selection.skip_nested_files(&mut documents, &config);
-    let inferred = infer_config(config, &theme, &documents, progress_key_pages, &mut problems);
+    let inferred = infer_config(config, &documents, progress_key_pages);
     let config = &inferred.config;
     let Context { components, template_keys, .. } = &context;
     let linker = Linker { context: &context, config, theme: &theme };
@@ -156,18 +156,16 @@ struct Inferred {
 /// Fills in the language, the navigation, the title and the progress key.
 fn infer_config(
     config: Config,
-    theme: &Theme,
     documents: &[Arc<Document>],
     progress_key_pages: Vec<Arc<Document>>,
-    problems: &mut Problems,
 ) -> Inferred {
     // `completed_by` fills in these keys, so first record which ones the author left unset.
     let unset_keys = config.keys_that_follow_summary(documents);
     let (mut config, unread_sidebar) = config.completed_by(documents);
 
     // Restore the key that earlier versions inferred, and then choose between it and a configured key.
-    let lost_progress = config.keep_progress_key(progress_key_pages, documents, theme);
-    problems.outside_content.extend(config.resolve_progress_key(theme));
+    let lost_progress = config.keep_progress_key(progress_key_pages, documents);
+    config.resolve_progress_key();
 
     let unpinned_settings = config.lines_that_pin(&unset_keys);
     Inferred { config, unpinned_settings, unread_sidebar, lost_progress }

@@ -223,7 +223,6 @@ impl PartialInputs {
         diagnostics.extend(branding::load(config, options.root(), &folders.content, theme));
         config.syntaxes = Syntaxes::load(&config.syntax_files, options, diagnostics);
 
-        config.has_plain_headings = theme.has_plain_headings();
         diagnostics.extend(site::branding::frame::fit_to_theme(config, theme));
         diagnostics.extend(lints::blocked_resource::check(theme, config, theme_folders));
         diagnostics.extend(lints::theme_files::check(theme, config, theme_folders));

@@ -140,10 +140,8 @@ impl RenderContext<'_> {
             || page.title.clone(),
             |title| self.config.set(&page.language, &document.headings[title].text),
         );
-        let title_html = title
-            .filter(|_| !self.config.has_plain_headings)
-            .map(|_| self.sheet(page, document).html(&document.title_pieces))
-            .unwrap_or_default();
+        let title_html =
+            title.map(|_| self.sheet(page, document).html(&document.title_pieces)).unwrap_or_default();
 
         let groups = self.site.breadcrumbs(page).into_iter().skip(1).map(|(_, label)| Value::from(label));
         object(vec![

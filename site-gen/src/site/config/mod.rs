@@ -72,8 +72,6 @@ pub struct Config {
     pub(crate) progress_key: Option<String>,
     /// The default `progress_key` of a site without a configured title. This is not a key in `site.toml`.
     pub(crate) inferred_progress_key: Option<String>,
-    /// Whether one of the site's templates uses the title as the progress key. This is not a key in `site.toml`.
-    pub(crate) stores_progress_by_title: bool,
     /// The Markdown folder, relative to `site.toml`, or `None` for the default.
     pub content: Option<String>,
     /// An optional theme folder, relative to `site.toml`. Its `templates/` and `static/` override those beside
@@ -125,8 +123,6 @@ pub struct Config {
     pub(crate) syntax_files: Vec<NamedFile>,
     /// The grammars in those files, once they have been read.
     pub(crate) syntaxes: Syntaxes,
-    /// Whether the theme's `heading` component can't show markup.
-    pub(crate) has_plain_headings: bool,
     /// Whether a book's pages are published even if its `SUMMARY.md` omits them.
     pub(crate) unlisted_chapters: bool,
     /// The keys `line_numbers`, `linked_tabs` and `params`. They are moved into `project`, where they override the
@@ -185,7 +181,6 @@ impl Default for Config {
             title: String::new(),
             progress_key: None,
             inferred_progress_key: None,
-            stores_progress_by_title: false,
             content: None,
             theme: None,
             description: String::new(),
@@ -211,7 +206,6 @@ impl Default for Config {
             wiki_links: false,
             syntax_files: Vec::new(),
             syntaxes: Syntaxes::default(),
-            has_plain_headings: false,
             unlisted_chapters: false,
             content_keys: ContentKeys::default(),
             trust_raw_html: false,

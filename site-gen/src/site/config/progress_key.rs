@@ -14,7 +14,6 @@ use crate::base::files::path::SourcePath;
 use crate::markdown::{Document, title_of_name};
 use crate::site::pages::not_found::is_not_found;
 use crate::site::pages::titles::is_generic;
-use crate::site::source::Theme;
 use crate::site::{Contents, is_draft};
 
 /// Roughly how many characters of a site's name fit into the header on a phone.
@@ -33,7 +32,6 @@ impl Config {
         &mut self,
         mut all: Vec<Arc<Document>>,
         remaining: &[Arc<Document>],
-        theme: &Theme,
     ) -> Option<Diagnostic> {
         let current = self.inferred_progress_key.as_deref()?;
         all.retain(|page| !is_draft(page, self) || self.is_flagged_draft(page));
@@ -47,14 +45,12 @@ impl Config {
             return None;
         }
 
-        let setting = match template_storing_by_title(theme) {
-            Some(_) => "title",
-            None if self.progress_key.is_some() => return None,
-            None => "progress_key",
-        };
+        if self.progress_key.is_some() {
+            return None;
+        }
         let message = format!(
             "readers' progress is no longer stored under the title of this withheld page; to restore it, set \
-             `{setting} = {}` at the top of `site.toml`",
+             `progress_key = {}` at the top of `site.toml`",
             toml::Value::from(former)
         );
         let hint = "that line publishes the title; if there is no `site.toml`, run `site-gen init` first";
@@ -82,28 +78,11 @@ impl Config {
         pinned.map(|(key, value)| format!("{key} = {}", toml::Value::from(value))).collect()
     }
 
-    /// Sets the key that the pages will use. Returns a note if one of the site's templates ignores `progress_key`.
-    pub(crate) fn resolve_progress_key(&mut self, theme: &Theme) -> Option<Diagnostic> {
+    /// Sets the key that the pages will use.
+    pub(crate) fn resolve_progress_key(&mut self) {
         let default = self.inferred_progress_key.take().unwrap_or_else(|| self.title.clone());
-        let Some(template) = template_storing_by_title(theme) else {
-            self.progress_key.get_or_insert(default);
-            return None;
-        };
-
-        // This template stores progress under the title, so the title must remain the key.
-        self.title.clone_from(&default);
-        self.stores_progress_by_title = true;
-        self.progress_key.replace(default).filter(|configured| *configured != self.title)?;
-        let message = "`progress_key` is ignored because this template does not use it";
-        let note = Diagnostic::warning("ignored-setting", format!("templates/{template}"), message).note();
-        Some(note.hint("set `data-book` to `site.progress_key`"))
+        self.progress_key.get_or_insert(default);
     }
-}
-
-/// Returns the name of a template that uses the site's title as the key.
-fn template_storing_by_title(theme: &Theme) -> Option<&str> {
-    let stores_by_title = |text: &str| text.contains("data-book") && !text.contains("progress_key");
-    theme.templates.iter().find(|(_, text)| stores_by_title(text)).map(|(name, _)| name.as_str())
 }
 
 pub(super) fn summary_of(documents: &[Arc<Document>]) -> Contents {

@@ -6,9 +6,9 @@ use crate::site::Site;
 use crate::site::config::Config;
 
 impl Config {
-    /// Returns the site's title in a language. It isn't translated if that would split readers' progress.
+    /// Returns the site's title in a language.
     pub(crate) fn title_in<'a>(&'a self, language: &str, tables: &'a Tables) -> &'a str {
-        if self.stores_progress_by_title { &self.title } else { tables.own(language, &self.title) }
+        tables.own(language, &self.title)
     }
 }
 

@@ -124,15 +124,6 @@ impl Theme {
         built_in_template(name).is_none_or(|built_in| built_in != text && built_in.lines().ne(text.lines()))
     }
 
-    /// Whether the `heading` component lacks the `html` argument, as it does in older themes.
-    pub(crate) fn has_plain_headings(&self) -> bool {
-        let mut signatures = self
-            .templates
-            .values()
-            .filter_map(|text| text.split_once("component heading(")?.1.split_once("%}"));
-        signatures.any(|(arguments, _)| !arguments.contains("html"))
-    }
-
     /// Returns a warning for each unused template. Such a template is usually a misnamed override of a built-in
     /// template.
     fn unused(&self, place: impl Fn(&str) -> String) -> Vec<Diagnostic> {
