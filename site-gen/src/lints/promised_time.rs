@@ -5,19 +5,15 @@
 //! the main path through the module, and the module's time must be accurate. Otherwise, it is unclear what the time
 //! includes, so it is reported only if the visible content takes longer, or if all of the content takes less than a
 //! third of the stated time.
-//!
-//! An upgrade must not break a site's build, so a finding is a warning only if it also holds at [`Rates::FORMER`], and
-//! without the prose in plain text blocks.
 
-use std::cell::LazyCell;
 use std::fmt;
 
+use crate::Diagnostic;
 use crate::base::caching::hash::Key;
 use crate::base::execution::parallel;
 use crate::markdown::{Document, Field, Fold, Work, minutes, way};
 use crate::site::cache::Cache;
-use crate::site::{Page, PageKind, Rates, Site, Time};
-use crate::{Diagnostic, Severity};
+use crate::site::{Page, PageKind, Site, Time};
 
 /// The stated and estimated durations of a course module.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -63,18 +59,8 @@ fn measured(page: &Page, document: &Document, cache: &Cache) -> (Option<ModuleTi
     }
 
     let (work, folds) = cache.result(key("way", document), || way(document));
-    let former = LazyCell::new(|| {
-        cache.result(key("former way", document), || document.workloads_without_text_blocks())
-    });
-
-    let timed_folds: Vec<_> = folds.iter().enumerate().filter(|(_, fold)| fold.minutes().is_some()).collect();
-    let check_fold = |&(index, fold): &(usize, &Fold)| {
-        let check =
-            |rates, work: &Work| check_section_time(fold, Time::at(rates, work, document, cache), document);
-        Some(with_former_severity(check(Rates::CURRENT, &fold.work)?, |rates| {
-            check(rates, &former.1[index].work)
-        }))
-    };
+    let timed_folds: Vec<_> = folds.iter().filter(|fold| fold.minutes().is_some()).collect();
+    let check_fold = |fold: &&Fold| check_section_time(fold, Time::of(&fold.work, document, cache), document);
     let mut problems: Vec<_> = timed_folds.iter().filter_map(check_fold).collect();
 
     let Some((field, promised)) = stated else { return (None, problems) };
@@ -85,21 +71,9 @@ fn measured(page: &Page, document: &Document, cache: &Cache) -> (Option<ModuleTi
     }
 
     let is_marked = !timed_folds.is_empty();
-    let check = |rates, work: &Work| {
-        let open = Time::at(rates, work, document, cache);
-        let all =
-            || Time::at(rates, &cache.result(key("work", document), || Work::of(document)), document, cache);
-        check_module_time(field, promised, is_marked, open, all, document)
-    };
-    let finding = check(Rates::CURRENT, &work);
-    problems.extend(finding.map(|finding| with_former_severity(finding, |rates| check(rates, &former.0))));
+    let all = || Time::of(&cache.result(key("work", document), || Work::of(document)), document, cache);
+    problems.extend(check_module_time(field, promised, is_marked, open, all, document));
     (Some(ModuleTime { file: document.path.as_str().to_owned(), promised, open }), problems)
-}
-
-/// Makes a finding a note unless `check`, which measures as earlier versions did, gives a warning at both rates.
-fn with_former_severity(finding: Diagnostic, check: impl Fn(Rates) -> Option<Diagnostic>) -> Diagnostic {
-    let warns = |rates| check(rates).is_some_and(|former| former.severity == Severity::Warning);
-    if warns(Rates::CURRENT) && warns(Rates::FORMER) { finding } else { finding.note() }
 }
 
 /// Returns the cache key for a measurement of a document.

@@ -43,7 +43,6 @@ pub use navigation::order::module_number;
 pub(crate) use navigation::order::numbered;
 pub use navigation::{Contents, NavEntry};
 pub use pages::page::{Folder, Page, PageIndex, PageKind};
-pub(crate) use pages::time::Rates;
 pub use pages::time::Time;
 pub(crate) use pages::titles::plain_title;
 pub(crate) use publication::non_pages::{is_non_documentation, remove_non_documentation, remove_partials};

@@ -27,9 +27,10 @@ fn prose_in_a_plain_block_counts_but_code_and_logs_do_not() {
 }
 
 #[test]
-fn a_stated_time_that_only_plain_blocks_exceed_gets_a_note() {
-    let site = module("> **Time to Complete**: 2 minutes", "text", SENTENCE).passing_strict();
-    assert_eq!(site.problem("takes about 5 min").rule, "promised-time");
+fn a_stated_time_that_plain_blocks_exceed_gets_a_warning() {
+    let site = module("> **Time to Complete**: 2 minutes", "text", SENTENCE);
+    let problem = site.problem("takes about 5 min");
+    assert_eq!((problem.rule, problem.severity), ("promised-time", Severity::Warning));
 }
 
 #[test]
@@ -70,7 +71,7 @@ fn a_promised_time_that_the_page_contradicts_is_reported_with_its_parts() {
 }
 
 #[test]
-fn a_stated_time_that_the_former_rates_accept_is_only_a_note() {
+fn a_wrong_stated_time_is_a_warning_in_a_module_and_a_note_elsewhere() {
     let severities = |file: &str, page: &str, words: usize| {
         let page = page.replace("TEXT", &"word ".repeat(words));
         let report = sandbox(&[("content/README.md", "# Home\n"), (file, &page)]).build_to_disk();
@@ -81,10 +82,8 @@ fn a_stated_time_that_the_former_rates_accept_is_only_a_note() {
     let collapsed = "# A\n\n<details>\n<summary>More (20 minutes)</summary>\n\nTEXT\n\n</details>\n";
     for page in [timed, collapsed] {
         assert_eq!(severities("content/module-1-a.md", page, 200 * 20), []);
-        assert_eq!(severities("content/module-1-a.md", page, 220 * 20), [Severity::Note]);
-        assert_eq!(severities("content/module-1-a.md", page, 220 * 22), [Severity::Warning]);
+        assert_eq!(severities("content/module-1-a.md", page, 200 * 22), [Severity::Warning]);
     }
-    // Pages other than modules were not checked.
     assert_eq!(severities("content/a.md", timed, 200 * 20), []);
     assert_eq!(severities("content/a.md", timed, 200 * 30), [Severity::Note]);
     assert_eq!(severities("content/a.md", timed, 200 * 10), [Severity::Note]);

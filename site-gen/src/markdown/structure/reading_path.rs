@@ -72,19 +72,6 @@ fn is_question(piece: &Piece) -> bool {
 /// Returns the workload of a page's visible content, and its collapsed sections.
 #[must_use]
 pub fn way(document: &Document) -> (Work, Vec<Fold>) {
-    workloads(&document.pieces(), document)
-}
-
-impl Document {
-    /// Like [`way`], but without the prose in plain text blocks.
-    pub(crate) fn workloads_without_text_blocks(&self) -> (Work, Vec<Fold>) {
-        let mut pieces = self.pieces();
-        pieces.retain(|piece| !matches!(piece, Piece::Fence(index) if self.fences[*index].prose_words > 0));
-        workloads(&pieces, self)
-    }
-}
-
-fn workloads(pieces: &[Piece], document: &Document) -> (Work, Vec<Fold>) {
     let mut open = Work::default();
     let mut folds: Vec<Fold> = Vec::new();
     // For each enclosing `<details>`, the index in `folds` of the section that its content counts toward. A `<details>`
@@ -97,7 +84,7 @@ fn workloads(pieces: &[Piece], document: &Document) -> (Work, Vec<Fold>) {
     // workload.
     let mut timed: Option<u8> = None;
 
-    for piece in pieces {
+    for piece in &document.pieces() {
         let fold = enclosing.last().copied().flatten();
         match piece {
             Piece::Html(html) if html.starts_with("<details") => {

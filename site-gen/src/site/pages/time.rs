@@ -7,29 +7,9 @@ use crate::base::execution::guard::catch_panic;
 use crate::markdown::{DemoFence, Document, PlainText, Work, words};
 use crate::site::cache::Cache;
 
-/// The assumptions behind an estimate.
-#[derive(Debug, Clone, Copy)]
-pub(crate) struct Rates {
-    words_per_minute: usize,
-    /// The time for one question in the text or in a demo, including its explanation.
-    question_seconds: usize,
-    /// Whether reading a demo's narration takes time.
-    counts_narration: bool,
-}
-
-impl Rates {
-    /// The rates of every estimate that is shown.
-    pub(crate) const CURRENT: Self =
-        Self { words_per_minute: 200, question_seconds: 45, counts_narration: true };
-    /// The rates before version 0.2. A stated time that they accept must not fail a build.
-    pub(crate) const FORMER: Self =
-        Self { words_per_minute: 220, question_seconds: 30, counts_narration: false };
-
-    fn reading_seconds(self, words: usize) -> usize {
-        words * 60 / self.words_per_minute
-    }
-}
-
+const WORDS_PER_MINUTE: usize = 200;
+/// The time for one question in the text or in a demo, including its explanation.
+const QUESTION_SECONDS: usize = 45;
 /// The estimated time, in seconds, for an open-ended demo: a drawing, a mission or a saved run. The reader decides when
 /// such a demo ends, so its duration can't be measured. A minute is enough to understand the demo and try something.
 const OPEN_ENDED_DEMO_SECONDS: usize = 60;
@@ -39,7 +19,11 @@ const DEMO_MAX: u64 = 24 * 60 * 60;
 
 /// Returns the reading time in minutes, rounded up.
 pub(super) fn reading_minutes(words: usize) -> usize {
-    words.div_ceil(Rates::CURRENT.words_per_minute)
+    words.div_ceil(WORDS_PER_MINUTE)
+}
+
+fn reading_seconds(words: usize) -> usize {
+    words * 60 / WORDS_PER_MINUTE
 }
 
 /// The estimated time for a reader to work through a page or section, in seconds, by activity.
@@ -57,17 +41,12 @@ impl Time {
     /// Estimates the time for part of a document. `cache` holds the durations of demos that have already been run.
     #[must_use]
     pub fn of(work: &Work, document: &Document, cache: &Cache) -> Self {
-        Self::at(Rates::CURRENT, work, document, cache)
-    }
-
-    /// Like [`Time::of`], at the given rates.
-    pub(crate) fn at(rates: Rates, work: &Work, document: &Document, cache: &Cache) -> Self {
         let demos = work.demos.iter().filter_map(|fence| document.fences[*fence].shown_demo());
         let asked = work.questions + demos.clone().filter(|(fence, demo)| fence.asks_in(demo)).count();
         Self {
-            text: rates.reading_seconds(work.words),
-            demos: demos.map(|(fence, demo)| demo_seconds(rates, fence, demo, cache)).sum(),
-            questions: asked * rates.question_seconds,
+            text: reading_seconds(work.words),
+            demos: demos.map(|(fence, demo)| demo_seconds(fence, demo, cache)).sum(),
+            questions: asked * QUESTION_SECONDS,
         }
     }
 
@@ -111,14 +90,12 @@ impl fmt::Display for Time {
 }
 
 /// Returns the time in seconds to play a demo at 1× until it reaches its answer, and to read its narration.
-fn demo_seconds(rates: Rates, fence: &DemoFence, demo: &Demo, cache: &Cache) -> usize {
+fn demo_seconds(fence: &DemoFence, demo: &Demo, cache: &Cache) -> usize {
     // A saved run has no notes.
     if fence.run.is_some() {
-        let playing = playback_seconds(fence, demo, cache).filter(|_| rates.counts_narration);
-        return playing.unwrap_or(OPEN_ENDED_DEMO_SECONDS);
+        return playback_seconds(fence, demo, cache).unwrap_or(OPEN_ENDED_DEMO_SECONDS);
     }
-    let words = if rates.counts_narration { narration_words(fence, demo, cache) } else { 0 };
-    let reading = rates.reading_seconds(words);
+    let reading = reading_seconds(narration_words(fence, demo, cache));
     match playback_seconds(fence, demo, cache) {
         // Playback waits for the reader at each note, and the playing time excludes these pauses.
         Some(playing) => playing + reading,
@@ -140,8 +117,7 @@ fn playback_seconds(fence: &DemoFence, demo: &Demo, cache: &Cache) -> Option<usi
     seconds.parse().ok()
 }
 
-/// Counts the words of a demo's question, notes and conclusion. They come from the preview's story, which packs of
-/// every release provide.
+/// Counts the words of a demo's question, notes and conclusion. They come from the preview's story.
 fn narration_words(fence: &DemoFence, demo: &Demo, cache: &Cache) -> usize {
     let count = cache.block(&["narration", &demo.key(), &format!("{fence:?}")], || {
         let preview = catch_panic(|| demo.provider().preview(&fence.request()).ok()).flatten();
@@ -182,16 +158,16 @@ mod tests {
         let demo = |id: &str, scenario: Option<&str>| {
             let mut fence = DemoFence::of(id);
             fence.settings.scenario = scenario.map(str::to_owned);
-            demo_seconds(Rates::FORMER, &fence, Catalog::built_in().find(id).unwrap(), &Cache::default())
+            playback_seconds(&fence, Catalog::built_in().find(id).unwrap(), &Cache::default())
         };
         let (crash, vote) =
             (demo("raft-election", Some("leader-crash")), demo("raft-election", Some("split-vote")));
         // Playback holds for two seconds before anything happens, and for two more on the key event.
-        assert!(crash > 4 && vote > 4 && crash != vote, "{crash} {vote}");
-        assert_eq!(
-            (demo("clocks", None), demo("latency", None)),
-            (OPEN_ENDED_DEMO_SECONDS, OPEN_ENDED_DEMO_SECONDS)
-        );
+        assert!(crash > Some(4) && vote > Some(4) && crash != vote, "{crash:?} {vote:?}");
+        for id in ["clocks", "latency"] {
+            let editor = Catalog::built_in().find(id).unwrap();
+            assert_eq!(demo_seconds(&DemoFence::of(id), editor, &Cache::default()), OPEN_ENDED_DEMO_SECONDS);
+        }
     }
 
     #[test]
@@ -201,8 +177,7 @@ mod tests {
         let words = narration_words(&fence, demo, &cache);
         assert!(words > 30, "{words}");
         let playing = playback_seconds(&fence, demo, &cache).unwrap();
-        assert_eq!(demo_seconds(Rates::CURRENT, &fence, demo, &cache), playing + words * 60 / 200);
-        assert_eq!(demo_seconds(Rates::FORMER, &fence, demo, &cache), playing);
+        assert_eq!(demo_seconds(&fence, demo, &cache), playing + words * 60 / 200);
     }
 
     #[test]
