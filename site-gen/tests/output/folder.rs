@@ -10,8 +10,6 @@ use crate::support::program::{exit_code, output_of, run};
 use crate::support::samples::{sandbox, site_with_readme};
 use crate::support::site_in_memory::assert_contains;
 
-const RELEASED_MARKER: &str = "This folder is made by site-gen, which replaces it as a whole.\n";
-
 fn site() -> Project {
     Project::of(&[("site.toml", ""), ("content/index.md", "# Harbor\n"), ("content/old.md", "# Old\n")])
 }
@@ -105,18 +103,6 @@ fn a_note_names_the_added_files_that_were_removed_and_is_not_repeated() {
     assert_contains(&run_build(&site), &["dist: removed `old/plan.pdf`, `verify.html` from"]);
     assert!(!site.join("dist/old").exists() && site.join("dist/.hg/requires").exists());
     assert!(!run_build(&site).contains("removed"));
-}
-
-#[test]
-fn the_output_of_a_released_version_is_replaced() {
-    let site = site();
-    site.write("dist/.site-gen", RELEASED_MARKER);
-    for name in ["index.html", "assets/style-0123456789ab.css", "verify.html", "CNAME", ".git/HEAD"] {
-        site.write(&format!("dist/{name}"), "before");
-    }
-    assert_contains(&run_build(&site), &["removed `verify.html` from"]);
-    assert_eq!([site.read("dist/CNAME"), site.read("dist/.git/HEAD")], ["before", "before"]);
-    assert_contains(&site.read("dist/index.html"), &["Harbor"]);
 }
 
 #[test]

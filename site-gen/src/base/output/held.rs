@@ -36,9 +36,8 @@ const RESERVATION: &str = "reserved-for";
 #[derive(Debug)]
 pub(super) struct Held {
     path: PathBuf,
-    /// The locked file, and the locked outer folder, which is what older versions of `site-gen` check. These are
-    /// declared before `outer` so that they are closed before it is removed.
-    _locks: Vec<File>,
+    /// Declared before `outer`, so that it is closed before that is removed.
+    _lock: File,
     outer: TempDir,
 }
 
@@ -57,10 +56,9 @@ impl Held {
         let lock = fill().map_err(Error::io("write to", outer.path()))?;
         #[cfg(unix)]
         make_world_readable(&path)?;
-        let locks = Vec::from_iter([lock].into_iter().chain(File::open(outer.path())));
         // If locking fails here, it also fails in `is_abandoned`, so no other build removes the folder.
-        locks.iter().for_each(|lock| drop(lock.try_lock()));
-        Ok(Self { path, _locks: locks, outer })
+        let _ = lock.try_lock();
+        Ok(Self { path, _lock: lock, outer })
     }
 
     pub(super) fn path(&self) -> &Path {
@@ -146,19 +144,13 @@ impl Reservation {
     }
 }
 
-/// Whether a temporary folder or its lock file is neither held by a running build nor reserved.
+/// Whether a temporary folder or file is neither held by a running build nor reserved.
 pub(super) fn is_abandoned(path: &Path) -> bool {
     let age = fs::metadata(path).and_then(|meta| meta.modified()).map(|at| at.elapsed().unwrap_or_default());
-    // Older versions of `site-gen` put the lock file next to the folder.
-    let lock =
-        Some(path.join(LOCK)).filter(|lock| lock.exists()).unwrap_or_else(|| path.with_extension(LOCK));
-    let is_unlocked = || match File::options().write(true).open(lock) {
+    let is_unlocked = || match File::options().write(true).open(path.join(LOCK)) {
         Ok(lock) => lock.try_lock().is_ok(),
-        // If there is no lock file, check for a lock on the folder itself, which the oldest versions use.
-        Err(error) => {
-            error.kind() == ErrorKind::NotFound
-                && !File::open(path).is_ok_and(|it| matches!(it.try_lock(), Err(TryLockError::WouldBlock)))
-        }
+        // The build was killed before it created the lock, or the entry is a file.
+        Err(error) => matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory),
     };
     age.is_ok_and(|age| age > LOCK_DELAY_MAX) && is_unlocked() && !path.join(RESERVATION).exists()
 }
@@ -170,7 +162,7 @@ fn make_world_readable(folder: &Path) -> Result<(), Error> {
     fs::set_permissions(folder, fs::Permissions::from_mode(0o755)).map_err(Error::io("open", folder))
 }
 
-/// Whether a name is that of a temporary folder or its lock file.
+/// Whether a name is that of a temporary folder or file.
 pub(super) fn is_temporary(name: &OsStr) -> bool {
     [NEW, OLD].iter().any(|prefix| name.to_string_lossy().starts_with(prefix))
 }

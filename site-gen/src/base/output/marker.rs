@@ -36,14 +36,13 @@ impl Marker {
         fs::write(&path, [HEADER, &lines.concat()].concat()).map_err(Error::io("write", &path))
     }
 
-    /// Returns `None` if the folder has no marker, or one from an older version, which lists no files.
+    /// Returns `None` if the folder has no marker.
     pub(super) fn read(folder: &Path) -> Option<Self> {
-        Self::parse(&fs::read_to_string(folder.join(MARKER)).ok()?)
+        Some(Self::parse(&fs::read_to_string(folder.join(MARKER)).ok()?))
     }
 
-    fn parse(text: &str) -> Option<Self> {
-        let hashes = HashSet::from_iter(text.lines().skip(1).map(str::to_owned));
-        (!hashes.is_empty()).then_some(Self { hashes })
+    fn parse(text: &str) -> Self {
+        Self { hashes: HashSet::from_iter(text.lines().skip(1).map(str::to_owned)) }
     }
 
     /// Whether the build wrote the file `name` in `folder`.
@@ -83,7 +82,7 @@ impl MarkerExchange {
     }
 
     /// Returns the marker that the output folder had.
-    pub(super) fn old(&self) -> Option<Marker> {
+    pub(super) fn old(&self) -> Marker {
         Marker::parse(&String::from_utf8_lossy(&self.old_text))
     }
 

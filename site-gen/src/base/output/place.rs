@@ -137,7 +137,7 @@ impl Place {
         Ok(())
     }
 
-    /// Lists the temporary folders and lock files of all builds, next to the output folder and inside it.
+    /// Lists the temporary folders and files of all builds, next to the output folder and inside it.
     pub(super) fn temporary_entries(&self) -> Vec<fs::DirEntry> {
         let entries = [&self.parent, &self.folder].into_iter().filter_map(|around| fs::read_dir(around).ok());
         entries.flatten().flatten().filter(|entry| is_temporary(&entry.file_name())).collect()
@@ -149,8 +149,7 @@ impl Place {
 
         // The owner's `CNAME` stays in place, so that a killed build can't leave a checkout without it.
         let domain = self.folder.join(DOMAIN);
-        let is_built = fresh.path().join(DOMAIN).exists()
-            || markers.old().is_some_and(|marker| marker.lists(&self.folder, DOMAIN));
+        let is_built = fresh.path().join(DOMAIN).exists() || markers.old().lists(&self.folder, DOMAIN);
         let exchange = |new: &Path, old: &Path| {
             if old == domain && !is_built { Ok(()) } else { exchange_entry(new, old) }
         };
@@ -168,7 +167,7 @@ impl Place {
         exchanged
     }
 
-    /// Removes the temporary folders and lock files that interrupted builds have left behind.
+    /// Removes the temporary folders and files that interrupted builds have left behind.
     pub(super) fn sweep(&self) {
         // Remove backups of the old site only if the output folder has a site, because otherwise a backup may be the
         // only copy.
@@ -177,7 +176,7 @@ impl Place {
             if (has_site || entry.file_name().to_string_lossy().starts_with(NEW))
                 && is_abandoned(&entry.path())
             {
-                // Cleanup is best effort. The entry is a folder, or the lock file of an older version.
+                // Cleanup is best effort. The entry is a folder, or the probe of `can_move_to`.
                 let _ = fs::remove_dir_all(entry.path()).or_else(|_| fs::remove_file(entry.path()));
             }
         }

@@ -66,7 +66,7 @@ impl BuildSettings {
     }
 }
 
-/// Looks for the interpreter's files, which also works for the output of earlier versions.
+/// Whether the site in `folder` has the interpreter's files.
 fn has_interpreter(folder: &Path) -> bool {
     let mut assets = fs::read_dir(folder.join("assets")).into_iter().flatten().flatten();
     assets.any(|asset| asset.file_name().to_string_lossy().starts_with("exercise-interpreter"))

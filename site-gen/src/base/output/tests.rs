@@ -312,21 +312,12 @@ fn a_staging_folder_is_removed_with_its_lock_file_unless_that_is_locked() {
     let running = running.path().parent().unwrap();
     let killed = new_folder(&around.path().join(".site-gen-new-killed"));
     fs::write(killed.join("lock"), "").unwrap();
-    // Older versions put the lock file next to the folder.
-    let [older_running, older_killed] = ["older", "older-killed"].map(|name| {
-        let folder = new_folder(&around.path().join(format!("{NEW}-{name}")));
-        fs::write(folder.with_extension("lock"), "").unwrap();
-        backdate(&folder.with_extension("lock"));
-        folder
-    });
-    let lock = File::options().write(true).open(older_running.with_extension("lock")).unwrap();
-    lock.try_lock().unwrap();
-    for folder in [running, &killed, &older_running, &older_killed] {
+    for folder in [running, &killed] {
         backdate(folder);
     }
     output(&[("index.html", "1")]).write(&around.path().join("dist")).unwrap();
     let name = running.file_name().unwrap().to_str().unwrap();
-    assert_eq!(names(around.path()), [".site-gen-new--older", ".site-gen-new--older.lock", name, "dist"]);
+    assert_eq!(names(around.path()), [name, "dist"]);
 }
 
 fn new_folder(path: &Path) -> PathBuf {
@@ -347,8 +338,13 @@ fn the_next_build_removes_only_the_leftovers_of_an_interrupted_build() {
     };
     old(around.path().join(".site-gen-new-dead"));
     old(around.path().join(".site-gen-old-site"));
-    let alive = File::open(old(around.path().join(".site-gen-new-alive"))).unwrap();
-    alive.try_lock().unwrap();
+    let alive = new_folder(&around.path().join(".site-gen-new-alive"));
+    let lock = File::create(alive.join("lock")).unwrap();
+    lock.try_lock().unwrap();
+    backdate(&alive);
+    let probe = around.path().join(".site-gen-new-probe");
+    fs::write(&probe, "").unwrap();
+    backdate(&probe);
     new_folder(&around.path().join(".site-gen-new-just-now"));
     output(&[("index.html", "1")]).write(&out).unwrap();
     let remaining = [".site-gen-new-alive", ".site-gen-new-just-now", ".site-gen-old-site", "dist"];
