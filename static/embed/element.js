@@ -117,7 +117,7 @@
       const limit = Number(/^([1-9]\d*)(px)?$/.exec(attributes["max-height"])?.[1]);
       this.#box.style.setProperty("--limit", limit ? `${limit}px` : "initial");
       const room = { height: limit || this.#windowHeight(), isLimit: limit > 0 };
-      frame.contentWindow?.postMessage({ type: `${NAME}:page`, theme, attributes, room, canPaginate: true }, "*");
+      frame.contentWindow?.postMessage({ type: `${NAME}:page`, theme, attributes, room }, "*");
     }
 
     #resized = () => this.#update();

@@ -258,15 +258,13 @@
     addEventListener("message", ({ source, data }) => {
       if (source !== parent || data?.type !== `${NAME}:page`) return;
       root.classList.add("in-element");
-      // The script of an earlier release makes no room for stages, so its frame prints the player.
-      if (data.canPaginate === true && !root.classList.contains("paginated")) {
+      if (!root.classList.contains("paginated")) {
         root.classList.add("paginated");
         prepareStages(figure);
       }
       setTheme(data.theme);
-      // The script of an earlier release sends no height.
-      root.style.setProperty("--room", `${data.room?.height || 900}px`);
-      const hasLimit = data.room?.isLimit === true;
+      root.style.setProperty("--room", `${data.room.height}px`);
+      const hasLimit = data.room.isLimit;
       root.classList.toggle("limited", hasLimit);
       warn(ignoredAttributes(manifest, { ...data.attributes }, hasLimit));
       applyAttributes({ ...data.attributes });
