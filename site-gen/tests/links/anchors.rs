@@ -8,19 +8,6 @@ use crate::support::samples::sandbox;
 use crate::support::site_in_memory::{assert_contains, home_article, plain_page};
 
 #[test]
-fn a_heading_keeps_its_earlier_anchor() {
-    let headings =
-        "## GET /trees/{id}\n\n## Row {a}\n\n## Row {b}\n\n## Path ${#x}\n\n## https://a.org/__b__.py";
-    let old = ["get-trees-id", "row", "row-1", "x", "httpsaorgbpy"];
-    let links = old.map(|id| format!("[old](#{id})")).join(" ");
-    let site = plain_page(&format!("{headings}\n\n{links}")).passing_strict();
-    for id in old {
-        assert_eq!(home_article(&site).matches(&format!(" id=\"{id}\"")).count(), 1, "{id}");
-    }
-    assert_contains(home_article(&site), &["<h2 id=\"row-b\"><span id=\"row-1\">"]);
-}
-
-#[test]
 fn headings_keep_the_ids_of_their_generator() {
     let text =
         "# Tips & tricks\n\n## Example\n\n## Example\n\n## Crème brûlée\n\n## 1. Fast -- slow\n\n## 选举\n";

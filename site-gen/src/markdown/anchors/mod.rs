@@ -2,7 +2,6 @@
 
 pub(super) mod captions;
 pub(super) mod figure_ids;
-pub(super) mod former_ids;
 pub(super) mod original_ids;
 pub(super) mod question_ids;
 pub(super) mod slug;

@@ -30,7 +30,7 @@ pub fn authors_id(id: &str) -> String {
 }
 
 /// Makes slugs unique on a page: `x`, `x-1`, `x-2`.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Default)]
 pub(in crate::markdown) struct Slugs {
     seen: HashMap<String, usize>,
 }

@@ -8,7 +8,6 @@ use pulldown_cmark::{Event, HeadingLevel, Parser, Tag, TagEnd};
 use super::Walker;
 use super::events::contents;
 use super::word_count::words;
-use crate::markdown::anchors::former_ids::IdSource;
 use crate::markdown::inline::emoji;
 use crate::markdown::metadata::{self, ProjectPaths};
 use crate::markdown::{Heading, Piece, Problem, attributes, authors_id, name, plain_text, slug};
@@ -102,8 +101,8 @@ impl Walker<'_> {
         let text = name(inside.iter().map(|(event, _)| event));
         let text = emoji::without_icons(&text).unwrap_or(text);
 
-        let (source, former) = match explicit_id.as_deref().filter(|id| !id.is_empty()) {
-            Some(id) => (IdSource::Explicit(id.to_owned()), None),
+        let id = match explicit_id.as_deref().filter(|id| !id.is_empty()) {
+            Some(id) => self.slugs.explicit(id),
             None => {
                 if self.options.dialect.syntax().heading_ids.is_some() {
                     self.body.derived_ids.push((self.body.headings.len(), text.clone()));
@@ -111,11 +110,9 @@ impl Walker<'_> {
                 let written =
                     self.text_without_components(&span).filter(|written| written.trim() != text.trim());
                 self.body.derived_ids.extend(written.map(|text| (self.body.headings.len(), text)));
-                let ends_with_text = matches!(inside.last(), Some((Event::Text(_), _)));
-                (IdSource::Text(text.clone()), IdSource::former(&text, ends_with_text))
+                self.slugs.next(&text)
             }
         };
-        let id = self.heading_id(&source, former.as_ref());
 
         if let Tag::Heading { id: None, classes, attrs, .. } = tag
             && classes.len() + attrs.len() > 0
@@ -134,16 +131,6 @@ impl Walker<'_> {
             self.body.unsearchable.push(self.body.headings.len());
         }
         id
-    }
-
-    /// Returns the next heading's id, and records its earlier one. One changed id can renumber the duplicates after it.
-    fn heading_id(&mut self, source: &IdSource, former: Option<&IdSource>) -> String {
-        if former.is_some() && self.former_slugs.is_none() {
-            self.former_slugs = Some(self.slugs.clone());
-        }
-        let former_id = self.former_slugs.as_mut().map(|slugs| former.unwrap_or(source).id(slugs));
-        self.body.former_ids.extend(former_id.map(|id| (self.body.headings.len(), id)));
-        source.id(&mut self.slugs)
     }
 
     /// The text of the heading at `span` without the output of its components, if it has any.

@@ -73,8 +73,6 @@ pub(super) struct Body {
     pub(super) question_ids: Vec<super::QuestionId>,
     /// The index and the text of each heading whose id is derived from its text.
     derived_ids: Vec<(usize, String)>,
-    /// The ids that earlier versions gave to headings, each with the index of its heading.
-    former_ids: Vec<(usize, String)>,
     /// The sections that are excluded from the search index. Each section is identified by the number of headings that
     /// precede its text.
     pub(super) unsearchable: Vec<usize>,
@@ -178,11 +176,10 @@ impl Body {
         body
     }
 
-    /// The other ids of the headings, each with its heading's index and sorted by it: those of earlier versions, and
-    /// those in the `style` of the project's original generator.
+    /// The other ids of the headings, each with its heading's index and sorted by it: those in the `style` of the
+    /// project's original generator.
     pub(super) fn aliases(&self, style: IdStyle) -> Vec<(usize, String)> {
         let mut aliases = style.original_ids(&self.derived_ids, &self.headings, &self.ids);
-        aliases.extend_from_slice(&self.former_ids);
         aliases.sort_by_key(|(heading, _)| *heading);
         aliases
     }
@@ -219,8 +216,6 @@ pub(super) struct Walker<'a> {
     /// The labels of the page's figures and tables, once an earlier pass has found them.
     known_labels: &'a [String],
     pub(super) slugs: Slugs,
-    /// The ids as earlier versions assigned them. `None` until the first heading whose id may have changed.
-    former_slugs: Option<Slugs>,
     quotes: Vec<Quote>,
     /// The heading levels of each table of contents in the text.
     outlines: Vec<RangeInclusive<u8>>,
@@ -253,7 +248,6 @@ impl<'a> Walker<'a> {
             labels: Labels::default(),
             known_labels,
             slugs: Slugs::default(),
-            former_slugs: None,
             quotes: Vec::new(),
             outlines: Vec::new(),
             text: &prepared.text,
@@ -487,8 +481,6 @@ impl<'a> Walker<'a> {
         if self.options.dialect.syntax().tab_and_term_ids {
             self.name_tabs_and_terms();
         }
-        self.body.former_ids.retain(|(_, id)| !self.slugs.has(id) && !self.body.ids.contains(id));
-        self.body.ids.extend(self.body.former_ids.iter().map(|(_, id)| id.clone()));
         self.body
     }
 }
