@@ -297,8 +297,7 @@ fn run_init(
             "{errors}\n\nNothing was created, because this folder doesn't build. Fix it, or run `site-gen init FOLDER` \
              with the site's own folder."
         ));
-        // Scripts may rely on the released status.
-        return Ok(ExitCode::SUCCESS);
+        return Ok(ExitCode::from(CONTENT_FAULT));
     }
 
     let written = init::write(folder, layout.unwrap_or_else(|| init::Layout::of_site(folder)), origin)?;
