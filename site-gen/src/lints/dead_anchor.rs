@@ -70,7 +70,8 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                 }
             };
 
-            let diagnostic = document.warning("dead-anchor", link.span.clone(), message);
+            let diagnostic =
+                document.warning("dead-anchor", link.span.clone(), message).about(format!("#{written}"));
             let is_advice = anchor.state == AnchorState::OtherDialect;
             let original = site.original_url(target);
             let is_bare = hint.is_none() && link.destination.starts_with('#');

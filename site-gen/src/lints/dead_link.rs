@@ -63,7 +63,9 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             Some(MissingReason::Withheld) => {
                 return withheld(document, link).one_of("links to withheld pages");
             }
-            Some(MissingReason::Tolerated) => return withheld(document, link).one_of(TOLERATED_LINKS).note(),
+            Some(MissingReason::Tolerated) => {
+                return withheld(document, link).one_of(TOLERATED_LINKS).minor_note();
+            }
             _ => {}
         }
 
@@ -121,6 +123,10 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     dead_links.chain(other_problems).collect()
 }
 
+fn link_warning(document: &Document, link: &Link, message: String) -> Diagnostic {
+    document.warning("dead-link", link.span.clone(), message).about(&link.destination)
+}
+
 fn is_outside(path: &str) -> bool {
     path == ".." || path.starts_with("../")
 }
@@ -141,8 +147,7 @@ fn outside_prefix<'a>(paths: impl Iterator<Item = &'a str>) -> &'a str {
 fn unusual_scheme(document: &Document, link: &Link, url: &str) -> Option<Diagnostic> {
     let (scheme, rest) = url.split_once(':')?;
     if scheme.len() == 1 && rest.starts_with(['\\', '/']) {
-        let problem =
-            document.warning("dead-link", link.span.clone(), format!("`{url}` is an absolute Windows path"));
+        let problem = link_warning(document, link, format!("`{url}` is an absolute Windows path"));
         return Some(problem.hint(
             r"copy the file into the project and use a relative path, with `/` instead of a backslash (`\`)",
         ));
@@ -152,8 +157,7 @@ fn unusual_scheme(document: &Document, link: &Link, url: &str) -> Option<Diagnos
         return None;
     }
     let message = format!("link to `{url}` uses the unknown URL scheme `{scheme}:`");
-    let problem = document
-        .warning("dead-link", link.span.clone(), message)
+    let problem = link_warning(document, link, message)
         .hint("if another generator's plugin rewrites these links, use the resulting URL instead")
         .one_of("links with unknown schemes");
     // A link of the form `scheme://` is a normal way to open an application, so it gets only a note.
@@ -194,21 +198,19 @@ fn outside(document: &Document, link: &Link) -> Diagnostic {
         "`{}` is not published because it is a symbolic link in `static/` that points outside the project",
         link.destination
     );
-    document
-        .warning("dead-link", link.span.clone(), message)
+    link_warning(document, link, message)
         .hint("run `site-gen` from a folder that contains both the link and its target, and select the pages with `--content`")
         .one_of("such symbolic links")
 }
 
 fn withheld(document: &Document, link: &Link) -> Diagnostic {
     let message = format!("link to `{}` points to a page that is withheld", link.destination);
-    document.warning("dead-link", link.span.clone(), message).hint(WITHHELD)
+    link_warning(document, link, message).hint(WITHHELD)
 }
 
 fn draft(document: &Document, link: &Link) -> Diagnostic {
     let message = format!("link to `{}` points to a draft, which is not published", link.destination);
-    document
-        .warning("dead-link", link.span.clone(), message)
+    link_warning(document, link, message)
         .hint("remove `draft` from the target page's front matter, or remove this link")
 }
 
@@ -217,7 +219,7 @@ fn generated(document: &Document, link: &Link) -> Diagnostic {
         "link to `{}` points to a page that only the project's original generator creates",
         link.destination
     );
-    let problem = document.warning("dead-link", link.span.clone(), message);
+    let problem = link_warning(document, link, message);
     problem.hint(format!("create a page at this URL or, {ELSEWHERE}"))
 }
 
@@ -256,9 +258,7 @@ fn dead_link_diagnostic(
     outside_prefix: &str,
 ) -> Diagnostic {
     let what = if link.is_image { "image" } else { "link to" };
-    let warning = |rest: &str| {
-        document.warning("dead-link", link.span.clone(), format!("{what} `{}` {rest}", link.destination))
-    };
+    let warning = |rest: &str| link_warning(document, link, format!("{what} `{}` {rest}", link.destination));
     let guess =
         nearest.map(|nearest| format!("did you mean `{}`?", relative_url(document.path.as_str(), nearest)));
 

@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use foldhash::HashMap;
 
 use crate::Diagnostic;
-use crate::base::diagnostic::ALLOW_IMAGES;
 use crate::base::files::media::MediaKind;
 use crate::base::web::allow_list::{AllowList, Blocked, Resource};
 use crate::markdown::{Document, Link, Piece, Value};
@@ -35,6 +34,8 @@ const ICON_MAX: u32 = 48;
 /// The maximum number of hosts in a suggested setting, which every diagnostic repeats.
 const HOSTS_MAX: usize = 300;
 
+const COPY: &str = "copy it into the content folder";
+
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let for_all_images = LazyCell::new(|| remedy_for_all_images(site));
     let mut found = Vec::new();
@@ -49,21 +50,21 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                     blocked.remedy()
                 );
                 let problem = document.warning("blocked-resource", link.span.clone(), message);
-                let hint = (*for_all_images).clone().filter(|_| blocked.is_image());
-                found.push(Diagnostic { hint, ..problem.one_of(blocked.cause()).note() });
+                let for_all = for_all_images.as_deref().filter(|_| blocked.is_image());
+                found.push(blocked_note(problem, &blocked, for_all));
             }
 
             let Target::Blocked(_) = target else { continue };
             let resource = MediaKind::of(&link.destination).resource();
             let blocked = AllowList::default().blocked(resource, &link.destination, false);
-            let for_all = (*for_all_images).clone().filter(|_| resource == Resource::Images);
+            let for_all = for_all_images.as_deref().filter(|_| resource == Resource::Images);
 
             // A blocked badge still shows its alt text, and a local copy would go stale, so this is only a note.
             let url = link.destination.to_lowercase().replace('_', "-");
             if BADGES.iter().any(|marker| url.contains(marker)) {
                 found.extend(blocked.map(|blocked| {
                     let problem = document.warning("blocked-resource", link.span.clone(), blocked.message());
-                    Diagnostic { hint: for_all, ..problem.one_of(blocked.cause()).note() }
+                    blocked_note(problem, &blocked, for_all)
                 }));
                 continue;
             }
@@ -83,12 +84,12 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                     link.destination
                 ),
             };
-            let hint = match blocked.map(|blocked| for_all.unwrap_or_else(|| blocked.remedy())) {
-                Some(remedy) => format!("copy it into the content folder, or {remedy}"),
-                None => "copy it into the content folder".to_owned(),
+            let problem = document.warning("external-image", link.span.clone(), message);
+            let problem = match (blocked, for_all) {
+                (Some(_), Some(remedy)) => problem.shared_hint(&format!("{COPY}, or "), remedy),
+                (Some(blocked), None) => problem.hint(format!("{COPY}, or {}", blocked.remedy())),
+                (None, _) => problem.hint(COPY),
             };
-
-            let problem = document.warning("external-image", link.span.clone(), message).hint(hint);
             found.push(match roles.get(&number) {
                 Some(Role::Small) => problem.one_of("external icons and linked images").note(),
                 Some(Role::Source) => problem.one_of("external sources").note(),
@@ -100,6 +101,15 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         }
     }
     found
+}
+
+/// Makes `problem` a note about a blocked request. `for_all` is the setting that allows all images, if it applies.
+fn blocked_note(problem: Diagnostic, blocked: &Blocked, for_all: Option<&str>) -> Diagnostic {
+    let note = problem.one_of(blocked.cause()).note();
+    match for_all {
+        Some(remedy) => note.shared_hint("", remedy),
+        None => note,
+    }
 }
 
 /// Returns the blocked request if an image or media file is on an allowed host that redirects to one that is not allowed.
@@ -138,7 +148,7 @@ fn remedy_for_all_images(site: &Site) -> Option<String> {
     } else {
         "in `site.toml` (replace any `images` list; below `[allow]`, omit `allow.`)"
     };
-    Some(format!("{ALLOW_IMAGES} {place}: `allow.images = [{list}]`"))
+    Some(format!("allow all of the site's images {place}: `allow.images = [{list}]`"))
 }
 
 /// The role of an external image or media file that is not essential to readers.

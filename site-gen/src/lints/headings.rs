@@ -36,7 +36,12 @@ fn outline(document: &Document) -> Vec<Diagnostic> {
             );
             let hint =
                 format!("start the heading with {} `#` characters so that no level is skipped", level + 1);
-            found.push(document.warning("skipped-level", heading.span.clone(), message).hint(hint));
+            found.push(
+                document
+                    .warning("skipped-level", heading.span.clone(), message)
+                    .about(&heading.text)
+                    .hint(hint),
+            );
         }
 
         above.push((heading.level, &heading.text));

@@ -31,7 +31,7 @@ fn images(document: &Document) -> Vec<Diagnostic> {
     let diagnostics = forgotten.map(|link| {
         let message = format!("image `{}` has no alt text", link.destination);
         let hint = "describe the image between the square brackets";
-        document.warning("image-alternative", link.span.clone(), message).hint(hint)
+        document.warning("image-alternative", link.span.clone(), message).about(&link.destination).hint(hint)
     });
     diagnostics.collect()
 }

@@ -7,7 +7,6 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::unsilenced;
-use crate::base::diagnostic::SIMPLIFIED;
 use crate::base::diagnostic::rules::RuleId;
 use crate::base::files::images::OUTSIDE;
 use crate::base::files::path::{SourcePath, displayed};
@@ -15,7 +14,7 @@ use crate::markdown::Document;
 use crate::site::config::{Config, Level};
 use crate::site::publication::Selection;
 use crate::site::source::has_pages;
-use crate::site::{HiddenText, Site, TOLERATED_LINKS, is_draft, is_non_documentation, published_at};
+use crate::site::{HiddenText, Site, is_draft, is_non_documentation, published_at};
 use crate::{Diagnostic, Severity};
 
 /// Rules that only give style advice.
@@ -195,7 +194,7 @@ fn downgrade_unlinked<'a>(problems: impl Iterator<Item = &'a mut Diagnostic>, si
 /// Applies the severities in `levels`, and drops diagnostics whose rule is turned off.
 ///
 /// For rules that are not in `levels`, the result depends on `wants_advice`. If it is true, notes with a position
-/// become warnings, except for the rules in `UPGRADE_NOTES`. If it is false, style advice is dropped.
+/// become warnings, except for minor notes and the rules in `UPGRADE_NOTES`. If it is false, style advice is dropped.
 #[must_use]
 pub fn with_levels(
     diagnostics: Vec<Diagnostic>,
@@ -208,12 +207,9 @@ pub fn with_levels(
         let severity = match levels.get(diagnostic.rule) {
             None if !wants_advice && is_advice => return None,
             Some(Level::Off) => return None,
-            _ if diagnostic.is_unpublished() => Severity::Note,
+            _ if diagnostic.is_unpublished => Severity::Note,
             None if UPGRADE_NOTES.iter().any(|rule| diagnostic.is(*rule)) => diagnostic.severity,
-            None if diagnostic.cause.as_deref() == Some(TOLERATED_LINKS) => diagnostic.severity,
-            None if diagnostic.cause.as_deref().is_some_and(|it| it.starts_with(SIMPLIFIED)) => {
-                diagnostic.severity
-            }
+            None if diagnostic.is_minor => diagnostic.severity,
             // The link still works.
             None if diagnostic.is(RuleId::MovedAnchor) => diagnostic.severity,
             None if wants_advice && diagnostic.place.is_some() => diagnostic.severity.min(Severity::Warning),

@@ -23,7 +23,7 @@ pub(super) fn check(
     let demo = figures(site, target).into_iter().find(|figure| figure.location.id == id)?.demo;
     let warning = |reason: &str, hint: &str| {
         let message = format!("`{}` can't open this link: {reason}", demo.id());
-        document.warning("dead-anchor", link.span.clone(), message).hint(hint)
+        document.warning("dead-anchor", link.span.clone(), message).about(&link.destination).hint(hint)
     };
 
     // The player ignores an unknown flag, and opens the guided run instead.

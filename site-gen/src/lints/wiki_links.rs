@@ -11,9 +11,10 @@ pub(super) fn check(site: &Site, document: &Document) -> impl Iterator<Item = Di
         let rule = if fault.is_dead() { "dead-link" } else { "link-syntax" };
         let message = format!("`{}` {problem}", link.written);
         let warning = document.warning(rule, link.span.clone(), message).hint(hint).one_of(group);
+        let warning = if fault.is_dead() { warning.about(&link.written) } else { warning };
         Some(match fault {
             WikiFault::Withheld(path) if site.tolerates_links_to(path) => {
-                warning.one_of(TOLERATED_LINKS).note()
+                warning.one_of(TOLERATED_LINKS).minor_note()
             }
             _ if fault.is_dead() => warning,
             _ => warning.note(),

@@ -17,11 +17,21 @@ pub(super) struct Problem {
     /// The shared cause under which similar problems are grouped, as in a [`Diagnostic`].
     pub(super) cause: Option<String>,
     pub(super) is_advice: bool,
+    pub(super) is_minor: bool,
 }
 
 impl Problem {
     pub(super) fn warning(rule: &'static str, span: Range<usize>, message: String) -> Self {
-        Self { severity: Severity::Warning, rule, span, message, hint: None, cause: None, is_advice: false }
+        Self {
+            severity: Severity::Warning,
+            rule,
+            span,
+            message,
+            hint: None,
+            cause: None,
+            is_advice: false,
+            is_minor: false,
+        }
     }
 
     pub(super) fn one_of(self, cause: &str) -> Self {
@@ -31,6 +41,11 @@ impl Problem {
     /// Downgrades the problem to a note, for cases where no text is lost.
     pub(super) fn note(self) -> Self {
         Self { severity: Severity::Note, ..self }
+    }
+
+    /// Like [`Diagnostic::minor_note`].
+    pub(super) fn minor_note(self) -> Self {
+        Self { is_minor: true, ..self.note() }
     }
 
     pub(super) fn advice(self) -> Self {
@@ -47,6 +62,7 @@ impl Problem {
             hint: self.hint.clone(),
             cause: self.cause.clone(),
             is_advice: self.is_advice,
+            is_minor: self.is_minor,
             ..Diagnostic::error(self.rule, path.as_str(), &self.message).in_place(place(self.span.clone()))
         }
     }

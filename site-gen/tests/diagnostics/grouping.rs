@@ -75,3 +75,15 @@ fn the_most_frequent_losses_are_reported_first_and_in_the_original() {
     let first = &site_gen::diagnostic::format_human(&site.report.diagnostics, false)[0];
     assert!(first.contains("`<D>`") && !first.contains("de/x"), "{first}");
 }
+
+#[test]
+fn different_mistakes_in_translations_are_not_merged_because_their_messages_start_alike() {
+    let site = project(&[
+        ("site.toml", ""),
+        ("content/a.md", "# A\n\n![](x`1.png)\n"),
+        ("content/a.uk.md", "# A\n\n![](x`2.png)\n"),
+        ("content/x`1.png", ""),
+        ("content/x`2.png", ""),
+    ]);
+    assert_eq!(rules(&site), ["image-alternative"; 2]);
+}

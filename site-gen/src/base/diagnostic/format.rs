@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use annotate_snippets::{AnnotationKind, Level, Origin, Renderer, Snippet, renderer::DecorStyle};
 
 use super::rules::RuleId;
-use super::{ALLOW_IMAGES, Diagnostic, Severity, grouping};
+use super::{Diagnostic, Severity, SharedHint, grouping};
 
 impl Diagnostic {
     /// Formats the diagnostic as human-readable text, with `file:line:column`, the source line, a caret, and the hint.
@@ -120,7 +120,7 @@ enum Remainder {
 }
 
 fn report(mut all: Vec<Diagnostic>, color: bool, remainder: Remainder) -> Vec<String> {
-    let images_help = take_images_help(&mut all);
+    let shared_hint = take_shared_hint(&mut all);
     let diagnostics = grouping::most_common_first(&all);
 
     let mut texts = Vec::new();
@@ -161,20 +161,17 @@ fn report(mut all: Vec<Diagnostic>, color: bool, remainder: Remainder) -> Vec<St
             texts.push(repeats_line(repeats, severity));
         }
     }
-    texts.extend(images_help);
+    texts.extend(shared_hint);
     texts
 }
 
-/// Removes the `allow.images` line from every hint, and returns it as a paragraph of its own.
-fn take_images_help(diagnostics: &mut [Diagnostic]) -> Option<String> {
+/// Removes the shared part from every hint, and returns it as a paragraph of its own.
+fn take_shared_hint(diagnostics: &mut [Diagnostic]) -> Option<String> {
     let mut help = None;
     for diagnostic in diagnostics {
-        if matches!(diagnostic.rule_id(), Some(RuleId::BlockedResource | RuleId::ExternalImage))
-            && let Some(hint) = &mut diagnostic.hint
-            && let Some(start) = hint.find(ALLOW_IMAGES)
-        {
-            help = Some(format!("help: {}", hint.split_off(start)));
-            hint.push_str("use the line at the end of this report");
+        if let Some(SharedHint { own, shared }) = diagnostic.shared_hint.take() {
+            help = Some(format!("help: {shared}"));
+            diagnostic.hint = Some(own + "use the line at the end of this report");
         }
     }
     help
@@ -200,7 +197,7 @@ fn other_places(shown: &[&Diagnostic], all: &[Diagnostic]) -> Option<String> {
 
 /// Returns the title of the list that a note belongs in.
 fn note_title(note: &Diagnostic) -> &'static str {
-    if note.is_unpublished() {
+    if note.is_unpublished {
         UNPUBLISHED_TITLE
     } else if REVIEW_RULES.iter().any(|rule| note.is(*rule)) {
         REVIEW_TITLE

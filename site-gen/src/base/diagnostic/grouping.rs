@@ -63,9 +63,11 @@ fn kind(found: &Diagnostic) -> Option<(&'static str, String, Severity)> {
         found.rule_id(),
         Some(Diagram | DuplicateId | Math | RawHtml | UnknownLanguage | Unsupported)
     );
-    Some((
-        found.rule,
-        found.cause.clone().or_else(|| repeats.then(|| found.message.clone()))?,
-        found.severity,
-    ))
+    let cause = match &found.cause {
+        Some(cause) => cause,
+        None if repeats || found.is_unpublished => &found.message,
+        None => return None,
+    };
+    let scope = if found.is_unpublished { " in unpublished pages" } else { "" };
+    Some((found.rule, format!("{cause}{scope}"), found.severity))
 }

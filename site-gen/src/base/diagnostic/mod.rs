@@ -56,21 +56,27 @@ pub struct Diagnostic {
     pub hint: Option<String>,
     /// A description shared by all diagnostics with the same cause, such as ``links into `api/` ``. Human-readable
     /// reports show only the first diagnostic with each cause.
-    pub cause: Option<String>,
+    pub(crate) cause: Option<String>,
     /// Whether this is only stylistic advice, and the page loses nothing. Projects written for other tools must opt in
     /// to see it.
-    pub is_advice: bool,
+    pub(crate) is_advice: bool,
+    /// Whether this note becomes a warning only if `site.toml` sets the severity of its rule.
+    pub(crate) is_minor: bool,
+    /// Whether the problem is in text that is not published. No setting makes it more than a note.
+    pub(crate) is_unpublished: bool,
+    /// The offending link, image or heading. A report shows the same mistake in several translations only once.
+    pub(crate) subject: Option<String>,
+    /// The parts of `hint`, if it ends with advice for the whole site.
+    pub(crate) shared_hint: Option<SharedHint>,
 }
 
-/// The start of the cause of a note about a shortcode or component that is shown without losing any content. Such a note
-/// never becomes a warning by default.
-pub(crate) const SIMPLIFIED: &str = "simplified uses of";
-
-/// The words in a hint that introduce the site's `allow.images` line. A report prints that long line only once.
-pub(crate) const ALLOW_IMAGES: &str = "allow all of the site's images";
-
-/// The end of the cause of a problem in text that is not published. No setting makes it more than a note.
-const UNPUBLISHED: &str = " in unpublished pages";
+/// A hint that ends with a long line of configuration, which a human-readable report prints only once.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct SharedHint {
+    /// The start of the hint, which is specific to one diagnostic.
+    own: String,
+    shared: String,
+}
 
 /// The name of a diagnostic rule, which is one of [`RULES`](rules::RULES).
 pub type Rule = &'static str;
@@ -94,6 +100,10 @@ impl Diagnostic {
             hint: None,
             cause: None,
             is_advice: false,
+            is_minor: false,
+            is_unpublished: false,
+            subject: None,
+            shared_hint: None,
         }
     }
 
@@ -118,7 +128,18 @@ impl Diagnostic {
     /// Adds advice on how to fix the problem.
     #[must_use]
     pub fn hint(self, hint: impl Into<String>) -> Self {
-        Self { hint: Some(hint.into()), ..self }
+        Self { hint: Some(hint.into()), shared_hint: None, ..self }
+    }
+
+    /// Adds the hint `own` followed by `shared`.
+    pub(crate) fn shared_hint(self, own: &str, shared: &str) -> Self {
+        let parts = SharedHint { own: own.to_owned(), shared: shared.to_owned() };
+        Self { hint: Some(format!("{own}{shared}")), shared_hint: Some(parts), ..self }
+    }
+
+    /// Names the offending link, image or heading.
+    pub(crate) fn about(self, subject: impl Into<String>) -> Self {
+        Self { subject: Some(subject.into()), ..self }
     }
 
     /// Groups this diagnostic with others that have the same cause.
@@ -133,6 +154,11 @@ impl Diagnostic {
         Self { severity: Severity::Note, ..self }
     }
 
+    /// Makes this a note that never becomes a warning by default, because no content is lost.
+    pub(crate) fn minor_note(self) -> Self {
+        Self { is_minor: true, ..self.note() }
+    }
+
     /// Adds a "did you mean" hint if one of `names` is similar to `written`.
     #[must_use]
     pub fn did_you_mean<'a>(self, written: &str, names: impl IntoIterator<Item = &'a str>) -> Self {
@@ -145,14 +171,10 @@ impl Diagnostic {
     /// Turns this diagnostic into a note about text that is not published.
     pub(crate) fn mark_unpublished(&mut self) {
         self.severity = Severity::Note;
-        self.cause = Some(format!("{}{UNPUBLISHED}", self.cause.as_ref().unwrap_or(&self.message)));
+        self.is_unpublished = true;
     }
 
-    pub(crate) fn is_unpublished(&self) -> bool {
-        self.cause.as_ref().is_some_and(|cause| cause.ends_with(UNPUBLISHED))
-    }
-
-    /// The diagnostic's rule; `None` if a library caller used an unknown rule name.
+    /// The diagnostic's rule; `None` if its name is unknown.
     pub(crate) fn rule_id(&self) -> Option<RuleId> {
         RuleId::named(self.rule)
     }

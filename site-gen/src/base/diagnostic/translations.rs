@@ -6,11 +6,6 @@ use super::rules::RuleId;
 use crate::Diagnostic;
 use crate::base::locale::language;
 
-/// The rules whose diagnostics are merged across translations. Each of their messages must first quote the offending
-/// link, image or heading.
-const COPIED: [RuleId; 4] =
-    [RuleId::DeadAnchor, RuleId::DeadLink, RuleId::ImageAlternative, RuleId::SkippedLevel];
-
 /// The first report of a mistake.
 struct Original {
     diagnostic: Diagnostic,
@@ -23,16 +18,16 @@ struct Original {
 pub(super) fn merge_copies(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
     let mut originals: Vec<Original> = Vec::new();
     // Both map a mistake to the index of its original. A new mistake gets the index at which it is about to be added.
-    let mut by_offender = HashMap::default();
+    let mut by_subject = HashMap::default();
     let mut by_line = HashMap::default();
 
     for diagnostic in diagnostics {
-        if let Some(offender) = offender(&diagnostic)
+        if let Some(subject) = &diagnostic.subject
             && let Some(place) = &diagnostic.place
         {
             let page = without_language(&diagnostic.file);
-            let mistake = (diagnostic.rule, page.clone(), offender.to_owned());
-            let index = by_offender.entry(mistake).or_insert(originals.len());
+            let mistake = (diagnostic.rule, page.clone(), subject.clone());
+            let index = by_subject.entry(mistake).or_insert(originals.len());
 
             // Also match headings by line number, because a translated heading has different text but usually stays on
             // the same line.
@@ -62,18 +57,6 @@ impl Original {
         }
         diagnostic
     }
-}
-
-/// Returns the link, image or heading that a diagnostic is about, if its rule is in [`COPIED`].
-///
-/// This reads our own message, because nothing else has that text. Programs construct a [`Diagnostic`] from its public
-/// fields, so it can't gain one. Its place won't do, because it marks only a part of one source line, which for an
-/// included link is the directive.
-fn offender(diagnostic: &Diagnostic) -> Option<&str> {
-    if !COPIED.iter().any(|rule| diagnostic.is(*rule)) {
-        return None;
-    }
-    diagnostic.message.split('`').nth(1)
 }
 
 /// Returns the path without its language tag, so that `a.md`, `uk/a.md`, and `a.uk.md` give the same result.

@@ -390,13 +390,17 @@ fn approximation_note(tag: &Tag<'_>, span: Range<usize>) -> Option<Problem> {
         return None;
     }
 
-    let (consequence, uses) = match link_target(tag) {
-        Some(_) => ("it is shown as a plain link", "uses of"),
-        None => ("only its content is shown", crate::base::diagnostic::SIMPLIFIED),
+    let problem = |consequence: &str| {
+        let message =
+            format!("the component `<{name}>` is not supported, so {consequence}; {}", definition_hint(name));
+        Problem::warning("unsupported", span, message)
     };
-    let message =
-        format!("the component `<{name}>` is not supported, so {consequence}; {}", definition_hint(name));
-    Some(Problem::warning("unsupported", span, message).one_of(&format!("{uses} `<{name}>`")).note())
+    Some(match link_target(tag) {
+        Some(_) => problem("it is shown as a plain link").one_of(&format!("uses of `<{name}>`")).note(),
+        None => problem("only its content is shown")
+            .one_of(&format!("simplified uses of `<{name}>`"))
+            .minor_note(),
+    })
 }
 
 /// Converts a component's human-readable attributes, such as its title, caption and description, to Markdown. The title

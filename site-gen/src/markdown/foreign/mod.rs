@@ -18,7 +18,6 @@ use super::include::{directive, fenced, import};
 use super::prepare::Prepared;
 use super::shortcode::Shortcode;
 use super::values::Substitution;
-use crate::base::diagnostic::SIMPLIFIED;
 use crate::markdown::source::code::{Code, Nesting};
 use crate::markdown::source::tags::Statement;
 
@@ -408,7 +407,9 @@ impl Found<'_> {
 fn approximation_note(shortcode: &Shortcode<'_>, consequence: &str, span: Range<usize>) -> Problem {
     let (name, hint) = (shortcode.name, super::components::definition_hint(shortcode.name));
     let message = format!("the shortcode `{name}` is not supported, so {consequence}; {hint}");
-    Problem::warning("unsupported", span, message).one_of(&format!("{SIMPLIFIED} `{name}`")).note()
+    Problem::warning("unsupported", span, message)
+        .one_of(&format!("simplified uses of `{name}`"))
+        .minor_note()
 }
 
 /// Whether a line starts a JavaScript `import` or `export` statement, rather than a sentence that begins with one of

@@ -106,7 +106,7 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     linker.report_omissions(&mut site, omissions, &mut problems);
     problems.content.extend(inferred.lost_progress);
     problems.outside_content.extend(inferred.unread_sidebar);
-    problems.outside_content.extend(site.missing_entries(&config.contents));
+    problems.outside_content.extend(config.contents.missing(&site));
 
     let conflicts = linker.check_withholding(&site, &other_configs);
     let is_incomplete =

@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use super::site_files;
 use crate::Diagnostic;
 use crate::base::caching::hash::{Key, Parts};
-use crate::base::diagnostic::SIMPLIFIED;
 use crate::base::execution::parallel;
 use crate::base::output::Destination;
 use crate::base::web::url::fragment;
@@ -45,11 +44,11 @@ pub(crate) fn unexpanded_includes(site: &Site, config: &Config) -> Vec<Diagnosti
                 "the page's Markdown copy has this directive instead of the included text".to_owned();
             let hint = "the page shows the text, but the file also has something that the page doesn't publish, such as \
                         a hidden code line or an uncited footnote; remove that to complete the copy";
-            let note = document.warning("unsupported", span.clone(), message).note().hint(hint);
+            let note = document.warning("unsupported", span.clone(), message).minor_note().hint(hint);
             // A problem with the include itself, such as a cycle, is the cause and has its own diagnostic.
             let line = |found: &Diagnostic| found.place.as_ref().map(|place| place.line);
             if !document.problems.iter().any(|found| found.rule == note.rule && line(found) == line(&note)) {
-                notes.push(note.one_of(format!("{SIMPLIFIED} includes in Markdown copies")));
+                notes.push(note.one_of("simplified uses of includes in Markdown copies"));
             }
         }
     }

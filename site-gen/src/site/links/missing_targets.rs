@@ -56,12 +56,23 @@ impl<'a> MissingTargets<'a> {
         [path, &whole].into_iter().find_map(|path| self.common(path).filter(|_| !folder(self.site, path).1))
     }
 
+    /// Groups the diagnostic for a navigation entry with the dead links to `path`. It is only advice if the page has
+    /// already been reported as ignored.
+    pub(crate) fn group_entry(&self, problem: Diagnostic, path: &str) -> Diagnostic {
+        Diagnostic { is_advice: self.is_reported(path), ..problem.one_of(self.cause(path)) }
+    }
+
+    fn is_reported(&self, path: &str) -> bool {
+        self.site.absence(path) != Some(MissingReason::Generated)
+            && absence_reason(self.site, path) == Some(MissingReason::Reported)
+    }
+
     /// Returns the label under which diagnostics for dead links to `path` are grouped.
     pub(crate) fn cause(&self, path: &str) -> String {
         if self.site.absence(path) == Some(MissingReason::Generated) {
             "links to such pages".to_owned()
-        } else if absence_reason(self.site, path) == Some(MissingReason::Reported) {
-            UNREAD.to_owned()
+        } else if self.is_reported(path) {
+            "entries for ignored pages".to_owned()
         } else if self.site.links.rejects_dead_links {
             "links to pages that have no Markdown source".to_owned()
         } else {
@@ -101,9 +112,6 @@ pub(in crate::site) const DEPTH_MAX: usize = 8;
 
 /// The label that groups the notes for links to [`MissingReason::Tolerated`] targets.
 pub(crate) const TOLERATED_LINKS: &str = "links to unpublished pages";
-
-/// The label that groups diagnostics for navigation entries whose pages have already been reported as ignored.
-const UNREAD: &str = "entries for ignored pages";
 
 /// Returns the URLs that are known to have no page in this site, each with the reason. They belong to unpublished
 /// pages, or to pages that the original generator serves from outside the content folder.
@@ -187,16 +195,6 @@ pub(crate) fn published_at(file: &str) -> &str {
 }
 
 impl Site {
-    /// Returns a `dead-link` diagnostic for each entry without a page in the navigation from another generator's
-    /// configuration.
-    pub(crate) fn missing_entries(&self, contents: &Contents) -> Vec<Diagnostic> {
-        let mut problems = contents.missing(self);
-        for problem in &mut problems {
-            problem.is_advice |= problem.cause.as_deref() == Some(UNREAD);
-        }
-        problems
-    }
-
     /// Records that the files named in `reported` have already been reported as omitted, so that dead links to those
     /// files are attributed to the omission.
     pub(crate) fn mark_reported(&mut self, reported: &[Diagnostic]) {

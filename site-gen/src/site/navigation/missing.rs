@@ -52,7 +52,7 @@ impl Contents {
                 None => "does not exist".to_owned(),
             };
             let message = format!("the navigation lists `{path}`, but that page {state}");
-            let problem = Diagnostic::warning("dead-link", file, message);
+            let problem = Diagnostic::warning("dead-link", file, message).about(path.as_str());
 
             let written = path.as_str().strip_prefix(folder).unwrap_or(path.as_str());
             let mut starts = text.match_indices(written).map(|(start, _)| start);
@@ -60,15 +60,14 @@ impl Contents {
             let span = start.map(|start| start..start + written.len());
 
             let mut paths = [path.to_string(), format!("{path}index.md")].into_iter();
-            let cause = paths
-                .find(|path| missing_targets.has(path))
-                .map_or(MISSING_ENTRIES.to_owned(), |path| missing_targets.cause(&path));
+            let target = paths.find(|path| missing_targets.has(path));
             let problem = problem.at(text, span.unwrap_or_default()).hint(MISSING_HINT);
             let is_tolerated =
                 site.publication.selection.tolerated.contains(&path) || verdict == Some(&Verdict::Draft);
-            match is_tolerated {
-                true => problem.one_of(TOLERATED_LINKS).note(),
-                false => problem.one_of(cause),
+            match target {
+                _ if is_tolerated => problem.one_of(TOLERATED_LINKS).minor_note(),
+                Some(path) => missing_targets.group_entry(problem, &path),
+                None => problem.one_of(MISSING_ENTRIES),
             }
         });
 
@@ -78,7 +77,7 @@ impl Contents {
         let unresolved = unresolved.map(|(path, problem)| {
             let mut paths = ["", ".md", ".html"].into_iter().map(|suffix| format!("{path}{suffix}"));
             match paths.find(|path| missing_targets.has(path)) {
-                Some(path) => problem.clone().one_of(missing_targets.cause(&path)),
+                Some(path) => missing_targets.group_entry(problem.clone(), &path),
                 None => problem.clone(),
             }
         });

@@ -117,6 +117,7 @@ impl Sidebar {
         let start = ['\'', '"', '`'].iter().find_map(|quote| text.find(&format!("{quote}{url}{quote}")));
         let span = start.map_or(0..0, |start| start + 1..start + 1 + url.len());
         Diagnostic::warning("dead-link", name, message)
+            .about(url)
             .at(text, span)
             .hint(MISSING_HINT)
             .one_of(MISSING_ENTRIES)

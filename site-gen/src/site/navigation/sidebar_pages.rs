@@ -31,7 +31,7 @@ pub(super) fn take_sidebars(documents: &mut Vec<Arc<Document>>) -> Option<Conten
                     return String::new();
                 }
                 let message = format!("the navigation lists `{written}`, but that page does not exist");
-                let problem = sidebar.warning("dead-link", link.span.clone(), message);
+                let problem = sidebar.warning("dead-link", link.span.clone(), message).about(written);
                 let path = normal(sidebar.path.folder(), written);
                 unresolved.push((path.clone(), problem.hint(MISSING_HINT).one_of(MISSING_ENTRIES)));
                 path
