@@ -6,7 +6,8 @@
 
 use std::sync::Mutex;
 
-use site_gen::{BuildOptions, Builder, DemoMode, Progress};
+use site_gen::internal::Builder;
+use site_gen::{BuildOptions, DemoMode, Progress};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

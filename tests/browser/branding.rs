@@ -5,8 +5,7 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::sync::{Arc, Mutex};
 
 use serde_json::json;
-use site_gen::Output;
-use site_gen::serve::Mount;
+use site_gen::internal::{Mount, Output};
 use whole_site_tests::Project;
 use whole_site_tests::browser::in_browser;
 use whole_site_tests::served;

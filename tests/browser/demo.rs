@@ -4,7 +4,7 @@ use demos::conformance::depth;
 use demos::figure::{REGISTRY, Settings};
 use demos::player::{self, Player};
 use fantoccini::key::Key;
-use site_gen::serve::{Mount, Server};
+use site_gen::internal::{Mount, Server};
 use tempfile::TempDir;
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};

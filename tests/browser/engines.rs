@@ -2,7 +2,7 @@
 
 use demos::figure::find_run;
 use demos::player;
-use site_gen::serve::Mount;
+use site_gen::internal::Mount;
 use whole_site_tests::browser::{Browser, Engine, in_engine};
 use whole_site_tests::{book, served};
 

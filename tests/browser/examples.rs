@@ -2,8 +2,8 @@
 
 use demos::figure::find_run;
 use demos::player::{Player, parse_settings};
-use site_gen::serve::Mount;
-use site_gen::{BuildOptions, DemoMode, Output, Silent};
+use site_gen::internal::{Mount, Output};
+use site_gen::{BuildOptions, DemoMode, Silent};
 use whole_site_tests::browser::{Browser, Engine, in_browser, in_engine};
 use whole_site_tests::{Project, served};
 
@@ -46,7 +46,8 @@ async fn play_all(browser: Browser) {
     let project =
         Project::of(&[("site.toml", ""), ("content/README.md", STARTER), ("content/manual.md", MANUAL)]);
     let options = BuildOptions { demos: DemoMode::BuiltIn, ..BuildOptions::new(project.join("site.toml")) };
-    let server = served(&site_gen::generate(&options, &Silent).unwrap().output, Mount::untouched("site"));
+    let server =
+        served(&site_gen::internal::generate(&options, &Silent).unwrap().output, Mount::untouched("site"));
 
     for (width, height) in [(390, 664), (1366, 650)] {
         browser.resize_viewport(width, height).await;
@@ -81,7 +82,7 @@ fn page_of(scripts: &[(&str, &str)]) -> Output {
 fn site_of(page: &str) -> Output {
     let project = Project::of(&[("site.toml", ""), ("content/README.md", page)]);
     let options = BuildOptions { demos: DemoMode::BuiltIn, ..BuildOptions::new(project.join("site.toml")) };
-    site_gen::generate(&options, &Silent).unwrap().output
+    site_gen::internal::generate(&options, &Silent).unwrap().output
 }
 
 /// Scrolls to a figure, and waits until it is live and shows this note.

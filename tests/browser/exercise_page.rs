@@ -3,7 +3,7 @@
 
 use fantoccini::key::Key;
 use serde_json::json;
-use site_gen::serve::{Mount, Server};
+use site_gen::internal::{Mount, Server};
 use site_gen::{BuildOptions, DemoMode, Silent};
 use whole_site_tests::Project;
 use whole_site_tests::browser::{Browser, in_blink_and_webkit, in_browser};
@@ -282,7 +282,8 @@ fn the_scaffold_fails_replays_and_passes_with_the_real_interpreter() {
     site.site_gen(&["new", "exercise", "replica"]);
     let options = BuildOptions { demos: DemoMode::BuiltIn, ..BuildOptions::new(site.join("site.toml")) };
     site_gen::build(&options, &Silent).unwrap();
-    let server = served(&site_gen::generate(&options, &Silent).unwrap().output, Mount::untouched("a/b"));
+    let server =
+        served(&site_gen::internal::generate(&options, &Silent).unwrap().output, Mount::untouched("a/b"));
     let bases = [server.url(), format!("file://{}/", site.join("dist").display())];
     in_browser(|browser| async move {
         for base in bases {

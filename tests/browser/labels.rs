@@ -3,7 +3,7 @@
 
 use std::fmt::Write as _;
 
-use site_gen::serve::Mount;
+use site_gen::internal::Mount;
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};
 

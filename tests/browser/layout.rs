@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use demos::conformance::depth;
 use demos::figure::REGISTRY;
 use serde_json::Value;
-use site_gen::serve::{Mount, Server};
+use site_gen::internal::{Mount, Server};
 use whole_site_tests::Project;
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};

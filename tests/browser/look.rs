@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use serde_json::Value;
-use site_gen::serve::{Mount, Server};
+use site_gen::internal::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};
 

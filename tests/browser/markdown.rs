@@ -2,7 +2,7 @@
 //! demo.
 
 use serde_json::{Value, json};
-use site_gen::serve::{Mount, Server};
+use site_gen::internal::{Mount, Server};
 use whole_site_tests::Project;
 use whole_site_tests::browser::in_browser;
 use whole_site_tests::served;

@@ -1,6 +1,6 @@
 //! Tests that anchors and share links follow content that has moved to another page.
 
-use site_gen::serve::Mount;
+use site_gen::internal::Mount;
 use whole_site_tests::browser::in_browser;
 use whole_site_tests::exercises::{options, project};
 use whole_site_tests::served;
@@ -41,7 +41,7 @@ fn anchors_and_share_links_are_forwarded_under_a_sub_path_and_from_disk() {
         raft("partition")
     );
     let root = project(&[("content/module-1-one.md", &old), ("content/deeper/more.md", &new)]);
-    let site = site_gen::generate(&options(&root), &site_gen::Silent).unwrap();
+    let site = site_gen::internal::generate(&options(&root), &site_gen::Silent).unwrap();
     site.output.write(&root.path().join("dist")).unwrap();
     let server = served(&site.output, Mount::untouched("docs/v1"));
     let bases = [server.url(), format!("file://{}/dist/", root.path().display())];
@@ -72,7 +72,7 @@ fn share_links_find_pinned_figures_that_differ_only_in_their_ids() {
     let old = format!("# One\n\n{}{}", lock(""), lock("{#lock-3}"));
     let new = format!("---\nmoved_from: ../module-1-one.md\n---\n# More\n\n{}", lock("{#lock-2}"));
     let root = project(&[("content/module-1-one.md", &old), ("content/deeper/more.md", &new)]);
-    let site = site_gen::generate(&options(&root), &site_gen::Silent).unwrap();
+    let site = site_gen::internal::generate(&options(&root), &site_gen::Silent).unwrap();
     let server = served(&site.output, Mount::untouched("docs/v1"));
     let base = server.url();
 

@@ -3,7 +3,7 @@
 
 use demos::conformance::depth;
 use serde_json::json;
-use site_gen::serve::{Mount, Server};
+use site_gen::internal::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};
 

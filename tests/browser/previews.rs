@@ -1,6 +1,6 @@
 //! Tests the previews of footnotes and glossary terms.
 
-use site_gen::serve::Mount;
+use site_gen::internal::Mount;
 use whole_site_tests::browser::in_blink_and_webkit;
 use whole_site_tests::{Project, served};
 

@@ -1,7 +1,7 @@
 //! Tests that a reader's progress (answers, tasks, modules and the last position) is saved and can be transferred.
 
 use fantoccini::key::Key;
-use site_gen::serve::Mount;
+use site_gen::internal::Mount;
 use tempfile::TempDir;
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{served, static_book};

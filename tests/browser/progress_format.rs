@@ -2,7 +2,7 @@
 //! and code.
 
 use serde_json::{Value, json};
-use site_gen::serve::{Mount, Server};
+use site_gen::internal::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::exercises::build;
 use whole_site_tests::served;

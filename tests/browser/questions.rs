@@ -1,7 +1,7 @@
 //! Tests how questions are graded, with the current script and with a theme's copy of a released one.
 
 use serde_json::json;
-use site_gen::serve::{Mount, Server};
+use site_gen::internal::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{Project, served};
 

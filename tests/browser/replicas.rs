@@ -1,7 +1,7 @@
 //! Browser tests of the shopping cart and CRDT demos, using mouse, touch and keyboard. They cover guided runs, the
 //! cards that represent messages, and invariant violations when a rule is disabled.
 
-use site_gen::serve::{Mount, Server};
+use site_gen::internal::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_blink_and_webkit, in_browser};
 use whole_site_tests::{book, served};
 

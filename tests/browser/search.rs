@@ -1,7 +1,7 @@
 //! Browser tests of search: it works by keyboard, from a subpath and from disk, and loads nothing until it is opened.
 
 use fantoccini::key::Key;
-use site_gen::serve::Mount;
+use site_gen::internal::Mount;
 use tempfile::TempDir;
 use whole_site_tests::browser::{Browser, Engine, in_browser, in_engine};
 use whole_site_tests::{book, served};

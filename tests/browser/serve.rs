@@ -1,7 +1,7 @@
 //! Browser tests of live reload.
 
-use site_gen::serve::{Mount, Problem, Server};
-use site_gen::{Diagnostic, Output};
+use site_gen::Diagnostic;
+use site_gen::internal::{Mount, Output, Problem, Server};
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{Project, served};
 
@@ -13,7 +13,7 @@ fn site(first: &str, second: &str, color: &str) -> Output {
              content=\"{}\"><title>{text}</title><link rel=icon href=data:,>\
              <link rel=stylesheet href=style-{color}.css></head><body><h1>{text}</h1>\
              <details><summary>Question</summary>Answer</details><div class=tall></div><p id=end>The end.</p></body></html>",
-            site_gen::render::CONTENT_SECURITY_POLICY
+            site_gen::internal::CONTENT_SECURITY_POLICY
         )
     };
     let sheet = format!("style-{color}.css");

@@ -1,8 +1,8 @@
 //! Tests of the player features that all demos share beyond playback: partitioning by drag, side-by-side runs,
 //! branches, text export, and embedding.
 
-use site_gen::serve::{Mount, Server};
-use site_gen::{BuildOptions, DemoMode, Output, Silent};
+use site_gen::internal::{Mount, Output, Server};
+use site_gen::{BuildOptions, DemoMode, Silent};
 use whole_site_tests::browser::{Browser, in_blink_and_webkit, in_browser};
 use whole_site_tests::exercises::{options, project};
 use whole_site_tests::{book, served};
@@ -191,7 +191,7 @@ fn serve_collapsed_demo() -> Server {
     );
     let root = project(&[("content/README.md", &page)]);
     let options = BuildOptions { demos: DemoMode::BuiltIn, ..options(&root) };
-    served(&site_gen::generate(&options, &Silent).unwrap().output, Mount::untouched("docs/v1"))
+    served(&site_gen::internal::generate(&options, &Silent).unwrap().output, Mount::untouched("docs/v1"))
 }
 
 #[test]

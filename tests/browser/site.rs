@@ -1,8 +1,7 @@
 //! Browser tests of the book, served from a subpath and opened from disk.
 
 use demos::conformance::depth;
-use site_gen::Output;
-use site_gen::serve::Mount;
+use site_gen::internal::{Mount, Output};
 use tempfile::TempDir;
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};

@@ -2,7 +2,7 @@
 //! small controls. The full tier extends this to every run, figure and width in `look.rs` and `labels.rs`.
 
 use demos::demos::REGISTRY;
-use site_gen::serve::Mount;
+use site_gen::internal::Mount;
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};
 

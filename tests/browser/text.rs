@@ -3,7 +3,7 @@
 
 use fantoccini::key::Key;
 use serde_json::{Value, json};
-use site_gen::serve::{Mount, Server};
+use site_gen::internal::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_blink_and_webkit, in_browser};
 use whole_site_tests::{book, served};
 

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use site_gen::Silent;
-use site_gen::serve::Mount;
+use site_gen::internal::Mount;
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::served;
 use whole_site_tests::widgets::{WEB, block, build, options, project};
@@ -30,8 +30,10 @@ fn two_copies_run_separately_under_a_sub_path_from_disk_and_on_a_single_page() {
         ("content/track/module-2-b.md", &format!("# B\n\n{}", labeled("three"))),
     ]);
     site_gen::build(&options(&root), &Silent).unwrap();
-    let server =
-        served(&site_gen::generate(&options(&root), &Silent).unwrap().output, Mount::untouched("a/b"));
+    let server = served(
+        &site_gen::internal::generate(&options(&root), &Silent).unwrap().output,
+        Mount::untouched("a/b"),
+    );
     let bases = [server.url(), format!("file://{}/dist/", root.path().display())];
     in_browser(|browser| async move {
         browser.resize(1200, 1600).await;
@@ -111,8 +113,10 @@ fn a_web_package_runs_from_a_server_and_explains_itself_from_disk() {
     let page = format!("# Home\n\n{}{}", labeled("one"), labeled("two"));
     let root = project(&[WEB[0], WEB[1], ("content/index.md", &page)]);
     site_gen::build(&options(&root), &Silent).unwrap();
-    let server =
-        served(&site_gen::generate(&options(&root), &Silent).unwrap().output, Mount::untouched("docs"));
+    let server = served(
+        &site_gen::internal::generate(&options(&root), &Silent).unwrap().output,
+        Mount::untouched("docs"),
+    );
     let (url, file) = (server.url(), format!("file://{}/dist/index.html", root.path().display()));
     in_browser(|browser| async move {
         browser.open(&url).await;

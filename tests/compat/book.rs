@@ -2,7 +2,8 @@
 
 use std::sync::OnceLock;
 
-use site_gen::{BuildOptions, Generated, Silent};
+use site_gen::internal::{Generated};
+use site_gen::{BuildOptions, Silent};
 use whole_site_tests::repository;
 
 use crate::{all_releases, options, text};
@@ -12,7 +13,7 @@ pub(crate) fn book() -> &'static Generated {
     static BOOK: OnceLock<Generated> = OnceLock::new();
     BOOK.get_or_init(|| {
         let base_url = Some("https://example.org/".to_owned());
-        site_gen::generate(&BuildOptions { base_url, ..options(&repository()) }, &Silent).unwrap()
+        site_gen::internal::generate(&BuildOptions { base_url, ..options(&repository()) }, &Silent).unwrap()
     })
 }
 

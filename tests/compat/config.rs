@@ -287,7 +287,7 @@ fn the_other_released_forms_of_values_are_accepted() {
         "widgets.clock = { path = \"clock\", target = \"web\" }",
         "packs.ring = { path = \"demos/ring\" }",
     ] {
-        assert_eq!(site_gen::config::Config::parse("site.toml", line).1, [], "{line}");
+        assert_eq!(site_gen::internal::Config::parse("site.toml", line).1, [], "{line}");
     }
 }
 
@@ -305,7 +305,7 @@ fn findings_about_missing_folders_keep_their_rule_ids() {
 fn every_released_rule_id_is_accepted_at_every_level() {
     let diagnostics = |rules: &str, level: &str| {
         let lines: String = rules.split_whitespace().map(|rule| format!("{rule} = \"{level}\"\n")).collect();
-        site_gen::config::Config::parse("site.toml", &format!("[rules]\n{lines}")).1
+        site_gen::internal::Config::parse("site.toml", &format!("[rules]\n{lines}")).1
     };
     for level in ["error", "warning", "off"] {
         assert_eq!(diagnostics(RULES, level), []);

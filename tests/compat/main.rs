@@ -22,7 +22,8 @@ mod tutorial;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use site_gen::{BuildOptions, DemoMode, Generated, Silent};
+use site_gen::internal::{Generated};
+use site_gen::{BuildOptions, DemoMode, Silent};
 
 /// The releases that have links in `fixtures/`, oldest first.
 const RELEASES: [&str; 8] =
@@ -52,7 +53,7 @@ fn options(root: &Path) -> BuildOptions {
 }
 
 fn generate(root: &Path) -> Generated {
-    site_gen::generate(&options(root), &Silent).unwrap()
+    site_gen::internal::generate(&options(root), &Silent).unwrap()
 }
 
 fn text<'a>(site: &'a Generated, file: &str) -> &'a str {

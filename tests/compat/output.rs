@@ -26,7 +26,7 @@ fn a_released_export_is_replaced_and_the_pasted_urls_remain() {
         demos: DemoMode::BuiltIn,
         ..options(&fixture_path("567dd30d/packs"))
     };
-    let export = site_gen::export_demos(&options, &[], None, &Silent).unwrap();
+    let export = site_gen::internal::export_demos(&options, &[], None, &Silent).unwrap();
     assert_eq!(export.diagnostics, []);
 
     let pasted = fixture("567dd30d/export.html");

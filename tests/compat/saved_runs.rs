@@ -32,7 +32,7 @@ fn every_fence_of_each_released_book_builds_under_strict_and_can_be_renewed() {
             "the static previews show the notices"
         );
 
-        let renewals = site_gen::renew(&options(root.path()), &Silent).unwrap();
+        let renewals = site_gen::internal::renew(&options(root.path()), &Silent).unwrap();
         assert_eq!(renewals.iter().filter(|renewal| renewal.is_renewed).count(), outdated);
         assert_eq!(notes(&root), []);
     }

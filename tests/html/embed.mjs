@@ -468,17 +468,6 @@ test("an embedded example prints each note whole, on its share of a page", async
   });
 });
 
-test("a frame prints its player if its element makes no room for stages", async () => {
-  const current = await readFile(join(site, "demos/embed.js"), "utf8");
-  await writeFiles(site, { "earlier.js": current.replace("canPaginate", "unknown") });
-  await visit(`<script src="earlier.js" defer></script>${raftWith('steps="> A\nS1: Crash\n> B"')}`, async (page) => {
-    const frame = await liveFrame(page);
-    await page.emulateMedia({ media: "print" });
-    assert.equal(await frame.locator(".demo-result").count(), 0);
-    assert.ok(await frame.isVisible(".player"));
-  });
-});
-
 test("a Boolean `compare` sets the option of that name", async () => {
   await visit(script + raft, async (page) => {
     const options = { compare: { values: ["true", "false"] } };

@@ -10,11 +10,11 @@ use std::sync::OnceLock;
 
 use demos::demos::REGISTRY;
 use demos::editor::DemoEntry;
-use site_gen::config::Config;
-use site_gen::model::{Page, PageKind, Site, module_number};
-use site_gen::parse::{DemoFence, Document, Fence, Heading, Link, ParseOptions, parse};
-use site_gen::source::{SourcePath, SourceTree};
-use site_gen::{BuildOptions, DemoMode, Silent, generate};
+use site_gen::internal::{
+    Config, DemoFence, Document, Fence, Heading, Link, Page, PageKind, ParseOptions, Site, SourcePath,
+    SourceTree, generate, module_number, parse,
+};
+use site_gen::{BuildOptions, DemoMode, Silent};
 use tempfile::TempDir;
 use whole_site_tests::{node, repository, visible_entries};
 
@@ -130,11 +130,7 @@ fn lines_with_places(text: &str) -> impl Iterator<Item = (Range<usize>, &str)> {
 fn check_reports_nothing_for_the_book_not_even_a_note() {
     let options = BuildOptions { demos: DemoMode::None, ..BuildOptions::new(repository().join("site.toml")) };
     let diagnostics = generate(&options, &Silent).unwrap().report.diagnostics;
-    assert!(
-        diagnostics.is_empty(),
-        "{}",
-        site_gen::diagnostic::format_human(&diagnostics, false).join("\n\n")
-    );
+    assert!(diagnostics.is_empty(), "{}", site_gen::internal::format_human(&diagnostics, false).join("\n\n"));
 }
 
 // ---------------------------------------------------------------- the index

@@ -8,8 +8,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use serde_json::Value;
-use site_gen::parse::{Link, ParseOptions, parse};
-use site_gen::source::SourcePath;
+use site_gen::internal::{Link, ParseOptions, SourcePath, parse};
 use whole_site_tests::Project;
 use whole_site_tests::plain_html::{Token, normal, tokens, without_our_additions};
 

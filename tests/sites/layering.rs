@@ -12,7 +12,7 @@ const LAYERS: [&str; 9] =
     ["base", "markdown", "site", "demos", "render", "lints", "adapters", "pipeline", "serve"];
 
 /// The modules that form the crate's public interface. They may import any layer, and no layer may import them.
-const INTERFACE: [&str; 5] = ["lib", "api", "deprecated", "main", "cli"];
+const INTERFACE: [&str; 4] = ["lib", "internal", "main", "cli"];
 
 /// The layers that adapters may import.
 const BELOW_ADAPTERS: [&str; 3] = ["base", "markdown", "site"];
@@ -119,13 +119,11 @@ fn root_names(source: &Source) -> Vec<&str> {
     names
 }
 
-/// Returns the layer of a module, or of an item that `lib.rs` re-exports. Returns `None` for the public paths of
-/// `api.rs`.
+/// Returns the layer of a module, or of an item that `lib.rs` re-exports. Returns `None` for `internal`.
 fn layer_of(name: &str, lib: &str) -> Option<&'static str> {
     let exports = |layer: &str| {
-        let statements = lib
-            .split(';')
-            .filter_map(|statement| statement.trim().strip_prefix(&format!("pub use {layer}::")));
+        let statements =
+            lib.split(';').filter_map(|statement| Some(statement.split_once(&format!("use {layer}::"))?.1));
         statements
             .map(|path| path.rsplit("::").next().unwrap())
             .any(|items| items.split(|c| !is_name(c)).any(|item| item == name))

@@ -1,6 +1,6 @@
 //! Tests links from the text to a demo's missions and runs.
 
-use site_gen::Generated;
+use site_gen::internal::Generated;
 use whole_site_tests::Project;
 use whole_site_tests::links::{dead, values};
 

@@ -1,6 +1,7 @@
 //! Tests the playground's pages, their links, and the cases in which the playground is rejected.
 
-use site_gen::{Builder, Generated, Severity, Silent, generate};
+use site_gen::internal::{Builder, Generated, generate};
+use site_gen::{Severity, Silent};
 use whole_site_tests::Project;
 use whole_site_tests::links::{dead, values};
 

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use site_gen::Output;
+use site_gen::internal::Output;
 use tempfile::TempDir;
 use whole_site_tests::Project;
 use whole_site_tests::{repository, static_book};
@@ -243,6 +243,6 @@ fn two_builds_make_the_same_files_for_search_and_all_but_the_index_carry_their_h
     assert_eq!(first, second);
     for (name, bytes) in first.into_iter().filter(|(name, _)| name != "assets/search/index.js") {
         let logical = name.strip_prefix("assets/").unwrap().rsplit_once('-').unwrap().0;
-        assert_eq!(site_gen::render::assets::hashed_name(&format!("{logical}.js"), &bytes), name);
+        assert_eq!(site_gen::internal::hashed_name(&format!("{logical}.js"), &bytes), name);
     }
 }

@@ -9,10 +9,8 @@ use std::fs;
 use std::ops::AddAssign;
 use std::path::Path;
 
-use site_gen::parse::{ParseOptions, parse};
-use site_gen::render::diagram;
-use site_gen::source::SourceTree;
-use site_gen::{BuildOptions, DemoMode, Error, Silent, generate};
+use site_gen::internal::{ParseOptions, SourceTree, diagram, generate, parse};
+use site_gen::{BuildOptions, DemoMode, Error, Silent};
 
 use crate::plain_html::{Token, tokens};
 

@@ -20,8 +20,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
-use site_gen::serve::{Mount, Server};
-use site_gen::{BuildOptions, DemoMode, Generated, Output, Silent, generate};
+use site_gen::internal::{Generated, Mount, Output, Server, generate};
+use site_gen::{BuildOptions, DemoMode, Silent};
 use tempfile::TempDir;
 
 pub use project::{Project, visible_entries};

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use site_gen::Output;
+use site_gen::internal::Output;
 use url::Url;
 
 /// Returns the URL that a page would have on a host.

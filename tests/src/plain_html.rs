@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use percent_encoding::percent_decode_str;
-use site_gen::parse::Link;
+use site_gen::internal::Link;
 
 /// An HTML token.
 #[derive(Debug, Clone, PartialEq, Eq)]

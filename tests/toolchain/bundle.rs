@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::sync::Mutex;
 
-use site_gen::demos::{Bundle, bundle, compile_anew};
+use site_gen::internal::{Bundle, bundle, compile_anew};
 use site_gen::{BuildOptions, DemoMode, Progress, Silent};
 use whole_site_tests::{book, repository, workspace_copy};
 

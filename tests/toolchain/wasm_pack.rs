@@ -4,7 +4,7 @@ use std::path::Path;
 
 use demos::demos::FAMILIES;
 use site_gen::DemoMode;
-use site_gen::demos::compile_anew;
+use site_gen::internal::compile_anew;
 use whole_site_tests::Project;
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{repository, workspace_copy};

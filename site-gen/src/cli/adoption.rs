@@ -4,9 +4,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use site_gen::output::MARKER;
-use site_gen::source::SourcePath;
-use site_gen::{Build, BuildOptions, DemoMode, Error, Silent, displayed};
+use site_gen::internal::{Build, MARKER, SourcePath, displayed};
+use site_gen::{BuildOptions, DemoMode, Error, Silent};
 use walkdir::{DirEntry, WalkDir};
 
 use super::DEFAULT_CONFIG;
@@ -74,7 +73,7 @@ pub(super) fn blocking_errors(folder: &Path) -> Result<Option<String>, Error> {
     }
 
     let errors = Build::new(&options).files(&Silent)?.diagnostics;
-    Ok((!errors.is_empty()).then(|| site_gen::diagnostic::format_human(&errors, false).join("\n\n")))
+    Ok((!errors.is_empty()).then(|| site_gen::internal::format_human(&errors, false).join("\n\n")))
 }
 
 /// Returns the line that would preserve the progress key of the site in `folder`, if its `site.toml` lacks one.

@@ -5,7 +5,7 @@
 use std::path::Path;
 use std::sync::OnceLock;
 
-use site_gen::{displayed, shell_word};
+use site_gen::internal::{displayed, shell_word};
 
 use super::{DEFAULT_CONFIG, SourceArguments};
 

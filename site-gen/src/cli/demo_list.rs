@@ -6,8 +6,7 @@ use demos::figure;
 use demos::pack::provider::{Manifest, NodeManifest, OptionManifest, OptionValues, Titled, early_actions};
 use serde_json::{Value, json};
 use site_gen::Error;
-use site_gen::diagnostic::nearest;
-use site_gen::parse::slug;
+use site_gen::internal::{nearest, slug};
 
 /// Returns the error for an ID that none of the demos has.
 pub(crate) fn unknown(id: &str, demos: &[Manifest]) -> Error {

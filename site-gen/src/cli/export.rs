@@ -4,7 +4,8 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Args;
-use site_gen::{BuildOptions, DemoMode, Error, displayed};
+use site_gen::internal::displayed;
+use site_gen::{BuildOptions, DemoMode, Error};
 
 use super::{CONTENT_FAULT, ProgressLine, SourceArguments, print_diagnostics, print_stdout};
 
@@ -30,12 +31,16 @@ impl Export {
         let options = BuildOptions {
             out: Some(self.out.clone()),
             demos: DemoMode::Auto,
-            cache: site_gen::disk::folder(),
+            cache: site_gen::internal::cache_folder(),
             ..SourceArguments { config: self.config, ..SourceArguments::default() }.options()
         };
-        let export =
-            site_gen::export_demos(&options, &self.ids, self.url.as_deref(), &ProgressLine::default())?;
-        print_diagnostics(&site_gen::diagnostic::format_human(&export.diagnostics, false));
+        let export = site_gen::internal::export_demos(
+            &options,
+            &self.ids,
+            self.url.as_deref(),
+            &ProgressLine::default(),
+        )?;
+        print_diagnostics(&site_gen::internal::format_human(&export.diagnostics, false));
         if export.files_written == 0 {
             eprintln!("nothing written");
             return Ok(ExitCode::from(CONTENT_FAULT));

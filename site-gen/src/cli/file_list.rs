@@ -1,6 +1,6 @@
 //! `site-gen files`: lists how a build handles each source file, as text or JSON.
 
-use site_gen::{FileEntry, FileStatus};
+use site_gen::internal::{FileEntry, FileStatus};
 
 /// Formats the file list as text, with one line for each file and a final line of totals.
 pub(crate) fn for_people(files: &[FileEntry]) -> String {

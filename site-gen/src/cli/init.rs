@@ -5,7 +5,8 @@ use std::path::Path;
 
 use clap::ValueEnum;
 use include_dir::{Dir, File, include_dir};
-use site_gen::{Error, displayed};
+use site_gen::Error;
+use site_gen::internal::displayed;
 
 use super::workflow::{self, Location, Origin};
 use super::{adoption, alias, sample_urls};

@@ -21,7 +21,8 @@ use std::process::ExitCode;
 
 use clap::builder::{PathBufValueParser, TypedValueParser};
 use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum, ValueHint};
-use site_gen::{Build, BuildDate, BuildOptions, DemoMode, Error, ModuleTime, Outcome, Renewal, displayed};
+use site_gen::internal::{Build, BuildDate, ModuleTime, Outcome, Renewal, displayed};
+use site_gen::{BuildOptions, DemoMode, Error};
 
 use alias::adapt_hints;
 use progress_line::ProgressLine;
@@ -201,7 +202,7 @@ struct BuildArguments {
 }
 
 fn parse_url(url: &str) -> Result<String, String> {
-    if site_gen::config::is_address(url) {
+    if site_gen::internal::is_address(url) {
         return Ok(url.to_owned());
     }
     Err("the URL must start with `https://` or `http://`".to_owned())
@@ -246,14 +247,14 @@ pub(crate) fn run() -> ExitCode {
             built(&build.options(), date.date, versions, format)
         }
         Command::Serve { build, date, host, port, open, poll } => {
-            let mut settings = site_gen::serve::ServeOptions::default();
+            let mut settings = site_gen::internal::ServeOptions::default();
             settings.adapt_hints = Some(adapt_hints);
             settings.date = date.date;
             settings.host = host;
             settings.port = port;
             settings.opens_browser = open;
             settings.polls = poll;
-            site_gen::serve::run_with(&build.options(), &settings, &ProgressLine::default())
+            site_gen::internal::serve(&build.options(), &settings, &ProgressLine::default())
                 .map(|()| ExitCode::SUCCESS)
         }
         Command::Check { source, date, format } => run_check(&source.options(), date.date, format),
@@ -316,22 +317,22 @@ fn built(
         (false, files) => format!("{files} files in {}", displayed(options.out_dir())),
     };
     show_report(&built, format, options.strict, &outcome, |diagnostics, color| {
-        site_gen::diagnostic::format_human(diagnostics, color)
+        site_gen::internal::format_human(diagnostics, color)
     })
 }
 
 fn run_check(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {
     let outcome = Build::new(options).with_date(date).check(&ProgressLine::default())?;
-    show_report(&outcome, format, options.strict, "checked only", site_gen::diagnostic::with_every_place)
+    show_report(&outcome, format, options.strict, "checked only", site_gen::internal::with_every_place)
 }
 
 fn list_files(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {
     let list = Build::new(options).with_date(date).files(&ProgressLine::default())?;
     if !list.diagnostics.is_empty() {
-        print_diagnostics(&site_gen::diagnostic::format_human(&list.diagnostics, false));
+        print_diagnostics(&site_gen::internal::format_human(&list.diagnostics, false));
         return Ok(ExitCode::from(CONTENT_FAULT));
     }
-    print_diagnostics(&site_gen::diagnostic::format_human(&list.notes, false));
+    print_diagnostics(&site_gen::internal::format_human(&list.notes, false));
     print_stdout(&match format {
         Format::Human => file_list::for_people(&list.files),
         Format::Json => file_list::for_programs(&list.files),
@@ -418,7 +419,7 @@ fn summary(Outcome { report, withheld, .. }: &Outcome) -> String {
 }
 
 fn migrate_links(options: &BuildOptions) -> Result<ExitCode, Error> {
-    let renewals = site_gen::renew(options, &ProgressLine::default())?;
+    let renewals = site_gen::internal::renew(options, &ProgressLine::default())?;
     for Renewal { file, line, demo, is_renewed } in &renewals {
         let outcome = match is_renewed {
             true => "updated; replay it to check the result before you publish",
@@ -436,7 +437,7 @@ fn migrate_links(options: &BuildOptions) -> Result<ExitCode, Error> {
 }
 
 fn print_demo_list(id: Option<&str>, options: &BuildOptions, format: Format) -> Result<ExitCode, Error> {
-    let mut list = site_gen::list_demos(options, &ProgressLine::default())?;
+    let mut list = site_gen::internal::list_demos(options, &ProgressLine::default())?;
     if let Some(id) = id {
         // A missing demo may be in a pack that failed to load, which is reported below.
         if list.diagnostics.is_empty() && list.demos.iter().all(|demo| demo.id != id) {
@@ -451,7 +452,7 @@ fn print_demo_list(id: Option<&str>, options: &BuildOptions, format: Format) -> 
         Format::Human => demo_list::for_people(&list.demos),
         Format::Json => demo_list::for_programs(&list.demos),
     })?;
-    print_diagnostics(&site_gen::diagnostic::format_human(&list.diagnostics, false));
+    print_diagnostics(&site_gen::internal::format_human(&list.diagnostics, false));
     Ok(ExitCode::from(if list.diagnostics.is_empty() { 0 } else { CONTENT_FAULT }))
 }
 
@@ -529,7 +530,7 @@ impl BuildArguments {
             out: self.out.clone(),
             demos,
             base_url: self.base_url.clone(),
-            cache: site_gen::disk::folder(),
+            cache: site_gen::internal::cache_folder(),
             drafts: self.drafts,
             ..self.source.options()
         }

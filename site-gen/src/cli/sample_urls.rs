@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use site_gen::git;
+use site_gen::internal::git;
 
 use super::workflow::Location;
 

@@ -2,7 +2,8 @@
 
 use std::process::ExitCode;
 
-use site_gen::{BuildOptions, Error, SummaryOutcome, displayed, write_summary};
+use site_gen::internal::{SummaryOutcome, displayed, write_summary};
+use site_gen::{BuildOptions, Error};
 
 use super::{CONTENT_FAULT, ProgressLine, print_diagnostics, print_stderr, print_success};
 
@@ -22,7 +23,7 @@ pub(super) fn run(options: &BuildOptions) -> Result<ExitCode, Error> {
             lines.join("\n")
         )),
         SummaryOutcome::Invalid(errors) => {
-            print_diagnostics(&site_gen::diagnostic::format_human(&errors, false))
+            print_diagnostics(&site_gen::internal::format_human(&errors, false))
         }
         _ => print_stderr("Nothing was written."),
     }

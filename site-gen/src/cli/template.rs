@@ -1,6 +1,7 @@
 //! `site-gen template`: lists the built-in templates, or copies one into the site.
 
-use site_gen::{BuildOptions, Error, copy_template, displayed, template_names};
+use site_gen::internal::{copy_template, displayed, template_names};
+use site_gen::{BuildOptions, Error};
 
 const PURPOSES: [(&str, &str); 14] = [
     ("404.html", "The \"not found\" page"),

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use site_gen::{displayed, git};
+use site_gen::internal::{displayed, git};
 
 /// The workflow's path within a repository.
 pub(super) const PATH: &str = ".github/workflows/pages.yml";

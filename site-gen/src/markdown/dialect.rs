@@ -9,7 +9,7 @@ pub struct Dialect {
     /// The features of the tool that the project was written for; `None` if there is no such tool.
     pub tool: Option<Syntax>,
     /// Whether each of Python-Markdown's inline delimiter pairs in `MARKS` is enabled.
-    pub marks: [bool; MARKS.len()],
+    pub(crate) marks: [bool; MARKS.len()],
     /// The syntax of bracket-delimited formulas, if they are enabled.
     pub brackets: Option<Brackets>,
     /// Whether ambiguous dollar signs are treated as formula delimiters.

@@ -403,10 +403,6 @@ pub struct RenderErrors {
     pub templates: Vec<Diagnostic>,
 }
 
-#[doc(hidden)]
-#[deprecated = "renamed to `RenderErrors`"]
-pub type Mistakes = RenderErrors;
-
 /// Reads the design tokens of a theme, with the changes that `layout` makes.
 fn tokens_of(theme: &Theme, layout: PageLayout) -> Tokens {
     let layout_sheet = (layout == PageLayout::Reference).then_some(page::REFERENCE_SHEET);
@@ -444,13 +440,6 @@ pub fn check_diagrams(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
     let documents = site.pages.iter().filter_map(|page| page.document.as_deref());
     parallel::map(documents, |document| body::check_diagrams(document, cache, &site.settings.syntaxes))
         .concat()
-}
-
-#[doc(hidden)]
-#[deprecated = "renamed to `check_diagrams`"]
-#[must_use]
-pub fn undrawn(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
-    check_diagrams(site, cache)
 }
 
 /// Returns a `style-token` error for each design token that a code fence names but the style sheet doesn't define.

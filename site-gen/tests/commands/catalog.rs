@@ -98,7 +98,7 @@ fn the_manuals_catalog_is_current() {
     let mut page = format!("{INTRODUCTION}\n| `id` | Demo |\n|---|---|\n");
     for demo in &demos {
         let title = text(&demo["title"]);
-        page += &format!("| `{}` | [{title}](#{}) |\n", text(&demo["id"]), site_gen::parse::slug(&title));
+        page += &format!("| `{}` | [{title}](#{}) |\n", text(&demo["id"]), site_gen::internal::slug(&title));
     }
     page.extend(demos.iter().map(section));
 

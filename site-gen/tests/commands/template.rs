@@ -21,7 +21,7 @@ fn every_listed_template_has_a_purpose_and_its_copy_builds_the_same_site() {
     assert!(code == 0 && !project.join("templates").exists());
     let rows: Vec<_> =
         list.lines().take_while(|row| !row.is_empty()).map(|row| row.split_once(' ').unwrap()).collect();
-    assert_eq!(rows.iter().map(|(name, _)| *name).collect::<Vec<_>>(), site_gen::template_names());
+    assert_eq!(rows.iter().map(|(name, _)| *name).collect::<Vec<_>>(), site_gen::internal::template_names());
     for (name, purpose) in rows {
         assert!(!purpose.trim().is_empty(), "{name}");
         assert_eq!(template(&project, &[name]).0, 0);

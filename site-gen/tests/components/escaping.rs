@@ -1,6 +1,7 @@
 //! Arguments and bodies stay inside the place where a template puts them.
 
-use site_gen::{Generated, Severity};
+use site_gen::Severity;
+use site_gen::internal::Generated;
 
 use crate::support::generated::{assert_shows, files_with, reported, site};
 

@@ -2,7 +2,8 @@
 
 use std::fs;
 
-use site_gen::{BuildOptions, Generated, Severity, Silent, generate};
+use site_gen::internal::{Generated, generate};
+use site_gen::{BuildOptions, Severity, Silent};
 
 use crate::support::exercises::{FENCE, build, options, project};
 use crate::support::widgets::File;

@@ -1,6 +1,7 @@
 //! Tests question ids, which let a quiz question move without losing readers' saved answers.
 
-use site_gen::{Generated, Severity};
+use site_gen::Severity;
+use site_gen::internal::Generated;
 
 use crate::support::exercises::build;
 

@@ -215,7 +215,7 @@ fn an_old_rust_and_an_unwritable_folder_are_reported_with_a_remedy() {
 fn a_wasm_pack_without_profiles_is_not_used() {
     let checkout = checkout();
     checkout.write_script("bin/wasm-pack", "#!/bin/sh\necho wasm-pack 0.12.1 --profiling\n");
-    let bindgen = format!("#!/bin/sh\necho wasm-bindgen {}\n", site_gen::demos::WASM_BINDGEN);
+    let bindgen = format!("#!/bin/sh\necho wasm-bindgen {}\n", site_gen::internal::WASM_BINDGEN);
     checkout.write_script("bin/wasm-bindgen", &bindgen);
 
     for (mode, code) in [("auto", 0), ("wasm-pack", 2)] {

@@ -1,6 +1,7 @@
 //! The IDs of demos, the labels that pin them, and the links that name them.
 
-use site_gen::{Generated, Severity};
+use site_gen::Severity;
+use site_gen::internal::Generated;
 
 use crate::support::generated::{article, assert_shows, file_text, only, place, site};
 

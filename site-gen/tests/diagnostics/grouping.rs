@@ -72,7 +72,7 @@ fn terminal_output_reports_each_cause_once() {
 fn the_most_frequent_losses_are_reported_first_and_in_the_original() {
     let text = "<A />\n\n<B />\n\n<C />\n\n<D />\n\n<D />\n";
     let site = project(&[("de/x.mdx", text), ("x.mdx", text)]);
-    let first = &site_gen::diagnostic::format_human(&site.report.diagnostics, false)[0];
+    let first = &site_gen::internal::format_human(&site.report.diagnostics, false)[0];
     assert!(first.contains("`<D>`") && !first.contains("de/x"), "{first}");
 }
 

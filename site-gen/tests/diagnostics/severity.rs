@@ -64,7 +64,7 @@ fn lost_styling_is_a_note_but_a_warning_in_a_track() {
         "{:#?}",
         shown_diagnostics(&site)
     );
-    let [notes] = &site_gen::diagnostic::format_human(&site.report.diagnostics, false)[..] else { panic!() };
+    let [notes] = &site_gen::internal::format_human(&site.report.diagnostics, false)[..] else { panic!() };
     assert_eq!(notes.lines().filter(|line| line.contains("index.md:")).count(), 4, "{notes}");
     assert_eq!(project(&[("module-1.1-a.md", styled)]).report.warnings(), 5);
     for lost in

@@ -57,7 +57,7 @@ fn they_are_published_unchanged_each_with_a_note() {
 
 #[test]
 fn the_report_does_not_call_them_omitted() {
-    let report = site_gen::diagnostic::format_human(project(LAYOUTS[0]).built().problems(), false).concat();
+    let report = site_gen::internal::format_human(project(LAYOUTS[0]).built().problems(), false).concat();
     assert!(
         report.starts_with("note: check these before you publish:") && !report.contains("omitted"),
         "{report}"
@@ -84,7 +84,7 @@ fn a_plain_folder_keeps_its_robots_file_although_nothing_links_to_it() {
     let project = Project::of(&[("README.md", "# Home\n"), FILES[0], ("notes.txt", "Private")]);
     let options =
         site_gen::BuildOptions { base_url: Some("https://example.org/".to_owned()), ..project.options() };
-    let site = Built(site_gen::generate(&options, &site_gen::Silent).unwrap());
+    let site = Built(site_gen::internal::generate(&options, &site_gen::Silent).unwrap());
     assert_eq!(site.text("robots.txt"), FILES[0].1);
     assert!(!site.0.output.files.contains_key("notes.txt"));
 }

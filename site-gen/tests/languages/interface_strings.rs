@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use site_gen::source::Theme;
-use site_gen::words::Words;
+use site_gen::internal::{Theme, Words};
 
 use super::placeholders;
 use crate::support::site_in_memory::{assert_contains, assert_lacks};

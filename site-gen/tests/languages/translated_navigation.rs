@@ -1,6 +1,6 @@
 //! Tests each language's summary and sidebar.
 
-use site_gen::Generated;
+use site_gen::internal::Generated;
 
 use crate::support::Project;
 use crate::support::layouts::{REFERENCE, build, sidebar};

@@ -87,7 +87,7 @@ fn a_link_stays_in_its_language() {
 #[test]
 fn a_cached_page_follows_changes_to_its_targets() {
     let project = wiki("[[fees|prices]]", &[]);
-    let mut builder = site_gen::Builder::default();
+    let mut builder = site_gen::internal::Builder::default();
     let mut save = |name: &str, text: &str| {
         project.write(name, text);
         let output = builder.generate(&project.options(), &site_gen::Silent).unwrap().output;

@@ -1,6 +1,7 @@
 //! Tests attribute lists, such as `{#id .class}`.
 
-use site_gen::{Generated, Severity};
+use site_gen::Severity;
+use site_gen::internal::Generated;
 
 use crate::support::Project;
 use crate::support::generated::{assert_shows, files_with, reported};

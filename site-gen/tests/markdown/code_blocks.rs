@@ -142,7 +142,7 @@ fn a_language_can_have_a_prefix_that_hides_lines() {
 #[test]
 fn a_cached_page_follows_a_new_prefix() {
     let project = mdbook("", "```python\n~setup()\nrun()\n```");
-    let mut builder = site_gen::Builder::default();
+    let mut builder = site_gen::internal::Builder::default();
     let mut words =
         || Built(builder.generate(&project.options(), &site_gen::Silent).unwrap()).words("tides/index.html");
     assert!(words().contains("setup"));

@@ -1,6 +1,7 @@
 //! A site's own grammars.
 
-use site_gen::{BuildOptions, Builder, Severity, Silent};
+use site_gen::internal::Builder;
+use site_gen::{BuildOptions, Severity, Silent};
 
 use crate::support::Project;
 use crate::support::site_in_memory::{assert_contains, line, native};

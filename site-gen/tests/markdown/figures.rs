@@ -1,6 +1,7 @@
 //! Numbered figures and tables, the references to them, and their diagnostics.
 
-use site_gen::{Builder, Generated, Severity, Silent};
+use site_gen::internal::{Builder, Generated};
+use site_gen::{Severity, Silent};
 
 use crate::support::Project;
 use crate::support::generated::{

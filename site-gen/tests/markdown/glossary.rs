@@ -1,6 +1,7 @@
 //! The previews of glossary terms. `tests/browser/previews.rs` opens them.
 
-use site_gen::{Builder, Generated, Severity, Silent};
+use site_gen::internal::{Builder, Generated};
+use site_gen::{Severity, Silent};
 
 use crate::support::Project;
 use crate::support::generated::{

@@ -6,7 +6,8 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 use expect_test::expect_file;
-use site_gen::{BuildOptions, DemoMode, Silent, generate};
+use site_gen::internal::generate;
+use site_gen::{BuildOptions, DemoMode, Silent};
 
 use crate::support::{Project, visible_entries};
 

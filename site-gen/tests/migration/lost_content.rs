@@ -129,7 +129,7 @@ fn pages_in_another_markup_are_reported_unless_they_are_downloads() {
 #[test]
 fn every_kind_of_omission_is_reported() {
     let site = project(&[("a.md", "{{< a >}} {{< b >}} {{< c >}} {{< d >}} {{< e >}} {{< e >}}")]);
-    let text = site_gen::diagnostic::format_human(&site.report.diagnostics, false).concat();
+    let text = site_gen::internal::format_human(&site.report.diagnostics, false).concat();
     assert!(text.contains("shortcode `d`") && text.contains("(2 times in the site)"), "{text}");
 }
 

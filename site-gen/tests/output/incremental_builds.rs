@@ -3,7 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-use site_gen::{BuildOptions, BuildReport, Builder, CacheMisses, Generated, Silent};
+use site_gen::internal::{Builder, CacheMisses, Generated};
+use site_gen::{BuildOptions, BuildReport, Silent};
 
 use crate::support::Project;
 
@@ -293,7 +294,7 @@ fn a_search_of_several_segments_with_equal_texts_follows_every_edit() {
     for number in [0, 100, 127] {
         write(number, "New");
         site_gen::build(&warm, &Silent).unwrap();
-        for (name, bytes) in site_gen::generate(&cold, &Silent).unwrap().output.files {
+        for (name, bytes) in site_gen::internal::generate(&cold, &Silent).unwrap().output.files {
             assert!(
                 std::fs::read(warm.out_dir().join(&name)).is_ok_and(|written| written == bytes),
                 "{number}: {name}"

@@ -166,7 +166,7 @@ fn cached_chapters_match_a_cold_build_after_edits() {
         ("content/track/module-2-b.md", "# B\n\n```demo\nid = 'lock'\n```"),
         ("content/z/last.md", "# Last"),
     ]);
-    let mut builder = site_gen::Builder::default();
+    let mut builder = site_gen::internal::Builder::default();
     let mut edit = |name: &str, text: &str| {
         project.write(name, text);
         let output = builder.generate(&project.options(), &site_gen::Silent).unwrap().output;

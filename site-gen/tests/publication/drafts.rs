@@ -80,8 +80,9 @@ fn only_a_drafts_page_says_that_it_is_a_draft() {
         ("content/next.md", "---\ndraft: true\n---\n# Next\n"),
         ("content/later/index.md", "---\nDraft: true\n---\n# Later\n"),
     ]);
-    let site =
-        Built(site_gen::generate(&BuildOptions { drafts: true, ..project.options() }, &Silent).unwrap());
+    let site = Built(
+        site_gen::internal::generate(&BuildOptions { drafts: true, ..project.options() }, &Silent).unwrap(),
+    );
     let pages = ["index.html", "next/index.html", "later/index.html"];
     assert_eq!(pages.map(|page| site.text(page).contains("This page is a draft.")), [false, true, true]);
 }

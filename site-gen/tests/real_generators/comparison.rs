@@ -6,7 +6,8 @@ use std::path::Path;
 use std::process::Command;
 
 use serde::{Deserialize, Serialize};
-use site_gen::{Build, Generated, Silent};
+use site_gen::Silent;
+use site_gen::internal::{Build, Generated};
 use tempfile::TempDir;
 
 use crate::support::{Project, fixture_files};

@@ -1,7 +1,7 @@
 //! The `[allow]` table. These tests only read the generated HTML, and make no requests.
 
 use site_gen::Severity;
-use site_gen::render::CONTENT_SECURITY_POLICY;
+use site_gen::internal::CONTENT_SECURITY_POLICY;
 
 use crate::support::Project;
 use crate::support::site_in_memory::{Built, assert_contains, assert_lacks, line};

@@ -1,7 +1,8 @@
 //! Tests input that could crash the program, or cause quadratic work or output. Work is measured by its results, never
 //! by elapsed time.
 
-use site_gen::{Diagnostic, Generated};
+use site_gen::Diagnostic;
+use site_gen::internal::Generated;
 
 use crate::support::generated::{all_rules, file_text, from_content};
 use crate::support::minimal_theme::{MDX_PAGE, VITEPRESS_PAGE, page, project, rules};

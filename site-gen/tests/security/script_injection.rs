@@ -1,6 +1,6 @@
 //! Tests that an author's text and files cannot run scripts or take over a page.
 
-use site_gen::Generated;
+use site_gen::internal::Generated;
 
 #[cfg(unix)]
 use crate::support::generated::with_symlinks;
@@ -186,7 +186,7 @@ fn where_another_tool_has_its_authors_files_nothing_is_trusted() {
 #[test]
 fn author_text_cannot_start_a_line_of_the_report() {
     let site = from_content(&[("README.md", "# A\n\n[x](a%0A::error::b.md) [y](../c%0A::error::d/e.md)")]);
-    let report = site_gen::diagnostic::format_human(&site.report.diagnostics, false).join("\n");
+    let report = site_gen::internal::format_human(&site.report.diagnostics, false).join("\n");
     assert!(
         report.contains("::error::") && !report.lines().any(|line| line.trim().starts_with("::")),
         "{report}"

@@ -3,7 +3,8 @@
 use std::fs;
 
 use site_gen::Severity::Error;
-use site_gen::{BuildOptions, Silent, generate};
+use site_gen::internal::generate;
+use site_gen::{BuildOptions, Silent};
 
 use crate::support::Project;
 use crate::support::migrated::{

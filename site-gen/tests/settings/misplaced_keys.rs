@@ -1,6 +1,6 @@
 //! Tests the advice for a setting that is appended to `site.toml`, below a table.
 
-use site_gen::config::Config;
+use site_gen::internal::Config;
 
 use crate::support::Project;
 use crate::support::program::run;

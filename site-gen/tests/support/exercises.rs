@@ -1,7 +1,8 @@
 //! Helpers that create test sites with a small exercise, built without the JavaScript interpreter. They panic if setup
 //! fails.
 
-use site_gen::{BuildOptions, DemoMode, Generated, Silent, generate};
+use site_gen::internal::{Generated, generate};
+use site_gen::{BuildOptions, DemoMode, Silent};
 
 use super::Project;
 use super::widgets::File;

@@ -1,6 +1,7 @@
-//! Builds sites with `site_gen::generate`, and searches their files and diagnostics.
+//! Builds sites with `site_gen::internal::generate`, and searches their files and diagnostics.
 
-use site_gen::{BuildReport, Diagnostic, Generated, Severity};
+use site_gen::internal::Generated;
+use site_gen::{BuildReport, Diagnostic, Severity};
 
 use super::Project;
 

@@ -1,6 +1,7 @@
 //! Builds projects with a theme that shows only the site's title and the page's body.
 
-use site_gen::{BuildOptions, Diagnostic, Generated, Severity, Silent, generate};
+use site_gen::internal::{Generated, generate};
+use site_gen::{BuildOptions, Diagnostic, Severity, Silent};
 
 use super::{Project, without_standard_notes};
 
@@ -64,7 +65,7 @@ pub(crate) fn page(site: &Generated, folder: &str) -> String {
 
 /// Returns the diagnostics as they are shown to users.
 pub(crate) fn shown_diagnostics(site: &Generated) -> Vec<Diagnostic> {
-    site_gen::check::group_by_cause(&site.report.diagnostics)
+    site_gen::internal::group_by_cause(&site.report.diagnostics)
 }
 
 pub(crate) fn rules(site: &Generated) -> Vec<&str> {
@@ -122,9 +123,9 @@ pub(crate) fn check_in(
 
 /// Parses a page, and returns the debug representation of its title heading's pieces, and its plain title.
 pub(crate) fn heading(markdown: &str, has_macros: bool) -> (String, String) {
-    use site_gen::parse::{Dialect, ParseOptions, parse};
-    let options =
-        ParseOptions { dialect: Dialect { has_macros, ..Dialect::default() }, ..ParseOptions::default() };
-    let document = parse(&site_gen::source::SourcePath::new("page.md"), markdown, options);
+    use site_gen::internal::{ParseOptions, parse};
+    let mut options = ParseOptions::default();
+    options.dialect.has_macros = has_macros;
+    let document = parse(&site_gen::internal::SourcePath::new("page.md"), markdown, options);
     (format!("{:?}", document.title_pieces), document.title)
 }

@@ -43,7 +43,7 @@ pub(crate) fn repository_file(name: &str) -> String {
 /// other generators' projects.
 ///
 /// The `migration` tests cover those notes.
-fn without_standard_notes(mut site: site_gen::Generated) -> site_gen::Generated {
+fn without_standard_notes(mut site: site_gen::internal::Generated) -> site_gen::internal::Generated {
     let subjects = [
         "further pages of long lists",
         "the sitemap is not written",

@@ -1,6 +1,6 @@
 //! Builds sites with a theme that shows only a page's breadcrumbs, neighbors, navigation, and body.
 
-use site_gen::Generated;
+use site_gen::internal::Generated;
 
 use super::Project;
 use super::generated::file_text;

@@ -1,6 +1,7 @@
 //! Builds one page, and checks its HTML and diagnostics.
 
-use site_gen::{BuildOptions, Generated, Silent, generate};
+use site_gen::internal::{Generated, generate};
+use site_gen::{BuildOptions, Silent};
 
 use super::{Project, without_standard_notes};
 

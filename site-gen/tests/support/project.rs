@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use site_gen::{BuildOptions, BuildReport, DemoMode, Generated, Silent};
+use site_gen::internal::Generated;
+use site_gen::{BuildOptions, BuildReport, DemoMode, Silent};
 use tempfile::TempDir;
 use walkdir::WalkDir;
 
@@ -98,7 +99,7 @@ impl Project {
     /// Builds the site in memory, with [`Project::options`].
     #[must_use]
     pub fn generate(&self) -> Generated {
-        site_gen::generate(&self.options(), &Silent).unwrap_or_else(|error| panic!("{error}"))
+        site_gen::internal::generate(&self.options(), &Silent).unwrap_or_else(|error| panic!("{error}"))
     }
 
     /// Builds the site into `dist`, with [`Project::options`].

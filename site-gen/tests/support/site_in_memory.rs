@@ -1,6 +1,7 @@
 //! A site that was built in memory, and assertions about its files and diagnostics.
 
-use site_gen::{Diagnostic, Generated};
+use site_gen::Diagnostic;
+use site_gen::internal::Generated;
 
 use super::Project;
 use super::layouts::between;

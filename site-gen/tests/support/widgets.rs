@@ -1,7 +1,8 @@
 //! Test sites with a widget whose package is a small stub, so that no tools are needed. These helpers panic if setup
 //! fails.
 
-use site_gen::{BuildOptions, DemoMode, Generated, Silent, generate};
+use site_gen::internal::{Generated, generate};
+use site_gen::{BuildOptions, DemoMode, Silent};
 
 use super::Project;
 

@@ -1,6 +1,7 @@
 //! The front matter key `moved_from`. `tests/browser/moved_content.rs` tests the script that follows its rules.
 
-use site_gen::{Builder, Generated, Severity, Silent, generate};
+use site_gen::internal::{Builder, Generated, generate};
+use site_gen::{Severity, Silent};
 
 use crate::support::exercises::{build, options, project};
 

@@ -36,7 +36,7 @@ fn a_file_that_would_have_to_be_a_folder_is_reported_with_both_names() {
         ("content/old", "a file"),
         ("content/new.md", "---\naliases: [old/]\n---\n# New\n\n[l](LICENSE)\n"),
     ]);
-    let checked = site_gen::generate(&site.options(), &Silent).unwrap().report;
+    let checked = site_gen::internal::generate(&site.options(), &Silent).unwrap().report;
     let found: Vec<_> =
         checked.diagnostics.iter().filter(|diagnostic| diagnostic.rule == "same-url").collect();
     let files: Vec<_> = found.iter().map(|found| found.file.rsplit(['/', '\\']).next().unwrap()).collect();

@@ -67,7 +67,7 @@ fn urls_stay_relative_by_default_and_without_a_base_url() {
 #[test]
 fn a_warm_build_follows_a_change_of_style() {
     let project = guide(BASE);
-    let mut builder = site_gen::Builder::default();
+    let mut builder = site_gen::internal::Builder::default();
     builder.generate(&project.options(), &site_gen::Silent).unwrap();
     project.write("site.toml", format!("{BASE}url_style = \"trailing-slash\"\n"));
     let warm = builder.generate(&project.options(), &site_gen::Silent).unwrap();

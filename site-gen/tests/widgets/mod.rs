@@ -5,7 +5,7 @@ mod compilation;
 mod fence;
 mod packages;
 
-use site_gen::Generated;
+use site_gen::internal::Generated;
 
 fn text(site: &Generated, name: &str) -> String {
     String::from_utf8(site.output.files[name].to_vec()).unwrap()

@@ -2,7 +2,8 @@
 
 use std::fs;
 
-use site_gen::{BuildOptions, Builder, Severity, Silent};
+use site_gen::internal::Builder;
+use site_gen::{BuildOptions, Severity, Silent};
 
 use super::{assert_error, diagnostics, text};
 use crate::support::widgets::{NO_MODULES, WASM, WEB, block, build, options, project};

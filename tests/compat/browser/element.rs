@@ -37,7 +37,7 @@ fn exports() -> Project {
         demos: DemoMode::BuiltIn,
         ..BuildOptions::new(fixture_path("567dd30d/packs/site.toml"))
     };
-    site_gen::export_demos(&options, &[], None, &Silent).unwrap();
+    site_gen::internal::export_demos(&options, &[], None, &Silent).unwrap();
     root
 }
 

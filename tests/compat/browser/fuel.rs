@@ -4,7 +4,7 @@
 #[path = "../../../site-gen/tests/packs/module.rs"]
 mod module;
 
-use site_gen::serve::Mount;
+use site_gen::internal::{Mount};
 use site_gen::{BuildOptions, Silent};
 use whole_site_tests::{Project, served};
 
@@ -25,7 +25,7 @@ fn an_endless_loop_that_the_build_does_not_reach_stops_with_a_message() {
         ("site.toml", "emit_demos = \"used\"\n[packs.ring]\npath = \"ring.wasm\"\n"),
     ]);
     root.write("ring.wasm", pack.bytes());
-    let site = site_gen::generate(&BuildOptions::new(root.join("site.toml")), &Silent).unwrap();
+    let site = site_gen::internal::generate(&BuildOptions::new(root.join("site.toml")), &Silent).unwrap();
     assert!(!site.report.failed(false), "{:#?}", site.report);
 
     let server = served(&site.output, Mount::untouched("docs/v1"));

@@ -3,9 +3,8 @@
 use std::cell::RefCell;
 use std::fs;
 
-use site_gen::parse::{ParseOptions, parse};
-use site_gen::source::SourcePath;
-use site_gen::{BuildOptions, Builder, Silent, generate};
+use site_gen::internal::{Builder, ParseOptions, SourcePath, generate, parse};
+use site_gen::{BuildOptions, Silent};
 use whole_site_tests::links::{dead, pages};
 use whole_site_tests::repository;
 

@@ -1,7 +1,7 @@
 //! `site-gen new demo`: a crate with a client and a server for the author to turn into another protocol.
 
-use site_gen::demos::write_engine;
-use site_gen::{Error, displayed};
+use site_gen::Error;
+use site_gen::internal::{displayed, write_engine};
 
 use super::name::Name;
 use super::plan::Plan;

@@ -1,6 +1,7 @@
 //! `site-gen new exercise`: creates a small working exercise for the author to adapt.
 
-use site_gen::{Error, displayed};
+use site_gen::Error;
+use site_gen::internal::displayed;
 
 use super::name::Name;
 use super::plan::Plan;

@@ -4,7 +4,8 @@ use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use site_gen::{Error, displayed};
+use site_gen::Error;
+use site_gen::internal::displayed;
 use tempfile::NamedTempFile;
 
 /// A function that writes generated files into a folder.

@@ -4,7 +4,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use site_gen::{BuildOptions, Error, displayed, shell_word};
+use site_gen::internal::{displayed, shell_word};
+use site_gen::{BuildOptions, Error};
 use toml::Table;
 
 use super::name::Name;

@@ -1,7 +1,7 @@
 //! `site-gen new widget`: a starter crate that draws on a canvas.
 
-use site_gen::demos::WASM_BINDGEN;
-use site_gen::{Error, displayed};
+use site_gen::Error;
+use site_gen::internal::{WASM_BINDGEN, displayed};
 
 use super::name::Name;
 use super::plan::Plan;

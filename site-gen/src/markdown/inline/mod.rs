@@ -12,7 +12,6 @@
 //!
 //! If its syntax could be ordinary text, enable it with a field of [`SiteSettings`](super::SiteSettings), which the
 //! walker has in `inputs`, and a key in `site/config/mod.rs`.
-//! Don't add a row to `MARKS`: it lists MkDocs extensions, and its length is public API.
 
 pub(super) mod abbreviations;
 pub(super) mod attributes;
