@@ -33,18 +33,28 @@ fn every_text_file_may_have_a_bom_utf16_or_any_line_ending() {
 }
 
 #[test]
-fn another_encoding_is_named_with_the_position() {
-    let cases: [(&str, &[u8], &[&str]); 7] = [
-        ("mkdocs.yml", b"nav: []\r\nsite_name: Caf\xE9 docs\n", &["mkdocs.yml:2:15", "windows-1252"]),
-        ("site.toml", b"title = 'Caf\xE9 docs'\n", &["site.toml:1:13", "windows-1252"]),
-        ("docusaurus.config.js", b"// Caf\xE9 docs\n", &["docusaurus.config.js:1:7", "windows-1252"]),
+fn invalid_bytes_are_reported_with_their_position() {
+    let cases: [(&str, &[u8], &[&str]); 9] = [
+        ("content/a.md", b"\xEF\xBB\xBFa\nb\xE2\x82", &["a.md:2:2", "0xE2"]),
+        ("content/a.md", b"\xEF\xBB", &["a.md:1:1", "0xEF"]),
+        (
+            "mkdocs.yml",
+            b"nav: []\r\nsite_name: Caf\xE9 docs\n",
+            &["mkdocs.yml:2:15", "byte 0xE9 is not valid UTF-8"],
+        ),
+        ("site.toml", b"title = 'Caf\xE9 docs'\n", &["site.toml:1:13", "byte 0xE9 is not valid UTF-8"]),
+        (
+            "docusaurus.config.js",
+            b"// Caf\xE9 docs\n",
+            &["docusaurus.config.js:1:7", "byte 0xE9 is not valid UTF-8"],
+        ),
         (
             "content/a.md",
             b"# A\r\r\x82\xB1\x82\xF1\x82\xC9\x82\xBF\x82\xCD\x90\xA2\x8A\x45\n",
-            &["a.md:3:1", "Shift_JIS"],
+            &["a.md:3:1", "save the file as UTF-8"],
         ),
-        ("content/a.md", b"#\0 \0A\0\n\0", &["a.md:1:1", "UTF-16 without"]),
-        ("content/a.md", b"\xFF\xFE\0\0#\0\0\0", &["UTF-32"]),
+        ("content/a.md", b"#\0 \0A\0\n\0", &["a.md:1:1", "null character"]),
+        ("content/a.md", b"\xFF\xFE\0\0#\0\0\0", &["a.md:1:1", "null character"]),
         ("content/a.md", b"\xFF\xFEa\0\n\0\0\xD8b\0", &["a.md:2:1", "UTF-16LE"]),
     ];
     for (name, bytes, parts) in cases {
@@ -55,7 +65,7 @@ fn another_encoding_is_named_with_the_position() {
         ("a.txt", b"Caf\xE9 docs\n"),
     ]);
     assert!(
-        site.report.iter().any(|line| line.contains("a.txt:1:4") && line.contains("windows-1252")),
+        site.report.iter().any(|line| line.contains("a.txt:1:4") && line.contains("0xE9")),
         "{:?}",
         site.report
     );

@@ -7,9 +7,6 @@ use encoding_rs::{DecoderResult, Encoding};
 
 use crate::base::diagnostic::{Diagnostic, Place};
 
-/// The maximum number of bytes examined to guess an encoding.
-const SAMPLE_MAX: usize = 64 << 10;
-
 /// An error from reading or decoding a text file.
 #[derive(Debug)]
 pub(crate) enum ReadError {
@@ -52,32 +49,26 @@ pub(crate) fn read(file: &Path) -> Result<String, ReadError> {
 }
 
 /// Decodes UTF-8, or UTF-16 with a byte order mark. The result has no byte order mark, and its lines end with `\n`.
-pub(crate) fn decode(mut bytes: Vec<u8>) -> Result<String, ReadError> {
-    if let Some(name) = unsupported_unicode(&bytes) {
-        return Err(ReadError::after("", "", format!("this file looks like {name}, which is not supported")));
-    }
-    if let Some((encoding, length)) = Encoding::for_bom(&bytes) {
-        if encoding != encoding_rs::UTF_8 {
-            return decode_utf16(encoding, &bytes[length..]).map(with_line_feeds);
-        }
-        bytes.drain(..length);
-    }
-    // Use `encoding_rs`, because it validates non-ASCII text several times faster than the standard library.
-    match encoding_rs::UTF_8.decode_without_bom_handling_and_without_replacement(&bytes) {
-        Some(text) => Ok(with_line_feeds(text.into_owned())),
-        None => Err(not_utf8(&bytes)),
-    }
-}
+pub(crate) fn decode(bytes: Vec<u8>) -> Result<String, ReadError> {
+    // The decoder reads the byte order mark.
+    let mut decoder = encoding_rs::UTF_8.new_decoder();
+    let mut text = String::with_capacity(
+        decoder.max_utf8_buffer_length_without_replacement(bytes.len()).unwrap_or_default(),
+    );
+    let (result, end) = decoder.decode_to_string_without_replacement(&bytes, &mut text, true);
+    let encoding = decoder.encoding();
 
-/// Creates the error for bytes that are not valid UTF-8, including a guess at their actual encoding.
-fn not_utf8(bytes: &[u8]) -> ReadError {
-    let (valid, rest) = bytes.split_at(Encoding::utf8_valid_up_to(bytes));
-    let sample = &bytes[valid.len().saturating_sub(SAMPLE_MAX)..];
-    let mut detector = chardetng::EncodingDetector::new();
-    detector.feed(&sample[..sample.len().min(2 * SAMPLE_MAX)], false);
-    let likely = detector.guess(None, false).name();
-    let message = format!("byte 0x{:02X} is not valid UTF-8; this file looks like {likely}", rest[0]);
-    ReadError::after(&String::from_utf8_lossy(valid), &String::from_utf8_lossy(rest), message)
+    if let DecoderResult::Malformed(invalid, lookahead) = result {
+        let rest = &bytes[end - usize::from(lookahead) - usize::from(invalid)..];
+        let message = format!("byte 0x{:02X} is not valid {}", rest[0], encoding.name());
+        return Err(ReadError::after(&text, &encoding.decode_without_bom_handling(rest).0, message));
+    }
+    // UTF-32, and UTF-16 without its mark, can decode without an error. Their front matter would then be published.
+    if text.chars().take(2).any(|character| character == '\0') {
+        return Err(ReadError::after("", "", "this file starts with a null character".to_owned()));
+    }
+    text.shrink_to_fit();
+    Ok(with_line_feeds(text))
 }
 
 /// Edits the text of a file that [`decode`] accepts, preserving its encoding, byte order mark and line endings.
@@ -89,33 +80,6 @@ pub(crate) fn edit(bytes: &[u8], change: impl FnOnce(String) -> String) -> Vec<u
     }
     let to_bytes = if encoding == encoding_rs::UTF_16LE { u16::to_le_bytes } else { u16::to_be_bytes };
     text.encode_utf16().flat_map(to_bytes).collect()
-}
-
-fn decode_utf16(encoding: &'static Encoding, bytes: &[u8]) -> Result<String, ReadError> {
-    let mut decoder = encoding.new_decoder_without_bom_handling();
-    let mut text = String::with_capacity(
-        decoder.max_utf8_buffer_length_without_replacement(bytes.len()).unwrap_or_default(),
-    );
-    match decoder.decode_to_string_without_replacement(bytes, &mut text, true) {
-        (DecoderResult::InputEmpty, _) => Ok(text),
-        _ => Err(ReadError::after(
-            &text,
-            "\u{FFFD}",
-            format!("this character is not valid {}", encoding.name()),
-        )),
-    }
-}
-
-/// Detects unsupported encodings that could be mistaken for UTF-8 or UTF-16 and decoded as garbage.
-fn unsupported_unicode(bytes: &[u8]) -> Option<&'static str> {
-    if bytes.starts_with(b"\xFF\xFE\0\0") || bytes.starts_with(b"\0\0\xFE\xFF") {
-        return Some("UTF-32");
-    }
-    // In UTF-16, every other byte of ASCII text is zero.
-    let pairs = bytes.chunks_exact(2).take(256);
-    let with_zero = pairs.clone().filter(|pair| pair.contains(&0)).count();
-    (with_zero >= 3 && 2 * with_zero > pairs.count() && Encoding::for_bom(bytes).is_none())
-        .then_some("UTF-16 without a byte order mark")
 }
 
 fn with_line_feeds(text: String) -> String {
