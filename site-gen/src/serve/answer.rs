@@ -67,37 +67,14 @@ fn encode(name: &str) -> String {
 }
 
 /// Returns the `Content-Type` for a file name, based on its extension.
-pub(super) fn content_type(name: &str) -> &'static str {
-    match name.rsplit_once('.').map_or("", |(_, extension)| extension) {
-        "html" | "htm" => "text/html; charset=utf-8",
-        "css" => "text/css; charset=utf-8",
-        "js" | "mjs" => "text/javascript; charset=utf-8",
-        "json" | "map" => "application/json",
-        "wasm" => "application/wasm",
-        "txt" | "md" => "text/plain; charset=utf-8",
-        "xml" => "application/xml",
-        "webmanifest" => "application/manifest+json",
-        "svg" => "image/svg+xml",
-        "png" => "image/png",
-        "jpg" | "jpeg" => "image/jpeg",
-        "gif" => "image/gif",
-        "webp" => "image/webp",
-        "avif" => "image/avif",
-        "ico" => "image/x-icon",
-        "woff2" => "font/woff2",
-        "woff" => "font/woff",
-        "pdf" => "application/pdf",
-        "mp4" | "m4v" => "video/mp4",
-        "mov" => "video/quicktime",
-        "ogv" => "video/ogg",
-        "webm" => "video/webm",
-        "aac" => "audio/aac",
-        "flac" => "audio/flac",
-        "m4a" => "audio/mp4",
-        "mp3" => "audio/mpeg",
-        "oga" | "ogg" | "opus" => "audio/ogg",
-        "wav" => "audio/wav",
-        _ => "application/octet-stream",
+pub(super) fn content_type(name: &str) -> String {
+    let guess = mime_guess::from_path(name).first_or_octet_stream();
+    match guess.essence_str() {
+        // Some browsers download this type instead of showing it.
+        "text/markdown" => "text/plain; charset=utf-8".to_owned(),
+        // XML declares its own encoding.
+        text if text.starts_with("text/") && text != "text/xml" => format!("{text}; charset=utf-8"),
+        other => other.to_owned(),
     }
 }
 
@@ -107,6 +84,22 @@ mod tests {
 
     fn site(names: &[&str]) -> Output {
         Output { files: names.iter().map(|name| ((*name).to_owned(), (*name).to_owned().into())).collect() }
+    }
+
+    #[test]
+    fn the_content_type_follows_the_extension_in_any_case() {
+        for (name, expected) in [
+            ("a/index.html", "text/html; charset=utf-8"),
+            ("a.js", "text/javascript; charset=utf-8"),
+            ("a.mjs", "application/javascript"),
+            ("a.md", "text/plain; charset=utf-8"),
+            ("a.wasm", "application/wasm"),
+            ("PHOTO.JPG", "image/jpeg"),
+            ("a.vtt", "text/vtt; charset=utf-8"),
+            ("CNAME", "application/octet-stream"),
+        ] {
+            assert_eq!(content_type(name), expected, "{name}");
+        }
     }
 
     fn name_at(names: &[&str], path: &str) -> Option<String> {

@@ -446,8 +446,9 @@ fn with_script(page: &[u8], name: &str, version: &str, mount: &Mount) -> Vec<u8>
 fn file(status: StatusCode, name: &str, bytes: Vec<u8>) -> Response<Body> {
     // Other sites load the script that embeds a demo, which has none of this site's content.
     let readers = if name == "embed/embed.js" { "cross-origin" } else { "same-origin" };
+    let content_type = content_type(name);
     let headers = [
-        (header::CONTENT_TYPE, content_type(name)),
+        (header::CONTENT_TYPE, content_type.as_str()),
         (header::CACHE_CONTROL, "no-store"),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (HeaderName::from_static("cross-origin-resource-policy"), readers),
