@@ -9,13 +9,8 @@ pub(crate) struct Color(pub(crate) [u8; 3]);
 impl Color {
     /// Parses `#rrggbb` or `#rgb`.
     pub(crate) fn parse(text: &str) -> Option<Self> {
-        let digits =
-            text.trim().strip_prefix('#')?.chars().map(|digit| u8::try_from(digit.to_digit(16)?).ok());
-        match digits.collect::<Option<Vec<u8>>>()?[..] {
-            [red, green, blue] => Some(Self([red, green, blue].map(|digit| digit * 17))),
-            [r1, r0, g1, g0, b1, b0] => Some(Self([r1 * 16 + r0, g1 * 16 + g0, b1 * 16 + b0])),
-            _ => None,
-        }
+        let text = text.trim();
+        if text.starts_with('#') && matches!(text.len(), 4 | 7) { Self::parse_css(text) } else { None }
     }
 
     /// Parses any visible CSS color. Its opacity is dropped, and it is clipped to sRGB.

@@ -9,6 +9,7 @@ use ttf_parser::{Face, GlyphId, OutlineBuilder, Tag};
 
 use self::sheet::{HEIGHT, Ink, Rgb, Sheet, TOKENS, WIDTH};
 use super::theme::tokens::Tokens;
+use crate::base::web::color::Color;
 use crate::site::source::Theme;
 
 const LEFT: f32 = 84.0;
@@ -158,11 +159,13 @@ fn numbered(title: &str) -> (Option<&str>, &str) {
     }
 }
 
-/// Parses `#rrggbb`, or the first color of `light-dark(#rrggbb, #rrggbb)`.
+/// Parses a color, or the first color of `light-dark(…, …)`.
 fn light(value: &str) -> Option<Rgb> {
-    let hex = value.strip_prefix("light-dark(").unwrap_or(value).strip_prefix('#')?;
-    let part = |at: usize| u8::from_str_radix(hex.get(at..at + 2)?, 16).ok();
-    Some([part(0)?, part(2)?, part(4)?])
+    let color = match value.strip_prefix("light-dark(") {
+        Some(arguments) => arguments.split_once(',')?.0,
+        None => value,
+    };
+    Some(Color::parse_css(color.trim())?.0)
 }
 
 fn rectangle(x: f32, y: f32, width: f32, height: f32) -> Option<Path> {
