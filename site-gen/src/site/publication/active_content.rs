@@ -8,6 +8,7 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 
 use crate::Diagnostic;
 use crate::base::files::images::has_image_extension;
+use crate::markdown::unescaped;
 use crate::site::source::SourceTree;
 
 /// The extensions of files that browsers open as documents, running their scripts.
@@ -62,10 +63,11 @@ fn is_xml(bytes: &[u8]) -> bool {
 /// assumed to contain one.
 fn runs_script(bytes: &[u8]) -> bool {
     let Ok(text) = std::str::from_utf8(bytes) else { return true };
-    let written = without_inert_drawings(text).to_lowercase();
-    let text = decode_references(&written);
+    let text = without_inert_drawings(text);
+    // A character reference can spell a value, but never markup.
+    let (written, text) = (text.to_lowercase(), unescaped(&text).to_lowercase());
     // Custom entities, default attributes, XSLT and unusual encodings can all hide a script, so treat them as scripts.
-    if ["<!entity", "<!attlist", "<?xml-stylesheet", "\0"].iter().any(|marker| text.contains(marker))
+    if ["<!entity", "<!attlist", "<?xml-stylesheet", "\0"].iter().any(|marker| written.contains(marker))
         || has_odd_encoding(&text)
     {
         return true;
@@ -76,7 +78,7 @@ fn runs_script(bytes: &[u8]) -> bool {
     let squeezed =
         fonts.iter().fold(squeezed, |text, font| text.replace(&format!("data:application/{font}"), " "));
     let schemes = ["javascript:", "vbscript:", "data:text/html", "data:image/svg", "data:application"];
-    schemes.iter().any(|scheme| squeezed.contains(scheme)) || has_element(&text) || has_handler(&written)
+    schemes.iter().any(|scheme| squeezed.contains(scheme)) || has_element(&written) || has_handler(&written)
 }
 
 /// Removes the start of each `data:` URL that holds an SVG image without a script, such as the logo in a badge.
@@ -130,35 +132,6 @@ fn has_odd_encoding(text: &str) -> bool {
     })
 }
 
-/// Decodes character references such as `&#106;`, `&#x6a` and `&colon;`.
-fn decode_references(text: &str) -> String {
-    let mut read = String::with_capacity(text.len());
-    let mut parts = text.split('&');
-    read.push_str(parts.next().unwrap_or_default());
-    for part in parts {
-        let named = [("colon;", ':'), ("tab;", ' '), ("newline;", ' ')].into_iter();
-        let mut named = named.filter_map(|(name, letter)| Some((letter, part.strip_prefix(name)?)));
-        let number = || {
-            let digits = part.strip_prefix('#')?;
-            let (digits, radix) = digits.strip_prefix('x').map_or((digits, 10), |digits| (digits, 16));
-            let end = digits.find(|c: char| !c.is_digit(radix)).unwrap_or(digits.len());
-            let letter = char::from_u32(u32::from_str_radix(&digits[..end], radix).ok()?)?;
-            Some((letter, digits[end..].trim_start_matches(';')))
-        };
-        match named.next().or_else(number) {
-            Some((letter, rest)) => {
-                read.extend(letter.to_lowercase());
-                read.push_str(rest);
-            }
-            None => {
-                read.push('&');
-                read.push_str(part);
-            }
-        }
-    }
-    read
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -208,6 +181,8 @@ mod tests {
             "<textarea><a b='</textarea><img c='>' onerror=x>",
             "<a href='java&#10;script:x'>",
             "<a href='&#x6A;avascript&colon;x'>",
+            "<a href='&#X4A;ava&Tab;scr&NewLine;&#105pt:x'>",
+            "<a href='data:text&sol;html,x'>",
             "<set attributeName=href to=javascript:x>",
             "<!DOCTYPE svg [<!ENTITY x 'y'>]><svg>&x;</svg>",
             "<?xml version='1.0' encoding='UTF-7'?><svg/>",
@@ -225,6 +200,7 @@ mod tests {
             "<?xml version=\"1.0\" encoding=\"UTF-8\"?><svg><text>Based on = it&#160;&amp; more</text></svg>",
             "<svg><foreignObject><div style='color:red'>one</div></foreignObject><image href='data:image/png;base64,x'/></svg>",
             "<pre class='code'>int OneofIndex = 7</pre>",
+            "<svg content='&lt;object label=&quot;a&quot;/&gt;'><text>&lt;script&gt;</text></svg>",
             "google-site-verification: google0123.html",
             "<!doctype html><meta charset=\"utf-8\"><title>Not found</title><p><a href=\"/\">Home</a> on a <button>b</button>",
         ] {
