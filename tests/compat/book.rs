@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use site_gen::internal::{Generated};
+use site_gen::internal::Generated;
 use site_gen::{BuildOptions, Silent};
 use whole_site_tests::repository;
 

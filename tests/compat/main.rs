@@ -22,7 +22,7 @@ mod tutorial;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use site_gen::internal::{Generated};
+use site_gen::internal::Generated;
 use site_gen::{BuildOptions, DemoMode, Silent};
 
 /// The releases that have links in `fixtures/`, oldest first.

@@ -16,7 +16,7 @@ fn released_pack() -> PathBuf {
 fn the_pack_builds_into_a_site_and_is_published() {
     // The site uses no built-in demo, so nothing is compiled.
     let options = BuildOptions { demos: DemoMode::BuiltIn, ..options(&fixture_path("567dd30d/packs")) };
-    let site = site_gen::generate(&options, &Silent).unwrap();
+    let site = site_gen::internal::generate(&options, &Silent).unwrap();
     assert_eq!(site.report.diagnostics, []);
 
     for page in ["tutorial/index.html", "embed/two-phase-commit/index.html"] {

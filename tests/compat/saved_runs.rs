@@ -71,8 +71,7 @@ fn a_stated_time_that_only_demos_exceed_is_a_note() {
         let found = generate(root.path()).report.diagnostics;
         found.iter().filter(|it| it.rule == "promised-time").map(|it| it.severity).collect::<Vec<_>>()
     };
-    // At the former rates, the questions of two demos take the stated minute.
-    let demo = "```demo\nid = \"raft-log\"\nscenario = \"figure-8\"\n```\n".repeat(2);
-    assert_eq!(severities(&demo), [Severity::Note]);
+    let demo = "```demo\nid = \"raft-log\"\nscenario = \"figure-8\"\n```\n";
+    assert_eq!(severities(demo), [Severity::Note]);
     assert_eq!(severities(&format!("{demo}\n{}", "word ".repeat(900))), [Severity::Warning]);
 }

@@ -13,7 +13,8 @@ fn overridden_templates_get_every_documented_variable() {
         // Only a site with working demos has standalone pages. This one has a pack, so nothing is compiled.
         let demos = if theme == "demos" { DemoMode::BuiltIn } else { DemoMode::None };
         let site =
-            site_gen::internal::generate(&BuildOptions { demos, ..options(&fixture_path(name)) }, &Silent).unwrap();
+            site_gen::internal::generate(&BuildOptions { demos, ..options(&fixture_path(name)) }, &Silent)
+                .unwrap();
         assert!(!site.report.failed(true), "{:#?}", site.report);
         let mut page = "";
         for line in fixture(&format!("{name}.txt")).lines() {

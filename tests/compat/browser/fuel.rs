@@ -4,7 +4,7 @@
 #[path = "../../../site-gen/tests/packs/module.rs"]
 mod module;
 
-use site_gen::internal::{Mount};
+use site_gen::internal::Mount;
 use site_gen::{BuildOptions, Silent};
 use whole_site_tests::{Project, served};
 

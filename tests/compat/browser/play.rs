@@ -1,6 +1,6 @@
 //! The pack of 0.10.0 responds to a reader, through the current loader and under the current security policy.
 
-use site_gen::serve::{Mount, Server};
+use site_gen::internal::{Mount, Server};
 use site_gen::{BuildOptions, DemoMode, Silent};
 use whole_site_tests::browser::Browser;
 use whole_site_tests::served;
@@ -12,9 +12,11 @@ const POSITION: &str = "Number(document.querySelector('figure[data-demo]').datas
 /// Serves the site with the pack. It uses no built-in demo, so nothing is compiled.
 fn serve() -> Server {
     let config = fixture_path("567dd30d/packs/site.toml");
-    let site =
-        site_gen::generate(&BuildOptions { demos: DemoMode::BuiltIn, ..BuildOptions::new(config) }, &Silent)
-            .unwrap();
+    let site = site_gen::internal::generate(
+        &BuildOptions { demos: DemoMode::BuiltIn, ..BuildOptions::new(config) },
+        &Silent,
+    )
+    .unwrap();
     assert!(!site.report.failed(true), "{:#?}", site.report);
     served(&site.output, Mount::untouched("docs/v1"))
 }

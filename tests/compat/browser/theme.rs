@@ -1,6 +1,6 @@
 //! A theme's copy of a style sheet from 0.10.0 selects the player's attributes, so the player must keep them.
 
-use site_gen::serve::Mount;
+use site_gen::internal::Mount;
 use site_gen::{BuildOptions, DemoMode, Silent};
 use whole_site_tests::{Project, copy_folder, repository, served};
 
@@ -25,7 +25,7 @@ fn a_copy_of_the_released_layout_fits_the_current_player_in_the_window() {
     );
 
     let options = BuildOptions { demos: DemoMode::BuiltIn, ..BuildOptions::new(root.join("site.toml")) };
-    let site = site_gen::generate(&options, &Silent).unwrap();
+    let site = site_gen::internal::generate(&options, &Silent).unwrap();
     assert!(!site.report.failed(true), "{:#?}", site.report);
 
     let server = served(&site.output, Mount::untouched("docs/v1"));
