@@ -23,7 +23,7 @@ pub use crate::pipeline::template_copy::{copy_template, template_names};
 pub use crate::pipeline::{Build, Builder, CacheMisses, Generated, Outcome, generate};
 pub use crate::render::CONTENT_SECURITY_POLICY;
 pub use crate::render::search::INDEX as SEARCH_INDEX;
-pub use crate::serve::{Mount, Problem, ServeOptions, Server, run_with as serve};
+pub use crate::serve::{Mount, Problem, ServeOptions, Server, serve};
 pub use crate::site::config::Config;
 pub use crate::site::publication::inventory::{FileEntry, FileStatus};
 pub use crate::site::source::{SourceTree, Theme};

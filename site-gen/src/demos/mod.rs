@@ -31,18 +31,17 @@ use std::process::Command;
 
 use demos::demos::{FAMILIES, Family};
 
-pub use self::assets::{Bundle, Module};
+pub use self::assets::Bundle;
+pub(crate) use self::assets::Module;
 pub use self::bindings::compile_anew;
 use self::compile::{Compiled, finished};
 use self::jobs::Jobs;
 use self::module_cache::Modules;
 use self::profile::Profile;
 pub(crate) use self::published::LiveDemos;
-#[doc(hidden)]
 pub use self::sources::write_engine;
 use self::workspace::Sources;
 pub(crate) use self::workspace::checkout;
-pub use self::workspace::workspace;
 use crate::base::web::asset_manifest::{DEMO_LOADER, EDITOR_SCRIPT, PAGE_SCRIPT};
 use crate::site::source::minified_built_in;
 use crate::{BuildOptions, DemoMode, Error, Progress};

@@ -16,7 +16,7 @@ use crate::base::caching::hash::Key;
 ///
 /// # Errors
 /// Returns an error if the sources cannot be written.
-pub fn workspace(root: &Path) -> Result<PathBuf, Error> {
+pub(crate) fn workspace(root: &Path) -> Result<PathBuf, Error> {
     if let Some(checkout) = checkout(root) {
         return Ok(checkout);
     }

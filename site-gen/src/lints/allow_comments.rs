@@ -12,7 +12,9 @@ use crate::site::links::allow_comments::{MARK, allow_comment_lines, is_allowed};
 
 /// Returns the pages that may contain an allow comment, which are the only pages that [`unsilenced`] needs.
 #[must_use]
-pub fn pages_with_allow_comments(pages: &BTreeMap<SourcePath, Arc<str>>) -> BTreeMap<SourcePath, String> {
+pub(crate) fn pages_with_allow_comments(
+    pages: &BTreeMap<SourcePath, Arc<str>>,
+) -> BTreeMap<SourcePath, String> {
     // Every rebuild searches all of the site's text, and `memmem` is faster than `str::contains`.
     let mark = memchr::memmem::Finder::new(MARK);
     let pages = pages.iter().filter(|(_, text)| mark.find(text.as_bytes()).is_some());
@@ -22,7 +24,10 @@ pub fn pages_with_allow_comments(pages: &BTreeMap<SourcePath, Arc<str>>) -> BTre
 /// Removes the diagnostics that are silenced by an allow comment in `pages`. The diagnostics' file names must be
 /// relative to the content folder.
 #[must_use]
-pub fn unsilenced(diagnostics: Vec<Diagnostic>, pages: &BTreeMap<SourcePath, String>) -> Vec<Diagnostic> {
+pub(crate) fn unsilenced(
+    diagnostics: Vec<Diagnostic>,
+    pages: &BTreeMap<SourcePath, String>,
+) -> Vec<Diagnostic> {
     // A cache of the lines that contain allow comments, keyed by file name and then by line number.
     let mut comments: HashMap<String, HashMap<usize, &str>> = HashMap::default();
     let mut is_silenced = |diagnostic: &Diagnostic| {

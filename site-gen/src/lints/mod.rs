@@ -35,9 +35,9 @@ mod unlisted_module;
 pub(crate) mod unused_not_found;
 mod wiki_links;
 
-pub use allow_comments::{pages_with_allow_comments, unsilenced};
-pub use policy::with_levels;
-pub use promised_time::{ModuleTime, check_reading_times};
+pub(crate) use allow_comments::{pages_with_allow_comments, unsilenced};
+pub use promised_time::ModuleTime;
+pub(crate) use promised_time::check_reading_times;
 
 use crate::Diagnostic;
 use crate::base::caching::hash::Parts;
@@ -49,7 +49,7 @@ use crate::site::cache::Cache;
 /// Runs the lint rules that need only the assembled site. `promised-time` is checked separately by
 /// [`check_reading_times`], which also measures the modules.
 #[must_use]
-pub fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
+pub(crate) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
     let rules = [
         dead_link::check,
         dead_anchor::check,

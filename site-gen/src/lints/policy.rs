@@ -196,7 +196,7 @@ fn downgrade_unlinked<'a>(problems: impl Iterator<Item = &'a mut Diagnostic>, si
 /// For rules that are not in `levels`, the result depends on `wants_advice`. If it is true, notes with a position
 /// become warnings, except for minor notes and the rules in `UPGRADE_NOTES`. If it is false, style advice is dropped.
 #[must_use]
-pub fn with_levels(
+fn with_levels(
     diagnostics: Vec<Diagnostic>,
     levels: &BTreeMap<String, Level>,
     wants_advice: bool,

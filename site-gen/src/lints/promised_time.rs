@@ -41,7 +41,7 @@ impl fmt::Display for ModuleTime {
 /// Measures all modules that state a time, and reports the inaccurate times. File names are relative to the content
 /// folder.
 #[must_use]
-pub fn check_reading_times(site: &Site, cache: &Cache) -> (Vec<ModuleTime>, Vec<Diagnostic>) {
+pub(crate) fn check_reading_times(site: &Site, cache: &Cache) -> (Vec<ModuleTime>, Vec<Diagnostic>) {
     let pages = site.pages.iter().filter(|page| !page.is_borrowed);
     let pages = pages.filter_map(|page| Some((page, page.document.as_deref()?)));
     let measured = parallel::map(pages, |(page, document)| {

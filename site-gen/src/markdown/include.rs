@@ -14,7 +14,7 @@ use crate::base::files::path::SourcePath;
 
 /// The contents of a page's included files, keyed by file name as written. The key of a nested include is prefixed with
 /// the including file's name and a line break.
-pub type Included = BTreeMap<String, String>;
+pub(crate) type Included = BTreeMap<String, String>;
 
 /// The maximum length of an imported file's name, in bytes. The limit bounds the cost of copying the name each time the
 /// import is used.

@@ -37,21 +37,16 @@ pub struct ParseOptions {
 /// Parses one page. Never fails: errors are recorded in the document's problems.
 #[must_use]
 pub fn parse(path: &SourcePath, text: &str, options: ParseOptions) -> Document {
-    parse_with(path, &text.into(), options, &Included::new())
+    parse_for_site(
+        path,
+        &text.into(),
+        options,
+        &PageInputs::with_files(&Included::new()),
+        Catalog::built_in(),
+    )
 }
 
-/// Like [`parse`], but with the files that the page includes.
-#[must_use]
-pub fn parse_with(
-    path: &SourcePath,
-    text: &Arc<str>,
-    options: ParseOptions,
-    included: &Included,
-) -> Document {
-    parse_for_site(path, text, options, &PageInputs::with_files(included), Catalog::built_in())
-}
-
-/// Like [`parse_with`], but uses the site's settings and its catalog of demos.
+/// Like [`parse`], but uses the site's settings and its catalog of demos.
 pub(crate) fn parse_for_site(
     path: &SourcePath,
     text: &Arc<str>,

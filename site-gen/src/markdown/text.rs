@@ -15,7 +15,7 @@ pub(super) fn title_of_file(path: &SourcePath) -> String {
 
 /// Converts a file or folder name to a title.
 #[must_use]
-pub fn title_of_name(name: &str) -> String {
+pub(crate) fn title_of_name(name: &str) -> String {
     if let Some((number, rest)) = name.strip_prefix("module-").and_then(|rest| rest.split_once('-'))
         && number.starts_with(|first: char| first.is_ascii_digit())
     {

@@ -26,7 +26,6 @@ pub struct FileList {
     pub progress_key: String,
     /// The `[withhold]` patterns for the files of nested sites that are skipped because this site has no `site.toml`.
     /// `init` writes them into the one that it creates.
-    #[doc(hidden)]
     pub inferred_withhold: Vec<String>,
 }
 

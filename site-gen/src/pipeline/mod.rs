@@ -115,7 +115,6 @@ impl<'a> Build<'a> {
     ///
     /// # Errors
     /// Returns an error if a problem in the environment, such as an unreadable file, prevents the build.
-    #[doc(hidden)]
     pub fn generate(&self, progress: &dyn Progress) -> Result<Generated, Error> {
         let found = self.discover()?;
         let (generated, _) =

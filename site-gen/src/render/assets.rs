@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::Output;
 use crate::base::caching::hash::Parts;
-pub use crate::base::caching::hash::hashed_name;
+pub(crate) use crate::base::caching::hash::hashed_name;
 use crate::base::caching::memo::Memo;
 use crate::base::web::asset_manifest::{DEMO_SHEET, HEAD_SCRIPT, is_only_joined};
 use crate::base::web::{css_fallback, minify};
@@ -13,14 +13,14 @@ use crate::site::relative_url;
 use crate::site::source::minified_built_in;
 
 /// A map from logical names (paths in `static/`) to URLs relative to the site root.
-pub type AssetUrls = BTreeMap<String, String>;
+pub(crate) type AssetUrls = BTreeMap<String, String>;
 
 /// The maximum total size of static files that are cached between builds. A site may keep large media among them.
 const CACHED_BYTES_MAX: usize = 2 << 20;
 
 /// Adds static files to the output. Comments are stripped from style sheets and built-in scripts, and URLs in style
 /// sheets are rewritten to the hashed names.
-pub fn add(statics: &BTreeMap<String, Vec<u8>>, output: &mut Output) -> AssetUrls {
+pub(crate) fn add(statics: &BTreeMap<String, Vec<u8>>, output: &mut Output) -> AssetUrls {
     static PROCESSED: Memo<(AssetUrls, Output)> = Memo::new();
 
     let result = if statics.values().map(Vec::len).sum::<usize>() <= CACHED_BYTES_MAX {

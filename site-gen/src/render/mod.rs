@@ -12,11 +12,11 @@
 // 8. `machine_readable`: Which files are for programs instead of readers?
 // 9. `html`: How are text and URLs written in HTML?
 
-pub mod assets;
+pub(crate) mod assets;
 mod body;
 mod card;
-pub mod diagram;
-pub mod highlight;
+pub(crate) mod diagram;
+pub(crate) mod highlight;
 mod html;
 pub(crate) mod interactive;
 pub(crate) mod machine_readable;
@@ -35,7 +35,8 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 
 use bytes::Bytes;
 
-pub use page::{CONTENT_SECURITY_POLICY, TRUSTING_POLICY, has_demo};
+pub use page::CONTENT_SECURITY_POLICY;
+pub(crate) use page::has_demo;
 
 use crate::base::caching::hash::{Key, Parts};
 use crate::base::catalog::Demo;
@@ -396,7 +397,7 @@ fn surroundings(
 
 /// The problems found while rendering.
 #[derive(Debug, Clone, Default)]
-pub struct RenderErrors {
+pub(crate) struct RenderErrors {
     /// Problems in pages. File names are relative to the content folder.
     pub content: Vec<Diagnostic>,
     /// Problems in templates.
@@ -436,7 +437,7 @@ fn cards(job: Job<'_>, pages: &[Page]) -> Vec<Option<(String, Bytes)>> {
 
 /// Returns a `diagram` diagnostic for each diagram that can't be drawn and is shown as source code instead.
 #[must_use]
-pub fn check_diagrams(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
+pub(crate) fn check_diagrams(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
     let documents = site.pages.iter().filter_map(|page| page.document.as_deref());
     parallel::map(documents, |document| body::check_diagrams(document, cache, &site.settings.syntaxes))
         .concat()
@@ -444,7 +445,7 @@ pub fn check_diagrams(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
 
 /// Returns a `style-token` error for each design token that a code fence names but the style sheet doesn't define.
 #[must_use]
-pub fn unknown_tokens(site: &Site, theme: &Theme) -> Vec<Diagnostic> {
+pub(crate) fn unknown_tokens(site: &Site, theme: &Theme) -> Vec<Diagnostic> {
     let tokens = LazyCell::new(|| tokens_of(theme, PageLayout::default()));
     let documents = site.pages.iter().filter_map(|page| page.document.as_deref());
     let fences = documents.flat_map(|document| document.fences.iter().map(move |fence| (document, fence)));

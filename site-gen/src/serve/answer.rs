@@ -9,7 +9,7 @@ use crate::base::output::version_control_path;
 
 /// The response to a request path.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Answer<'a> {
+pub(crate) enum Answer<'a> {
     /// A file of the output.
     File {
         /// The file's name in the output.
@@ -26,7 +26,7 @@ pub enum Answer<'a> {
 
 /// Resolves a percent-encoded request path, relative to the site root, to a file, a redirect or a missing page.
 #[must_use]
-pub fn answer<'a>(output: &'a Output, path: &str) -> Answer<'a> {
+pub(crate) fn answer<'a>(output: &'a Output, path: &str) -> Answer<'a> {
     let Some(name) = clean(path).filter(|name| version_control_path(name).is_none()) else {
         return Answer::Missing;
     };

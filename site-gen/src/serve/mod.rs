@@ -44,8 +44,8 @@ mod sources;
 mod tests;
 mod watch;
 
-pub use answer::{Answer, answer};
-pub use changes::Changes;
+pub(crate) use answer::{Answer, answer};
+pub(crate) use changes::Changes;
 pub use http::{Mount, Problem, Server};
 use watch::Batch;
 
@@ -80,52 +80,15 @@ pub struct ServeOptions {
     /// Whether to check the sources periodically instead of relying on events from the file system.
     pub polls: bool,
     /// Rewrites the commands that the error overlay suggests.
-    #[doc(hidden)]
     pub adapt_hints: Option<fn(&str) -> String>,
 }
 
-/// Builds, serves and watches the site until interrupted. If no port is given, the first free port from 8000 upward is
-/// used. Port 0 means any free port.
+/// Builds, serves and watches the site until interrupted.
 ///
 /// # Errors
 /// If the given port is in use or the environment is broken. Content errors don't stop the server: they are shown in
 /// the terminal and on open pages until they are fixed. If the demos can't be compiled, it serves static previews.
-pub fn run(
-    options: &BuildOptions,
-    port: Option<u16>,
-    open_browser: bool,
-    progress: &dyn Progress,
-) -> Result<(), Error> {
-    run_with_date(options, None, port, open_browser, progress)
-}
-
-/// Like [`run`], but also takes the date that determines which pages are scheduled or expired.
-///
-/// # Errors
-/// If the given port is in use or the environment is broken.
-pub fn run_with_date(
-    options: &BuildOptions,
-    date: Option<BuildDate>,
-    port: Option<u16>,
-    open_browser: bool,
-    progress: &dyn Progress,
-) -> Result<(), Error> {
-    run_with(
-        options,
-        &ServeOptions { date, port, opens_browser: open_browser, ..ServeOptions::default() },
-        progress,
-    )
-}
-
-/// Like [`run`], with all of the server's settings.
-///
-/// # Errors
-/// If the server cannot listen on the given host and port, or the environment is broken.
-pub fn run_with(
-    options: &BuildOptions,
-    settings: &ServeOptions,
-    progress: &dyn Progress,
-) -> Result<(), Error> {
+pub fn serve(options: &BuildOptions, settings: &ServeOptions, progress: &dyn Progress) -> Result<(), Error> {
     let ServeOptions { date, host, port, opens_browser, polls, adapt_hints } = settings.clone();
     let (sender, events) = mpsc::channel();
     let mut watcher = match polls {

@@ -35,15 +35,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use unicode_normalization::UnicodeNormalization as _;
 
-pub use languages::LanguageRoots;
+pub(crate) use languages::LanguageRoots;
 pub(crate) use links::missing_targets::{COMMON_CAUSE_MIN, MissingTargets, TOLERATED_LINKS, published_at};
-pub use links::{Anchor, AnchorState, Target, relative_url};
+pub(crate) use links::{Anchor, AnchorState, Target, relative_url};
 pub(crate) use links::{FilesByName, MISSION_PREFIX, SHARE_PREFIX, letters, mission_targets};
 pub use navigation::order::module_number;
 pub(crate) use navigation::order::numbered;
-pub use navigation::{Contents, NavEntry};
-pub use pages::page::{Folder, Page, PageIndex, PageKind};
-pub use pages::time::Time;
+pub(crate) use navigation::{Contents, NavEntry};
+pub(crate) use pages::page::{Folder, PageIndex};
+pub use pages::page::{Page, PageKind};
+pub(crate) use pages::time::Time;
 pub(crate) use pages::titles::plain_title;
 pub(crate) use publication::non_pages::{is_non_documentation, remove_non_documentation, remove_partials};
 pub(crate) use publication::private_files::{HiddenText, hidden_texts};

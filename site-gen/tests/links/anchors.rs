@@ -5,7 +5,6 @@ use crate::support::generated::{only, place};
 use crate::support::migrated::{HUGO, MKDOCS, VITEPRESS};
 use crate::support::minimal_theme::{MKDOCS_PAGE, VITEPRESS_PAGE, check, check_in, page, project, rules};
 use crate::support::samples::sandbox;
-use crate::support::site_in_memory::{assert_contains, home_article, plain_page};
 
 #[test]
 fn headings_keep_the_ids_of_their_generator() {

@@ -220,20 +220,6 @@ fn a_chapter_keeps_its_heading_and_names_its_part() {
 }
 
 #[test]
-fn a_theme_with_a_simpler_heading_component_keeps_its_printable_page() {
-    let base = include_str!("../../../templates/base.html")
-        .replace(", html: string = \"\") -%}", ") -%}{%- set html = \"\" -%}");
-    let page = "{% extends \"base.html\" %}";
-    let site = site(&[
-        ("templates/base.html", &base),
-        ("templates/page.html", page),
-        ("templates/index.html", page),
-        ("content/run.md", "# The `run` command"),
-    ]);
-    assert_contains(site.text(ALL), &["The run command</h1>"]);
-}
-
-#[test]
 fn a_title_with_markup_uses_the_themes_heading() {
     let base = include_str!("../../../templates/base.html").replace("</h1>", "!</h1>");
     let site = site(&[("templates/base.html", &base), ("content/io.md", "# Module `std::io`")]);

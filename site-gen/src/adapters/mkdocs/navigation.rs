@@ -1,10 +1,7 @@
 //! Reads the `nav` setting of MkDocs, a list whose items are paths, labeled paths, or labeled sublists.
 
-use std::path::Path;
-
 use serde_json::Value;
 
-use crate::adapters::shared::settings;
 use crate::base::files::path::{SourcePath, normal};
 use crate::base::formats::values;
 use crate::site::{Contents, plain_title};
@@ -81,18 +78,17 @@ fn add(contents: &mut Contents, value: &Value, label: Option<&str>, indent: usiz
     }
 }
 
-impl Contents {
-    /// Reads the `nav` setting from the text of a `mkdocs.yml`. The result is empty if the text is not valid YAML.
-    #[must_use]
-    pub fn of_mkdocs(text: &str) -> Self {
-        let config = Value::Object(settings::parse(Path::new("mkdocs.yml"), text).unwrap_or_default());
-        read(&config["nav"], &config, Style::default())
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use std::path::Path;
+
     use super::*;
+    use crate::adapters::shared::settings;
+
+    fn navigation(text: &str) -> Contents {
+        let config = Value::Object(settings::parse(Path::new("mkdocs.yml"), text).unwrap());
+        read(&config["nav"], &config, Style::default())
+    }
 
     #[test]
     fn the_navigation_is_read_next_to_python_tags() {
@@ -107,7 +103,7 @@ mod tests {
         ] {
             expected.add(path.to_owned(), label.map(str::to_owned), indent);
         }
-        assert_eq!(Contents::of_mkdocs(text), expected);
-        assert_eq!(Contents::of_mkdocs("site_name: x\n"), Contents::whole());
+        assert_eq!(navigation(text), expected);
+        assert_eq!(navigation("site_name: x\n"), Contents::whole());
     }
 }

@@ -4,7 +4,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::LazyLock;
 
 /// A cache key, which is a hash of all inputs that determine a cached result.
-pub type Key = [u8; 32];
+pub(crate) type Key = [u8; 32];
 
 /// Hashes a sequence of strings. The boundaries between the strings affect the hash.
 pub(crate) fn key(parts: &[&str]) -> Key {

@@ -106,7 +106,6 @@ pub fn format_human<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, c
 }
 
 /// Like [`format_human`], but adds a line for each warning and error that is not shown in full.
-#[doc(hidden)]
 #[must_use]
 pub fn with_every_place(diagnostics: &[Diagnostic], color: bool) -> Vec<String> {
     report(diagnostics.to_vec(), color, Remainder::Listed)

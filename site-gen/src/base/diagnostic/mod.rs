@@ -21,8 +21,10 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 
 pub use self::format::{format_human, with_every_place};
-pub use self::place::{Lines, Place};
-pub use self::suggestions::{alternatives, nearest};
+pub(crate) use self::place::Lines;
+pub use self::place::Place;
+pub(crate) use self::suggestions::alternatives;
+pub use self::suggestions::nearest;
 use rules::RuleId;
 
 /// The severity of a diagnostic. An error fails the build, and a warning fails it only with `--strict`.
@@ -79,7 +81,7 @@ pub(crate) struct SharedHint {
 }
 
 /// The name of a diagnostic rule, which is one of [`RULES`](rules::RULES).
-pub type Rule = &'static str;
+pub(crate) type Rule = &'static str;
 
 fn known_rule<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Rule, D::Error> {
     let name = <&str>::deserialize(deserializer)?;

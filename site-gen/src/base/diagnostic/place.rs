@@ -47,7 +47,7 @@ const SNIPPET_BYTES_BEFORE: usize = 120;
 
 /// An index of the lines in a text, built once for any number of lookups.
 #[derive(Debug, Clone, Default)]
-pub struct Lines {
+pub(crate) struct Lines {
     /// The byte offset at which each line starts.
     starts: Box<[usize]>,
     /// The number of characters that begin before each byte offset that is a multiple of [`STEP`].
@@ -60,7 +60,7 @@ const STEP: usize = 512;
 impl Lines {
     /// Builds the line index for `text`.
     #[must_use]
-    pub fn of(text: &str) -> Self {
+    pub(crate) fn of(text: &str) -> Self {
         let newlines = memchr::memchr_iter(b'\n', text.as_bytes());
         let mut count = 0;
         let counts = text.as_bytes().chunks(STEP).map(|chunk| {
@@ -74,7 +74,7 @@ impl Lines {
 
     /// Locates a byte range like [`Place::of`]. `text` must be the text that this index was built from.
     #[must_use]
-    pub fn place(&self, text: &str, range: Range<usize>) -> Place {
+    pub(crate) fn place(&self, text: &str, range: Range<usize>) -> Place {
         let start = text.floor_char_boundary(range.start);
         let line = self.starts.partition_point(|line| *line <= start);
         let line_start = self.starts[line - 1];

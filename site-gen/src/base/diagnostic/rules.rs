@@ -11,7 +11,7 @@ macro_rules! rules {
         }
 
         /// The name of every rule, as used in `site.toml` and in reports.
-        pub const RULES: &[&str] = &[$($name,)*];
+        pub(crate) const RULES: &[&str] = &[$($name,)*];
 
         impl RuleId {
             /// Returns the rule with this name, or `None` if there is no such rule.

@@ -69,7 +69,7 @@ impl Letters {
 
 /// Formats a list of names for a message, as in `` `a`, `b` or `c` ``.
 #[must_use]
-pub fn alternatives<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+pub(crate) fn alternatives<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let names: Vec<&str> = names.into_iter().collect();
     let mut text = String::new();
     for (index, name) in names.iter().enumerate() {

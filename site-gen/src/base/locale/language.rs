@@ -65,7 +65,7 @@ const RTL: [&str; 12] = ["ar", "arc", "ckb", "dv", "fa", "he", "iw", "ps", "sd",
 /// Returns a language's native name, followed by its region if the tag has one. Returns the tag itself for an unknown
 /// language.
 #[must_use]
-pub fn name(tag: &str) -> String {
+pub(crate) fn name(tag: &str) -> String {
     let (first, rest) = tag.split_once(['-', '_']).unwrap_or((tag, ""));
     match KNOWN.iter().find(|(known, _)| known.eq_ignore_ascii_case(first)) {
         Some((_, name)) if rest.is_empty() => (*name).to_owned(),
@@ -76,7 +76,7 @@ pub fn name(tag: &str) -> String {
 
 /// Whether a word is a known language tag, optionally with a script or region, such as `uk`, `pt-br`, or `zh_CN`.
 #[must_use]
-pub fn is_tag(word: &str) -> bool {
+pub(crate) fn is_tag(word: &str) -> bool {
     let (first, rest) = word.split_once(['-', '_']).unwrap_or((word, ""));
     let is_region = matches!(rest.len(), 2..=4) && rest.chars().all(|c| c.is_ascii_alphanumeric());
     KNOWN.iter().any(|(known, _)| known.eq_ignore_ascii_case(first))
@@ -150,7 +150,7 @@ pub(crate) fn by_letters<'a>(texts: impl Iterator<Item = &'a str>) -> Option<&'s
 
 /// Returns `rtl` for a right-to-left language. An explicit script, as in `az-Arab`, takes precedence.
 #[must_use]
-pub fn direction(tag: &str) -> Option<&'static str> {
+pub(crate) fn direction(tag: &str) -> Option<&'static str> {
     let tag = tag.to_lowercase();
     let mut parts = tag.split(['-', '_']);
     let language = parts.next().unwrap_or_default();
@@ -162,7 +162,7 @@ pub fn direction(tag: &str) -> Option<&'static str> {
 /// Whether a character belongs to a script that doesn't separate words with spaces, or to Korean, in which one word can
 /// contain others. `search-engine.js` uses the same ranges.
 #[must_use]
-pub fn is_unspaced(character: char) -> bool {
+pub(crate) fn is_unspaced(character: char) -> bool {
     is_ideograph(character)
         || matches!(character, '\u{e00}'..='\u{eff}' | '\u{1000}'..='\u{109f}' | '\u{1780}'..='\u{17ff}' | '\u{ac00}'..='\u{d7a3}')
 }
@@ -170,7 +170,7 @@ pub fn is_unspaced(character: char) -> bool {
 /// Returns the same result as [`char::is_alphanumeric`], but skips its table lookup for a few Unicode ranges that are
 /// common in non-ASCII text.
 #[must_use]
-pub fn is_letter(character: char) -> bool {
+pub(crate) fn is_letter(character: char) -> bool {
     match character {
         '\0'..='\x7f' => character.is_ascii_alphanumeric(),
         '\u{400}'..='\u{481}' => true,
@@ -183,7 +183,7 @@ pub fn is_letter(character: char) -> bool {
 /// Whether a character is Chinese or Japanese. In these scripts, a line can break anywhere, and the break doesn't imply
 /// a space.
 #[must_use]
-pub fn is_ideograph(character: char) -> bool {
+pub(crate) fn is_ideograph(character: char) -> bool {
     matches!(character,
         '\u{3001}'..='\u{3007}' | '\u{3040}'..='\u{30ff}' | '\u{3400}'..='\u{4dbf}' | '\u{4e00}'..='\u{9fff}'
         | '\u{f900}'..='\u{faff}' | '\u{ff01}'..='\u{ff5e}' | '\u{20000}'..='\u{3ffff}')

@@ -107,6 +107,6 @@ fn fallbacks(language: &str) -> Vec<String> {
 
 /// Translates an interface string.
 #[must_use]
-pub fn say<'a>(words: &'a Words, english: &'a str) -> &'a str {
+pub(crate) fn say<'a>(words: &'a Words, english: &'a str) -> &'a str {
     words.get(english).map_or(english, String::as_str)
 }

@@ -119,7 +119,7 @@ pub(crate) trait Destination: Sync {
 ///
 /// # Errors
 /// Returns an error if the folder was not created by this program, or if it contains the site's sources.
-pub fn refuse_foreign(out: &Path, sources: &[PathBuf]) -> Result<(), Error> {
+pub(crate) fn refuse_foreign(out: &Path, sources: &[PathBuf]) -> Result<(), Error> {
     let place = Place::of(out)?;
     for source in sources {
         let inside = fs::canonicalize(source).is_ok_and(|source| source.starts_with(&place.folder));

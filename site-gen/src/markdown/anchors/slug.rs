@@ -24,7 +24,7 @@ pub fn slug(text: &str) -> String {
 /// Escapes an author's id for use in a page. Ids with a single leading `_` are reserved for the page's own elements,
 /// which its scripts look up.
 #[must_use]
-pub fn authors_id(id: &str) -> String {
+pub(crate) fn authors_id(id: &str) -> String {
     let is_ours = id.starts_with('_') && !id.starts_with("__");
     if is_ours { format!("_{id}") } else { id.to_owned() }
 }

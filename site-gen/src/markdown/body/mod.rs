@@ -34,7 +34,7 @@ use self::tables::table_label;
 pub(super) use self::text::joins_without_space;
 pub(crate) use self::unparsed_links::UnparsedLink;
 pub(crate) use self::wiki_links::{WikiFault, WikiLink, WikiTarget};
-pub use self::word_count::words;
+pub(crate) use self::word_count::words;
 use super::abbreviations::Abbreviations;
 use super::equations::Labels;
 use super::foreign::GAP;

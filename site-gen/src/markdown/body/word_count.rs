@@ -5,7 +5,7 @@ use crate::base::locale::language::{is_ideograph, is_letter};
 /// Counts the words in a text. A word is a run of non-whitespace characters that contains a letter or digit. In scripts
 /// without spaces, two Chinese or Japanese characters, or five Thai characters, count as one word.
 #[must_use]
-pub fn words(text: &str) -> usize {
+pub(crate) fn words(text: &str) -> usize {
     if text.is_ascii() {
         // A fast path that gives the same count, without branches that depend on the text.
         let (mut words, mut is_counted) = (0, false);

@@ -3,7 +3,7 @@
 /// Parses a duration such as `25-30 min`, `~1.5 hours`, `1 h 30 min`, or `45 minutes to 1 hour` into minimum and
 /// maximum minutes. Returns `None` for any other text.
 #[must_use]
-pub fn minutes(text: &str) -> Option<(usize, usize)> {
+pub(crate) fn minutes(text: &str) -> Option<(usize, usize)> {
     let text = text.to_lowercase().replace(['–', '—'], "-").replace(" to ", "-");
     let sides: Vec<Vec<Amount>> = text.split('-').map(amounts).collect::<Option<_>>()?;
     let (first, last) = match sides.as_slice() {

@@ -18,8 +18,8 @@ use foldhash::HashMap;
 use pulldown_cmark::Event;
 use serde::{Deserialize, Serialize};
 
-pub use family::SectionKind;
-pub use reading_path::{Fold, Work, way};
+pub(crate) use family::SectionKind;
+pub(crate) use reading_path::{Fold, Work, way};
 
 use super::{Heading, Piece};
 use blocks::{Block, blocks};

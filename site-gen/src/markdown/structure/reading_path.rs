@@ -23,7 +23,7 @@ pub struct Work {
 
 /// A `<details>` that is closed until a reader opens it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Fold {
+pub(crate) struct Fold {
     /// The source span at which the section's summary starts. Empty if there is no summary.
     pub span: Range<usize>,
     /// The text of the summary.
@@ -35,7 +35,7 @@ pub struct Fold {
 impl Fold {
     /// Returns the minimum and maximum duration in minutes, if the summary gives one.
     #[must_use]
-    pub fn minutes(&self) -> Option<(usize, usize)> {
+    pub(crate) fn minutes(&self) -> Option<(usize, usize)> {
         minutes_at_end(&self.summary)
     }
 }
@@ -71,7 +71,7 @@ fn is_question(piece: &Piece) -> bool {
 
 /// Returns the workload of a page's visible content, and its collapsed sections.
 #[must_use]
-pub fn way(document: &Document) -> (Work, Vec<Fold>) {
+pub(crate) fn way(document: &Document) -> (Work, Vec<Fold>) {
     let mut open = Work::default();
     let mut folds: Vec<Fold> = Vec::new();
     // For each enclosing `<details>`, the index in `folds` of the section that its content counts toward. A `<details>`

@@ -30,7 +30,7 @@ pub fn is_candidate(label: &str) -> bool {
 
 /// Renders the diagram as a figure, or returns `None` if the text should remain code.
 #[must_use]
-pub fn figure(text: &str) -> Option<String> {
+pub(crate) fn figure(text: &str) -> Option<String> {
     if !text.contains(|character| arms::Arms::of(character).is_some()) {
         return None;
     }
@@ -51,7 +51,7 @@ pub fn figure(text: &str) -> Option<String> {
 }
 
 /// The link target for a diagram box that names a course module.
-pub struct ModuleLink<'a> {
+pub(crate) struct ModuleLink<'a> {
     /// The URL, relative to the current page.
     pub href: String,
     /// The module's title.
@@ -62,7 +62,7 @@ pub struct ModuleLink<'a> {
 
 /// Turns the diagram boxes that name course modules into links. `link` resolves a module's number to its target.
 #[must_use]
-pub fn linked<'a>(figure: &str, link: impl Fn(&str) -> Option<ModuleLink<'a>>) -> String {
+pub(crate) fn linked<'a>(figure: &str, link: impl Fn(&str) -> Option<ModuleLink<'a>>) -> String {
     let mut parts = figure.split(" data-module=\"");
     let mut html = parts.next().unwrap_or_default().to_owned();
     let mut is_linked = false;

@@ -198,21 +198,15 @@ static SCOPES: LazyLock<Vec<(Scope, char)>> = LazyLock::new(|| {
 
 /// Whether a label names a known language or plain text.
 #[must_use]
-pub fn knows(label: &str) -> bool {
+pub(crate) fn knows(label: &str) -> bool {
     is_plain(label) || language(label).is_some()
 }
 
 /// The known label that is most similar to an unknown label.
 #[must_use]
-pub fn nearest_label(label: &str) -> Option<String> {
+pub(crate) fn nearest_label(label: &str) -> Option<String> {
     let names = SYNTAXES.syntaxes().iter().map(|syntax| syntax.name.as_str());
     nearest(label, names.chain(aliases().map(|(alias, _)| -> &str { alias }))).map(str::to_lowercase)
-}
-
-/// Whether a block has a line that is too long to highlight. Such a line is shown as plain text, except in shell and YAML.
-#[must_use]
-pub fn is_too_long(code: &str) -> bool {
-    first_long_line(code).is_some()
 }
 
 /// The byte offset of the first line that exceeds `MAX_LINE`.
@@ -245,7 +239,7 @@ pub(crate) fn first_skipped_line(label: &str, code: &str, own: &Syntaxes) -> Opt
 /// Returns the code as escaped HTML, with tokens in spans such as `<span class="k">`. Adjacent tokens of the same class
 /// share a span.
 #[must_use]
-pub fn highlight(label: &str, code: &str) -> String {
+pub(crate) fn highlight(label: &str, code: &str) -> String {
     let Some(language) = language(label).filter(|_| !is_plain(label)) else { return escaped(code) };
     let mut writer = Writer { html: String::with_capacity(3 * code.len()), open: None };
     match language {
@@ -459,9 +453,9 @@ mod tests {
     fn a_line_is_plain_only_if_it_is_too_long_without_its_runs() {
         assert!(highlight("js", &format!("atob('{}');\n", "QUJD".repeat(10_000))).contains("<span"));
         let line = "f(1, 2); ".repeat(100);
-        assert!(is_too_long(&line));
+        assert!(first_long_line(&line).is_some());
         assert_eq!(highlight("js", &line), line);
-        assert!(!is_too_long(&"let x = 1;\n".repeat(100_000)));
+        assert_eq!(first_long_line(&"let x = 1;\n".repeat(100_000)), None);
     }
 
     #[test]

@@ -49,7 +49,7 @@ pub const CONTENT_SECURITY_POLICY: &str = "default-src 'self'; script-src 'self'
 
 /// The Content Security Policy used with `trust_raw_html`, which lets authors add their own scripts, styles, frames and
 /// images.
-pub const TRUSTING_POLICY: &str = "default-src 'self'; script-src 'self' 'unsafe-inline' 'wasm-unsafe-eval'; \
+pub(crate) const TRUSTING_POLICY: &str = "default-src 'self'; script-src 'self' 'unsafe-inline' 'wasm-unsafe-eval'; \
      style-src 'self' 'unsafe-inline'; img-src 'self' data: https:; media-src 'self' https:; \
      frame-src 'self' https:; object-src 'none'; base-uri 'none'; form-action 'none'";
 
@@ -577,7 +577,7 @@ pub(super) fn name_key(page: &Page) -> Key {
 
 /// Returns whether a page contains a demo.
 #[must_use]
-pub fn has_demo(page: &Page) -> bool {
+pub(crate) fn has_demo(page: &Page) -> bool {
     page.document.as_ref().is_some_and(|document| document.fences.iter().any(|fence| fence.demo.is_some()))
 }
 

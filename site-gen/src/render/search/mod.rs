@@ -9,11 +9,11 @@
 //! Builds are reproducible, search makes no requests to other hosts and none before the reader opens it, and every term
 //! of a page can be found.
 
-pub mod sections;
+pub(crate) mod sections;
 mod terms;
-pub mod tokens;
-pub mod weigh;
-pub mod write;
+pub(crate) mod tokens;
+pub(crate) mod weigh;
+pub(crate) mod write;
 
 use crate::base::caching::hash::{Key, Parts};
 use crate::base::execution::parallel;

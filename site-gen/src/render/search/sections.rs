@@ -10,7 +10,7 @@ use crate::site::{Page, PageKind, Site};
 
 /// The content between two headings.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Section {
+pub(crate) struct Section {
     /// The heading's text, or the page's title for the opening section.
     pub heading: String,
     /// The level, from 1 to 6, or 0 for the opening section.
@@ -25,7 +25,7 @@ pub struct Section {
 
 /// A paragraph, list item, table row or line of code. It is never empty and has no line breaks.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Line {
+pub(crate) struct Line {
     /// The plain text of the line.
     pub text: String,
     /// Whether the line is in a code block or a diagram.
@@ -34,7 +34,7 @@ pub struct Line {
 
 /// Returns a page's sections, starting with the opening section.
 #[must_use]
-pub fn sections(site: &Site, page: &Page) -> Vec<Section> {
+pub(crate) fn sections(site: &Site, page: &Page) -> Vec<Section> {
     let beside_lessons = is_beside_lessons(site, page);
     let mut intro = Section { heading: page.title.clone(), repeats: beside_lessons, ..Section::default() };
     // An untranslated page duplicates its original, so only its title is indexed.

@@ -25,7 +25,7 @@ use crate::base::locale::language::{is_letter, is_unspaced};
 
 /// The way in which a term was derived from the text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Role {
+pub(crate) enum Role {
     /// A run of letters and digits.
     Piece,
     /// A word within a camel-case piece, or a version number without its leading `v`.
@@ -68,7 +68,7 @@ const PIECES_IN_COMPOUND_MAX: usize = 4;
 
 /// A tokenizer that reuses its buffers across texts.
 #[derive(Debug, Default)]
-pub struct Tokens {
+pub(crate) struct Tokens {
     /// The characters of the current word, after Unicode normalization and removal of accents.
     text: Vec<char>,
     /// The characters of the current piece, which is a run of letters and digits.
@@ -80,7 +80,7 @@ pub struct Tokens {
 
 impl Tokens {
     /// Passes each term of a text to `take`, in order. Terms are folded, lowercase and at most 64 characters long.
-    pub fn each(&mut self, text: &str, mut take: impl FnMut(&str, Role)) {
+    pub(crate) fn each(&mut self, text: &str, mut take: impl FnMut(&str, Role)) {
         for word in text.split_ascii_whitespace() {
             match plain(word) {
                 Some("") => {}

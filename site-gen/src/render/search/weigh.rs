@@ -14,20 +14,9 @@ use super::sections::Section;
 use super::terms::sort_key;
 use super::tokens::{Role, Tokens, operators};
 
-/// The occurrences of a term.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Postings {
-    /// The sections that contain the term, in order, each with a weight from 1 to [`WEIGHT_MAX`]. If the section opens a
-    /// page and the term is in its title, a multiple of `WEIGHT_MAX + 1` is added: 1, 2 or 3 for a title of one, two or a
-    /// few words. This lets a query that names a page's topic rank that page first.
-    pub sections: Vec<(usize, u8)>,
-    /// Whether the term occurs somewhere as a word, rather than only as a compound of several words.
-    pub is_word: bool,
-}
-
 /// The weight that represents a saturated frequency of 1. A finer scale would enlarge the index without changing the
 /// ranking.
-pub const WEIGHT_MAX: u8 = 15;
+pub(crate) const WEIGHT_MAX: u8 = 15;
 
 const K1: f64 = 1.2;
 
@@ -66,7 +55,7 @@ const REPEATED: f64 = 0.5;
 
 /// A page's raw term counts. They are converted to weights once the average field lengths are known.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub struct Counts {
+pub(crate) struct Counts {
     /// The page's distinct terms, separated by spaces.
     terms: String,
     /// Whether each term occurs as a word somewhere in the page.
@@ -89,22 +78,13 @@ struct SectionCounts {
     is_opening: bool,
 }
 
-/// Returns the postings of every term in `pages`, in alphabetical order. Sections are numbered consecutively across
-/// `pages`, and field lengths are normalized against the averages of `pages`.
-#[must_use]
-pub fn postings(pages: &[Counts]) -> Vec<(&str, Postings)> {
-    let inverted = Inverted::of(pages);
-    let owned = inverted.terms().map(|(term, is_word, sections)| {
-        let sections = sections.iter().map(|(number, weight)| (*number as usize, *weight)).collect();
-        (term, Postings { sections, is_word })
-    });
-    owned.collect()
-}
-
-/// A section's number, and a term's weight in that section.
+/// A section's number, and a term's weight in that section, from 1 to [`WEIGHT_MAX`]. If the section opens a page and
+/// the term is in its title, a multiple of `WEIGHT_MAX + 1` is added: 1, 2 or 3 for a title of one, two or a few words.
+/// This lets a query that names a page's topic rank that page first.
 pub(super) type Posting = (u32, u8);
 
-/// The same data as [`postings`] returns, but with all terms sharing one vector, which takes much less memory.
+/// The postings of every term, in alphabetical order. Sections are numbered consecutively across the pages, and field
+/// lengths are normalized against their averages. All terms share one vector, which saves memory.
 pub(super) struct Inverted<'a> {
     terms: Vec<Entry<'a>>,
     postings: Vec<Posting>,
@@ -112,6 +92,7 @@ pub(super) struct Inverted<'a> {
 
 struct Entry<'a> {
     term: &'a str,
+    /// Whether the term occurs somewhere as a word, rather than only as a compound of several words.
     is_word: bool,
     /// The term's part of [`Inverted::postings`].
     range: Range<usize>,
@@ -177,7 +158,7 @@ impl<'a> Inverted<'a> {
 
 /// Counts the terms of a page's sections.
 #[must_use]
-pub fn counts(sections: &[Section]) -> Counts {
+pub(crate) fn counts(sections: &[Section]) -> Counts {
     let title = sections.first().map_or("", |section| section.heading.as_str());
     let mut counter = Counter::default();
     // Reserve space, because growing the table would rehash every term. Pages have roughly two distinct terms per line.
@@ -305,7 +286,7 @@ impl Counter {
 }
 
 impl SectionCounts {
-    /// Returns the weight of each of `terms`, in the encoding of [`Postings::sections`].
+    /// Returns the weight of each of `terms`, in the encoding of a [`Posting`].
     fn weights(&self, averages: &[f64; FIELD_COUNT]) -> Vec<u8> {
         let mut weights = Vec::with_capacity(self.terms.len());
         for (counts, run_length) in &self.groups {
@@ -382,8 +363,21 @@ mod tests {
         Section { heading: heading.to_owned(), level, lines, ..Section::default() }
     }
 
+    #[derive(Debug)]
+    struct Postings {
+        sections: Vec<Posting>,
+        is_word: bool,
+    }
+
     fn of(page: &[Section]) -> BTreeMap<String, Postings> {
-        postings(&[counts(page)]).into_iter().map(|(term, postings)| (term.to_owned(), postings)).collect()
+        let pages = [counts(page)];
+        let inverted = Inverted::of(&pages);
+        let terms = inverted.terms();
+        terms
+            .map(|(term, is_word, sections)| {
+                (term.to_owned(), Postings { sections: sections.to_vec(), is_word })
+            })
+            .collect()
     }
 
     #[test]

@@ -40,7 +40,7 @@ impl Placed {
 
 /// The languages of a multilingual site, as a map from root folder to language tag. An empty key is the content folder
 /// itself.
-pub type LanguageRoots = BTreeMap<String, String>;
+pub(crate) type LanguageRoots = BTreeMap<String, String>;
 
 /// Assigns each document its path within a language folder, and returns the placed documents and the site's languages.
 pub(super) fn placed(

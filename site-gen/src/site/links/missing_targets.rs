@@ -11,7 +11,7 @@ use crate::base::files::path::SourcePath;
 use crate::site::config::Config;
 use crate::site::config::project::{MissingReason, Project};
 use crate::site::publication::{Selection, Verdict};
-use crate::site::{Contents, Site, Target, join};
+use crate::site::{Site, Target, join};
 
 /// The number of missing files in a folder, or headings on a page, that suggests a common cause: they moved together,
 /// or a program was meant to generate them.

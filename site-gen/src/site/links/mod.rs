@@ -119,7 +119,7 @@ pub(super) fn first_segment(destination: &str) -> Option<String> {
 /// Returns the URL of `to` relative to `from`, where both are paths from the site root. The result always includes the
 /// file name.
 #[must_use]
-pub fn relative_url(from: &str, to: &str) -> String {
+pub(crate) fn relative_url(from: &str, to: &str) -> String {
     let same = from.bytes().zip(to.bytes()).take_while(|(from, to)| from == to).count();
     let shared = from.as_bytes()[..same].iter().rposition(|byte| *byte == b'/').map_or(0, |slash| slash + 1);
     let steps = from[shared..].bytes().filter(|byte| *byte == b'/').count();

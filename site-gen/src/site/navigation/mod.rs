@@ -29,7 +29,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 pub(super) use by_language::Navigations;
-pub use listed::NavEntry;
+pub(crate) use listed::NavEntry;
 use listed::trail;
 pub(crate) use sidebar::{Sidebar, SidebarItem, SidebarLink, UnlistedPages};
 

@@ -7,7 +7,7 @@ use crate::markdown::{Document, FigureIds};
 use crate::site::Target;
 
 /// A page's index in [`Site::pages`](crate::site::Site::pages), which is also its position in the reading order.
-pub type PageIndex = usize;
+pub(crate) type PageIndex = usize;
 
 /// A page of the site, either rendered from a Markdown file or generated as a folder's index.
 #[derive(Debug, Clone)]
