@@ -91,6 +91,7 @@ fn known_rule<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Rule,
 
 impl Diagnostic {
     /// Creates an error for a whole file. Use [`Diagnostic::at`] to add a location.
+    #[doc(hidden)]
     #[must_use]
     pub fn error(rule: &'static str, file: impl Into<String>, message: impl Into<String>) -> Self {
         Self {
@@ -111,11 +112,12 @@ impl Diagnostic {
 
     /// Creates a warning for a whole file. Use [`Diagnostic::at`] to add a location.
     #[must_use]
-    pub fn warning(rule: &'static str, file: impl Into<String>, message: impl Into<String>) -> Self {
+    pub(crate) fn warning(rule: &'static str, file: impl Into<String>, message: impl Into<String>) -> Self {
         Self { severity: Severity::Warning, ..Self::error(rule, file, message) }
     }
 
     /// Sets the location to a byte range in the file's text.
+    #[doc(hidden)]
     #[must_use]
     pub fn at(self, text: &str, range: Range<usize>) -> Self {
         self.in_place(Place::of(text, range))
@@ -123,11 +125,12 @@ impl Diagnostic {
 
     /// Sets the location to a place in the file.
     #[must_use]
-    pub fn in_place(self, place: Place) -> Self {
+    pub(crate) fn in_place(self, place: Place) -> Self {
         Self { place: Some(place), ..self }
     }
 
     /// Adds advice on how to fix the problem.
+    #[doc(hidden)]
     #[must_use]
     pub fn hint(self, hint: impl Into<String>) -> Self {
         Self { hint: Some(hint.into()), shared_hint: None, ..self }
@@ -146,13 +149,13 @@ impl Diagnostic {
 
     /// Groups this diagnostic with others that have the same cause.
     #[must_use]
-    pub fn one_of(self, cause: impl Into<String>) -> Self {
+    pub(crate) fn one_of(self, cause: impl Into<String>) -> Self {
         Self { cause: Some(cause.into()), ..self }
     }
 
     /// Sets the severity to [`Severity::Note`].
     #[must_use]
-    pub fn note(self) -> Self {
+    pub(crate) fn note(self) -> Self {
         Self { severity: Severity::Note, ..self }
     }
 
@@ -163,7 +166,7 @@ impl Diagnostic {
 
     /// Adds a "did you mean" hint if one of `names` is similar to `written`.
     #[must_use]
-    pub fn did_you_mean<'a>(self, written: &str, names: impl IntoIterator<Item = &'a str>) -> Self {
+    pub(crate) fn did_you_mean<'a>(self, written: &str, names: impl IntoIterator<Item = &'a str>) -> Self {
         match nearest(written, names) {
             Some(name) => self.hint(format!("did you mean `{name}`?")),
             None => self,
@@ -188,7 +191,7 @@ impl Diagnostic {
 
     /// The sort key for reports: file, location, rule, and then message.
     #[must_use]
-    pub fn order(&self) -> (&str, Option<&Place>, &str, &str) {
+    pub(crate) fn order(&self) -> (&str, Option<&Place>, &str, &str) {
         (&self.file, self.place.as_ref(), self.rule, &self.message)
     }
 }

@@ -24,7 +24,7 @@ impl Place {
     /// end of the text or inside a character are rounded down to the nearest valid offset. To locate many ranges in one
     /// text, use [`Lines`].
     #[must_use]
-    pub fn of(text: &str, range: Range<usize>) -> Self {
+    pub(crate) fn of(text: &str, range: Range<usize>) -> Self {
         Lines::of(text).place(text, range)
     }
 

@@ -44,6 +44,7 @@ pub enum Error {
 
 impl Error {
     /// Returns a closure for `map_err` that adds the action and path to an I/O error.
+    #[doc(hidden)]
     pub fn io(action: &'static str, path: &Path) -> impl FnOnce(io::Error) -> Self {
         let path = path.to_path_buf();
         move |source| Self::Io { action, path, source }

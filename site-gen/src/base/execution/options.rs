@@ -78,7 +78,7 @@ impl BuildOptions {
 
     /// Returns the path of `name` in the project root, without a leading `./`.
     #[must_use]
-    pub fn beside(&self, name: &str) -> PathBuf {
+    pub(crate) fn beside(&self, name: &str) -> PathBuf {
         if self.root() == Path::new(".") { PathBuf::from(name) } else { self.root().join(name) }
     }
 }
