@@ -157,7 +157,7 @@ mod tests {
     #[test]
     fn a_site_kept_elsewhere_uses_the_demos_this_program_was_built_with() {
         let elsewhere = tempfile::tempdir().unwrap();
-        let found = workspace(elsewhere.path()).unwrap();
+        let found = workspace::workspace(elsewhere.path()).unwrap();
         assert!(found.join("demos-wasm/Cargo.toml").is_file());
     }
 
