@@ -92,9 +92,7 @@ fn steps(demo: &Manifest) -> String {
     let mut text = format!("  nodes\n    {}\n  steps, at the start of free play\n", names.join(", "));
     text.push_str(&default_actions);
     text.push_str("    partition NODE, NODE\n    heal\n    wait 50 ms\n");
-    if demo.has_cuts {
-        text.push_str("    cut NODE, NODE\n    cut NODE -> NODE\n");
-    }
+    text.push_str("    cut NODE, NODE\n    cut NODE -> NODE\n");
 
     // Actions that no choice affects, such as faults, are not repeated.
     let choices = actions_by_choice(demo);
@@ -217,7 +215,7 @@ fn object(info: &Manifest) -> Value {
         "editor": info.is_editor,
         "nodes": nodes.collect::<Vec<_>>(),
         "manual_elections": info.has_manual_elections,
-        "cuts": info.has_cuts,
+        "cuts": !info.is_editor,
     })
 }
 
