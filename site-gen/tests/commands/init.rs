@@ -150,15 +150,3 @@ fn the_reference_starter_has_no_diagnostics_and_gets_no_course_pages_later() {
     assert!(project.join(".gitignore").exists() && project.join(".github/workflows/pages.yml").exists());
     assert!(!project.join("content/module-1-electing-a-leader.md").exists());
 }
-
-#[test]
-fn init_fails_if_it_writes_nothing_because_the_pages_do_not_build() {
-    let site = Project::of(&[
-        ("README.md", "# Pears"),
-        ("course/site.toml", "content = '.'\nwithhold.exams = ['exam.md']"),
-        ("course/README.md", "# Course"),
-        ("course/exam.md", "# Exam"),
-    ]);
-    assert_contains(&run(&site, "init", 1), &["Nothing was created"]);
-    assert!(!site.join("site.toml").exists());
-}

@@ -160,7 +160,7 @@ fn a_folder_takes_only_a_configuration_inside_it() {
 fn init_reports_a_conflicting_configuration_and_leaves_the_workflow_to_that_site() {
     let site = course("site.toml", WITHHOLDING);
     site.write(".git/HEAD", "");
-    assert_contains(&run(&site, "init", 0), &["course/site.toml", "exam.md"]);
+    assert_contains(&run(&site, "init", 1), &["course/site.toml", "exam.md", "Nothing was created"]);
     assert!(program(&site).arg("init").output().unwrap().stdout.is_empty());
 
     run(&site, "init course", 0);
