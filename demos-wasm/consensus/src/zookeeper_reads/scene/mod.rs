@@ -84,6 +84,8 @@ pub(super) fn draw(moment: &View<'_>) -> Scene {
             Some(_) if transit.from == SHOP || transit.to == SHOP => style.in_focus(false),
             // A delivered request or an earlier response would look current.
             _ if is_request && transit.fate == Fate::Delivered => style.in_focus(false),
+            // Nothing else shows that the admin has the acknowledgment.
+            _ if transit.to == OFFICE => style.keep_payload(),
             _ => style,
         }
     });

@@ -152,7 +152,7 @@ fn messages(
 
     let heart = Token::icon(Icon::HEART).scaled(130).message_label("heartbeat").color(drawing.color_of(peer));
     let question = |label| MessageStyle::payload(Token::badge(Icon::QUESTION).message_label(label));
-    let reply = |label| MessageStyle::reply(Token::badge(Icon::CHECK).message_label(label));
+    let reply = |label| MessageStyle::reply(Token::badge(Icon::CHECK).message_label(label)).keep_payload();
     drawing.messages(moment.messages(), 3, |transit| {
         let style = match transit.message {
             Message::Beat if is_plotted(transit) => MessageStyle::reply(heart.clone()),

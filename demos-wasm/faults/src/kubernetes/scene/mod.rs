@@ -406,6 +406,7 @@ fn style(moment: &View<'_>, transit: &Transit<'_, Message>, scale: i64) -> Messa
     match transit.message {
         Message::Alive(_) if transit.from != CONTROLLER => {
             MessageStyle::reply(Token::icon(Icon::HEART).scaled(120).message_label("heartbeat"))
+                .keep_payload()
         }
         Message::News(update) if transit.to == CONTROLLER => {
             // Revision 1 is the initial state, which differs from an empty cache although nothing was scaled.

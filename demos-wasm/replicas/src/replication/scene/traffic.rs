@@ -105,7 +105,8 @@ impl View<'_, '_> {
                     self.orders_token(orders).unwrap_or_else(|| Token::chip("no orders").color(Color::Gray));
                 let is_stale = is_delivered && self.missed(transit.to).is_some();
                 if is_stale {
-                    result = result.color(Color::Red).with_badge(Icon::CROSS, Color::Red);
+                    // With a cross, the faded response would look lost.
+                    result = result.color(Color::Red);
                 }
                 Some(result.message_label("read"))
             }

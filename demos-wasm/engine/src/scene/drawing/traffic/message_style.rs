@@ -24,6 +24,7 @@ pub struct MessageStyle {
     pub(crate) is_hollow: bool,
     pub(crate) is_fragment: bool,
     pub(crate) is_in_focus: Option<bool>,
+    pub(crate) keeps_payload: bool,
 }
 
 impl MessageStyle {
@@ -53,6 +54,7 @@ impl MessageStyle {
             is_hollow: false,
             is_fragment: false,
             is_in_focus: None,
+            keeps_payload: false,
         }
     }
 
@@ -72,6 +74,13 @@ impl MessageStyle {
     #[must_use]
     pub fn with_guided_token(self, token: impl Into<Option<Token>>) -> Self {
         Self { guided_token: Some(token.into()), ..self }
+    }
+
+    /// Keeps the payload, faded against the receiver, for as long as a guided run shows the delivered message's arrow.
+    /// Use it if the receiver doesn't show the message's effect.
+    #[must_use]
+    pub fn keep_payload(self) -> Self {
+        Self { keeps_payload: true, ..self }
     }
 
     /// Sends the message from one point to another, instead of along its wire.

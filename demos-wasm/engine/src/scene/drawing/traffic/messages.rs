@@ -57,9 +57,10 @@ impl Message {
         matches!(self.fate, Fate::InFlight(_))
     }
 
-    /// The payload that rests against the receiver. Only a delivery that is in focus or in a diagram keeps its payload.
+    /// The payload that rests against the receiver. By default, a delivery on a wire leaves only its arrow.
     fn resting_payload(&self) -> Option<&Token> {
-        let is_needed = self.style.is_in_focus == Some(true) || self.ends.is_some();
+        let is_needed =
+            self.style.keeps_payload || self.style.is_in_focus == Some(true) || self.ends.is_some();
         self.style.token.as_ref().filter(|_| self.fate == Fate::Delivered && is_needed)
     }
 
@@ -135,7 +136,7 @@ impl<'a> Traffic<'a> {
         let (delivered, others): (Vec<&RoutedMessage>, Vec<_>) =
             routed_messages.iter().partition(|routed| routed.message.fate == Fate::Delivered);
         for routed in delivered {
-            traffic.paint_delivery(painter, routed);
+            traffic.paint_delivery(painter, routed, routed_messages);
         }
         let resting_count = traffic.payloads.len();
 
@@ -211,6 +212,7 @@ impl<'a> Traffic<'a> {
         &mut self,
         painter: &mut Painter<'_>,
         RoutedMessage { message, path, .. }: &'a RoutedMessage,
+        all: &[&RoutedMessage],
     ) {
         let color = message.color(self.drawing);
         let token = message.resting_payload();
@@ -218,7 +220,7 @@ impl<'a> Traffic<'a> {
         self.trails.add(&painter.layer(|painter| track.paint_trail(painter, message, color, 1_000, false)));
 
         if let Some(token) = token
-            && let Some(rect) = track.find_rest(&|rect| has_room(painter, rect, has_badge(token)))
+            && let Some(rect) = track.find_rest(all, &|rect| has_room(painter, rect, has_badge(token)))
         {
             self.paint_payload(painter, message, token, color, rect);
         }

@@ -2,6 +2,7 @@
 
 use super::messages::Message;
 use crate::order::in_order;
+use crate::scene::drawing::links::network::RoutedMessage;
 use crate::scene::drawing::paint::geometry::StrokeKind;
 use crate::scene::drawing::paint::painter::Painter;
 use crate::scene::drawing::{Color, Fate, Point, Rect};
@@ -64,9 +65,9 @@ impl<'a> Track<'a> {
             .find(|(_, rect)| fits(*rect))
     }
 
-    /// Finds a place that `fits` for a delivered payload, next to the end of its path. It covers the arrow only if there
-    /// is no other room.
-    pub(super) fn find_rest(&self, fits: &dyn Fn(Rect) -> bool) -> Option<Rect> {
+    /// Finds a place that `fits` for a delivered payload, next to the end of its path. It covers as few of the paths of
+    /// `messages` as possible, because it would seem to be on them.
+    pub(super) fn find_rest(&self, messages: &[&RoutedMessage], fits: &dyn Fn(Rect) -> bool) -> Option<Rect> {
         let approach = self.path.last();
         let (tip, behind) = (approach.to, approach.to.step(approach.control, 100));
         // Places beside the tip come before those behind it, which are farther from the receiver.
@@ -75,16 +76,20 @@ impl<'a> Track<'a> {
             ((center.x - tip.x) * (behind.x - tip.x) + (center.y - tip.y) * (behind.y - tip.y)).abs()
         };
 
-        let mut on_arrow = None;
+        let mut best: Option<(usize, Rect)> = None;
         for gap in REST_GAPS {
-            for rect in in_order(around(tip, self.size, gap).filter(|rect| fits(*rect)), lag) {
-                if !approach.crosses(rect.grown(4)) {
+            for rect in in_order(around(tip, self.size, gap), lag).into_iter().filter(|rect| fits(*rect)) {
+                let parts = messages.iter().flat_map(|routed| routed.path.parts());
+                let covered = parts.filter(|part| part.crosses(rect.grown(3))).count();
+                if covered == 0 {
                     return Some(rect);
                 }
-                on_arrow = on_arrow.or(Some(rect));
+                if best.is_none_or(|(fewest, _)| covered < fewest) {
+                    best = Some((covered, rect));
+                }
             }
         }
-        on_arrow
+        best.map(|(_, rect)| rect)
     }
 
     /// Paints a message's path, and a chevron ahead of its payload if that is shown and there is room.
