@@ -6,7 +6,7 @@ use super::nested::Nested;
 use super::shared::exclusions::Exclusion;
 use super::shared::files::{Files, Folder, ProjectPaths};
 use super::shared::publisher::Generator;
-use super::shared::{hosts, scripts};
+use super::shared::{comment_syntax, hosts, scripts};
 use super::{ADAPTERS, Rules, content_folder, detect, jekyll, plain_repository, site_folder};
 use crate::base::locale::language;
 use crate::base::web::url::is_address;
@@ -226,6 +226,7 @@ fn load(
     project.metadata.language.take_if(|tag| !language::is_tag(tag) || tag.starts_with("en"));
 
     complete_dialect(site, &mut project);
+    project.includes.comments = comment_syntax::detect(site);
     if project.is_migrated() {
         complete_tool_settings(site, &mut project);
     }
@@ -255,10 +256,8 @@ fn complete_dialect(site: &ProjectPaths<'_>, project: &mut Project) {
 
 /// Adds the settings that apply to the project of any other generator, but not to a plain repository.
 fn complete_tool_settings(site: &ProjectPaths<'_>, project: &mut Project) {
-    // Keep invisible elements only if raw HTML is trusted, because the site's own scripts may then reveal them.
     let without_templates = || Concealment::new(TemplateLanguage::None, serde_json::Value::Null);
-    let concealment = project.includes.concealment.get_or_insert_with(without_templates);
-    concealment.keeps_invisible = site.config.trust_raw_html;
+    project.includes.concealment.get_or_insert_with(without_templates);
 
     project.layout.aliases = scripts::path_aliases(&site.folder);
 

@@ -3,8 +3,10 @@
 use std::cell::LazyCell;
 use std::ops::Range;
 
+use foldhash::HashSet;
+
 use super::body::Body;
-use super::hidden::{unused_definitions, used_labels};
+use super::hidden::{diagram_comment, unused_definitions, used_labels, with_indentation};
 use super::prepare::Prepared;
 use super::published::PublishedWords;
 use super::source::lines::{continued, prefix_length};
@@ -48,6 +50,18 @@ fn removal(range: Range<usize>) -> Edit {
     (range, String::new())
 }
 
+/// Returns the ranges of the `comments` of a page's diagrams in `text`. They are found by their text, because a diagram
+/// may come from a shortcode or an included file.
+fn diagram_comments(text: &str, comments: &HashSet<&str>) -> Vec<Range<usize>> {
+    let (mut ranges, mut at) = (Vec::new(), 0);
+    for line in text.split_inclusive('\n').take_while(|_| !comments.is_empty()) {
+        let comment = diagram_comment(line).filter(|range| comments.contains(&line[range.clone()]));
+        ranges.extend(comment.map(|range| at + range.start..at + range.end));
+        at += line.len();
+    }
+    ranges
+}
+
 impl Prepared<'_> {
     /// Returns the copy of an included file. Its footnotes and link definitions remain, because the page may use them.
     pub(super) fn included_copy(&self) -> String {
@@ -73,13 +87,15 @@ impl Prepared<'_> {
             ))
         });
         let published = LazyCell::new(|| PublishedWords::of(body, self));
+        let in_diagrams = body.fences.iter().flat_map(|fence| &fence.omitted.comments);
+        let in_diagrams = HashSet::from_iter(in_diagrams.map(String::as_str));
 
         let inclusions = Vec::from_iter(self.inclusions.iter().map(|inclusion| {
-            let unused = match inclusion.is_code {
-                true => Vec::new(),
-                false => unused_definitions(&inclusion.text, 0, |label| used.contains(label)),
-            };
-            let text = edited(&inclusion.text, 0, &Vec::from_iter(unused.into_iter().map(removal)));
+            let mut comments = diagram_comments(&inclusion.text, &in_diagrams);
+            if !inclusion.is_code {
+                comments.extend(unused_definitions(&inclusion.text, |label| used.contains(label)));
+            }
+            let text = edited(&inclusion.text, 0, &Vec::from_iter(comments.into_iter().map(removal)));
             match published.cover(&text, inclusion.is_code) {
                 true => self.expansion(inclusion, &text),
                 false => (inclusion.span.clone(), self.source[inclusion.span.clone()].to_owned()),
@@ -89,12 +105,15 @@ impl Prepared<'_> {
         // A link in an include that is not expanded doesn't keep the page's definition.
         let unused = {
             let used = LazyCell::new(|| labels(&inclusions));
-            unused_definitions(self.source, start, |label| used.contains(label))
+            self.unused_definitions(|label| used.contains(label))
         };
 
+        let hidden_lines = body.fences.iter().flat_map(|fence| &fence.omitted.lines);
+        let hidden_lines = hidden_lines.map(|line| removal(with_indentation(self.source, line.clone())));
+
         CopyEdits {
-            comments: [unused, self.html_comments()].concat(),
-            hidden: self.hidden.iter().chain(&footnotes).cloned().collect(),
+            comments: [unused, self.html_comments(), diagram_comments(self.source, &in_diagrams)].concat(),
+            hidden: self.hidden.iter().chain(&footnotes).cloned().chain(hidden_lines).collect(),
             inclusions,
         }
     }

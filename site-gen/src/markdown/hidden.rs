@@ -9,14 +9,21 @@ use pulldown_cmark::{Event, Options, Parser, Tag};
 use super::copy::edited;
 use super::html::{self, Token};
 use super::include::{LIST_DELIMITERS, active_directives, include, includes};
-use super::link_definition;
-use super::prepare::Prepared;
+use super::prepare::{Marker, Prepared};
 use super::shortcode::Shortcode;
 use super::source::code::{Code, Nesting};
+use super::source::lines::{last_line, prefix_length};
+use super::{Problem, link_definition};
+use crate::Severity;
+
+/// Without these extensions, the indented blocks of a footnote or definition would be code.
+const NESTED_BLOCKS: Options = Options::ENABLE_FOOTNOTES.union(Options::ENABLE_DEFINITION_LIST);
 
 /// The condition under which a shortcode shows the text between its tags.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum BodyVisibility {
+    /// The template doesn't ask for a body, so its calls need no closing tag.
+    Unused,
     Never,
     /// Visibility depends on the preview server, the environment, the drafts setting or a parameter.
     PreviewOnly,
@@ -31,7 +38,21 @@ impl BodyVisibility {
     }
 }
 
+impl Problem {
+    /// The error for a marker that is meant to hide text, but can't be honored.
+    pub(super) fn broken_marker(span: Range<usize>, message: String, hint: &str) -> Self {
+        Self { severity: Severity::Error, ..Self::warning("hidden-text", span, message).hint(hint) }
+    }
+}
+
 impl Prepared<'_> {
+    /// Returns the source ranges of the link definitions that no link uses. They are found in the prepared text, because
+    /// an admonition's content looks like code in the source.
+    pub(super) fn unused_definitions(&self, is_used: impl Fn(&str) -> bool) -> Vec<Range<usize>> {
+        let ranges = unused_definitions(&self.text, is_used).into_iter().map(|range| self.map.range(&range));
+        ranges.filter(|range| !range.is_empty()).map(|range| with_indentation(self.source, range)).collect()
+    }
+
     /// Whether a tag opens a shortcode whose body is not shown.
     pub(super) fn hides_body(&self, tag: &Shortcode<'_>) -> bool {
         (tag.name == "comment" || self.inputs.settings.hiding_shortcodes.contains(tag.name))
@@ -76,6 +97,17 @@ impl Prepared<'_> {
                 }
             }));
         }
+
+        // A container's title is not in the prepared text. That of an included container is not in the source either.
+        for (marker, written) in self.boxes.iter().filter(|(_, written)| written.contains("<!--")) {
+            let Marker::Start { title_at, .. } = *marker else { continue };
+            let Some(title) = self.source.get(title_at..).and_then(|rest| rest.lines().next()) else {
+                continue;
+            };
+            if written.contains(title.trim_end()) {
+                ranges.extend(parsed_comments(&self.source[..title_at + title.len()], title_at));
+            }
+        }
         ranges
     }
 }
@@ -87,34 +119,74 @@ pub(super) fn used_labels(markdown: &str) -> HashSet<String> {
 }
 
 /// Returns the ranges of the link definitions that no link uses, such as `[//]: # (a remark)`.
-pub(super) fn unused_definitions(
-    source: &str,
-    start: usize,
-    is_used: impl Fn(&str) -> bool,
-) -> Vec<Range<usize>> {
-    let markdown = &source[start..];
+pub(super) fn unused_definitions(markdown: &str, is_used: impl Fn(&str) -> bool) -> Vec<Range<usize>> {
     if !markdown.contains("]:") {
         return Vec::new();
     }
     // A definition produces no event, so it is in a gap between the events that have text.
-    let events = Parser::new(markdown).into_offset_iter().filter(|(event, _)| {
-        !matches!(event, Event::End(_) | Event::Start(Tag::BlockQuote(_) | Tag::List(_) | Tag::Item))
+    let events = Parser::new_ext(markdown, NESTED_BLOCKS).into_offset_iter().filter(|(event, _)| {
+        !matches!(
+            event,
+            Event::End(_)
+                | Event::Start(
+                    Tag::BlockQuote(_)
+                        | Tag::List(_)
+                        | Tag::Item
+                        | Tag::FootnoteDefinition(_)
+                        | Tag::DefinitionList
+                        | Tag::DefinitionListDefinition
+                )
+        )
     });
     let (mut ranges, mut at) = (Vec::<Range<usize>>::new(), 0);
     for shown in events.map(|(_, range)| range).chain(std::iter::once(markdown.len()..markdown.len())) {
         let mut is_unused = false;
         for line in markdown[at..shown.start.max(at)].split_inclusive('\n') {
-            if let Some((label, _)) = link_definition(line.trim_start_matches(['>', ' '])) {
+            let prefix = prefix_length(line);
+            if let Some((label, _)) = link_definition(&line[prefix..]) {
                 is_unused = !label.starts_with('^') && !is_used(&label);
             }
             is_unused &= line.contains(|c: char| !c.is_whitespace() && c != '>') && line.ends_with('\n')
                 || at + line.len() == markdown.len();
-            ranges.extend(is_unused.then_some(start + at..start + at + line.len()));
+            // A list item keeps its marker.
+            let is_item = line[..prefix].contains(|c: char| !c.is_whitespace() && c != '>');
+            let range = if is_item {
+                at + prefix..at + line.trim_end().len().max(prefix)
+            } else {
+                at..at + line.len()
+            };
+            ranges.extend(is_unused.then_some(range));
             at += line.len();
         }
         at = at.max(shown.end);
     }
     ranges
+}
+
+/// Extends a range of whole lines over the indentation and quote markers before it.
+pub(super) fn with_indentation(text: &str, range: Range<usize>) -> Range<usize> {
+    let (prefix, content) = last_line(&text[..range.start]);
+    let is_whole = content.is_empty() && text[..range.end].ends_with('\n');
+    if is_whole { range.start - prefix.len()..range.end } else { range }
+}
+
+/// Returns the range of the comment in a line of a Mermaid diagram. `%%{` starts a directive instead.
+pub(super) fn diagram_comment(line: &str) -> Option<Range<usize>> {
+    let is_comment = |at: &usize| {
+        let before = &line[..*at];
+        let is_in_label = before.matches('"').count() % 2 == 1;
+        (before.is_empty() || before.ends_with([' ', '\t', ';']))
+            && !is_in_label
+            && !line[*at..].starts_with("%%{")
+    };
+    let start = line.match_indices("%%").map(|(at, _)| at).find(is_comment)?;
+    Some(start..line.trim_end().len())
+}
+
+/// Returns the ranges of the HTML comments that the parser finds in the Markdown at offset `start` of `text`, in order.
+pub(super) fn parsed_comments(text: &str, start: usize) -> Vec<Range<usize>> {
+    let comments = html_tokens(&text[start..]).filter(|(token, _)| matches!(token, Token::Comment));
+    comments.map(|(_, range)| start + range.start..start + range.end).collect()
 }
 
 /// Returns the names of the files that some Markdown includes only inside HTML comments.
@@ -162,11 +234,9 @@ fn html_tokens(markdown: &str) -> impl Iterator<Item = (Token<'_>, Range<usize>)
 /// then look like the delimiters of code, so [`Code`] decides which backticks count.
 fn html_ranges(markdown: &str) -> Vec<Range<usize>> {
     let parse = |text: &str| {
-        // Without these extensions, the indented blocks of a footnote or definition would be code.
-        let options = Options::ENABLE_FOOTNOTES | Options::ENABLE_DEFINITION_LIST;
         let mut ranges = Vec::new();
         let mut has_tag_in_span = false;
-        for (event, range) in Parser::new_ext(text, options).into_offset_iter() {
+        for (event, range) in Parser::new_ext(text, NESTED_BLOCKS).into_offset_iter() {
             match event {
                 Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_) => ranges.push(range),
                 Event::Code(span) => has_tag_in_span |= span.contains('<'),

@@ -6,6 +6,7 @@ use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use super::components::is_misspelling;
 use super::include_tag::{self, Tag};
 use super::shortcode::Shortcode;
 use super::source::code::{Code, Nesting};
@@ -41,6 +42,17 @@ enum PartSyntax {
     Slices,
     /// The part is a list of options, such as `start="a" end="b"`.
     Options,
+}
+
+/// The reason that the requested part of a file can't be included.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum PartError {
+    Missing,
+    /// The part has no end, and the marker in this line of the file, which closes nothing, is likely to be meant for it.
+    StrayEnd {
+        line: usize,
+        expected: String,
+    },
 }
 
 /// The maximum number of line ranges in one include.
@@ -266,18 +278,19 @@ pub(super) fn imported(written: &str) -> Option<Include<'_>> {
 }
 
 impl Include<'_> {
-    /// Returns the text that replaces the include directive, given the contents of the included file. Returns `None` if
-    /// the requested part doesn't exist.
+    /// Returns the text that replaces the include directive, given the contents of the included file.
     ///
     /// `defaults` are the options for a tag that doesn't set them.
-    pub(super) fn text(&self, file: &str, defaults: &str) -> Option<String> {
+    pub(super) fn text(&self, file: &str, defaults: &str) -> Result<String, PartError> {
         if self.syntax == PartSyntax::Options {
-            let selected = include_tag::select(file, self.part, defaults)?;
+            let selected = include_tag::select(file, self.part, defaults).ok_or(PartError::Missing)?;
             return Include { part: "", syntax: PartSyntax::Plain, ..*self }.text(&selected, "");
         }
         let lines: Vec<&str> = file.lines().collect();
-        let chosen = self.slices(&lines, file.ends_with('\n')).or_else(|| self.stretches(&lines));
-        let chosen = chosen.or_else(|| Some(self.chosen(&lines)?.to_vec()))?;
+        let chosen = match self.slices(&lines, file.ends_with('\n')).or_else(|| self.stretches(&lines)) {
+            Some(chosen) => chosen,
+            None => self.chosen(&lines)?.to_vec(),
+        };
         // Remove the lines that mark the start or end of a named part, because they are not content.
         let may_have_marks = MARKS.iter().any(|(start, end)| file.contains(start) || file.contains(end));
         let is_mark = |line: &str| {
@@ -293,11 +306,11 @@ impl Include<'_> {
             text.push('\n');
         }
         if !self.is_block {
-            return Some(text);
+            return Ok(text);
         }
         let extension = self.file.rsplit_once('.').map_or("", |(_, extension)| extension);
         // Label a `.demo` file as text, because the `demo` label would turn the block into a demo.
-        Some(fenced(if extension == "demo" { "text" } else { extension }, &text))
+        Ok(fenced(if extension == "demo" { "text" } else { extension }, &text))
     }
 
     /// The lines of each slice, in the order written; `None` if `part` is not a list of slices.
@@ -341,23 +354,79 @@ impl Include<'_> {
         Some(selected.map(|(_, line)| *line).collect())
     }
 
-    fn chosen<'t>(&self, lines: &'t [&'t str]) -> Option<&'t [&'t str]> {
+    fn chosen<'t>(&self, lines: &'t [&'t str]) -> Result<&'t [&'t str], PartError> {
         if self.part.is_empty() {
-            return Some(lines);
+            return Ok(lines);
         }
         if let Some((kind, word)) = self.part.split_once("block:") {
-            let block = braced(lines, word)?;
-            return if kind.is_empty() { Some(block) } else { block.get(1..block.len() - 1) };
+            let block = braced(lines, word).ok_or(PartError::Missing)?;
+            return if kind.is_empty() {
+                Ok(block)
+            } else {
+                block.get(1..block.len() - 1).ok_or(PartError::Missing)
+            };
         }
         let (first, last) = self.part.split_once([':', ',']).unwrap_or((self.part, self.part));
         if first.bytes().chain(last.bytes()).all(|byte| byte.is_ascii_digit()) {
             let first = first.parse().unwrap_or(1_usize).clamp(1, lines.len().max(1));
             let last = last.parse().unwrap_or(lines.len()).clamp(first - 1, lines.len());
-            return Some(&lines[first - 1..last]);
+            return Ok(&lines[first - 1..last]);
         }
         let at = |mark: &str| lines.iter().position(|line| names(line, mark, self.part));
-        let (start, end) = MARKS.iter().find_map(|(start, end)| Some((at(start)? + 1, at(end))))?;
-        Some(&lines[start..end.unwrap_or(lines.len()).max(start)])
+        let found = MARKS.into_iter().find_map(|marks| Some((at(marks.0)? + 1, marks)));
+        let (start, marks) = found.ok_or(PartError::Missing)?;
+        let end = match at(marks.1) {
+            Some(end) => end.max(start),
+            None => self.unnamed_end(lines, start, marks)?,
+        };
+        Ok(&lines[start..end])
+    }
+
+    /// Returns the index of the line that ends a part that no end marker names: a marker without a name, or else the end
+    /// of the file. The part's first line has the index `first`.
+    fn unnamed_end(
+        &self,
+        lines: &[&str],
+        first: usize,
+        (start, end): (&str, &str),
+    ) -> Result<usize, PartError> {
+        let letters = |text: &str| text.replace(|c: char| !c.is_alphanumeric(), "").to_lowercase();
+        let name_after = |line: &str, mark| {
+            line.split_once(mark).filter(|_| has(line, mark)).map(|(_, name)| letters(name))
+        };
+        let part = letters(self.part);
+        // The names of the other open parts, each with the index of its marker.
+        let mut open: Vec<(String, usize)> = Vec::new();
+
+        for (index, line) in lines.iter().enumerate().filter(|(index, _)| index + 1 != first) {
+            let is_stray = if let Some(name) = name_after(line, end) {
+                let closed = open.iter().rposition(|(other, _)| name.is_empty() || *other == name);
+                let closed = closed.map(|position| open.remove(position));
+                if name.is_empty()
+                    && index >= first
+                    && closed.as_ref().is_none_or(|(_, opened)| *opened < first)
+                {
+                    return Ok(index);
+                }
+                closed.is_none()
+            } else if let Some(name) = name_after(line, start).filter(|name| *name != part) {
+                open.push((name, index));
+                false
+            } else {
+                // The name is right, but the keyword before it is misspelled, or is that of a start.
+                let is_keyword = |word: &str| word == letters(start) || is_misspelling(word, &letters(end));
+                letters(line).strip_suffix(&part).is_some_and(is_keyword)
+            };
+            if is_stray && index >= first {
+                let expected = if end.contains('[') {
+                    format!("{end}{}]", self.part)
+                } else {
+                    format!("{end} {}", self.part)
+                };
+                return Err(PartError::StrayEnd { line: index + 1, expected });
+            }
+        }
+        Ok(lines.len())
     }
 }
 
@@ -416,7 +485,7 @@ mod tests {
     #[test]
     fn a_missing_part_does_not_include_the_whole_file() {
         let part = |name: &str| include(&format!("--8<-- 'x.rs:{name}'")).unwrap().text(FILE, "");
-        assert_eq!((part("mai"), part("main-loop")), (None, None));
+        assert_eq!((part("mai"), part("main-loop")), (Err(PartError::Missing), Err(PartError::Missing)));
     }
 
     #[test]

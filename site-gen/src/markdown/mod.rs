@@ -5,13 +5,14 @@
 //! | Step | Module | Stage |
 //! |---|---|---|
 //! | Erase the bodies that shortcodes hide | `concealment::shortcode_bodies` | load |
-//! | Remove the text that templates and elements hide | `concealment` | load |
+//! | Remove the text that another generator's templates hide | `concealment` | load |
+//! | Remove comments and invisible elements | `concealment::markers` | load |
 //! | Expand the site's own components | `components` | load |
 //! | Insert includes, and rewrite other generators' syntax as CommonMark | `prepare`, `foreign` | parse |
 //! | Run pulldown-cmark, and convert its events to [`Piece`]s | `body`, `inline`, `fences`, `html` | parse |
 //! | Recognize questions and other sections | `structure` | parse |
 //!
-//! The first four steps are the passes, which `passes::order` lists. Each takes a `Source`, and finds code and tags with
+//! The first five steps are the passes, which `passes::order` lists. Each takes a `Source`, and finds code and tags with
 //! `source`. Between the two stages, `site::source` reads the included files and collects the `PageInputs`.
 //! `parse_for_site` then reads the front matter and runs the remaining steps. Every span in a document is a byte range of
 //! the text that the load stage returns.
@@ -59,7 +60,9 @@ pub(crate) use body::words;
 pub(crate) use body::{WikiFault, WikiTarget};
 pub(crate) use captions::{Caption, CaptionKind, Reference};
 pub(crate) use components::{COMPONENT_FOLDERS, ComponentTemplates, PageValues, Traced, written_headings};
-pub(crate) use concealment::{Changes, Components, Concealment, TemplateLanguage, UNKNOWN};
+pub(crate) use concealment::{
+    Changes, CommentSyntax, Components, Concealment, Markers, TemplateLanguage, UNKNOWN,
+};
 pub(crate) use copy::{Edit, edited};
 pub use demo_fence::DemoFence;
 pub(crate) use dialect::{Brackets, Dialect};

@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use super::concealment::shortcode_bodies;
 use super::prepare::{self, Prepared};
 use super::source::code::Nesting;
-use super::{BodyVisibility, ComponentTemplates, Concealment, PageValues, Source, Traced};
+use super::{
+    BodyVisibility, ComponentTemplates, Concealment, Markers, PageValues, Source, TemplateLanguage, Traced,
+};
 use crate::Diagnostic;
 use crate::base::execution::guard;
 
@@ -13,7 +15,7 @@ use crate::base::execution::guard;
 struct Order<'a> {
     /// These run on each file when it is loaded, so that nothing in hidden text is included, copied or published. Their
     /// result is the text by which a parsed page is cached.
-    on_load: [LoadPass<'a>; 3],
+    on_load: [LoadPass<'a>; 4],
     /// This runs when a page is parsed, because it needs the included files.
     on_parse: fn(Source<'a>, prepare::Context<'a>) -> Prepared<'a>,
 }
@@ -24,7 +26,12 @@ type LoadPass<'a> = fn(Passes<'a>, Source<'_>) -> Option<Rewritten>;
 /// Lists the passes. Each receives the text that the previous one returned.
 fn order<'a>() -> Order<'a> {
     Order {
-        on_load: [Passes::erase_shortcode_bodies, Passes::remove_hidden_text, Passes::expand_components],
+        on_load: [
+            Passes::erase_shortcode_bodies,
+            Passes::remove_hidden_text,
+            Passes::apply_markers,
+            Passes::expand_components,
+        ],
         on_parse: prepare::prepare,
     }
 }
@@ -40,6 +47,7 @@ pub(crate) struct Passes<'a> {
     pub(crate) shortcode_bodies: &'a BTreeMap<String, BodyVisibility>,
     /// Present if the project was written for another generator.
     pub(crate) concealment: Option<&'a Concealment>,
+    pub(crate) markers: Markers,
     pub(crate) components: Option<(&'a ComponentTemplates, &'a PageValues)>,
 }
 
@@ -50,7 +58,7 @@ pub(crate) struct Rewritten {
     pub(crate) visible: Option<String>,
     /// The visible text with the output of its components, if it calls any.
     pub(crate) expanded: Option<Traced>,
-    /// For an included file, only the last one is reported.
+    /// For an included file, only the first of the most severe ones is kept.
     pub(crate) problems: Vec<Diagnostic>,
 }
 
@@ -78,28 +86,60 @@ impl Passes<'_> {
             result.expanded = step.expanded;
             result.problems.extend(step.problems);
         }
+        if source.included_by.is_some() {
+            result.problems =
+                Vec::from_iter(result.problems.into_iter().min_by_key(|problem| problem.severity));
+        }
         result
     }
 
+    /// Whether a migrated project defines a shortcode or component for its original generator.
+    pub(crate) fn is_original(self, name: &str) -> bool {
+        self.shortcode_bodies.contains_key(name)
+            || self.concealment.is_some_and(|it| it.components.contains(name))
+    }
+
+    fn has_template(self, name: &str) -> bool {
+        self.components.is_some_and(|(templates, _)| templates.defines(name))
+    }
+
+    fn language(self) -> Option<TemplateLanguage> {
+        self.concealment.map(|concealment| concealment.language)
+    }
+
     fn erase_shortcode_bodies(self, source: Source<'_>) -> Option<Rewritten> {
-        let text = shortcode_bodies::erased(source.text, self.shortcode_bodies)?;
-        let problems = match source.included_by {
-            Some(_) => Vec::new(),
-            None => shortcode_bodies::notes(source.path, &text, self.shortcode_bodies),
+        let erased = shortcode_bodies::erased(source.text, self.shortcode_bodies);
+        let source = Source { text: erased.as_deref().unwrap_or(source.text), ..source };
+        let mut problems = Vec::new();
+        if source.is_markdown() {
+            problems =
+                shortcode_bodies::unpaired(source, self.shortcode_bodies, &|name| self.has_template(name));
+        }
+        if erased.is_some() && source.included_by.is_none() {
+            problems.extend(shortcode_bodies::notes(source.path, source.text, self.shortcode_bodies));
+        }
+        // A page with an error counts as rewritten, so that `serve` doesn't show it before the build has failed.
+        let visible = erased.clone().or_else(|| (!problems.is_empty()).then(|| source.text.to_owned()))?;
+        Some(Rewritten { visible: Some(visible), expanded: None, problems })
+    }
+
+    fn remove_hidden_text(self, source: Source<'_>) -> Option<Rewritten> {
+        let (text, problems) = match self.concealment? {
+            concealment if source.is_markdown() => {
+                concealment.apply(source, &|name| self.has_template(name))?
+            }
+            concealment if source.is_template => concealment.apply_to_template(source)?,
+            _ => return None,
         };
         Some(Rewritten { visible: Some(text), expanded: None, problems })
     }
 
-    fn remove_hidden_text(self, source: Source<'_>) -> Option<Rewritten> {
-        let has_template = |name: &str| self.components.is_some_and(|(templates, _)| templates.defines(name));
-        let (text, mut problems) = match self.concealment? {
-            concealment if source.is_markdown() => concealment.apply(source, &has_template)?,
-            concealment if source.is_template => concealment.apply_to_template(source)?,
-            _ => return None,
-        };
-        if source.included_by.is_some() {
-            problems.truncate(1);
+    fn apply_markers(self, source: Source<'_>) -> Option<Rewritten> {
+        if !source.is_markdown() {
+            return None;
         }
+        let (text, problems) =
+            self.markers.apply(source, self.language(), &|name| self.has_template(name))?;
         Some(Rewritten { visible: Some(text), expanded: None, problems })
     }
 
@@ -111,10 +151,10 @@ impl Passes<'_> {
         let nesting = Nesting::of(source.is_mdx(), self.concealment.is_some());
         let nesting = if is_outdented { nesting.outdented() } else { nesting };
 
-        let (expanded, mut problems) = templates.expand(source, nesting, values)?;
-        if source.included_by.is_some() {
-            problems = Vec::from_iter(problems.into_iter().min_by_key(|problem| problem.severity));
-        }
+        let (expanded, mut problems) =
+            templates.expand(source, nesting, values, &|name| self.is_original(name))?;
+        let (expanded, omissions) = self.markers.apply_to_expansion(source, self.language(), expanded);
+        problems.extend(omissions);
         Some(Rewritten { visible: None, expanded: Some(expanded), problems })
     }
 }

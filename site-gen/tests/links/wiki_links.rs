@@ -129,9 +129,6 @@ fn a_whole_name_and_an_embedded_attachment_take_precedence() {
 fn unsupported_obsidian_syntax_is_reported() {
     let site = wiki("![[tide-tables]]\n[[tide-tables#^a1]] `%%` %\\%", &[]).built().passing_strict();
     assert_eq!(Vec::from_iter(site.of_rule("link-syntax").into_iter().map(line)), [3, 4]);
-
-    let site = wiki("%% [[old pier.png]] %%", &[]).built();
-    assert_eq!(site.problem("`%%`").severity, site_gen::Severity::Warning);
 }
 
 #[test]

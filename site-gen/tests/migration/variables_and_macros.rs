@@ -165,7 +165,8 @@ fn values_of_the_configuration_and_shortcodes_that_only_say_them_are_filled_in()
 #[test]
 fn macros_are_reported_but_not_in_code_and_not_the_anchors_that_they_might_make() {
     let config = ("mkdocs.yml", "plugins:\n- macros");
-    let site = configured(config, "[a](#made)\n\n{{ table }}\n\n<p>{% if x %}</p>\n\nSince <LAST_VERSION>.");
+    let site =
+        configured(config, "[a](#made)\n\n{{ table }}\n\n<p>{% show x %}</p>\n\nSince <LAST_VERSION>.");
     assert_eq!(rules(&site), ["unsupported"; 3]);
     assert_eq!(rules(&configured(config, "`{{ a }}` $x^{{2}}$\n\n```\n{% b %}\n```")), [""; 0]);
     check("Write {{ name }} there.", &["{{ name }}"], &[], &[]);

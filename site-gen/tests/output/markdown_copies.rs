@@ -87,7 +87,6 @@ fn an_include_with_text_that_the_page_omits_stays_a_directive() {
         (directive, "Rye\n\n[^old]: Old\n\n    {{#include secret.md}}"),
         (directive, "Rye\n\n[^old  note]: zzhidden"),
         (directive, "Rye\n\n[^a]: Rye\n\n    [^b]: Rye\n\n    zzhidden"),
-        (directive, "Rye\n\n- [//]: # (zzhidden)"),
         (directive, "!!! tip\n    Rye\n\n    [//]: # (zzhidden)"),
         ("{{#include a.md}}\n\n[wiki]: https://a.org/zzhidden", "Rye\n\n[^old]: See [wiki]"),
         ("{{#include open.md}}\n\n{{#include a.md}}\n\n-->", "zzhidden"),

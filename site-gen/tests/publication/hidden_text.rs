@@ -220,7 +220,7 @@ fn critic_markup_publishes_only_one_side_of_an_edit() {
 fn an_invisible_element_is_withheld_unless_scripts_may_reveal_it() {
     let passages = [
         "<div hidden>\n\nzzhidden\n\n</div>",
-        "A <span style=\"display: none\">zzhidden</span> <span class=\"a hidden\">zzshown</span>",
+        "A <span style=\"display: none\">zzhidden</span> <span class=\"hidden md:inline\">zzshown</span>",
         "`<p hidden>zzshown</p>`",
     ];
     let reports = check_passages(&[HUGO], "content/_index.md", &passages);

@@ -2,9 +2,11 @@
 
 mod attachment_names;
 mod attachments;
+mod damaged_markers;
 mod drafts;
 mod hidden_text;
 mod hidden_text_near_code;
+mod hiding_markers;
 mod lfs_pointers;
 mod migrated_exclusions;
 mod page_selection;

@@ -34,3 +34,16 @@ fn an_edit_of_prose_reloads_its_page_once() {
     fs::rename(book.join("../edited.md"), book.join("content/README.md")).unwrap();
     assert_eq!(open_page.next().unwrap()["reload"], json!(["index.html"]));
 }
+
+#[test]
+fn an_edit_that_breaks_a_marker_is_not_shown_early() {
+    let book = book();
+    let served = Served::start(book.path());
+    let mut open_page = events(&served);
+    open_page.next();
+
+    book.write("../edited.md", "# The other\n\nEdited. <!-- The answer is 42.\n");
+    fs::rename(book.join("../edited.md"), book.join("content/other.md")).unwrap();
+    let event = open_page.next().unwrap();
+    assert!(event["reload"].is_null() && event.to_string().contains("never closed"), "{event}");
+}

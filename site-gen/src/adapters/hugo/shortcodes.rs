@@ -6,6 +6,7 @@ use walkdir::WalkDir;
 use super::inner;
 use crate::adapters::shared::files::ProjectPaths;
 use crate::base::files::path::SourcePath;
+use crate::markdown::BodyVisibility;
 use crate::site::config::project::{IncludeRules, Project, ShortcodeFile};
 
 /// The folders that contain shortcode templates, in order of precedence.
@@ -42,7 +43,10 @@ pub(super) fn read(site: &ProjectPaths<'_>, layouts: &[String], project: &mut Pr
                 let name = PARAMETERS.iter().find_map(|prefix| word.strip_prefix(prefix))?;
                 Some(project.includes.variable(name).unwrap_or_default())
             };
-            let visibility = inner::visibility(&file.text, &parameter);
+            let visibility = match inner::visibility(&file.text, &parameter) {
+                hidden if hidden.is_hidden() && !file.text.contains(".Inner") => BodyVisibility::Unused,
+                visibility => visibility,
+            };
             let is_first = !project.includes.shortcode_bodies.contains_key(name);
             project.includes.shortcode_bodies.entry(name.to_owned()).or_insert(visibility);
             if let Some(included) = included_file(&file.text).filter(|_| is_first) {

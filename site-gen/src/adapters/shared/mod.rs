@@ -2,6 +2,7 @@
 
 pub(super) mod audit;
 pub(super) mod branding;
+pub(super) mod comment_syntax;
 pub(super) mod components;
 pub(super) mod exclusions;
 pub(super) mod files;

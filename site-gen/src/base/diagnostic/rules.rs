@@ -43,6 +43,7 @@ rules! {
     Exercise = "exercise",
     ExternalImage = "external-image",
     FrontMatter = "front-matter",
+    HiddenText = "hidden-text",
     HostFile = "host-file",
     IgnoredSetting = "ignored-setting",
     ImageAlternative = "image-alternative",

@@ -6,8 +6,10 @@ use pulldown_cmark::{CodeBlockKind, Event};
 
 use super::Walker;
 use super::word_count::prose_words;
+use crate::markdown::fence::Omitted;
 use crate::markdown::fences::info::Info;
 use crate::markdown::fences::package_managers::{MANAGERS, translated};
+use crate::markdown::hidden::diagram_comment;
 use crate::markdown::mapped_text::MappedText;
 use crate::markdown::metadata::ProjectPaths;
 use crate::markdown::{CaptionKind, EXERCISE, Fence, Piece, Problem, TAB_LINK, WIDGET};
@@ -23,25 +25,7 @@ impl Walker<'_> {
         };
         let info = &Info::parse(written);
 
-        let mut text = MappedText::default();
-        let is_rust = matches!(info.label(), "rust" | "rs");
-        let hiding = info
-            .value("hidelines")
-            .or_else(|| self.inputs.settings.hidden_line_prefixes.get(info.label()).map(String::as_str))
-            .filter(|hidden_prefix| !hidden_prefix.is_empty());
-        for (event, span) in inside {
-            match event {
-                Event::Text(part) if is_rust => shown_rust(part, span.start, &mut text),
-                Event::Text(part) if let Some(hidden_prefix) = hiding => {
-                    let shown = part
-                        .split_inclusive('\n')
-                        .filter(|line| !line.trim_start().starts_with(hidden_prefix));
-                    text.push(&shown.collect::<String>(), span.start);
-                }
-                Event::Text(part) => text.push(part, span.start),
-                _ => {}
-            }
-        }
+        let (text, omitted) = self.shown_code(info, inside);
 
         // An indented code block is never blank in the source, so a blank one must have contained only the end markers
         // of containers.
@@ -62,6 +46,7 @@ impl Walker<'_> {
         }
 
         let mut fence = Fence::new(info, span.clone(), self.source, text);
+        fence.omitted = omitted;
         fence.anchors = anchors;
         fence.caption = caption;
         fence.included_from = self.included_from(span);
@@ -82,6 +67,62 @@ impl Walker<'_> {
         if is_tab {
             self.body.pieces.extend([Piece::TabEnd, Piece::TabsEnd]);
         }
+    }
+
+    /// Returns a block's text without its hidden lines and a diagram's comments, and the parts that it omits.
+    fn shown_code(&self, info: &Info<'_>, inside: &[ProjectPaths]) -> (MappedText, Omitted) {
+        let is_rust = matches!(info.label(), "rust" | "rs");
+        let is_diagram = info.label().trim_matches(['{', '}']).eq_ignore_ascii_case("mermaid");
+        let hiding = info
+            .value("hidelines")
+            .or_else(|| self.inputs.settings.hidden_line_prefixes.get(info.label()).map(String::as_str))
+            .filter(|prefix| !prefix.is_empty());
+        let is_hidden = |content: &str| match hiding {
+            // As in rustdoc, such a line exists only to be compiled.
+            _ if is_rust => content.starts_with("# ") || content.trim_end() == "#",
+            Some(prefix) => content.starts_with(prefix),
+            None => false,
+        };
+
+        let (mut text, mut omitted) = (MappedText::default(), Omitted::default());
+        for (event, span) in inside {
+            let Event::Text(part) = event else { continue };
+            if !is_rust && !is_diagram && hiding.is_none() {
+                text.push(part, span.start);
+                continue;
+            }
+
+            let mut at = span.start;
+            for line in part.split_inclusive('\n') {
+                let content = line.trim_start();
+                let indentation = line.len() - content.len();
+                // The range of the line that is left out.
+                let gap = if is_hidden(content) {
+                    omitted.lines.extend(self.source_line(at + indentation, content, span));
+                    0..line.len()
+                } else if is_rust && content.starts_with("##") {
+                    // This is an escaped `#`.
+                    indentation..indentation + 1
+                } else if is_diagram && let Some(comment) = diagram_comment(line) {
+                    omitted.comments.push(line[comment.clone()].to_owned());
+                    if comment.start == indentation { 0..line.len() } else { comment }
+                } else {
+                    0..0
+                };
+                for kept in [0..gap.start, gap.end..line.len()].into_iter().filter(|kept| !kept.is_empty()) {
+                    text.push(&line[kept.clone()], at + kept.start);
+                }
+                at += line.len();
+            }
+        }
+        (text, omitted)
+    }
+
+    /// Finds the `content` of a line of code in the part of the source at `span`, from offset `from` on. It may be further
+    /// on, because the indentation of an admonition has been removed.
+    fn source_line(&self, from: usize, content: &str, span: &Range<usize>) -> Option<Range<usize>> {
+        let start = from + self.source.get(from..span.end)?.find(content)?;
+        Some(start..start + content.len())
     }
 
     /// Records a block's labels. Returns those of a demo, and the index of the block's numbered caption.
@@ -160,25 +201,5 @@ impl Walker<'_> {
             self.fragment(code, |_| span.start..span.start);
         }
         is_url
-    }
-}
-
-/// Emits Rust code without the hidden lines that start with `# `, which exist only to be compiled. A leading `##` is an
-/// escaped `#`.
-fn shown_rust(code: &str, offset: usize, text: &mut MappedText) {
-    if !code.contains('#') {
-        return text.push(code, offset);
-    }
-    let mut at = offset;
-    for line in code.split_inclusive('\n') {
-        let content = line.trim_start();
-        let indentation = line.len() - content.len();
-        if content.starts_with("##") {
-            text.push(&line[..indentation], at);
-            text.push(&content[1..], at + indentation + 1);
-        } else if !content.starts_with("# ") && content.trim_end() != "#" {
-            text.push(line, at);
-        }
-        at += line.len();
     }
 }

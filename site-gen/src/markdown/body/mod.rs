@@ -310,7 +310,6 @@ impl<'a> Walker<'a> {
                 self.report_macro(text, span);
                 self.report_missing_dollars(text, span);
                 self.record_unparsed_links(text, span);
-                self.report_wiki_comment(text, span);
                 self.text(text, span);
             }
             Event::SoftBreak if self.is_break_between_ideographs(events) => {}

@@ -10,7 +10,7 @@ use super::events::contents;
 use crate::markdown::emphasis::FLANKING_MARK;
 use crate::markdown::image_layout::ImageLayout;
 use crate::markdown::metadata::ProjectPaths;
-use crate::markdown::{PageInputs, Piece, Problem};
+use crate::markdown::{PageInputs, Piece};
 
 /// A wiki link in a page.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -126,17 +126,6 @@ impl Walker<'_> {
             resolved,
             fault,
         });
-    }
-
-    /// Warns about Obsidian's comments, which their author expects to be private.
-    pub(super) fn report_wiki_comment(&mut self, text: &str, span: &Range<usize>) {
-        if self.inputs.settings.wiki_links && text.contains("%%") && !self.is_verbatim() {
-            let message = "text between `%%` marks is published, with the files that it links to".to_owned();
-            let problem = Problem::warning("unsupported", span.clone(), message).one_of("such comments");
-            self.body
-                .problems
-                .push(problem.hint(r"write a comment as `<!-- … -->`, or the characters as `%\%`"));
-        }
     }
 
     /// Adds a link or an image, and returns its index.

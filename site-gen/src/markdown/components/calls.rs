@@ -8,6 +8,7 @@ use super::names::{is_misspelling, key};
 use crate::markdown::Dialect;
 use crate::markdown::foreign::{braces, program};
 use crate::markdown::source::code::{Code, Nesting};
+use crate::markdown::source::lines::last_line;
 use crate::markdown::source::tags::{Form, Kind, Tag, is_html, split_name};
 
 /// A use of a component.
@@ -25,7 +26,21 @@ pub(super) struct Call<'a> {
     pub(super) is_in_code: bool,
 }
 
-impl Call<'_> {
+impl<'a> Call<'a> {
+    /// The call that a tag opens, outside code and without its closing tag.
+    pub(super) fn of(tag: &Tag<'a>) -> Self {
+        Self {
+            form: tag.form,
+            name: tag.name,
+            arguments: tag.arguments,
+            opening: tag.range.clone(),
+            closing: None,
+            is_closing_misspelled: false,
+            closes_itself: tag.kind == Kind::SelfClosing,
+            is_in_code: false,
+        }
+    }
+
     /// The offset after the call and its body.
     pub(super) fn end(&self) -> usize {
         self.closing.as_ref().unwrap_or(&self.opening).end
@@ -41,67 +56,110 @@ impl Call<'_> {
 /// tag.
 type OpenCalls = HashMap<(Form, String), Vec<Option<usize>>>;
 
-/// Returns the calls of the components that `is_known` accepts, ordered by their opening tags. Comments and the
-/// JavaScript in MDX are skipped, because expanding a call there could reveal the text around it. The second list has the
-/// range of the name in each element whose arguments can't be parsed.
+/// The tags of components in a text. Each list is in the order of the text.
+#[derive(Default)]
+pub(super) struct Found<'a> {
+    pub(super) calls: Vec<Call<'a>>,
+    /// The range of the name in each element whose arguments can't be parsed.
+    pub(super) malformed: Vec<Range<usize>>,
+    /// The tags that may be meant for a call, but are part of none: the opening tags that call no component, and the
+    /// closing tags of components that are not open.
+    pub(super) unmatched: Vec<Tag<'a>>,
+    /// The keys of the components that have a call with a body.
+    pub(super) closed: HashSet<String>,
+}
+
+/// Finds the calls of the components that `is_known` accepts. Comments and the JavaScript in MDX are skipped, because
+/// expanding a call there could reveal the text around it.
 pub(super) fn find(
     text: &str,
     nesting: Nesting,
     dialect: Dialect,
     is_known: impl Fn(&str) -> bool,
-) -> (Vec<Call<'_>>, Vec<Range<usize>>) {
+) -> Found<'_> {
     let code = Code::in_dialect(text, 0, nesting, dialect);
-    let mut calls: Vec<Call<'_>> = Vec::new();
-    let (mut open, mut malformed) = (OpenCalls::default(), Vec::new());
+    let Found { mut calls, mut malformed, mut unmatched, .. } = Found::default();
+    let mut open = OpenCalls::default();
     let stack = |form, name| (form, if form == Form::Container { String::new() } else { key(name) });
     let (mut at, mut opened) = (0, HashSet::default());
-    while let Some(start) = text[at..].find(['{', '<', ':', '\n']).map(|found| at + found) {
+    // SVG and MathML have elements of their own, such as `<image>`.
+    let mut foreign_end = 0;
+    let last_foreign_end = text.rfind("</svg>").max(text.rfind("</math>")).unwrap_or(0);
+
+    while let Some(start) = text[at..].find(['{', '<', ':', '!', '?', '/', '\n']).map(|found| at + found) {
         let is_in_code = code.contains(start);
         at = start + 1;
 
         // Only shortcodes work in code.
         let is_active = !text[..start].ends_with('\\') && (!is_in_code || text[start..].starts_with('{'));
-        match is_active.then(|| Tag::at(text, start)).flatten().filter(|tag| !tag.is_html()) {
-            Some(Tag { kind: Kind::Closing, form, name, range, .. }) => {
-                at = range.end;
+        let tag = is_active.then(|| Tag::at(text, start)).flatten();
+        if let Some(Tag { kind: Kind::Opening, name: name @ ("svg" | "math"), .. }) = tag
+            && (foreign_end..last_foreign_end).contains(&start)
+        {
+            foreign_end = text[start..].find(&format!("</{name}>")).map_or(0, |length| start + length);
+        }
+
+        match tag.filter(|tag| !(tag.is_standard_element() || tag.is_html() && start < foreign_end)) {
+            Some(tag @ Tag { kind: Kind::Closing, form, name, .. }) => {
+                at = tag.range.end;
                 let is_stray =
                     form != Form::Container && !is_in_code && !opened.contains(name) && !is_known(name);
                 let meant = is_stray.then(|| similar_open_call(&open, form, name)).flatten();
                 let closed = meant.unwrap_or_else(|| stack(form, name));
                 if let Some(index) = open.get_mut(&closed).and_then(Vec::pop).flatten() {
-                    (calls[index].closing, calls[index].is_closing_misspelled) = (Some(range), is_stray);
+                    (calls[index].closing, calls[index].is_closing_misspelled) = (Some(tag.range), is_stray);
+                } else if is_known(name) {
+                    unmatched.push(tag);
                 }
             }
-            Some(Tag { kind, form, name, arguments, range }) => {
+            Some(tag @ Tag { kind, form, name, .. }) => {
                 // A call may be in an attribute of an element or in the title of a container that isn't a component.
                 let is_component = is_known(name);
                 opened.insert(name);
                 if is_component || form == Form::Shortcode {
-                    at = range.end;
+                    at = tag.range.end;
                 }
                 if kind == Kind::Opening && (is_component || form == Form::Container) {
                     open.entry(stack(form, name)).or_default().push(is_component.then_some(calls.len()));
                 }
-                calls.extend(is_component.then_some(Call {
-                    form,
-                    name,
-                    arguments,
-                    opening: range,
-                    closing: None,
-                    is_closing_misspelled: false,
-                    closes_itself: kind == Kind::SelfClosing,
-                    is_in_code,
-                }));
+                if is_component {
+                    calls.push(Call { is_in_code, ..Call::of(&tag) });
+                } else if kind == Kind::Opening && !is_in_code {
+                    unmatched.push(loose_container(text, start).unwrap_or(tag));
+                }
             }
             None if is_in_code => {}
             None => {
+                unmatched.extend(loose_container(text, start));
                 malformed
                     .extend(name_before_argument(text, start).filter(|name| is_known(&text[name.clone()])));
                 at = at.max(start + opaque_length(text, start, nesting == Nesting::Everywhere));
             }
         }
     }
-    (calls, malformed)
+    let closed = calls.iter().filter(|call| call.closing.is_some()).map(|call| key(call.name)).collect();
+    Found { calls, malformed, unmatched, closed }
+}
+
+/// Reads the line at `start` as a container's opening tag, even if it has a syntax that calls no component, such as
+/// `:: name`, `::: {.name}` or `!!! name`.
+fn loose_container(text: &str, start: usize) -> Option<Tag<'_>> {
+    if !["::", "!!!", "???", "///", "{%"].iter().any(|marker| text[start..].starts_with(marker))
+        || !last_line(&text[..start]).1.is_empty()
+    {
+        return None;
+    }
+    let line = text[start..].lines().next()?.trim_end();
+    let (name, arguments) =
+        split_name(line.trim_start_matches([':', '!', '?', '+', '/', '%', ' ', '{', '.']));
+    let arguments = arguments.trim_matches(['%', '}', ' ']);
+    Some(Tag {
+        form: Form::Container,
+        kind: Kind::Opening,
+        name,
+        arguments,
+        range: start..start + line.len(),
+    })
 }
 
 /// Returns the range of the name in text such as `<Name key=` at `start`.

@@ -4,10 +4,10 @@
 //! sanitized, its links are checked, and it may use built-in syntax such as tabs. It is not searched for further calls.
 
 mod arguments;
+mod broken_calls;
 mod calls;
 mod context;
 mod headings;
-mod indented;
 mod layout;
 mod names;
 mod nested;
@@ -24,18 +24,18 @@ use serde_json::{Map, Value};
 use tera::{Context, ErrorKind};
 
 use self::arguments::{Arguments, Scope};
-use self::calls::Call;
+use self::calls::{Call, Found};
 pub(crate) use self::headings::written_headings;
 use self::layout::{Output, Placement};
-pub(super) use self::names::{LAYOUT_TERMS, definition_hint};
-use self::names::{is_misspelling, key, nearest_field};
+pub(super) use self::names::{LAYOUT_TERMS, definition_hint, is_distinct, is_misspelling};
+use self::names::{key, nearest_field};
 pub(crate) use self::templates::ComponentTemplates;
 pub(crate) use self::traced::Traced;
 use super::foreign::program;
 use super::include::import;
 use super::source::code::Nesting;
 use super::source::lines::last_line;
-use super::source::tags::Form;
+use super::source::tags::{Form, is_html};
 use super::{Dialect, Source, front_matter};
 use crate::Diagnostic;
 use crate::base::diagnostic::Lines;
@@ -66,12 +66,14 @@ pub(crate) struct PageValues {
 }
 
 impl ComponentTemplates {
-    /// Expands the calls in a Markdown file. Returns `None` if there are no calls and no problems.
+    /// Expands the calls in a Markdown file. Returns `None` if there are no calls and no problems. `is_original` returns
+    /// whether a migrated project defines a name for its original generator.
     pub(super) fn expand(
         &self,
         source: Source<'_>,
         nesting: Nesting,
         values: &PageValues,
+        is_original: &dyn Fn(&str) -> bool,
     ) -> Option<(Traced, Vec<Diagnostic>)> {
         let Source { path, text, dialect, .. } = source;
         let mut site = self.site.clone();
@@ -85,6 +87,7 @@ impl ComponentTemplates {
 
         let mut expansion = Expansion {
             templates: self,
+            is_original,
             path,
             source: text,
             lines: Lines::of(text),
@@ -109,7 +112,7 @@ impl ComponentTemplates {
 
         let root = Parent { arguments: &Value::Null, depth: 0, placement: Placement::Blocks };
         let expanded = expansion.expand(&markdown, &root);
-        expansion.report_indented_call(start);
+        expansion.report_calls_in_code(start, &root);
         expansion.problems.extend(expansion.exceeded_limit);
         if expansion.calls == 0 && expansion.problems.is_empty() {
             return None;
@@ -135,6 +138,7 @@ struct Parent<'a> {
 /// The state of expanding one file.
 struct Expansion<'a> {
     templates: &'a ComponentTemplates,
+    is_original: &'a dyn Fn(&str) -> bool,
     path: &'a SourcePath,
     source: &'a str,
     lines: Lines,
@@ -180,19 +184,29 @@ impl Expansion<'_> {
         let mut page = Traced::default();
         let mut at = 0;
         let mut index = 0;
-        let (calls, malformed) =
-            calls::find(text, self.nesting, self.dialect, |name| templates.defines(name));
+        let found = calls::find(text, self.nesting, self.dialect, |name| templates.defines(name));
 
-        for call in calls {
-            // In `List<Item>`, the name in brackets is not a call.
-            let is_bare =
-                call.is_unclosed() && call.form == Form::Element && call.arguments.trim().is_empty();
+        for call in &found.calls {
             // A call that starts before `at` is inside the previous call, which expands its own body.
-            if call.opening.start < at || is_bare {
+            if call.opening.start < at {
                 continue;
             }
 
-            self.report_incomplete(input, &malformed, at..call.opening.start);
+            // `List<Item>` and `<user name>` are text.
+            let may_be_text = call.is_unclosed()
+                && call.form == Form::Element
+                && (call.arguments.trim().is_empty() || is_html(call.name));
+            let is_type_argument = may_be_text && text[..call.opening.start].ends_with(char::is_alphanumeric);
+            let is_open = call.closing.is_none() && !call.closes_itself;
+            if is_open && !is_type_argument && self.leaves_body_exposed(call, text, &found, parent) {
+                self.report_unclosed(call, input.source_range(call.opening.clone()));
+                continue;
+            }
+            if may_be_text {
+                continue;
+            }
+
+            self.report_other_tags(input, &found, at..call.opening.start, parent);
             page.copy(input, at..call.opening.start);
             at = call.end();
 
@@ -207,8 +221,8 @@ impl Expansion<'_> {
             let placement = own.max(parent.placement);
 
             let span = input.source_range(call.opening.clone());
-            if self.admit(&call, input, parent.depth)
-                && let Some(output) = self.render(&call, input, parent, index, placement)
+            if self.admit(call, input, parent.depth)
+                && let Some(output) = self.render(call, input, parent, index, placement)
             {
                 let length = page.text.len();
                 // An open row is a table row without a leading pipe. It is left alone if the parent call is in a cell.
@@ -224,21 +238,32 @@ impl Expansion<'_> {
             }
 
             if self.bytes > MAX_OUTPUT_BYTES {
-                self.stop(&call, span, TOO_LARGE, "output less, or split the page");
+                self.stop(call, span, TOO_LARGE, "output less, or split the page");
             }
             if self.exceeded_limit.is_some() {
                 return page;
             }
         }
 
-        self.report_incomplete(input, &malformed, at..text.len());
+        self.report_other_tags(input, &found, at..text.len(), parent);
         page.copy(input, at..text.len());
         page
     }
 
-    /// Reports the incomplete tags whose `names` are in `range`. Those in a call's body are reported with the body, which
-    /// may never be published.
-    fn report_incomplete(&mut self, input: &Traced, names: &[Range<usize>], range: Range<usize>) {
+    /// Reports the tags in `range` that look like calls, but aren't. Those in a call's body are reported with the body,
+    /// which may never be published.
+    fn report_other_tags(
+        &mut self,
+        input: &Traced,
+        found: &Found<'_>,
+        range: Range<usize>,
+        parent: &Parent<'_>,
+    ) {
+        let Found { malformed: names, unmatched, .. } = found;
+        let [first, end] =
+            [range.start, range.end].map(|at| unmatched.partition_point(|tag| tag.range.start < at));
+        self.report_unmatched(input, &unmatched[first..end], parent);
+
         let following = &names[names.partition_point(|name| name.start < range.start)..];
         for name in following.iter().take_while(|name| name.start < range.end) {
             let message =
@@ -274,6 +299,21 @@ impl Expansion<'_> {
         !call.is_unclosed() && self.exceeded_limit.is_none()
     }
 
+    /// Returns the variables of the call at position `index` in its parent, with an empty body.
+    fn context(&self, arguments: &Arguments, parent: &Parent<'_>, index: usize) -> Context {
+        let mut context = Context::new();
+        context.insert("site", &self.site);
+        context.insert("page", &self.front_matter);
+        context.insert("parent", parent.arguments);
+        context.insert("index", &index);
+        context.insert("args", &arguments.positional);
+        context.insert("body", "");
+        for (name, value) in &arguments.named {
+            context.insert(name.clone(), value);
+        }
+        context
+    }
+
     /// Renders the call at position `index` in its parent. Returns `None` after reporting an error.
     fn render(
         &mut self,
@@ -287,17 +327,7 @@ impl Expansion<'_> {
         let span = input.source_range(call.opening.clone());
         let arguments = Arguments::of(call, &self.scope());
         self.check_arguments(call, &span, &arguments, template);
-
-        let mut context = Context::new();
-        context.insert("site", &self.site);
-        context.insert("page", &self.front_matter);
-        context.insert("parent", parent.arguments);
-        context.insert("index", &index);
-        context.insert("args", &arguments.positional);
-        context.insert("body", "");
-        for (name, value) in &arguments.named {
-            context.insert(name.clone(), value);
-        }
+        let context = self.context(&arguments, parent, index);
 
         // The body is expanded first, so that the template never sees what a nested call hides.
         let body = body_of(call, input);

@@ -3,6 +3,7 @@
 use super::ComponentTemplates;
 use super::templates::stem;
 use crate::base::diagnostic::nearest;
+use crate::base::diagnostic::rules::RuleId;
 use crate::{Diagnostic, Severity};
 
 const HINT_START: &str = "to define it, create `templates/components/";
@@ -25,7 +26,7 @@ pub(super) fn key(name: &str) -> String {
 }
 
 /// Whether a name differs from a known one by a single typo, or by two if it is long.
-pub(super) fn is_misspelling(written: &str, known: &str) -> bool {
+pub(in crate::markdown) fn is_misspelling(written: &str, known: &str) -> bool {
     let typos = match known.len() {
         0..3 => 0,
         3..8 => 1,
@@ -36,7 +37,7 @@ pub(super) fn is_misspelling(written: &str, known: &str) -> bool {
 
 /// Whether a name that resembles a known one is likely to mean another component: it is a layout term, or the two differ
 /// only as `cards` and `card`, or `col2` and `col3`, do.
-fn is_distinct(written: &str, known: &str) -> bool {
+pub(in crate::markdown) fn is_distinct(written: &str, known: &str) -> bool {
     let is_plural = |plural: &str, singular: &str| matches!(plural.strip_prefix(singular), Some("s" | "es"));
     LAYOUT_TERMS.contains(&written)
         || is_plural(written, known)
@@ -55,6 +56,9 @@ impl ComponentTemplates {
     /// A likely typo also becomes a warning. The parser can't do this, because it doesn't know the templates.
     /// `is_original` tells whether a migrated project defines a name for its original generator.
     pub(crate) fn suggest(&self, problem: &mut Diagnostic, is_original: impl Fn(&str) -> bool) {
+        if problem.is(RuleId::HiddenText) {
+            return;
+        }
         let mut texts = problem.hint.iter().chain(Some(&problem.message));
         let name = texts.find_map(|text| Some(text.split_once(HINT_START)?.1.split_once(HINT_END)?.0));
         let name = name.filter(|name| !self.defines(name) && !is_original(name));

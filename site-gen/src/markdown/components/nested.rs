@@ -15,10 +15,12 @@ impl Expansion<'_> {
     /// Warns about the first call of another component in the output of the call at `span`.
     pub(super) fn report_nested_call(&mut self, output: &Output, span: &Range<usize>, template: &str) {
         let is_other = |name: &str| self.templates.defines(name) && key(name) != key(stem(template));
-        let (calls, _) = calls::find(&output.text, Nesting::InElements, self.dialect, is_other);
+        let calls = calls::find(&output.text, Nesting::InElements, self.dialect, is_other).calls;
         // A template may write a built-in container or a custom HTML element that has a component's name.
         let nested = calls.iter().find(|call| {
-            let is_html = !output.is_markdown && call.form == Form::Element && call.name.contains('-');
+            let is_html = !output.is_markdown
+                && call.form == Form::Element
+                && call.name.starts_with(char::is_lowercase);
             !call.is_in_code && !is_html && admonitions::opening(&output.text[call.opening.clone()]).is_none()
         });
         if let Some(call) = nested {

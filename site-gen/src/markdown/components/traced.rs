@@ -46,6 +46,17 @@ impl Traced {
         self.text.push_str(&other.text[range]);
     }
 
+    /// Returns the text without `ranges`, which are in order and don't overlap.
+    pub(in crate::markdown) fn without(&self, ranges: &[Range<usize>]) -> Self {
+        let (mut kept, mut at) = (Self::default(), 0);
+        for range in ranges {
+            kept.copy(self, at..range.start);
+            at = range.end;
+        }
+        kept.copy(self, at..self.text.len());
+        kept
+    }
+
     /// Appends another text, keeping its later lines inside the quotes and list items of the current line.
     pub(super) fn append_indented(&mut self, other: &Self) {
         if !other.text.contains('\n') {

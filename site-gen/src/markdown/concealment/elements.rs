@@ -1,4 +1,4 @@
-//! Elements that hide their content: invisible ones, those with a Vue directive such as `v-if`, and components.
+//! Elements that hide their content: those with a Vue directive such as `v-if`, and components.
 
 use std::ops::Range;
 
@@ -15,18 +15,10 @@ const DIRECTIVES: [&str; 5] = ["v-if", "v-else-if", "v-else", "v-show", "v-for"]
 /// The maximum number of conditional elements that are evaluated. Each needs a search for its end tag.
 const CONDITIONS_MAX: usize = 1_000;
 
-/// The elements that are removed if they are invisible. Others, such as a sprite sheet or a title, still have an effect.
-const CONTAINERS: [&str; 6] = ["aside", "div", "p", "section", "span", "template"];
-
-/// Whether a text may have an element that [`Page::hide_invisible_elements`] removes.
-pub(super) fn may_have_invisible(text: &str) -> bool {
-    text.contains("</") && ["hidden", "none", "<template>"].iter().any(|word| text.contains(word))
-}
-
 impl<'a> Page<'a> {
     /// Returns the next tag outside code and comments, and moves `at` past its `<`. The name of a member such as
     /// `<Tabs.Item>` is reduced to its component.
-    fn next_tag(&self, at: &mut usize) -> Option<Tag<'a>> {
+    pub(super) fn next_tag(&self, at: &mut usize) -> Option<Tag<'a>> {
         loop {
             let start = self.find("<", *at)?;
             *at = start + 1;
@@ -54,36 +46,6 @@ impl<'a> Page<'a> {
         None
     }
 
-    /// Hides the elements that browsers don't display, such as `<div hidden>`.
-    pub(super) fn hide_invisible_elements(&mut self) {
-        let text = self.text;
-        let closing_tags = ClosingTags::of(text);
-        let mut at = self.start;
-        while let Some(Tag { kind, name, range, .. }) = self.next_tag(&mut at) {
-            let is_container =
-                kind == Kind::Opening && CONTAINERS.contains(&name) && closing_tags.has_element(name);
-            // An empty element may be the target of a link.
-            if is_container && !text[range.end..].starts_with("</") && self.is_invisible(&text[range.clone()])
-            {
-                at = self.element_end(name, range.end);
-                self.hidden.push(range.start..at);
-                self.report(Reason::Invisible, range);
-            }
-        }
-    }
-
-    fn is_invisible(&self, tag: &str) -> bool {
-        let style = tag.split_once("style=").map_or("", |(_, style)| style).replace([' ', '\'', '"'], "");
-        let has_attribute = || {
-            let first = html::tokens(tag).into_iter().next();
-            matches!(first, Some((Token::Open(tag), _)) if tag.attribute("hidden").is_some_and(|it| !it.contains("false")))
-        };
-        style.contains("display:none")
-            || style.contains("visibility:hidden")
-            || tag == "<template>" && self.scope.language != TemplateLanguage::Vue
-            || tag.contains(" hidden") && has_attribute()
-    }
-
     /// Hides each element that is not known to be rendered, together with its content.
     pub(super) fn hide_elements(&mut self, project: &Components, has_template: &dyn Fn(&str) -> bool) {
         let text = self.text;
@@ -95,6 +57,12 @@ impl<'a> Page<'a> {
         let mut open: Vec<&str> = Vec::new();
         let mut at = self.start;
         while let Some(Tag { kind, name, range, .. }) = self.next_tag(&mut at) {
+            // The closing tag of a hidden element is skipped with its body, so one that is found here has no partner.
+            let is_unpaired =
+                kind == Kind::Closing || kind == Kind::Opening && !closing_tags.has_element(name);
+            if is_unpaired && project.hides(&own, name, true) && !has_template(name) {
+                self.report_unpaired(kind, name, range.clone());
+            }
             if kind == Kind::Closing {
                 open.pop_if(|innermost| *innermost == name);
                 continue;
@@ -103,7 +71,9 @@ impl<'a> Page<'a> {
             let Range { start, end: opened } = range;
             let tag = &text[range];
             let has_body = kind == Kind::Opening && closing_tags.has_element(name);
-            let end = |page: &Self| if has_body { page.element_end(name, opened) } else { opened };
+            let end = |page: &Self| {
+                if has_body { page.element_end(name, opened).unwrap_or(text.len()) } else { opened }
+            };
             let is_empty_pair = has_body
                 && Tag::at(text[opened..].trim_start(), 0)
                     .is_some_and(|next| next.kind == Kind::Closing && next.name == name);
@@ -145,11 +115,32 @@ impl<'a> Page<'a> {
                     self.report(Reason::unknown(code.trim_end_matches("=\"\"")), start..opened);
                 }
                 if is_shown != Some(true) {
+                    if kind == Kind::Opening && !has_body && !html::is_void(name) {
+                        self.never_closed(
+                            start..opened,
+                            &format!("this hidden `<{name}>`"),
+                            &format!("</{name}>"),
+                        );
+                    }
                     self.hidden.push(start..end);
                     at = end;
                 }
             }
             open.extend((has_body && at < opened && name.starts_with(char::is_uppercase)).then_some(name));
+        }
+    }
+
+    /// Reports a tag of a component that may hide its body, unless it is text such as `List<Secret>` or `<SECRET>`.
+    fn report_unpaired(&mut self, kind: Kind, name: &str, range: Range<usize>) {
+        let before = &self.text[..range.start];
+        if before.ends_with('\\') {
+            return;
+        }
+        if kind == Kind::Closing {
+            let message = format!("`<{name}>` may hide its body, but this closing tag has no opening tag");
+            self.refuse(range, message, "correct or add the opening tag, outside code");
+        } else if name.contains(char::is_lowercase) && !before.ends_with(char::is_alphanumeric) {
+            self.never_closed(range, &format!("`<{name}>`, which may hide its body,"), &format!("</{name}>"));
         }
     }
 
@@ -175,20 +166,20 @@ impl<'a> Page<'a> {
         DIRECTIVES.into_iter().rev().find_map(|name| Some((name, html::unescaped(tag.attribute(name)?))))
     }
 
-    /// Returns the offset after the end tag of an element whose start tag ends at `opened`, or the end of the page.
-    fn element_end(&self, name: &str, opened: usize) -> usize {
+    /// Returns the offset after the end tag of an element whose start tag ends at `opened`.
+    pub(super) fn element_end(&self, name: &str, opened: usize) -> Option<usize> {
         let mut at = opened;
         let mut depth = 1;
         while let Some(tag) = self.next_tag(&mut at) {
             match tag.kind {
-                _ if tag.name != name => {}
+                _ if !tag.name.eq_ignore_ascii_case(name) => {}
                 Kind::Opening => depth += 1,
                 Kind::SelfClosing => {}
-                Kind::Closing if depth == 1 => return tag.range.end,
+                Kind::Closing if depth == 1 => return Some(tag.range.end),
                 Kind::Closing => depth -= 1,
             }
         }
-        self.text.len()
+        None
     }
 }
 

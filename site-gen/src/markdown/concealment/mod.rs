@@ -1,13 +1,19 @@
-//! Removes the text that a project's templates or components hide, before any stage can publish it.
+//! Removes the text that a page's markers, or its project's templates or components, hide, before any stage can publish
+//! it.
 //!
-//! Text under a condition that cannot be evaluated is removed too, and reported.
+//! Text under a condition that cannot be evaluated is removed too, and reported. A marker whose extent is in doubt is an
+//! error.
 
+mod blocks;
+mod comments;
 mod components;
 mod conditions;
 mod critic;
 mod delimiters;
 mod elements;
 mod expressions;
+mod invisible;
+mod markers;
 pub(super) mod shortcode_bodies;
 mod statements;
 
@@ -16,15 +22,21 @@ use std::ops::Range;
 
 use serde_json::Value;
 
+pub(crate) use self::comments::CommentSyntax;
 pub(crate) use self::components::Components;
 use self::conditions::Scope;
 pub(crate) use self::conditions::UNKNOWN;
 pub(crate) use self::critic::Changes;
+pub(crate) use self::markers::Markers;
 use super::components::definition_hint;
-use super::{Dialect, Source, front_matter};
+use super::{Dialect, Problem, Source, front_matter};
 use crate::Diagnostic;
+use crate::base::diagnostic::Place;
 use crate::base::files::path::SourcePath;
 use crate::markdown::source::code::{Code, Nesting};
+
+/// The maximum number of errors, and of other diagnostics, in one file.
+const REPORTS_MAX: usize = 50;
 
 /// The template language that a generator applies to its pages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -53,8 +65,6 @@ pub(crate) struct Concealment {
     pub(crate) variable_delimiters: [String; 2],
     /// What the generator does with changes in CriticMarkup, unless it displays them.
     pub(crate) changes: Option<Changes>,
-    /// Whether invisible HTML elements are kept, because the site's own scripts may reveal them.
-    pub(crate) keeps_invisible: bool,
     pub(crate) components: Components,
 }
 
@@ -67,7 +77,6 @@ impl Concealment {
             delimiters: ["{%", "%}", "{#", "#}"].map(str::to_owned),
             variable_delimiters: ["{{", "}}"].map(str::to_owned),
             changes: None,
-            keeps_invisible: false,
             components: Components::default(),
         }
     }
@@ -97,8 +106,7 @@ impl Concealment {
         has_template: &dyn Fn(&str) -> bool,
     ) -> Option<(String, Vec<Diagnostic>)> {
         let Source { path, text, dialect, .. } = source;
-        let may_be_invisible = !self.keeps_invisible && elements::may_have_invisible(text);
-        if self.language == TemplateLanguage::None && self.changes.is_none() && !may_be_invisible {
+        if self.language == TemplateLanguage::None && self.changes.is_none() {
             return None;
         }
 
@@ -114,9 +122,6 @@ impl Concealment {
         let code = Code::in_dialect(text, start, nesting, dialect);
         let mut page = Page { start, dialect, code, ..Page::new(text, scope) };
 
-        if may_be_invisible {
-            page.hide_invisible_elements();
-        }
         if let Some(changes) = self.changes {
             page.hide_changes(changes);
         }
@@ -163,20 +168,28 @@ struct Page<'a> {
     replaced: Vec<(Range<usize>, String)>,
     /// The first place where each reason applies.
     reports: BTreeMap<Reason, Range<usize>>,
+    /// The markers that can't be honored.
+    errors: Vec<Problem>,
 }
 
 impl<'a> Page<'a> {
     fn new(text: &'a str, scope: Scope<'a>) -> Self {
-        let (dialect, code, hidden, replaced) = Default::default();
-        Self { text, start: 0, dialect, code, scope, hidden, replaced, reports: BTreeMap::new() }
+        let (dialect, code, hidden, replaced, reports, errors) = Default::default();
+        Self { text, start: 0, dialect, code, scope, hidden, replaced, reports, errors }
     }
 
     /// Returns the edited text and the diagnostics, or `None` if there is nothing to change or report.
     fn finish(self, path: &SourcePath) -> Option<(String, Vec<Diagnostic>)> {
-        let Self { text, hidden, replaced, reports, .. } = self;
-        let is_unchanged = hidden.is_empty() && replaced.is_empty() && reports.is_empty();
-        let reports = reports.into_iter().map(|(reason, span)| reason.diagnostic(path).at(text, span));
-        (!is_unchanged).then(|| (edited(text, hidden, replaced), reports.collect()))
+        let problems = self.diagnostics(path, |span| Place::of(self.text, span));
+        let is_unchanged = self.hidden.is_empty() && self.replaced.is_empty() && problems.is_empty();
+        (!is_unchanged).then(|| (edited(self.text, self.hidden, self.replaced), problems))
+    }
+
+    fn diagnostics(&self, path: &SourcePath, place: impl Fn(Range<usize>) -> Place) -> Vec<Diagnostic> {
+        let errors = self.errors.iter().map(|error| error.diagnostic(path, &place));
+        let reports =
+            self.reports.iter().map(|(reason, span)| reason.diagnostic(path).in_place(place(span.clone())));
+        errors.chain(reports).collect()
     }
 
     /// Returns the offset of the next `pattern` outside code, at or after `from`.
@@ -196,10 +209,22 @@ impl<'a> Page<'a> {
     }
 
     fn report(&mut self, reason: Reason, span: Range<usize>) {
-        const REPORTS_MAX: usize = 50;
         if self.reports.len() < REPORTS_MAX {
             self.reports.entry(reason).or_insert(span);
         }
+    }
+
+    /// Stops the build at a marker that can't be honored.
+    fn refuse(&mut self, span: Range<usize>, message: String, hint: &str) {
+        if self.errors.len() < REPORTS_MAX {
+            self.errors.push(Problem::broken_marker(span, message, hint));
+        }
+    }
+
+    /// Stops the build at a marker that lacks its `closer`. `subject` describes it, as in "this comment".
+    fn never_closed(&mut self, span: Range<usize>, subject: &str, closer: &str) {
+        let hint = format!("close it with `{closer}` outside code, or format it as code to show it");
+        self.refuse(span, format!("{subject} is never closed"), &hint);
     }
 }
 
@@ -214,8 +239,10 @@ enum Reason {
     Slot(String, String),
     /// This component has no body, but may hide the text in its attributes.
     EmptyComponent(String),
-    /// The text is in an HTML element that browsers don't display.
+    /// The text is in an element or block that is not displayed.
     Invisible,
+    /// The text is a comment that other Markdown parsers may show.
+    Comment,
     /// This macro is left as it is. The flag makes the diagnostic a note.
     Unexpanded(String, bool),
 }
@@ -245,9 +272,13 @@ impl Reason {
                 path.as_str(),
                 "this element is withheld because it is invisible",
             )
-            .hint("to publish its text, remove the element's tags")
+            .hint("to publish its text, remove the attribute, class or option that hides it")
             .one_of("invisible elements")
             .note(),
+            Self::Comment => Diagnostic::warning("ignored-setting", path.as_str(), "this comment is omitted")
+                .hint("if it is not a comment, put a backslash before each of its markers")
+                .one_of("such comments")
+                .note(),
             Self::EmptyComponent(name) => {
                 let hint = definition_hint(name);
                 let message = format!("the component `<{name}>` is not supported and is omitted; {hint}");
@@ -283,7 +314,9 @@ fn edited(text: &str, hidden: Vec<Range<usize>>, mut edits: Vec<(Range<usize>, S
     let (mut kept, mut removed_lines, mut at) = (String::with_capacity(text.len()), Vec::new(), 0);
     for (range, replacement) in edits {
         kept.push_str(&text[at..range.start.max(at)]);
-        kept.push_str(&replacement);
+        if range.start >= at {
+            kept.push_str(&replacement);
+        }
         let end = range.end.max(at);
         removed_lines.push((kept.len(), text[range.start.max(at)..end].matches('\n').count()));
         at = end;

@@ -1,11 +1,15 @@
 //! Erases the bodies that the project's own shortcodes hide, before any stage can publish them.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::Diagnostic;
+use crate::base::diagnostic::Place;
 use crate::base::files::path::SourcePath;
-use crate::markdown::BodyVisibility;
-use crate::markdown::source::tags;
+use crate::markdown::components::{is_distinct, is_misspelling};
+use crate::markdown::source::code::{Code, Nesting};
+use crate::markdown::source::tags::{self, Kind, Tag};
+use crate::markdown::{BodyVisibility, Problem, Source};
 
 /// The visibility of each shortcode's body, by the shortcode's name.
 type Bodies = BTreeMap<String, BodyVisibility>;
@@ -28,6 +32,63 @@ pub(in crate::markdown) fn erased(text: &str, bodies: &Bodies) -> Option<String>
     (at > 0).then(|| result + &text[at..])
 }
 
+/// Returns an error for each tag that leaves a hidden body in the page, because it is unpaired or misspelled. The
+/// site's own components, for which `has_template` holds, have their own check.
+pub(in crate::markdown) fn unpaired(
+    source: Source<'_>,
+    bodies: &Bodies,
+    has_template: &dyn Fn(&str) -> bool,
+) -> Vec<Diagnostic> {
+    let Source { path, text, dialect, .. } = source;
+    let visibility =
+        |name: &str| bodies.get(name).copied().or((name == "comment").then_some(BodyVisibility::Never));
+    let hiding = bodies.keys().map(String::as_str).chain(["comment"]);
+    let hiding = hiding
+        .filter(|name| !matches!(visibility(name), Some(BodyVisibility::Unused | BodyVisibility::Always)));
+    let code = LazyCell::new(|| {
+        Code::find(text, source.start(), Nesting::of(source.is_mdx(), dialect.tool.is_some()))
+    });
+    let paired = LazyCell::new(|| {
+        let pairs = tags::pairs(text, &['{']).into_iter();
+        BTreeSet::from_iter(pairs.flat_map(|pair| [pair.opening.range.start, pair.body.end]))
+    });
+
+    let mut errors = Vec::new();
+    for tag in memchr::memmem::find_iter(text.as_bytes(), "{{").filter_map(|at| Tag::at(text, at)) {
+        let Tag { kind, name, range, .. } = tag;
+        let is_unpaired = || !paired.contains(&range.start);
+        let is_typo = |known: &&str| is_misspelling(name, known) && !is_distinct(name, known);
+        let (message, hint) = match (kind, visibility(name)) {
+            (Kind::SelfClosing, _) | (_, Some(BodyVisibility::Always)) => continue,
+            (Kind::Opening, Some(body)) if body != BodyVisibility::Unused && is_unpaired() => (
+                format!("`{name}` may hide its body, but this call is never closed"),
+                format!(
+                    "close it with `{{{{< /{name} >}}}}`, or end the tag with `/>}}}}` if it has no body"
+                ),
+            ),
+            (Kind::Closing, Some(_)) if is_unpaired() => (
+                format!("`{name}` may hide its body, but this closing tag has no opening tag"),
+                "correct or add the opening tag".to_owned(),
+            ),
+            (Kind::Closing, None) if let Some(meant) = hiding.clone().find(is_typo) => (
+                format!("this tag does not close `{meant}`, which may hide its body"),
+                format!("did you mean `{meant}`? If not, remove the tags of `{name}`"),
+            ),
+            _ => continue,
+        };
+        // Only Hugo expands a shortcode in code.
+        if !has_template(name) && (dialect.has_shortcodes || !code.contains(range.start)) {
+            errors.push(
+                Problem::broken_marker(range, message, &hint).diagnostic(path, |span| Place::of(text, span)),
+            );
+        }
+        if errors.len() == super::REPORTS_MAX {
+            break;
+        }
+    }
+    errors
+}
+
 /// Returns a note for the first use in a file of each shortcode whose body is withheld.
 pub(in crate::markdown) fn notes(path: &SourcePath, text: &str, bodies: &Bodies) -> Vec<Diagnostic> {
     let mut seen = BTreeSet::new();
@@ -35,8 +96,8 @@ pub(in crate::markdown) fn notes(path: &SourcePath, text: &str, bodies: &Bodies)
     let notes = first_uses.filter_map(|pair| {
         let reason = match bodies.get(pair.opening.name)? {
             BodyVisibility::Always => return None,
-            BodyVisibility::Never if pair.opening.name == "comment" => return None,
-            BodyVisibility::Never => "does not show it",
+            BodyVisibility::Unused | BodyVisibility::Never if pair.opening.name == "comment" => return None,
+            BodyVisibility::Unused | BodyVisibility::Never => "does not show it",
             BodyVisibility::PreviewOnly => "shows it only in some environments or configurations",
             BodyVisibility::Conditional => "shows it only under a condition that cannot be evaluated",
         };

@@ -12,6 +12,9 @@ use crate::markdown::source::code::{Code, Nesting};
 const SHOWING: &str = "alert autoescape block blockquote callout caution code content-ref danger details figure filter \
     highlight hint important info katex mermaid note quote spaceless tab tabs tip trans warning with";
 
+/// The block tags that may hide their bodies, and that no template engine accepts without an end tag.
+const HIDING: [&str; 3] = ["comment", "if", "unless"];
+
 /// A tag such as `{% if a %}`.
 struct Statement<'a> {
     span: Range<usize>,
@@ -45,7 +48,7 @@ impl<'a> Page<'a> {
                 // `{::comment /}` closes itself.
                 _ if self.text[..opened].ends_with("/}") => opened,
                 Some(end) => self.after("}", end),
-                None => return,
+                None => return self.never_closed(start..opened, "this comment", "{:/comment}"),
             };
             self.hidden.push(start..at);
         }
@@ -96,6 +99,21 @@ impl<'a> Page<'a> {
                 }
                 "liquid" => self.report(Reason::unknown("{% liquid %}"), statement.span.clone()),
                 _ if is_assignment || name.starts_with('#') => {}
+                _ if HIDING.contains(&name) && !block_names.contains(name) => {
+                    self.never_closed(
+                        statement.span.clone(),
+                        &format!("this `{name}`"),
+                        &format!("{} end{name} {}", delimiters[0], delimiters[1]),
+                    );
+                }
+                _ if name.strip_prefix("end").is_some_and(|opening| HIDING.contains(&opening)) && shows => {
+                    let message = format!("this `{name}` has no opening tag");
+                    self.refuse(
+                        statement.span.clone(),
+                        message,
+                        "correct or add the opening tag, or put this one in a `raw` block",
+                    );
+                }
                 // Other standalone tags, and blocks that show their bodies, stay in the text.
                 _ if !block_names.contains(name) || SHOWING.split(' ').any(|known| known == name) => continue,
                 _ => {
@@ -192,7 +210,7 @@ impl<'a> Page<'a> {
     }
 
     /// Lists the tags outside `raw` blocks. A Jinja comment is listed as a tag named `#`.
-    fn statements(&self, [open, close, comment, comment_end]: &[String; 4]) -> Vec<Statement<'a>> {
+    fn statements(&mut self, [open, close, comment, comment_end]: &[String; 4]) -> Vec<Statement<'a>> {
         let text = self.text;
         // A tag or comment that opens after the last closing delimiter is never closed, and is skipped.
         let last_close = text.rfind(close.as_str()).unwrap_or(0);
@@ -217,6 +235,8 @@ impl<'a> Page<'a> {
                 if !is_raw && at <= last_comment_end && !is_heading_id {
                     at = self.after(comment_end, at);
                     statements.push(Statement { span: start..at, name: "#", argument: "" });
+                } else if !is_raw && !is_heading_id && rest.starts_with(char::is_whitespace) {
+                    self.never_closed(start..at, "this comment", comment_end);
                 }
             } else if at <= last_close && (!is_raw || is_raw_end) {
                 let inside = at..self.after(close, at) - close.len();

@@ -57,6 +57,17 @@ pub struct Fence {
     pub(crate) exercise: Option<ExerciseFence>,
     /// The folder of the included file that contains the block; `None` if the block is in the page itself.
     pub(in crate::markdown) included_from: Option<String>,
+    #[serde(skip)]
+    pub(in crate::markdown) omitted: Omitted,
+}
+
+/// The parts of a block's source that the page doesn't show, and that its Markdown copy must omit too.
+#[derive(Debug, Clone, Default)]
+pub(in crate::markdown) struct Omitted {
+    /// The spans of the hidden lines that are written in the page itself.
+    pub(in crate::markdown) lines: Vec<Range<usize>>,
+    /// The comments of a diagram.
+    pub(in crate::markdown) comments: Vec<String>,
 }
 
 impl Fence {
@@ -95,6 +106,7 @@ impl Fence {
             widget: None,
             exercise: None,
             included_from: None,
+            omitted: Omitted::default(),
         }
     }
 

@@ -3,6 +3,7 @@
 mod elements;
 pub(super) mod embeds;
 mod frame;
+mod invisibility;
 mod plain_text;
 pub(super) mod raw_html;
 mod requests;
@@ -17,6 +18,7 @@ pub(super) use self::elements::{
     is_opaque, is_phrasing, is_presentation, is_void, may_be_placeholder, verdict,
 };
 pub(super) use self::frame::frame;
+pub(super) use self::invisibility::{Invisibility, may_be_invisible};
 pub(crate) use self::plain_text::PlainText;
 pub(super) use self::requests::requests;
 pub(crate) use self::requests::{Request, requests_in};

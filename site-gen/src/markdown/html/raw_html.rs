@@ -45,6 +45,8 @@ pub(in crate::markdown) struct RawHtml {
     holds_paragraphs: bool,
     /// Whether a tag in this block has declared that its text is Markdown.
     holds_markdown: bool,
+    /// The span of an invisible element's start tag, if no tag has followed it yet, and the number of pieces at that point.
+    invisible: Option<(Range<usize>, usize)>,
 }
 
 #[derive(Debug)]
@@ -80,6 +82,7 @@ impl RawHtml {
 impl Walker<'_> {
     /// Ends a Markdown container and closes all elements opened inside it.
     pub(in crate::markdown) fn close_html(&mut self) {
+        self.report_invisible_content(None);
         let depth = self.html.depth;
         while let Some(open) = self.html.open.pop_if(|open| open.depth >= depth) {
             if self.show_as_placeholder(&open) {
@@ -177,6 +180,7 @@ impl Walker<'_> {
             return;
         }
 
+        self.report_invisible_content(Some(&token));
         let span = raw.in_file(&range);
         match token {
             Token::Comment => self.comment(&raw.text[range], span),
@@ -189,9 +193,26 @@ impl Walker<'_> {
             }
             Token::Open(tag) => {
                 self.open_tag(&tag, span.clone(), is_block);
-                self.read_question_id(&tag, span);
+                self.read_question_id(&tag, span.clone());
+                let is_sanitized = !self.options.trust_raw_html
+                    && matches!(html::verdict(&tag.name), Verdict::Keep | Verdict::Unwrap);
+                let has_content = !html::is_void(&tag.name) && !tag.source.ends_with("/>");
+                if is_sanitized && has_content && tag.invisibility().is_some() {
+                    self.html.invisible = Some((span, self.body.pieces.len()));
+                }
             }
             Token::Close(name) => self.close_tag(&name, &raw.text[range], span),
+        }
+    }
+
+    /// Stops the build if the last start tag was invisible, unless `next` closes it at once. Invisible elements are
+    /// removed when a page is loaded, so this one is in an included file that isn't Markdown, or has a malformed tag.
+    fn report_invisible_content(&mut self, next: Option<&Token<'_>>) {
+        let Some((span, pieces)) = self.html.invisible.take() else { return };
+        if !matches!(next, Some(Token::Close(_))) || self.body.pieces.len() > pieces {
+            let message = "cannot omit the text of this invisible element".to_owned();
+            let hint = "write the element as `<div hidden>…</div>` in a Markdown file, or remove it";
+            self.body.problems.push(Problem::broken_marker(span, message, hint));
         }
     }
 
@@ -779,6 +800,6 @@ fn removal_warning(span: Range<usize>, message: &str, cause: Option<&'static str
         Problem { cause: cause.map(str::to_owned), ..Problem::warning("raw-html", span, message.to_owned()) };
     problem.hint(
         "to keep it, set `trust_raw_html = true` in `site.toml`; paths in HTML tags are then not resolved, \
-         so an image that only HTML refers to can go missing, and hidden elements are published",
+         so an image that only HTML refers to can go missing, and invisible elements are kept for scripts to reveal",
     )
 }

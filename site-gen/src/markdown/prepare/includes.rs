@@ -8,7 +8,7 @@ use super::scanner::{Scanner, State};
 use super::{Marker, Prepared};
 use crate::markdown::copy::Inclusion;
 use crate::markdown::include::{
-    Include, LIST_DELIMITERS, by_shortcode, import, include, includes, listed, tagged,
+    Include, LIST_DELIMITERS, PartError, by_shortcode, import, include, includes, listed, tagged,
 };
 use crate::markdown::shortcode::Shortcode;
 use crate::markdown::source::lines::continued;
@@ -76,7 +76,7 @@ enum Refusal {
     Missing,
     NestedInOtherFormat,
     Unreadable(IncludeFailure),
-    NoPart,
+    Part(PartError),
 }
 
 impl Refusal {
@@ -88,7 +88,11 @@ impl Refusal {
             ),
             Self::TooDeep => (format!("`{file}` is nested more than {MAX_DEPTH} levels deep"), "include it from a file closer to the page"),
             Self::Cycle => (format!("`{file}` includes itself"), "remove one of the includes to break the cycle"),
-            Self::NoPart => (format!("cannot find the requested section in `{file}`"), "specify a section that exists in the file"),
+            Self::Part(PartError::StrayEnd { line, expected }) => {
+                let message = format!("the requested section of `{file}` has no end, and the marker in line {line} closes nothing");
+                return Problem::broken_marker(place, message, &format!("change that marker to `{expected}`, or remove it to include the rest of the file"));
+            }
+            Self::Part(PartError::Missing) => (format!("cannot find the requested section in `{file}`"), "specify a section that exists in the file"),
             Self::Missing => (format!("cannot include `{file}`: it was not found"), "check the path, or generate the file before building"),
             Self::NestedInOtherFormat => (format!("cannot include `{file}`: only Markdown files can include other files"), "give the file that includes it the extension `.md`, or include both from the page"),
             Self::Unreadable(IncludeFailure { cause, hint }) => (format!("cannot include `{file}`: {cause}"), hint),
@@ -239,7 +243,7 @@ impl<'a> Scanner<'a> {
         let budget = &mut self.includes.budget;
         let lines = memchr::memchr_iter(b'\n', file.text.as_bytes()).count();
         budget.read += file.text.len().max(LINE_COST * lines);
-        let mut text = include.text(&file.text, &inputs.settings.include_defaults).ok_or(Refusal::NoPart)?;
+        let mut text = include.text(&file.text, &inputs.settings.include_defaults).map_err(Refusal::Part)?;
         let indentation = prefix.len().max(self.prepared.line_prefix(place.start).len());
         budget.inserted += text.len() + indentation * text.lines().count();
         if budget.is_exceeded() {
@@ -324,7 +328,10 @@ impl<'a> Scanner<'a> {
         self.prepared.abbreviations += &prepared.abbreviations;
 
         let mut seen = HashSet::default();
-        let omitted = prepared.problems.into_iter().filter(|problem| problem.rule == "unsupported");
+        let omitted = prepared
+            .problems
+            .into_iter()
+            .filter(|problem| matches!(problem.rule, "unsupported" | "hidden-text"));
         self.prepared.problems.extend(omitted.filter(|problem| seen.insert(problem.message.clone())).map(
             |problem| {
                 let hint = format!(

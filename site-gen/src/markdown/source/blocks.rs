@@ -63,6 +63,15 @@ impl Delimiter {
     }
 }
 
+/// Whether a code block lacks the closing fence that its author meant it to have: it has none, or it contains the opening
+/// fence of a later block.
+pub(in crate::markdown) fn is_unclosed_fence(block: &str) -> bool {
+    let mut lines = block.trim_end().lines().map(|line| &line[prefix_length(line)..]);
+    let Some(fence) = lines.next().and_then(Delimiter::of) else { return false };
+    let is_closed = lines.next_back().is_some_and(|last| fence.is_closed_by(last));
+    !is_closed || lines.any(|line| Delimiter::of(line) == Some(fence) && !fence.is_closed_by(line.trim_end()))
+}
+
 #[derive(Clone, Copy)]
 pub(super) enum Container {
     Quote,

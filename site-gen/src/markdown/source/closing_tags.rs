@@ -29,7 +29,8 @@ impl ClosingTags {
             let delimiter = before.trim_end().strip_suffix(['<', '%']);
             if let Some(before) = delimiter.and_then(|before| before.strip_suffix("{{")) {
                 let ends_name = |c: char| c.is_whitespace() || ">%{}".contains(c);
-                let name = rest.trim_start().split(ends_name).next().unwrap_or_default();
+                let name =
+                    rest.trim_start().split(ends_name).next().unwrap_or_default().trim_end_matches('/');
                 tags.shortcodes.entry(name.to_owned()).or_default().push(before.len());
             }
         }

@@ -6,6 +6,7 @@ use foldhash::HashMap;
 
 use super::lines::last_line;
 use crate::markdown::foreign::{EXPRESSION_MAX, MAX_TAG_BYTES, braces};
+use crate::markdown::html::{self, Verdict};
 use crate::markdown::shortcode::Shortcode;
 
 /// The syntax of a tag.
@@ -53,7 +54,12 @@ impl<'a> Tag<'a> {
         Self::at(line, 0).filter(|tag| tag.range.end == line.len())
     }
 
-    /// Whether this is an HTML element, rather than a component.
+    /// Whether this is an element that HTML defines, and so never calls a component.
+    pub(in crate::markdown) fn is_standard_element(&self) -> bool {
+        self.is_html() && html::verdict(self.name) != Verdict::Text
+    }
+
+    /// Whether this element is written like one of HTML's, rather than like a component of JSX or Vue.
     pub(in crate::markdown) fn is_html(&self) -> bool {
         self.form == Form::Element && is_html(self.name)
     }
@@ -203,7 +209,7 @@ pub(super) fn split_closing_name(text: &str) -> (&str, &str) {
     split_name(if is_component { trimmed } else { text })
 }
 
-/// Whether an element's name belongs to HTML, and so never calls a component.
+/// Whether an element's name is written like one of HTML's.
 pub(in crate::markdown) fn is_html(name: &str) -> bool {
     !name.starts_with(|first: char| first.is_ascii_uppercase()) && !name.contains('-')
 }

@@ -88,6 +88,10 @@ impl Checked {
         };
         let new = config.apply_privacy_flags(parse(&text)?, template_keys);
 
+        if new.problems.iter().any(|problem| problem.is(RuleId::HiddenText)) {
+            return None;
+        }
+
         // `old` has the link stage's title, so compare with the parser's, which is cached.
         if parse(&old.text)?.title != new.title {
             return None;

@@ -92,7 +92,7 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     problems.content.extend(lints::malformed_entry::check(&documents, config));
 
     // The hidden text includes the drafts, so it is collected before the site drops them.
-    let hidden = site::hidden_texts(&documents, &components.originals(), config);
+    let hidden = site::hidden_texts(&documents, &components.with_hidden_text(), config);
     // The site consumes the selection, but the other configurations are checked against the finished site.
     let other_configs = std::mem::take(&mut selection.other_configs);
     let mut site;

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use crate::base::formats::values;
-use crate::markdown::{BodyVisibility, Concealment, Dialect, Syntax};
+use crate::markdown::{BodyVisibility, CommentSyntax, Concealment, Dialect, Syntax};
 use crate::site::branding::Branding;
 use crate::site::branding::frame::Frame;
 use crate::site::hosts::HostFile;
@@ -183,6 +183,7 @@ pub(crate) struct IncludeRules {
     pub(crate) shortcode_bodies: BTreeMap<String, BodyVisibility>,
     /// The template language and components with which pages can hide text, if there are any.
     pub(crate) concealment: Option<Concealment>,
+    pub(crate) comments: CommentSyntax,
 }
 
 /// The Markdown file that a shortcode includes. Its path is relative to the project or to the content folder.

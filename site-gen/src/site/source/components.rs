@@ -14,8 +14,8 @@ use crate::base::diagnostic::{Lines, Place};
 use crate::base::execution::parallel;
 use crate::base::files::path::SourcePath;
 use crate::markdown::{
-    COMPONENT_FOLDERS, ComponentTemplates, Document, PageValues, Passes, Source, Traced, front_matter_values,
-    written_headings,
+    COMPONENT_FOLDERS, ComponentTemplates, Document, Markers, PageValues, Passes, Source, Traced,
+    front_matter_values, written_headings,
 };
 use crate::site::config::Config;
 use crate::site::languages;
@@ -31,6 +31,8 @@ pub(super) fn may_be_component(name: &str) -> bool {
 pub(crate) struct SiteComponents {
     templates: Option<ComponentTemplates>,
     pages: BTreeMap<SourcePath, ExpandedPage>,
+    /// The pages that had hidden text, as their authors wrote them.
+    concealed: BTreeMap<SourcePath, Arc<str>>,
     /// The values of each page that a template may read.
     values: BTreeMap<SourcePath, PageValues>,
 }
@@ -85,6 +87,10 @@ impl SiteComponents {
         Passes {
             shortcode_bodies: &config.project.includes.shortcode_bodies,
             concealment: config.project.includes.concealment.as_ref(),
+            markers: Markers {
+                comments: config.project.includes.comments,
+                trust_raw_html: config.trust_raw_html,
+            },
             components: self.templates.as_ref().zip(self.values.get(page)),
         }
     }
@@ -121,7 +127,7 @@ impl SiteComponents {
         let mut problems = Vec::new();
         for ((path, text), result) in pages.iter_mut().zip(results) {
             if let Some(visible) = result.visible {
-                *text = visible.into();
+                self.concealed.insert(path.clone(), std::mem::replace(text, visible.into()));
             }
             // The calls in included files see the page's front matter too.
             if let Some(values) = self.values.get_mut(path).filter(|_| uses_page) {
@@ -144,9 +150,14 @@ impl SiteComponents {
         self.pages.get(page).into_iter().flat_map(|page| written_headings(&page.expanded))
     }
 
-    /// Returns the expanded pages as their authors wrote them.
+    /// Returns the expanded pages as their authors wrote them, apart from their hidden text.
     pub(crate) fn originals(&self) -> BTreeMap<SourcePath, Arc<str>> {
         self.pages.iter().map(|(path, page)| (path.clone(), Arc::clone(&page.original))).collect()
+    }
+
+    /// Returns the pages that any pass has changed, as their authors wrote them.
+    pub(crate) fn with_hidden_text(&self) -> BTreeMap<SourcePath, Arc<str>> {
+        self.originals().into_iter().chain(self.concealed.clone()).collect()
     }
 
     /// Maps an offset in a page's expanded text to a line of its source. A component's output maps to the line of the call.
@@ -164,18 +175,19 @@ impl SiteComponents {
         for (path, page) in &self.pages {
             parts.add(path.as_str()).add(&*page.original);
         }
+        for (path, text) in &self.concealed {
+            parts.add(path.as_str()).add(&**text);
+        }
         parts.key()
     }
 
     /// Adds the site's own components as suggestions to the diagnostics about unknown ones.
     pub(crate) fn suggest(&self, problems: &mut [Diagnostic], config: &Config) {
         let Some(templates) = &self.templates else { return };
-        let rules = &config.project.includes;
-        let is_original = |name: &str| {
-            rules.shortcode_bodies.contains_key(name)
-                || rules.concealment.as_ref().is_some_and(|it| it.components.contains(name))
-        };
-        problems.iter_mut().for_each(|problem| templates.suggest(problem, is_original));
+        for problem in problems {
+            let passes = self.passes(&SourcePath::new(&problem.file), config);
+            templates.suggest(problem, |name| passes.is_original(name));
+        }
     }
 
     /// Moves diagnostics from the expanded text of their pages to the original text. A problem in a component's output

@@ -1,0 +1,186 @@
+//! Blocks and spans that their attributes or options hide, such as Quarto's `::: {.content-hidden}`, MyST's `{only}`, and
+//! a notebook's cell with the tag `remove-cell`.
+
+use std::ops::Range;
+
+use super::{Page, Reason};
+use crate::markdown::html::{self, Token};
+use crate::markdown::source::blocks::Delimiter;
+use crate::markdown::source::lines::prefix_length;
+use crate::markdown::source::tags::split_name;
+
+/// The options that keep a cell's code out of the page, in lowercase and without spaces.
+const HIDING_OPTIONS: [&str; 8] = [
+    "echo:false",
+    "echo=false",
+    "include:false",
+    "include=false",
+    "remove-cell",
+    "remove-input",
+    "remove_cell",
+    "remove_input",
+];
+
+/// Whether a text may have something that [`Page::hide_blocks`] changes or reports.
+pub(super) fn may_occur_in(text: &str) -> bool {
+    let has = |marker: &str| memchr::memmem::find(text.as_bytes(), marker.as_bytes()).is_some();
+    ["`{", "~{", ":{", "{.", "{ .", "{:", "{#", "{ #", "{style", "{ style", "::: "].into_iter().any(has)
+        && (html::may_be_invisible(text)
+            || ["content-visible", "{only}", "{ifconfig}", "remove-", "remove_", "echo", "include"]
+                .into_iter()
+                .any(has))
+}
+
+impl Page<'_> {
+    /// Hides the blocks and spans. A call of one of the site's own components is left to its template.
+    pub(super) fn hide_blocks(&mut self, has_template: &dyn Fn(&str) -> bool) {
+        let text = self.text;
+        let mut hidden = Vec::new();
+        let mut at = self.start;
+        while let Some(line) = text[at..].split_inclusive('\n').next() {
+            let content = line[prefix_length(line)..].trim_end();
+            let span = at + prefix_length(line)..at + prefix_length(line) + content.len();
+            let (line_start, line_end) = (at, at + line.len());
+            at = line_end;
+
+            let fence = self.code.around(span.start).filter(|block| block.start == line_start).cloned();
+            let end = match (fence, Delimiter::of(content)) {
+                (Some(block), Some(delimiter)) => {
+                    let info = content[delimiter.length..].trim_start();
+                    let reason = reason_for_fence(info, &text[line_end.min(block.end)..block.end]);
+                    reason.map(|reason| (reason, text[..block.end].trim_end().len()))
+                }
+                _ if content.starts_with(":::") && !self.code.contains(span.start) => {
+                    let header = content.trim_start_matches([':', ' ']);
+                    let reason = reason_for_container(header).filter(|_| !has_template(split_name(header).0));
+                    reason.map(|reason| (reason, self.container_end(span.clone())))
+                }
+                _ => {
+                    hidden.extend(self.hidden_spans(span.clone()));
+                    None
+                }
+            };
+            if let Some((reason, end)) = end {
+                hidden.push(span.start..end);
+                self.report(reason, span);
+                at = at.max(end);
+            }
+        }
+        self.hidden.extend(hidden.iter().cloned());
+        self.skip(hidden);
+    }
+
+    /// Returns the end of the `:::` container that the line at `opening` opens.
+    fn container_end(&mut self, opening: Range<usize>) -> usize {
+        let mut depth = 1;
+        let mut at = self.after("\n", opening.end);
+        for line in self.text[at..].split_inclusive('\n') {
+            let content = line[prefix_length(line)..].trim_end();
+            if content.starts_with(":::") && !self.code.contains(at) {
+                depth += if content.trim_start_matches(':').is_empty() { -1 } else { 1 };
+            }
+            if depth == 0 {
+                return at + line.trim_end().len();
+            }
+            at += line.len();
+        }
+        self.never_closed(opening, "this hidden block", ":::");
+        at
+    }
+
+    /// Returns the spans such as `[text]{.hidden}` in a line, and reports any other attribute list that hides something.
+    fn hidden_spans(&mut self, line: Range<usize>) -> Vec<Range<usize>> {
+        let text = self.text;
+        let mut spans = Vec::new();
+        for start in text[line.clone()].match_indices('{').map(|(at, _)| line.start + at) {
+            let rest = &text[start + 1..line.end];
+            let Some(length) = rest.find(['{', '}']).filter(|at| rest[*at..].starts_with('}')) else {
+                continue;
+            };
+            let (list, end) = (rest[..length].trim(), start + length + "{}".len());
+            // `{hidden}` and `{{ .hidden }}` are placeholders.
+            let is_list = list.starts_with(['.', ':', '#']) || list.starts_with("style=");
+            if !is_list || text[..start].ends_with(['{', '\\']) || self.code.contains(start) {
+                continue;
+            }
+            let Some(reason) = reason_for_attributes(list) else { continue };
+
+            if let Some(opening) = opening_bracket(&text[line.start..start]) {
+                spans.push(line.start + opening..end);
+                self.report(reason, start..end);
+            } else {
+                let message =
+                    "these attributes hide text, but only a `:::` block or a `[span]` can be hidden"
+                        .to_owned();
+                let hint = "put the text between `::: {.hidden}` and `:::` instead, or remove the attributes to publish it";
+                self.refuse(start..end, message, hint);
+            }
+        }
+        spans
+    }
+}
+
+/// If `text` ends with a bracketed span, returns the offset of its `[`.
+fn opening_bracket(text: &str) -> Option<usize> {
+    let mut depth = 1;
+    for (at, bracket) in text.strip_suffix(']')?.rmatch_indices(['[', ']']) {
+        depth += if bracket == "]" { 1 } else { -1 };
+        if depth == 0 {
+            return Some(at);
+        }
+    }
+    None
+}
+
+/// Returns the reason to hide a fenced block, given its info string and its lines.
+fn reason_for_fence(info: &str, code: &str) -> Option<Reason> {
+    // Only a cell or a directive has options. In a block that is labeled `python`, they are a sample.
+    if info.starts_with('{') {
+        let is_option =
+            |line: &&str| ["#|", "//|", ":", "---", "tags:"].iter().any(|start| line.starts_with(start));
+        let options = code.lines().map(str::trim_start).take_while(is_option);
+        let options = String::from_iter(options.chain([info])).to_ascii_lowercase().replace(' ', "");
+        if HIDING_OPTIONS.iter().any(|option| options.contains(option)) {
+            return Some(Reason::Invisible);
+        }
+    }
+    reason_for_container(&info[info.find('{')?..])
+}
+
+/// Returns the reason to hide a block, given the text after its colons: a class, a directive, or an attribute list.
+fn reason_for_container(header: &str) -> Option<Reason> {
+    if let Some(condition) = header.strip_prefix("{only}").or_else(|| header.strip_prefix("{ifconfig}")) {
+        return (!matches!(condition.trim(), "html" | "not latex")).then(|| Reason::unknown(header));
+    }
+    let class = split_name(header).0.trim_start_matches('.');
+    let list = header.split_once('{').map_or("", |(_, list)| list.split('}').next().unwrap_or_default());
+    reason_for_attributes(&format!(".{class} {list}"))
+}
+
+/// Returns the reason to hide what an attribute list belongs to. `list` is the text between its braces.
+fn reason_for_attributes(list: &str) -> Option<Reason> {
+    let markup = format!("<p {}>", list.trim_start_matches(':'));
+    let (Token::Open(tag), _) = html::tokens(&markup).into_iter().next()? else { return None };
+    if tag.invisibility().is_some() {
+        return Some(Reason::Invisible);
+    }
+
+    let shows_if_true = tag.attribute(".content-visible").is_some();
+    if !shows_if_true && tag.attribute(".content-hidden").is_none() {
+        return None;
+    }
+    // Quarto applies the class if all conditions hold. Only the output format is known here.
+    let mut holds = true;
+    for (name, value) in &tag.attributes {
+        let is_html = value.starts_with("html");
+        match name.as_str() {
+            "when-format" => holds &= is_html,
+            "unless-format" => holds &= !is_html,
+            _ if name.starts_with("when-") || name.starts_with("unless-") => {
+                return Some(Reason::unknown(&format!("{name}=\"{value}\"")));
+            }
+            _ => {}
+        }
+    }
+    (holds != shows_if_true).then_some(Reason::Invisible)
+}

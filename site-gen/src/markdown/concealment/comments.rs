@@ -1,0 +1,322 @@
+//! Comments that the parser would show, in whole or in part.
+//!
+//! An HTML comment stays in the text, because a Markdown copy may keep it, and it may allow a diagnostic. It is only
+//! joined into one line if the parser would end it early. The comments of other tools are removed.
+
+use std::cell::LazyCell;
+use std::ops::Range;
+
+use pulldown_cmark::Parser;
+
+use super::{Page, REPORTS_MAX, Reason, TemplateLanguage};
+use crate::markdown::foreign::braces;
+use crate::markdown::hidden::parsed_comments;
+use crate::markdown::source::blocks::{Delimiter, is_unclosed_fence};
+use crate::markdown::source::lines::{last_line, prefix_length};
+use crate::markdown::{admonitions, link_definition};
+
+const OPENER: &str = "<!--";
+const CLOSER: &str = "-->";
+
+/// The labels of the link definitions that people write as comments.
+const REMARK_LABELS: [&str; 2] = ["[//]:", "[comment]:"];
+
+/// The number of bytes that are parsed to tell whether such a comment is a valid definition.
+const REMARK_MAX: usize = 2_048;
+
+/// The comments that are ordinary text unless the project shows that it uses their tool.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct CommentSyntax {
+    /// `%% text %%`, as in Obsidian.
+    pub(crate) percent_pairs: bool,
+    /// A line that starts with `%`, as in MyST.
+    pub(crate) percent_lines: bool,
+}
+
+impl CommentSyntax {
+    /// Whether a text may have something that [`Page::hide_comments`] changes or reports.
+    pub(super) fn may_occur_in(self, text: &str) -> bool {
+        let has = |marker: &str| memchr::memmem::find(text.as_bytes(), marker.as_bytes()).is_some();
+        ["<!", "{/*", "comment %}", "]: #", "]: <>"].into_iter().chain(REMARK_LABELS).any(has)
+            || (self.percent_pairs || self.percent_lines) && has("%")
+    }
+}
+
+/// A closed HTML comment.
+struct Comment {
+    range: Range<usize>,
+    /// Whether its `-->` is likely to belong to its text: to a nested comment, to code, or to a sentence.
+    may_end_early: bool,
+}
+
+impl Comment {
+    fn new(text: &str, range: Range<usize>) -> Self {
+        let inside = text[range.start + 1..range.end].trim_end_matches(CLOSER);
+        let fences = inside.lines().filter(|line| Delimiter::of(&line[prefix_length(line)..]).is_some());
+        let is_within_sentence =
+            || !last_line(inside).1.is_empty() && !rest_of_line(text, range.end).is_empty();
+        let may_end_early = inside.contains(OPENER)
+            || fences.count() % 2 == 1
+            || inside.contains('\n') && is_within_sentence();
+        Self { range, may_end_early }
+    }
+}
+
+impl Page<'_> {
+    /// Hides the comments, and reports those whose end is in doubt. Later searches skip them all.
+    pub(super) fn hide_comments(&mut self, syntax: CommentSyntax, is_mdx: bool) {
+        let (text, markdown_start) = (self.text, self.start);
+        let parsed = LazyCell::new(|| parsed_comments(text, markdown_start));
+        let mut comments = Vec::new();
+        let mut previous: Option<Comment> = None;
+        let mut at = self.start;
+        let mut checked_code = 0;
+
+        while let Some(start) = text[at..].find(['<', '-', '%', '{', '[']).map(|found| at + found)
+            && self.errors.len() < REPORTS_MAX
+        {
+            let (before, rest) = text.split_at(start);
+            at = start + 1;
+            if rest.starts_with(CLOSER) {
+                if let Some(comment) = previous.take_if(|comment| self.is_stray_closer(start, comment)) {
+                    self.report_stray_closer(start, &comment);
+                }
+                continue;
+            }
+            if before.ends_with('\\') {
+                continue;
+            }
+            if syntax.percent_lines && rest.starts_with('%') && self.is_line_comment(start) {
+                at = self.remove_comment(start..start + rest_of_line(text, start).len());
+                comments.push(start..at);
+                continue;
+            }
+            // Backticks mark a sample even in an HTML block, which has no code spans.
+            let is_quoted =
+                before.ends_with('`') && rest.trim_start_matches(['<', '!', '-', '%']).starts_with('`');
+            if is_quoted || self.code.contains(start) {
+                if let Some(block) = self.code.around(start).filter(|block| block.end > checked_code).cloned()
+                    && rest.starts_with(OPENER)
+                    && follows_blank_line(before)
+                {
+                    checked_code = block.end;
+                    self.report_unclosed_fence(start, block);
+                }
+                // The `-->` of a sample closes that sample.
+                previous.take_if(|_| rest.starts_with(OPENER) && !is_quoted);
+                continue;
+            }
+
+            let end = match rest.as_bytes() {
+                _ if rest.starts_with(OPENER) => {
+                    let range = self.html_comment(start, |range| {
+                        parsed
+                            .binary_search_by_key(&range.start, |it| it.start)
+                            .is_ok_and(|index| parsed[index].end >= range.end)
+                    });
+                    previous = range.map(|range| Comment::new(text, range));
+                    previous.as_ref().map(|comment| comment.range.end)
+                }
+                [b'<', b'!', ..] => self.misspelled_opener(start),
+                [b'%', b'%', ..] if syntax.percent_pairs => self.delimited_comment(start, "%%", "%%"),
+                [b'{', b'/', b'*', ..] if is_mdx => self.mdx_comment(start),
+                // A project with a template language has lost its comments already, except those in `raw` blocks.
+                [b'{', b'%', ..]
+                    if rest.starts_with("{% comment %}")
+                        && !before.ends_with('{')
+                        && !self.has_statements() =>
+                {
+                    self.delimited_comment(start, "{% comment %}", "{% endcomment %}")
+                }
+                [b'[', ..] if before.ends_with(['\n', ' ', '\t', '>']) || start == self.start => {
+                    self.remark(start)
+                }
+                _ => None,
+            };
+            if let Some(end) = end {
+                comments.push(start..end);
+                at = end;
+            }
+        }
+        self.skip(comments);
+    }
+
+    /// Reports the comment at `start` if it is only in a code `block` because a closing fence is missing.
+    fn report_unclosed_fence(&mut self, start: usize, block: Range<usize>) {
+        if is_unclosed_fence(&self.text[block]) {
+            let message = "this comment is code because the fence above it is never closed".to_owned();
+            self.refuse(start..start + OPENER.len(), message, "add the missing closing fence");
+        }
+    }
+
+    fn has_statements(&self) -> bool {
+        matches!(self.scope.language, TemplateLanguage::Liquid | TemplateLanguage::Jinja)
+    }
+
+    /// Removes a comment, and returns its end.
+    fn remove_comment(&mut self, range: Range<usize>) -> usize {
+        self.report(Reason::Comment, range.start..range.start + 1);
+        self.hidden.push(range.clone());
+        range.end
+    }
+
+    /// Returns the range of the HTML comment at `start`, or `None` after an error. A comment that starts a block and is never
+    /// closed takes the rest of the page, which the parser reports. `is_parsed` returns whether the
+    /// parser reads all of a range as one comment.
+    fn html_comment(
+        &mut self,
+        start: usize,
+        is_parsed: impl Fn(Range<usize>) -> bool,
+    ) -> Option<Range<usize>> {
+        let text = self.text;
+        // The dashes of `<!-->` belong to both delimiters.
+        let end = text[start + 2..].find(CLOSER).map(|length| start + 2 + length + CLOSER.len());
+        let range = start..end.unwrap_or(text.trim_end().len());
+        let written = &text[range.clone()];
+
+        let starts_block = start == self.start || follows_blank_line(&text[..start]);
+        let is_whole = if starts_block {
+            true
+        } else if last_line(&text[..start]).1.is_empty() {
+            end.is_some() && !written.contains('\n') || is_parsed(range.clone())
+        } else {
+            // Within a line, a comment ends with its table cell or its paragraph.
+            end.is_some() && !written.contains(['\n', '|'])
+        };
+        if is_whole {
+            return Some(range);
+        }
+
+        // The `-->` of another comment or of a diagram would take the paragraphs before it with it.
+        let has_paragraphs = written.lines().any(|line| line.trim().is_empty());
+        let is_foreign = |end: usize| written[1..].contains(OPENER) || self.code.contains(end - 1);
+        if end.is_none_or(|end| has_paragraphs && is_foreign(end)) {
+            self.never_closed(start..start + OPENER.len(), "this comment", CLOSER);
+            return None;
+        }
+        self.replaced.push((range.clone(), written.replace(['\r', '\n', '|'], " ")));
+        Some(range)
+    }
+
+    /// Whether the `-->` at `start` is meant to close `comment`, which an earlier `-->` has closed.
+    fn is_stray_closer(&self, start: usize, comment: &Comment) -> bool {
+        let text = self.text;
+        let is_double_arrow = text[..start].trim_end_matches('-').ends_with('<');
+        if is_double_arrow || text[..start].ends_with('\\') {
+            return false;
+        }
+
+        // An arrow, as in `A --> B`, has a target.
+        let ends_line = rest_of_line(text, start + CLOSER.len()).is_empty();
+        let is_prose = !self.code.contains(start);
+        let is_on_same_line = !text[comment.range.end..start].contains('\n');
+        if comment.may_end_early { ends_line || is_prose } else { is_prose && (ends_line || is_on_same_line) }
+    }
+
+    fn report_stray_closer(&mut self, start: usize, comment: &Comment) {
+        let line = 1 + self.text[..comment.range.end].matches('\n').count();
+        let message = format!(
+            "this `-->` closes nothing, because the comment before it ends at the `-->` in line {line}"
+        );
+        let hint = "write each `-->` that doesn't end a comment as `--&gt;`";
+        self.refuse(start..start + CLOSER.len(), message, hint);
+    }
+
+    /// Reports an opener at `start` that has lost a dash, or whose dashes an editor has replaced.
+    fn misspelled_opener(&mut self, start: usize) -> Option<usize> {
+        let after = &self.text[start + "<!".len()..];
+        if after.trim_start_matches(' ').starts_with(['-', '–', '—']) {
+            let hint = "write the comment as `<!-- … -->`, or format the characters as code";
+            self.refuse(
+                start..start + "<!".len(),
+                "this comment does not start with `<!--`".to_owned(),
+                hint,
+            );
+        }
+        None
+    }
+
+    /// Removes the comment that `opener` opens at `start`, and returns its end.
+    fn delimited_comment(&mut self, start: usize, opener: &str, closer: &str) -> Option<usize> {
+        let opened = start + opener.len();
+        let Some(end) = self.find(closer, opened) else {
+            self.never_closed(start..opened, "this comment", closer);
+            return Some(opened);
+        };
+        Some(self.remove_comment(start..end + closer.len()))
+    }
+
+    /// Returns the end of the MDX comment at `start`. The parser removes it, but only if it ends with `*/}`.
+    fn mdx_comment(&mut self, start: usize) -> Option<usize> {
+        let rest = &self.text[start..];
+        match (braces(rest).map(|length| &rest[..length]), rest.find("*/}")) {
+            (Some(code), _) if code.contains("*/") && !code.contains("*/}") => {
+                Some(self.remove_comment(start..start + code.len()))
+            }
+            (_, Some(length)) => Some(start + length + "*/}".len()),
+            (_, None) => {
+                self.never_closed(start..start + "{/*".len(), "this comment", "*/}");
+                None
+            }
+        }
+    }
+
+    /// Whether the `%` at `start` begins a line of Markdown. The fence of an admonition encloses Markdown too.
+    fn is_line_comment(&self, start: usize) -> bool {
+        let is_admonition = |block: &Range<usize>| {
+            let info = rest_of_line(self.text, block.start).trim_start_matches([' ', '`', '~']);
+            let name = info.strip_prefix('{').and_then(|info| info.split_once('}'));
+            name.is_some_and(|(name, _)| admonitions::style_of_name(name).is_some())
+        };
+        last_line(&self.text[..start]).1.is_empty() && self.code.around(start).is_none_or(is_admonition)
+    }
+
+    /// Removes a comment such as `[//]: # (text)` at `start`, unless the parser reads it as an unused link definition.
+    fn remark(&mut self, start: usize) -> Option<usize> {
+        let text = self.text;
+        let paragraph = &text[start..text.floor_char_boundary(start + REMARK_MAX)];
+        let (label, after) = paragraph.split_once(']')?;
+        let title = ["#", "<>"]
+            .iter()
+            .find_map(|url| after.strip_prefix(':')?.trim_start_matches(' ').strip_prefix(url))?;
+        let is_remark = REMARK_LABELS.iter().any(|known| paragraph.starts_with(known))
+            || !label.starts_with("[^")
+                && !label.contains('\n')
+                && (title.starts_with(" (") || title.starts_with(" \""));
+        let (prefix, before) = last_line(&text[..start]);
+        if !is_remark || !before.is_empty() {
+            return None;
+        }
+        let line = rest_of_line(text, start);
+
+        // A definition can't interrupt a paragraph.
+        let above = text[self.start..start - prefix.len()].lines().next_back().unwrap_or_default();
+        let above = &above[prefix_length(above)..];
+        let follows_text =
+            !above.trim().is_empty() && !above.starts_with('#') && link_definition(above).is_none();
+        let is_valid = Parser::new(paragraph)
+            .into_offset_iter()
+            .next()
+            .is_none_or(|(_, first)| first.start >= line.len());
+        if is_valid && !follows_text {
+            return None;
+        }
+
+        if line.matches('(').count() > line.matches(')').count() || line.matches('"').count() % 2 == 1 {
+            let message = "this comment does not end on its line, so it is not a link definition".to_owned();
+            self.refuse(start..start + line.len(), message, "write it as `<!-- … -->`");
+            return None;
+        }
+        Some(self.remove_comment(start..start + line.len()))
+    }
+}
+
+/// Whether the next line starts a block at the top level.
+fn follows_blank_line(before: &str) -> bool {
+    before.ends_with("\n\n") || before.ends_with("\n\r\n")
+}
+
+/// Returns the text from offset `start` to the end of its line, without trailing whitespace.
+fn rest_of_line(text: &str, start: usize) -> &str {
+    text[start..].lines().next().unwrap_or_default().trim_end()
+}

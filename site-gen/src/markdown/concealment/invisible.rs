@@ -1,0 +1,86 @@
+//! Elements that browsers don't display, such as `<div hidden>`.
+
+use super::markers::Markers;
+use super::{Page, Reason, TemplateLanguage};
+use crate::markdown::html::{self, Invisibility, Token, Verdict};
+use crate::markdown::source::closing_tags::ClosingTags;
+use crate::markdown::source::tags::{Kind, Tag};
+use crate::markdown::{Dialect, Source};
+
+impl Markers {
+    /// Whether a file has the start tag of an element that [`Page::hide_invisible_elements`] may remove.
+    pub(super) fn may_have_invisible(self, source: Source<'_>) -> bool {
+        let starts = memchr::memchr_iter(b'<', source.text.as_bytes());
+        let mut tags = starts.filter_map(|start| Tag::at(source.text, start));
+        tags.any(|tag| self.omits(&tag, source.text, source.dialect))
+    }
+
+    /// Whether a tag of `text` opens an element that is not published.
+    fn omits(self, tag: &Tag<'_>, text: &str, dialect: Dialect) -> bool {
+        if tag.kind == Kind::Closing {
+            return false;
+        }
+        if tag.name == "template" && !self.trust_raw_html {
+            // With attributes, it may fill a component's slot.
+            return tag.arguments.is_empty() || !dialect.has_components;
+        }
+        if !html::may_be_invisible(tag.arguments) {
+            return false;
+        }
+
+        let first = html::tokens(&text[tag.range.clone()]).into_iter().next();
+        let Some((Token::Open(element), _)) = first else { return false };
+        match element.invisibility() {
+            None => false,
+            Some(Invisibility::Inline) => !self.trust_raw_html,
+            // The style sheet of another generator is not published, so its class would hide nothing.
+            Some(Invisibility::Class) => !self.trust_raw_html || dialect.tool.is_some(),
+        }
+    }
+}
+
+impl Page<'_> {
+    /// Hides the invisible elements. A call of one of the site's own components is left to its template.
+    pub(super) fn hide_invisible_elements(&mut self, markers: Markers, has_template: &dyn Fn(&str) -> bool) {
+        let text = self.text;
+        let closing_tags = ClosingTags::of(text);
+        let mut at = self.start;
+        while let Some(tag) = self.next_tag(&mut at) {
+            let is_escaped = text[..tag.range.start].ends_with('\\');
+            if is_escaped || !markers.omits(&tag, text, self.dialect) {
+                continue;
+            }
+
+            let Tag { kind, name, range, arguments, .. } = tag;
+            let lowercase = name.to_ascii_lowercase();
+            let is_html = html::verdict(&lowercase) != Verdict::Text;
+            let is_call = has_template(name) && (!is_html || name != lowercase);
+            let is_vue_template = name == "template" && self.scope.language == TemplateLanguage::Vue;
+            // `<template>` and `<some hidden file>` may be placeholders in a sentence.
+            let is_placeholder = (!is_html || arguments.is_empty()) && !closing_tags.has_element(name);
+            if is_call || is_vue_template || is_placeholder {
+                continue;
+            }
+
+            let is_empty = kind == Kind::SelfClosing
+                || Tag::at(text, range.end).is_some_and(|next| next.kind == Kind::Closing);
+            if html::is_void(&lowercase) {
+                at = range.end;
+            } else if is_empty {
+                // An empty element may be the target of a link.
+                continue;
+            } else if let Some(end) = self.element_end(name, range.end) {
+                at = end;
+            } else {
+                at = text.len();
+                self.never_closed(
+                    range.clone(),
+                    &format!("this invisible `<{name}>`"),
+                    &format!("</{name}>"),
+                );
+            }
+            self.hidden.push(range.start..at);
+            self.report(Reason::Invisible, range);
+        }
+    }
+}

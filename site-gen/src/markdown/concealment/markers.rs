@@ -1,0 +1,143 @@
+//! The pass that honors the markers that hide text in every kind of project: comments, invisible elements, and hidden
+//! blocks. A marker that it can't honor is an error.
+
+use std::ops::Range;
+
+use serde_json::Value;
+
+use super::comments::CommentSyntax;
+use super::conditions::Scope;
+use super::{Page, TemplateLanguage, blocks};
+use crate::Diagnostic;
+use crate::base::diagnostic::Place;
+use crate::markdown::shortcode::Shortcode;
+use crate::markdown::source::code::{Code, Nesting};
+use crate::markdown::source::tags::{self, Form};
+use crate::markdown::{Source, Traced};
+
+/// The delimiters of the code that isn't written as Markdown, apart from shortcodes.
+const CODE_DELIMITERS: [(&str, &str); 4] = [
+    ("<script", "</script>"),
+    ("<style", "</style>"),
+    ("<textarea", "</textarea>"),
+    ("{% highlight ", "endhighlight"),
+];
+
+/// The settings that decide what a project's markers mean.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Markers {
+    pub(crate) comments: CommentSyntax,
+    /// Whether raw HTML is trusted, so that the site's own scripts may reveal an invisible element.
+    pub(crate) trust_raw_html: bool,
+}
+
+impl Markers {
+    /// Returns the text without its hidden parts, and the diagnostics for those parts. Returns `None` if there is nothing
+    /// to change or report. `has_template` returns whether the site defines the component with a given name.
+    pub(in crate::markdown) fn apply(
+        self,
+        source: Source<'_>,
+        language: Option<TemplateLanguage>,
+        has_template: &dyn Fn(&str) -> bool,
+    ) -> Option<(String, Vec<Diagnostic>)> {
+        // Finding the code takes longer than everything else, and most pages have no marker.
+        let has_comments = self.comments.may_occur_in(source.text);
+        let has_blocks = blocks::may_occur_in(source.text);
+        let has_elements = self.may_have_invisible(source);
+        if !has_comments && !has_blocks && !has_elements {
+            return None;
+        }
+
+        let mut page = page_of(source, language);
+        if has_comments {
+            page.hide_comments(self.comments, source.is_mdx() || source.dialect.has_components);
+        }
+        if has_blocks {
+            page.hide_blocks(has_template);
+        }
+        if has_elements {
+            page.hide_invisible_elements(self, has_template);
+        }
+        page.finish(source.path)
+    }
+
+    /// Removes the invisible elements that components have written into `expanded`, the expansion of `source`.
+    pub(in crate::markdown) fn apply_to_expansion(
+        self,
+        source: Source<'_>,
+        language: Option<TemplateLanguage>,
+        expanded: Traced,
+    ) -> (Traced, Vec<Diagnostic>) {
+        let output = Source { text: &expanded.text, ..source };
+        if !self.may_have_invisible(output) {
+            return (expanded, Vec::new());
+        }
+
+        let mut page = page_of(output, language);
+        page.hide_invisible_elements(self, &|_| false);
+        let place = |span: Range<usize>| {
+            let start = expanded.origin(span.start);
+            Place::of(source.text, start..start)
+        };
+        (expanded.without(&page.hidden), page.diagnostics(source.path, place))
+    }
+}
+
+/// Creates the state for searching a file. `language` is `None` unless the project was written for another generator.
+fn page_of(source: Source<'_>, language: Option<TemplateLanguage>) -> Page<'_> {
+    let Source { text, dialect, .. } = source;
+    let nesting = Nesting::of(source.is_mdx() || language == Some(TemplateLanguage::Jsx), language.is_some());
+    // Any part of an included file may be selected, and then loses its indentation.
+    let nesting = if source.included_by.is_some() { nesting.outdented() } else { nesting };
+
+    let start = source.start();
+    let language = language.unwrap_or(TemplateLanguage::None);
+    let scope = Scope { language, project: &Value::Null, page: &Value::Null };
+    let code = Code::in_dialect(text, start, nesting, dialect);
+    let mut page = Page { start, dialect, code, ..Page::new(text, scope) };
+    page.skip(page.other_code());
+    page
+}
+
+impl Page<'_> {
+    /// Returns the ranges of the scripts, style sheets, and tags such as `highlight` that enclose code.
+    fn other_code(&self) -> Vec<Range<usize>> {
+        let mut ranges = Vec::new();
+        for (opener, closer) in CODE_DELIMITERS {
+            let mut at = self.start;
+            while let Some(start) = self.find(opener, at)
+                && let Some(end) = self.find(closer, start)
+            {
+                at = end;
+                // The start tag is not code, and may be invisible.
+                ranges.push(self.after(">", start).min(end).min(self.after("\n", start))..end);
+            }
+        }
+
+        for pair in tags::pairs(self.text, &['{']) {
+            let is_code = Shortcode::at(&self.text[pair.opening.range.clone()])
+                .is_some_and(|shortcode| shortcode.language().is_some());
+            if pair.opening.form == Form::Shortcode
+                && is_code
+                && !self.code.contains(pair.opening.range.start)
+            {
+                ranges.push(pair.body);
+            }
+        }
+        ranges
+    }
+
+    /// Makes later searches skip `ranges`, as they skip code.
+    pub(super) fn skip(&mut self, ranges: Vec<Range<usize>>) {
+        let code = &mut self.code.ranges;
+        code.extend(ranges);
+        code.sort_by_key(|range| range.start);
+        code.dedup_by(|next, previous| {
+            let overlaps = next.start < previous.end;
+            if overlaps {
+                previous.end = previous.end.max(next.end);
+            }
+            overlaps
+        });
+    }
+}
