@@ -18,11 +18,7 @@ pub use base::execution::options::{BuildOptions, DemoMode};
 pub use base::execution::progress::{Progress, Silent};
 pub use pipeline::{BuildReport, build};
 
-#[doc(hidden)]
-pub use base::formats::date::BuildDate;
-#[doc(hidden)]
-pub use base::output::Output;
-#[doc(hidden)]
-pub use lints::ModuleTime;
-#[doc(hidden)]
-pub use pipeline::{Build, Builder, CacheMisses, Generated, Outcome, generate};
+pub(crate) use base::formats::date::BuildDate;
+pub(crate) use base::output::Output;
+pub(crate) use lints::ModuleTime;
+pub(crate) use pipeline::{Build, Builder, CacheMisses, Generated, Outcome};

@@ -123,7 +123,7 @@ impl Author<'_> {
         self.session.handle(&Batch { paths, ..Batch::default() });
         let (early, after) = (self.observer.served.lock().unwrap().clone(), server.site());
 
-        let cold = crate::generate(options, &Silent).unwrap();
+        let cold = crate::pipeline::generate(options, &Silent).unwrap();
         let expected = if cold.report.failed(options.strict) { &before } else { &cold.output };
         assert_eq!(self.session.reported, cold.report.diagnostics);
         assert!(*after == *expected, "{:?}", Changes::between(expected, &after));
