@@ -366,18 +366,13 @@ mod tests {
     #[derive(Debug)]
     struct Postings {
         sections: Vec<Posting>,
-        is_word: bool,
     }
 
     fn of(page: &[Section]) -> BTreeMap<String, Postings> {
         let pages = [counts(page)];
         let inverted = Inverted::of(&pages);
         let terms = inverted.terms();
-        terms
-            .map(|(term, is_word, sections)| {
-                (term.to_owned(), Postings { sections: sections.to_vec(), is_word })
-            })
-            .collect()
+        terms.map(|(term, _, sections)| (term.to_owned(), Postings { sections: sections.to_vec() })).collect()
     }
 
     #[test]
