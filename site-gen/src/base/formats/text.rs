@@ -64,8 +64,8 @@ pub(crate) fn decode(bytes: Vec<u8>) -> Result<String, ReadError> {
         return Err(ReadError::after(&text, &encoding.decode_without_bom_handling(rest).0, message));
     }
     // UTF-32, and UTF-16 without its mark, can decode without an error. Their front matter would then be published.
-    if text.chars().take(2).any(|character| character == '\0') {
-        return Err(ReadError::after("", "", "this file starts with a null character".to_owned()));
+    if text.chars().take(4).filter(|&character| character == '\0').count() >= 2 {
+        return Err(ReadError::after("", "", "this file starts with null characters".to_owned()));
     }
     text.shrink_to_fit();
     Ok(with_line_feeds(text))
