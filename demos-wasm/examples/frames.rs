@@ -8,7 +8,8 @@ use std::ops::Range;
 
 use demos::conformance::free_play::{ACTIONS, Trial, survey};
 use demos::conformance::{checks, picture};
-use demos::figure::{Figure, find_run};
+use demos::demos::find_run;
+use demos::figure::Figure;
 use demos::lesson::Solution;
 use demos::player::{Player, parse_settings};
 use demos::put;

@@ -5,7 +5,8 @@
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
-use demos::figure::{REGISTRY, Settings, find_run};
+use demos::demos::{REGISTRY, find_run};
+use demos::figure::Settings;
 use demos::player::{Player, trace};
 
 fn demo(arguments: &[&str]) -> Output {

@@ -1,7 +1,7 @@
 //! Walls and messages stay legible in crowded scenes.
 
 use demos::conformance::free_play::Trial;
-use demos::figure::find_run;
+use demos::demos::find_run;
 use demos::scene::Arrangement;
 use demos::view::Html;
 

@@ -3,8 +3,9 @@
 
 use demos::conformance::depth;
 use demos::conformance::playing::{action, difference, in_lab, notice, seen, state};
+use demos::demos::REGISTRY;
 use demos::editor::DemoEntry;
-use demos::figure::{Figure, OptionKind, REGISTRY, Settings, Value};
+use demos::figure::{Figure, OptionKind, Settings, Value};
 use demos::player::{Player, preview, trace};
 use demos::run::DemoRun;
 use demos::sim::{EventKind, Intervention, MessageId};

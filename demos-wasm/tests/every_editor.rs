@@ -4,8 +4,9 @@
 
 use demos::conformance::cases;
 use demos::conformance::editing::{attributes, drawn, parts, scribble, settle, written};
+use demos::demos::REGISTRY;
 use demos::editor::{DemoEntry, Editor};
-use demos::figure::{REGISTRY, Settings};
+use demos::figure::Settings;
 use demos::lesson::{Choices, Solution};
 use demos::player::{Widget, open, preview};
 use demos::sim::Rng;

@@ -2,7 +2,7 @@
 
 use demos::conformance::depth;
 use demos::conformance::free_play::Trial;
-use demos::figure::find_run;
+use demos::demos::find_run;
 use demos::scene::Arrangement;
 use demos::sim::{NodeId, Rng};
 use demos::view::Html;

@@ -16,7 +16,7 @@ fn every_simulated_demo_has_a_liveness_property() {
 
 #[test]
 fn hunt_checks_liveness_only_with_options_that_guarantee_it() {
-    let paxos = demos::figure::find_run("paxos").unwrap();
+    let paxos = demos::demos::find_run("paxos").unwrap();
     for (settings, expected) in [
         ("", "paxos: liveness held in 1 short and 1 long runs: within 10000 ms"),
         ("retry=fixed", "paxos: liveness not checked: the demo does not guarantee progress"),

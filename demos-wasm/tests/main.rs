@@ -38,7 +38,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 /// Returns the demos that the generic tests cover: all of them, unless the `DEMOS` environment variable lists a subset,
 /// such as `DEMOS=lock,paxos`.
 fn selected() -> impl Iterator<Item = demos::editor::DemoEntry> {
-    demos::conformance::selected(demos::figure::REGISTRY).into_iter()
+    demos::conformance::selected(demos::demos::REGISTRY).into_iter()
 }
 mod examples;
 mod free_play;

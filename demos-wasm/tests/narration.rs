@@ -1,7 +1,7 @@
 //! The narration describes what the reader can see.
 
 use demos::conformance::free_play::Trial;
-use demos::figure::find_run;
+use demos::demos::find_run;
 use demos::player::{Player, parse_settings};
 
 fn played(demo: &str, actions: &str) -> Trial {

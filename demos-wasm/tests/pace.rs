@@ -2,7 +2,8 @@
 //! idle stretches.
 
 use demos::conformance::free_play::Trial;
-use demos::figure::{Figure, Settings, find_run};
+use demos::demos::find_run;
+use demos::figure::{Figure, Settings};
 use demos::player::pace::{
     self, CALM_TIME, FAST_FORWARD_MIN, FLIGHT_TIME, HOLD_TIME, IntervalKind, is_stop, stretches,
 };

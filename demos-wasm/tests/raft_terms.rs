@@ -1,7 +1,7 @@
 //! Raft's logs name the terms of their entries, so that color is not the only cue.
 
 use demos::conformance::free_play::Trial;
-use demos::figure::find_run;
+use demos::demos::find_run;
 use demos::player::{pace, parse_settings};
 use demos::run::DemoRun;
 use demos::scene::Arrangement;

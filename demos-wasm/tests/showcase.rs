@@ -1,6 +1,6 @@
 //! Checks the showcase that opens the book's home page.
 
-use demos::figure::{find, find_run};
+use demos::demos::{find, find_run};
 use demos::page::{FigureFacts, Host, LiveDemo};
 use demos::player::{Player, open, parse_settings, preview};
 use demos::sim::{NodeId, Rng};

@@ -3,7 +3,8 @@
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
 use demos::conformance::cases;
-use demos::figure::{Figure, OptionSpec, Settings, find_run};
+use demos::demos::find_run;
+use demos::figure::{Figure, OptionSpec, Settings};
 use demos::player::{Player, parse_settings};
 use demos::run::DemoRun;
 use demos::sim::{Record, Tick, Weight};

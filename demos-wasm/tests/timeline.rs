@@ -1,6 +1,6 @@
 //! The Lab's timeline.
 
-use demos::figure::find_run;
+use demos::demos::find_run;
 use demos::player::{Player, parse_settings};
 
 fn lab(demo: &str, settings: &str, commands: &[&str]) -> Player {

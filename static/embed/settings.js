@@ -6,10 +6,7 @@
  * @typedef {object} Manifest
  * @property {string} id
  * @property {boolean} isEditor
- * @property {boolean} hasFreePlay
- * @property {boolean} hasShowcase
  * @property {boolean} hasSteps
- * @property {boolean} hasCuts
  * @property {boolean} hasManualElections
  * @property {Record<string, OptionValues>} options
  * @property {{ id: string, questions: string[], isMission: boolean, flagsOn: string[] }[]} scenarios
@@ -146,34 +143,18 @@ function comparison(manifest, compare, fields, flagsOn) {
 }
 
 /**
- * Whether a line of a script has a well-formed `cut`, like the engine's `steps::has_cut`.
- * @param {string} line
- */
-function hasCut(line) {
-  const isNote = line.trimStart().startsWith(">");
-  const withoutStrings = line.replace(/"(\\.|[^"\\])*"/g, "");
-  // Exactly two names follow the word. With a colon, it would be part of a node's name.
-  const cut = /^\s*cut\s[^:,<>→]*(,|->|→)[^:,<>→]*$/i;
-  return !isNote && withoutStrings.split("&").some((action) => cut.test(action));
-}
-
-/**
  * Encodes `steps` as the engine's `steps::encode` does. Only the demo can check the script.
  * @param {Manifest} manifest
  * @param {Attributes} attributes
  */
 function encodedScript(manifest, attributes) {
-  if (!manifest.hasSteps) throw new Error(`“${manifest.id}” does not support “steps”, because it is an editor or its pack is too old.`);
+  if (!manifest.hasSteps) throw new Error(`“${manifest.id}” does not support “steps”, because it is an editor.`);
   const key = ["scenario", "ask", "compare"].find((name) => name in attributes && isDemoKey(manifest, name, attributes[name] ?? ""));
   const other = key ?? DEMO_FLAGS.find((name) => hasFlag(manifest, attributes, name));
   if (other) throw new Error(`“${other}” can’t be used with “steps”.`);
 
   // As in TOML, a line break after the opening quote doesn't count as a line.
   const script = (attributes.steps ?? "").replace(/^\n/, "");
-  const cutLine = script.split("\n").findIndex(hasCut) + 1;
-  if (cutLine && !manifest.hasCuts && !manifest.isEditor) {
-    throw new Error(`Line ${cutLine} of “steps”: “${manifest.id}” does not support “cut”. Compile its pack again.`);
-  }
   return script.replace(/[%;\n\r]/g, encodeURIComponent);
 }
 
@@ -207,13 +188,13 @@ function demoSettings(manifest, attributes) {
   if (compare !== undefined && !fields.has("compare")) fields.set("beside", comparison(manifest, compare, fields, played?.flagsOn ?? []));
   const isShowcase = hasFlag(manifest, attributes, "showcase");
   if (isShowcase) {
-    if (!manifest.hasShowcase) throw new Error(`“${manifest.id}” can’t be a showcase, because it is an editor or its pack is too old.`);
+    if (manifest.isEditor) throw new Error(`“${manifest.id}” can’t be a showcase, because it is an editor.`);
     if (fields.has("beside") || played?.isMission) throw new Error("A showcase can’t have a mission or “compare”.");
     fields.set("showcase", "true");
   }
   if (scenario !== undefined) fields.set("scenario", scenario);
   if (hasFlag(manifest, attributes, "free-play")) {
-    if (!manifest.hasFreePlay) throw new Error(`“${manifest.id}” can’t open in free play, because it is an editor or its pack is too old.`);
+    if (manifest.isEditor) throw new Error(`“${manifest.id}” can’t open in free play, because it is an editor.`);
     if (isShowcase || played?.isMission) throw new Error("“free-play” can’t be used with a mission or “showcase”.");
   }
   return [...fields].map((field) => field.join("=")).join(";");

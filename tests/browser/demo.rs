@@ -1,7 +1,8 @@
 //! Browser tests of `raft-election`: mouse, keyboard, links, and equality with the native run.
 
 use demos::conformance::depth;
-use demos::figure::{REGISTRY, Settings};
+use demos::demos::REGISTRY;
+use demos::figure::Settings;
 use demos::player::{self, Player};
 use fantoccini::key::Key;
 use site_gen::internal::{Mount, Server};

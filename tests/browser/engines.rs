@@ -1,6 +1,6 @@
 //! Plays a demo in every browser engine. It must go live, step, play, keep its invariants, and match the native run.
 
-use demos::figure::find_run;
+use demos::demos::find_run;
 use demos::player;
 use site_gen::internal::Mount;
 use whole_site_tests::browser::{Browser, Engine, in_engine};

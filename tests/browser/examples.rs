@@ -1,6 +1,6 @@
 //! Plays the scripts of the starter site and the manual, and compares each run with the native one.
 
-use demos::figure::find_run;
+use demos::demos::find_run;
 use demos::player::{Player, parse_settings};
 use site_gen::internal::{Mount, Output};
 use site_gen::{BuildOptions, DemoMode, Silent};

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use demos::conformance::depth;
-use demos::figure::REGISTRY;
+use demos::demos::REGISTRY;
 use serde_json::Value;
 use site_gen::internal::{Mount, Server};
 use whole_site_tests::Project;

@@ -3,7 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use demos::figure::{REGISTRY, Settings};
+use demos::demos::REGISTRY;
+use demos::figure::Settings;
 use demos::player::{Widget, open};
 use demos::view::html::Html;
 use serde_json::{Value, json};

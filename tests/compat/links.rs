@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use demos::figure::{self, Settings};
+use demos::figure::Settings;
 use demos::player::{self, Widget};
 use demos::view::Html;
 
@@ -14,7 +14,7 @@ use crate::{RELEASES, all_releases, fixture, text};
 
 fn open(link: &str) -> Box<dyn Widget> {
     let id = link.split(':').nth(1).unwrap();
-    let mut widget = player::open(figure::find(id).unwrap(), id, Settings::default(), None).unwrap();
+    let mut widget = player::open(demos::demos::find(id).unwrap(), id, Settings::default(), None).unwrap();
     assert!(widget.restore(link), "{link} is refused");
     widget
 }

@@ -1,6 +1,6 @@
 //! The names and values that demo fences and links contain.
 
-use demos::figure::{self, OptionKind};
+use demos::figure::OptionKind;
 use serde_json::Value;
 
 use crate::all_releases;
@@ -28,7 +28,7 @@ fn every_released_demo_keeps_its_options_scenarios_questions_and_missions() {
     for line in all_releases("demos.jsonl").lines() {
         let released: Value = serde_json::from_str(line).unwrap();
         let id = released["id"].as_str().unwrap();
-        let demo = figure::find(id).unwrap_or_else(|| panic!("the demo {id} is gone"));
+        let demo = demos::demos::find(id).unwrap_or_else(|| panic!("the demo {id} is gone"));
         for option in list(&released["options"]) {
             if !demo.options().iter().any(|spec| option["name"] == spec.name && accepts(spec.kind, option)) {
                 missing.push(format!("{id}: option {option}"));

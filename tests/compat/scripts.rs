@@ -2,7 +2,6 @@
 //!
 //! `script-links.txt` has a paragraph for each block of `scripts.md`, with the link of every point at which it pauses.
 
-use demos::figure;
 use demos::page::FigureFacts;
 use demos::player::{self, Widget};
 use whole_site_tests::Project;
@@ -19,7 +18,7 @@ fn open(tag: &str) -> Box<dyn Widget> {
 
     let demo = attribute("data-demo");
     let settings = FigureFacts::parse(&format!("{demo}\n{}\n", attribute("data-settings"))).settings();
-    player::open(figure::find(&demo).unwrap(), &attribute("id"), settings, None).unwrap()
+    player::open(demos::demos::find(&demo).unwrap(), &attribute("id"), settings, None).unwrap()
 }
 
 fn play_to_next_pause(widget: &mut dyn Widget) {

@@ -68,14 +68,14 @@ const navigate = (page, html) => page.$eval("main", (main, content) => void (mai
  * @param {Record<string, string>} attributes
  * @param {object} options Options to add to those of the demo.
  */
-const settingsIn = (frame, attributes, options = {}, features = {}) =>
+const settingsIn = (frame, attributes, options = {}) =>
   frame.evaluate(
-    ([given, added, changed]) => {
+    ([given, added]) => {
       const manifest = JSON.parse(document.querySelector("main").dataset.manifest);
       Object.assign(manifest.options, added);
-      return globalThis.demoSettings({ ...manifest, ...changed }, given);
+      return globalThis.demoSettings(manifest, given);
     },
-    [attributes, options, features],
+    [attributes, options],
   );
 
 for (const [where, body, base] of [
@@ -248,10 +248,6 @@ test("a mistake is reported in the figure, as text", () =>
     ]) {
       await assert.rejects(settingsIn(frame, attributes), message);
     }
-    // A pack from 0.7 has no `cut`. The demo itself reports one that is malformed.
-    const inOldPack = (steps) => settingsIn(frame, { steps }, {}, { hasCuts: false });
-    await assert.rejects(inOldPack("\nheal\nheal & cut S1 -> S2"), /Line 2 .* Compile its pack again/);
-    await assert.doesNotReject(inOldPack('> a & cut S1, S2\ncut S1 > S2\ncut S1, S2, S3\nAnn: Type "a & cut b, c"'));
     // The `etcd` demo has an option named `compare`.
     assert.equal(await settingsIn(frame, { compare: "no-op" }, { compare: { values: ["true", "false"] } }), "seed=0;beside=no-op:true");
     for (const [attributes, message] of [

@@ -18,7 +18,7 @@ fn build(home: &str, lesson: &str) -> Generated {
 
 /// Returns a page's links to the mission, up to the figure's ID.
 fn linked_figures(site: &Generated, url: &str) -> Vec<String> {
-    let lock = demos::figure::REGISTRY.iter().find(|demo| demo.info().id == "lock").unwrap();
+    let lock = demos::demos::REGISTRY.iter().find(|demo| demo.info().id == "lock").unwrap();
     let missions = lock.missions();
     let mission = missions.iter().find(|it| it.title == "Lose an order despite lease checks").unwrap();
     let state = format!(":seed=0;scenario={}", mission.id);

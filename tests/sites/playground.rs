@@ -74,12 +74,12 @@ fn generated_and_written_navigations_link_to_the_overview() {
 #[test]
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_demo_page_links_to_every_guided_run_and_mission_and_each_link_opens() {
-    let fences: Vec<_> = demos::figure::REGISTRY
+    let fences: Vec<_> = demos::demos::REGISTRY
         .iter()
         .map(|demo| format!("```demo\nid = \"{}\"\n```\n", demo.info().id))
         .collect();
     let site = build(&[("content/a.md", &format!("# One\n\n{}", fences.join("\n")))]);
-    for demo in demos::figure::REGISTRY {
+    for demo in demos::demos::REGISTRY {
         let id = demo.info().id;
         let html = page(&site, &format!("playground/{id}/index.html"));
         assert!(html.contains(&format!("<figure class=\"demo\" id=\"{id}\"")));

@@ -131,7 +131,7 @@ fn a_saved_run_draws_its_messages_at_rest_and_a_shared_run_moves_them() {
 
 #[test]
 fn a_reader_who_acts_in_a_saved_run_takes_control_even_after_its_last_cue() {
-    let figure = demos::figure::find_run("raft-election").unwrap();
+    let figure = demos::demos::find_run("raft-election").unwrap();
     let mut author = Player::new(figure, "raft", Settings::default(), None).unwrap();
     while author.run().is_guided() {
         author.handle("next", "");

@@ -11,7 +11,8 @@ mod saved_runs;
 mod step_times;
 mod wording;
 
-use demos::figure::{Settings, SettingsError, Value, find, find_run};
+use demos::demos::{find, find_run};
+use demos::figure::{Settings, SettingsError, Value};
 use demos::player::{Player, parse_settings, preview, steps};
 
 #[derive(Clone, Copy)]

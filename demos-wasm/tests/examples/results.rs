@@ -1,6 +1,6 @@
 //! The runs that scripts produce. Published scripts depend on the recorded labels and times, so only add to those files.
 
-use demos::figure::find;
+use demos::demos::find;
 use demos::pack::provider::{NodeManifest, Request, validate};
 use expect_test::expect_file;
 
@@ -13,7 +13,7 @@ pub(super) fn nodes(demo: &str) -> Vec<NodeManifest> {
 }
 
 pub(super) fn simulations() -> impl Iterator<Item = &'static str> {
-    demos::figure::REGISTRY.iter().filter_map(|entry| entry.run()).map(|figure| figure.info().id)
+    demos::demos::REGISTRY.iter().filter_map(|entry| entry.run()).map(|figure| figure.info().id)
 }
 
 /// The end of a script's run, and the position and time of each action.

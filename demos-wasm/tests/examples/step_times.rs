@@ -5,7 +5,7 @@
 //! action. The variable `STEP_TIMES` can name a larger recording.
 
 use demos::conformance::selected;
-use demos::figure::REGISTRY;
+use demos::demos::REGISTRY;
 
 use super::Script;
 

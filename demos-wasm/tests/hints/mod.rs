@@ -7,7 +7,8 @@
 //! - `? TEXT`: the hint must contain the text.
 //! - `until TEXT`: selects Step until the hint or the scene contains the text.
 
-use demos::figure::{Settings, find_run};
+use demos::demos::find_run;
+use demos::figure::Settings;
 use demos::player::Player;
 
 const EVENTS_MAX: usize = 400;

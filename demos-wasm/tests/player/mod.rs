@@ -9,7 +9,8 @@ mod skip;
 mod tools;
 mod try_it;
 
-use demos::figure::{Figure, OptionKind, Settings, find_run};
+use demos::demos::find_run;
+use demos::figure::{Figure, OptionKind, Settings};
 use demos::lesson::Solution;
 use demos::player::Player;
 use demos::sim::{Groups, Intervention, NodeId};

@@ -30,7 +30,7 @@ fn several_violations_are_one_statement() {
             seen += usize::from(story.contains("” are violated."));
         }
     }
-    assert!(seen > 0 || selected().count() < demos::figure::REGISTRY.len(), "no run violates two invariants");
+    assert!(seen > 0 || selected().count() < demos::demos::REGISTRY.len(), "no run violates two invariants");
 }
 
 #[test]

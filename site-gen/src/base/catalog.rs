@@ -93,7 +93,7 @@ impl Catalog {
     /// Returns the catalog that contains only the built-in demos.
     pub(crate) fn built_in() -> &'static Self {
         static CATALOG: LazyLock<Catalog> = LazyLock::new(|| {
-            let manifests = demos::figure::REGISTRY.iter().copied().map(provider::manifest).collect();
+            let manifests = demos::demos::REGISTRY.iter().copied().map(provider::manifest).collect();
             let mut catalog = Catalog { demos: Vec::new(), failures: Vec::new(), is_incomplete: false };
             catalog.add(Arc::new(BuiltIn { manifests }));
             catalog
@@ -140,7 +140,7 @@ struct BuiltIn {
 
 impl BuiltIn {
     fn entry(request: &Request) -> Result<DemoEntry, Failure> {
-        demos::figure::find(&request.demo)
+        demos::demos::find(&request.demo)
             .ok_or_else(|| Failure { message: format!("unknown demo `{}`", request.demo), hint: None })
     }
 }

@@ -16,7 +16,7 @@ fn a_demo_setting_that_is_not_toml_gets_one_error_with_the_corrected_line() {
 #[test]
 fn the_default_caption_of_a_script_is_the_title_of_its_demo() {
     for (keys, caption) in [
-        ("steps = 'heal'", demos::figure::find_run("paxos").unwrap().info().title),
+        ("steps = 'heal'", demos::demos::find_run("paxos").unwrap().info().title),
         ("steps = 'heal'\ncaption = 'My story'", "My story"),
         ("", "The servers must agree"),
     ] {

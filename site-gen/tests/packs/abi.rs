@@ -1,6 +1,7 @@
 //! Tests how the demo engine responds to the operations that `site-gen` calls on a pack at build time.
 
-use demos::figure::{REGISTRY, Value, find};
+use demos::demos::{REGISTRY, find};
+use demos::figure::Value;
 use demos::pack::provider::{self, Manifest, Message, Migration, Request, Validation};
 use demos::pack::{respond, wire};
 use demos::player::Preview;

@@ -2,19 +2,19 @@
 //! Version)", 2014, and in Ongaro, "Consensus: Bridging Theory and Practice", dissertation, Stanford, 2014. Unqualified
 //! section numbers refer to the paper.
 //!
-//! A cluster is a [`World`](demos_engine::sim::World) of [`Member`](node::Member)s. A member is either a server, which may
+//! A cluster is a [`World`](demos_engine::sim::World) of `Member`s. A member is either a server, which may
 //! be in the configuration or in reserve, or a client, which exchanges messages with servers like any other node. Read
 //! the modules in this order:
 //!
 //! 1. `node/` is the protocol:
-//!    - [`log`] and [`configuration`]: comparing logs (§5.3, §5.4.1) and overlapping majorities (§6).
-//!    - [`message`]: the RPCs and their responses (figures 2 and 13); [`store`]: the state machine and its client
+//!    - `log` and `configuration`: comparing logs (§5.3, §5.4.1) and overlapping majorities (§6).
+//!    - `message`: the RPCs and their responses (figures 2 and 13); `store`: the state machine and its client
 //!      sessions (dissertation §6.3).
-//!    - [`server`]: a server's state, its roles, and event dispatch.
+//!    - `server`: a server's state, its roles, and event dispatch.
 //!    - The rules, by subject: `election` (§5.2, §5.4.1; dissertation §3.10, §6.2, §9.6), `replication` (§5.3, §5.4.2),
-//!      [`reads`] (dissertation §6.4), `membership` (§6; dissertation chapter 4), [`snapshot`] (§7).
-//!    - [`client`]: retries and unknown outcomes (dissertation chapter 6).
-//!    - [`config`]: the safety rules, each of which can be disabled to show what breaks, and the optional extensions.
+//!      `reads` (dissertation §6.4), `membership` (§6; dissertation chapter 4), `snapshot` (§7).
+//!    - `client`: retries and unknown outcomes (dissertation chapter 6).
+//!    - `config`: the safety rules, each of which can be disabled to show what breaks, and the optional extensions.
 //! 2. `ghost/` checks the invariants after every step, and defines the liveness property.
 //! 3. `demo` defines the three demos, with their `options` and `requests`.
 //! 4. `scene/` is the picture, `beats/` narrates free play, and `scenarios/` has the guided runs and missions.

@@ -27,8 +27,6 @@ pub struct Manifest {
     pub is_editor: bool,
     /// Whether the demo plays a script in `steps`. Every simulation does.
     pub has_steps: bool,
-    /// Whether a script can `cut` a link. False for editors.
-    pub has_cuts: bool,
     /// Whether the demo accepts `elections = "manual"` beside a script.
     pub has_manual_elections: bool,
     /// The nodes that a script can name. Listing them starts a run, so [`manifest`] leaves this empty, and
@@ -200,7 +198,6 @@ pub fn manifest(entry: DemoEntry) -> Manifest {
         source: info.source.to_owned(),
         is_editor: entry.sheet().is_some(),
         has_steps: entry.sheet().is_none_or(|editor| editor.script_reader().is_some()),
-        has_cuts: entry.run().is_some(),
         has_manual_elections: entry.run().is_some_and(|figure| figure.manual_scenario().is_some()),
         nodes: Vec::new(),
         options: entry.options().iter().map(option_manifest).collect(),

@@ -131,7 +131,6 @@ impl Message for Vec<Manifest> {
             writer.put("demo", &demo.id).put("title", &demo.title).put("summary", &demo.summary);
             writer.put("source", &demo.source).put("editor", &demo.is_editor.to_string());
             writer.put("steps", &demo.has_steps.to_string());
-            writer.put("cuts", &demo.has_cuts.to_string());
             writer.put("manual-elections", &demo.has_manual_elections.to_string());
 
             for option in &demo.options {
@@ -197,7 +196,6 @@ fn read_manifest_field(demo: &mut Manifest, name: &str, value: &str) -> Result<(
         "source" => demo.source = text,
         "editor" => demo.is_editor = parsed(name, value)?,
         "steps" => demo.has_steps = parsed(name, value)?,
-        "cuts" => demo.has_cuts = parsed(name, value)?,
         "manual-elections" => demo.has_manual_elections = parsed(name, value)?,
         "option" => demo.options.push(OptionManifest { name: text, ..OptionManifest::default() }),
         "option.unit" => last(&mut demo.options, name)?.unit = text,

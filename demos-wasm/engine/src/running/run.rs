@@ -424,7 +424,7 @@ impl DemoRun {
         self.draw(self.context(cursor, None, false, &Overlay::NONE), arrangement, Usage::Single, html);
     }
 
-    /// Like [`DemoRun::picture_with`], but draws an interactive picture in only the given arrangement.
+    /// Draws an interactive picture with an overlay, in one arrangement.
     pub fn live_picture(
         &self,
         arrangement: Arrangement,

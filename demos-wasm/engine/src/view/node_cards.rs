@@ -5,13 +5,13 @@ use crate::put;
 use crate::sim::NodeId;
 
 /// Begins the row. Write each card between [`begin_card`] and [`end_card`], then call [`end`].
-pub fn begin(html: &mut Html, what: &str) {
+pub(super) fn begin(html: &mut Html, what: &str) {
     put!(html, "<ul class=\"holdings\" aria-label=\"{}\">", what);
 }
 
 /// Begins a node's card, given the node's status class and a short summary of its data. The card's button selects the
 /// node. Write each item with [`part`].
-pub(crate) fn begin_card(
+pub(super) fn begin_card(
     html: &mut Html,
     (id, class): (NodeId, &str),
     looking: &RenderContext<'_>,
@@ -37,11 +37,11 @@ pub fn part(html: &mut Html, class: &str, notation: &str, words: &str) {
 }
 
 /// Ends a card.
-pub(crate) fn end_card(html: &mut Html) {
+pub(super) fn end_card(html: &mut Html) {
     put!(html, "</ul></li>");
 }
 
 /// Ends the row.
-pub fn end(html: &mut Html) {
+pub(super) fn end(html: &mut Html) {
     put!(html, "</ul>");
 }

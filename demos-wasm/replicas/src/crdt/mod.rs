@@ -16,15 +16,15 @@
 //! The modules, in reading order:
 //!
 //! 1. `node/` is the protocol:
-//!    - [`context`]: dots, which identify updates, and causal contexts, which are sets of dots.
-//!    - [`payload`]: states, merging and values.
-//!    - [`kind`]: the types, the effects of updates, and the rules that can be disabled.
-//!    - [`broadcast`]: exactly-once causal delivery over an unreliable network.
-//!    - [`message`]: messages and their sizes in bytes.
-//!    - [`Replica`](node::Replica): the [`Process`](demos_engine::sim::Process), which explains its steps with [`words`].
+//!    - [`context`](node::context): dots, which identify updates, and causal contexts, which are sets of dots.
+//!    - [`payload`](node::payload): states, merging and values.
+//!    - [`kind`](node::kind): the types, the effects of updates, and the rules that can be disabled.
+//!    - [`broadcast`](node::broadcast): exactly-once causal delivery over an unreliable network.
+//!    - [`message`](node::message): messages and their sizes in bytes.
+//!    - [`Replica`](node::Replica): the [`Process`](demos_engine::sim::Process), which explains its steps with [`words`](node::words).
 //! 2. `ghost/` has the invariants that are checked after every step:
-//!    - [`meaning`]: the specification of values without payloads, and the writes that last-writer-wins loses.
-//!    - [`counterexample`]: the search for the smallest violation of a law.
+//!    - [`meaning`](ghost::meaning): the specification of values without payloads, and the writes that last-writer-wins loses.
+//!    - [`counterexample`](ghost::counterexample): the search for the smallest violation of a law.
 //! 3. `demo` defines the `crdt` demo, with its `options`.
 //! 4. `scene/` is the drawing, `beats` narrates free play, and `scenarios/` has the guided runs and missions.
 //!

@@ -12,10 +12,10 @@
 //! The modules, in reading order:
 //!
 //! 1. `node/` is the protocol:
-//!    - [`document`]: characters, operations and tombstones, in both orders.
-//!    - [`fugue`] and [`rga`]: the position of a new character.
+//!    - [`document`](node::document): characters, operations and tombstones, in both orders.
+//!    - [`fugue`](node::fugue) and [`rga`](node::rga): the position of a new character.
 //!    - [`Replica`](node::Replica): a [`Process`](demos_engine::sim::Process) over [`crate::crdt::node::broadcast`], which explains its
-//!      steps with [`words`].
+//!      steps with [`words`](node::words).
 //! 2. `ghost` has the invariants that are checked after every step.
 //! 3. `demo` defines the demo. `requests` converts text box changes to keystrokes, and encodes them for links.
 //! 4. `scene/` is the drawing, `beats` narrates free play, and [`scenarios`] has the guided runs and missions.

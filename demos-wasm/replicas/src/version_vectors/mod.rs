@@ -2,8 +2,8 @@
 //! version vectors.
 //!
 //! - [`node`]: servers and clients (based on Dynamo: DeCandia and others, SOSP 2007, §4.4).
-//!   - [`vector`]: version vectors and dots (Parker and others 1983; Preguiça, Baquero, Almeida, Fonte, Gonçalves 2010).
-//!   - [`mechanism`]: four ways to distinguish an ancestor from a conflict.
+//!   - [`vector`](node::vector): version vectors and dots (Parker and others 1983; Preguiça, Baquero, Almeida, Fonte, Gonçalves 2010).
+//!   - [`mechanism`](node::mechanism): four ways to distinguish an ancestor from a conflict.
 //! - [`ghost`]: the causal history of every write, and the first violation of each of the three invariants.
 //! - `scene`: the picture, with its `tokens`, its `traffic` and a `graph` of the versions that `comparison` chooses.
 //! - `beats`: the narration of free play.

@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use demos::check::linearizability::CONFIGURATIONS_MAX;
 use demos::cli::commands::{self, Answer};
-use demos::figure::{Figure, REGISTRY, Settings};
+use demos::demos::REGISTRY;
+use demos::figure::{Figure, Settings};
 use demos_editors::jepsen::{self, Literal};
 
 use super::history;

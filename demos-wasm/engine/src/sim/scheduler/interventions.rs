@@ -149,14 +149,7 @@ impl Scheduler {
             }
             // This concerns only the history, which cancels the remaining cues.
             Intervention::TakeOver => Some(Step::default()),
-            Intervention::Seed(id, seed) => {
-                // Discard the node's earlier seed, if any.
-                self.take_fixed_seed(id);
-                self.fixed_seeds.push((id, seed));
-                Some(narrated(cluster.in_words(format!(
-                    "The search fixes the next random choice of {id}, and its next step shows the result."
-                ))))
-            }
+            Intervention::Seed(id, seed) => Some(narrated(cluster.in_words(self.fix_seed(id, seed)))),
             Intervention::Recovered => cluster.start_liveness_bound(self.now).map(narrated),
             Intervention::Deadline => cluster.check_liveness(self.now).map(narrated),
             Intervention::Cut(..)
@@ -165,6 +158,13 @@ impl Scheduler {
             | Intervention::Partition(_)
             | Intervention::Heal => Some(self.apply_network_intervention(cluster, what)),
         }
+    }
+
+    /// Sets the seed of a node's next step, in place of any earlier one, and returns the sentence that says so.
+    fn fix_seed(&mut self, node: NodeId, seed: u64) -> String {
+        self.take_fixed_seed(node);
+        self.fixed_seeds.push((node, seed));
+        format!("The search fixes the next random choice of {node}, and its next step shows the result.")
     }
 
     /// Copies a message in flight, and schedules the copy's arrival. The copy isn't dispatched like a new message, so

@@ -502,7 +502,6 @@ fn option_value(value: &DeValue<'_>) -> Option<Value> {
 
 #[cfg(test)]
 mod tests {
-    use demos::figure;
     use demos::pack::provider::OptionValues;
 
     use super::*;
@@ -516,9 +515,14 @@ mod tests {
         for (wanted, stored) in [("commit-rule", "commit-rule:false"), ("nodes=3", "nodes:3")] {
             let demo = read(&format!("id = \"raft-election\"\ncompare = \"{wanted}\"")).0.unwrap();
             assert_eq!(demo.settings.options, [(COMPARISON_KEY.to_owned(), Value::Text(stored.to_owned()))]);
-            let static_preview =
-                demos::player::preview(figure::find(&demo.id).unwrap(), &demo.settings, None, None, None)
-                    .unwrap();
+            let static_preview = demos::player::preview(
+                demos::demos::find(&demo.id).unwrap(),
+                &demo.settings,
+                None,
+                None,
+                None,
+            )
+            .unwrap();
             assert_eq!(static_preview.stage.matches("<svg class=\"demo-drawing wide").count(), 2);
         }
     }
