@@ -302,3 +302,29 @@ fn a_message_is_drawn_until_it_arrives_and_a_loss_briefly() {
         assert_eq!(drawn.count(), expected, "{actions}");
     }
 }
+
+/// The area of the only message in a picture.
+fn message_area(picture: &mut Geometry) -> &mut Area {
+    picture.areas.iter_mut().find(|area| area.kind.message().is_some()).unwrap()
+}
+
+#[test]
+fn a_message_that_arrives_early_is_at_its_receiver_at_once() {
+    let in_flight = message_area(&mut geometry(&played::<RING>(2, "request:1:hi,play:100"))).rect;
+    let trial = played::<RING>(2, "request:1:hi,play:100,deliver:0");
+    let mut picture = geometry(&trial);
+    assert_eq!(message_area(&mut picture).kind, AreaKind::Moving(MessageId(0), Look::Delivered));
+    assert_eq!(trial.problems(), []);
+
+    message_area(&mut picture).rect = in_flight;
+    assert_reports(&picture, &trial, "was delivered, but is not at its receiver");
+}
+
+#[test]
+fn a_lost_message_stays_where_it_was_lost() {
+    let place = |actions: &str| message_area(&mut geometry(&played::<RING>(2, actions))).rect;
+    for before in ["request:1:hi,play:300", "request:1:hi,hold:0,play:100"] {
+        let distance = place(before).center().distance(place(&format!("{before},drop:0")).center());
+        assert!(distance < 20, "{before}: it moved by {distance}");
+    }
+}
