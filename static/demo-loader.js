@@ -127,11 +127,21 @@
     // The development server omits a family that is still compiling.
     if (waiting.delete(figure) && addresses[figure.dataset.family]) mount(figure);
   };
+  const notice = createStatus("moved");
+  notice.textContent = "This link’s figure is no longer on this page.";
+  // Only this script opens a link with a label, so the player adds none if a theme has an earlier copy.
+  window.demoReadsLabels = true;
   const startNamed = () => {
-    const [, name = "", run] = /^#demo:([^:]+)(:.*)/.exec(location.hash) ?? [];
-    const figure = figures.find(({ id, dataset }) => id === name || dataset.formerId === name) ?? figures.find(({ dataset }) => dataset.demo === name);
+    const [, name = "", label, run] = /^#demo:([^:@]+)(?:@([^:]*))?(:.*)/.exec(location.hash) ?? [];
+    const copies = figures.filter(({ dataset }) => name.includes(dataset.demo));
+    const labeled = copies.find(({ dataset }) => dataset.labels?.split(" ").map(encodeURIComponent).includes(label));
+    const named = figures.find(({ id, dataset }) => id === name || dataset.formerId === name) ?? figures.find(({ dataset }) => dataset.demo === name);
+    const figure = labeled ?? named ?? (label && (copies[0] ?? figures[0]));
     if (!figure) return;
-    if (figure.id !== name) history.replaceState(history.state, "", `#demo:${figure.id}${run}`);
+    notice.remove();
+    if (label && !labeled) figure.prepend(notice);
+    // A link to another demo can't be played.
+    if (figure.id !== name && (!label || copies[0])) history.replaceState(history.state, "", `#demo:${figure.id}${labeled ? `@${label}` : ""}${run}`);
     // The module may take seconds to arrive. A reload keeps the reader's place, and a frame must not scroll its host.
     if (!history.state?.isDemoSeen && parent === window) {
       window.bookReveal?.(figure);

@@ -49,16 +49,19 @@
    * @returns {boolean} Whether the browser is leaving this URL.
    */
   const forward = (isRevisit) => {
-    const [, id, state] = /^#demo:([^:]+):(.*)/.exec(location.hash) ?? [];
+    const [, id, label, state] = /^#demo:([^:@]+)(?:@([^:]*))?:(.*)/.exec(location.hash) ?? [];
     if (!id) {
       const link = links.find(({ parentElement }) => parentElement !== rules && parentElement?.id === idIn(location.hash));
       if (link) location.replace(link.href);
       return Boolean(link);
     }
-    const figure = figureFor(id, state.split(";"), isRevisit);
+    const labeled = links.find(
+      ({ dataset }) => id.includes(dataset.figureOf ?? "") && dataset.labels?.split(" ").map(encodeURIComponent).includes(label),
+    );
+    const figure = labeled ?? figureFor(id, state.split(";"), isRevisit);
     if (!figure) return false;
     const url = new URL(figure.href);
-    url.hash = `demo:${figure.hash.slice(1)}:${state}`;
+    url.hash = `demo:${figure.hash.slice(1)}${label ? `@${label}` : ""}:${state}`;
     if (isHere(figure)) history.replaceState(history.state, "", url.hash);
     else location.replace(url);
     return !isHere(figure);

@@ -368,8 +368,16 @@ function demoTyped(event) {
   return `${box.dataset.do}:${count(box.selectionEnd)}${start} ${box.value}`;
 }
 
+// The player knows a figure only by its ID. The loader has already found the figure that a link's label names.
 function demoHash() {
-  return location.hash;
+  return location.hash.replace(/^(#demo:[^:@]*)@[^:]*/, "$1");
+}
+
+// Adds the figure's label to a fragment, as in `demo:lock-2@fig-lease:seed=0`, because inserting a figure changes IDs.
+function demoLabeled(fragment) {
+  const id = fragment.split(":")[1];
+  const label = window.demoReadsLabels && document.getElementById(id)?.dataset.labels?.split(" ")[0];
+  return label ? fragment.replace(`:${id}:`, `:${id}@${encodeURIComponent(label)}:`) : fragment;
 }
 
 function demoIsSeen(root) {
@@ -380,7 +388,7 @@ function demoIsSeen(root) {
 // Puts a link on the clipboard and calls back: with nothing, or with the link where there is no clipboard, as in a page that
 // isn't secure, or where it is refused, as in a frame.
 async function demoCopy(fragment, call) {
-  const link = location.href.split("#")[0] + "#" + fragment;
+  const link = location.href.split("#")[0] + "#" + demoLabeled(fragment);
   try {
     await navigator.clipboard.writeText(link);
     call("");
@@ -690,7 +698,7 @@ let demoNoting;
 function demoNote(fragment) {
   clearTimeout(demoNoting);
   if (fragment) demoMarkRun(fragment);
-  const hash = fragment && "#" + fragment;
+  const hash = fragment && "#" + demoLabeled(fragment);
   if (location.hash === hash || !(hash || location.hash.startsWith("#demo:"))) return;
   const wait = (window.demoNoted ?? -Infinity) + DEMO_URL_INTERVAL - performance.now();
   if (wait > 0) {

@@ -33,7 +33,7 @@
     restored.set(figure, command);
     const send = (_, observer) => {
       observer?.disconnect();
-      if (location.hash.startsWith(`#demo:${figure.id}:`)) return;
+      if (location.hash.split(/[:@]/)[1] === figure.id) return;
       figure.querySelector(".player")?.dispatchEvent(new CustomEvent("command", { detail: `bookmark ${command}` }));
     };
     if (figure.dataset.live) send();
@@ -116,7 +116,7 @@
   const reload = () => {
     if (!isMissing) keepPlace();
     // A demo saves its run in the URL, which would hide the result of an edited script.
-    const figure = document.getElementById(/^#demo:([^:]*)/.exec(location.hash)?.[1] ?? "");
+    const figure = document.getElementById(/^#demo:([^:@]*)/.exec(location.hash)?.[1] ?? "");
     if (figure?.dataset.settings?.includes(";steps=")) history.replaceState(null, "", location.pathname + location.search);
     location.reload();
   };

@@ -38,7 +38,7 @@ use unicode_normalization::UnicodeNormalization as _;
 pub(crate) use languages::LanguageRoots;
 pub(crate) use links::missing_targets::{COMMON_CAUSE_MIN, MissingTargets, TOLERATED_LINKS, published_at};
 pub(crate) use links::{Anchor, AnchorState, Target, relative_url};
-pub(crate) use links::{FilesByName, MISSION_PREFIX, SHARE_PREFIX, letters, mission_targets};
+pub(crate) use links::{FilesByName, MISSION_PREFIX, SHARE_PREFIX, SharedRun, letters, mission_targets};
 pub use navigation::order::module_number;
 pub(crate) use navigation::order::numbered;
 pub(crate) use navigation::{Contents, NavEntry};

@@ -39,6 +39,8 @@ pub(crate) struct DemoIds {
     /// The ID that the figure would have if no label on the page pinned one, as in version 0.9. `None` if any element
     /// of the page has that ID.
     pub(crate) former: Option<String>,
+    /// The author's labels, other than the one that pins the ID. Share links contain the first.
+    pub(crate) labels: Vec<String>,
 }
 
 /// Gives each valid demo its IDs. `written` has the IDs of the page's elements other than headings.
@@ -49,7 +51,7 @@ pub(in crate::markdown) fn assign(fences: &mut [Fence], headings: &[Heading], wr
             && let Some(label) = fence.anchors.iter().find(|label| is_generated_from(&demo.id, label))
             && ids.reserve(label)
         {
-            fence.demo_ids = DemoIds { id: label.clone(), is_pinned: true, former: None };
+            fence.demo_ids = DemoIds { id: label.clone(), is_pinned: true, ..DemoIds::default() };
         }
     }
 
@@ -62,6 +64,9 @@ pub(in crate::markdown) fn assign(fences: &mut [Fence], headings: &[Heading], wr
     let mut positional_ids = FigureIds::new(headings);
     for fence in fences {
         let Some(demo) = &fence.demo else { continue };
+        let labels = fence.anchors.iter().filter(|label| **label != fence.demo_ids.id);
+        fence.demo_ids.labels = labels.cloned().collect();
+
         let former = positional_ids.next(&demo.id);
         if !written.contains(&former) && ids.reserve(&former) {
             fence.demo_ids.former = Some(former);

@@ -57,8 +57,7 @@ impl Writer<'_> {
         let Sheet { site, page, cache, .. } = self.sheet;
         let ids = &fence.demo_ids;
         let former_id = site.former_id(page, ids);
-        let labels = fence.anchors.iter().map(String::as_str).filter(|label| *label != ids.id);
-        for id in labels.chain(former_id) {
+        for id in ids.labels.iter().map(String::as_str).chain(former_id) {
             self.inline(format!("<span id=\"{}\"></span>", escaped(id)));
         }
 
@@ -80,7 +79,8 @@ impl Writer<'_> {
             Some("en") => "",
             _ => " lang=\"en\" dir=\"ltr\"",
         };
-        let start = format!("<figure{language} class=\"demo\"{}", demo::former_id_attribute(former_id));
+        let names = demo::former_id_attribute(former_id) + &demo::labels_attribute(&ids.labels);
+        let start = format!("<figure{language} class=\"demo\"{names}");
         self.block(style + &figure.replacen("<figure class=\"demo\"", &start, 1));
     }
 

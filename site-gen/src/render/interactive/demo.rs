@@ -35,6 +35,11 @@ pub(crate) fn former_id_attribute(id: Option<&str>) -> String {
     id.map_or(String::new(), |id| format!(" data-former-id=\"{}\"", escaped(id)))
 }
 
+/// Formats the attribute with which scripts find a figure by its labels.
+pub(crate) fn labels_attribute(labels: &[String]) -> String {
+    if labels.is_empty() { String::new() } else { format!(" data-labels=\"{}\"", escaped(&labels.join(" "))) }
+}
+
 /// Formats the seed, the options by name, and the scenario, as in `seed=7;nodes=5;scenario=split-vote`.
 pub(crate) fn settings_text(settings: &Settings) -> String {
     let mut parts = vec![format!("seed={}", settings.seed)];

@@ -3,7 +3,7 @@
 use super::RenderContext;
 use crate::base::locale::words::say;
 use crate::render::html::text::escaped;
-use crate::render::interactive::demo::{former_id_attribute, settings_text};
+use crate::render::interactive::demo::{former_id_attribute, labels_attribute, settings_text};
 use crate::site::urls::moved_content::{Figure, Location};
 use crate::site::{Page, relative_url};
 
@@ -37,8 +37,9 @@ impl RenderContext<'_> {
                 (figure.ids.is_pinned && moved.anchors.get(id) == Some(&figure.location)).then_some(id)
             };
             html += &format!(
-                "<a hidden{} data-figure-of=\"{}\" data-run=\"{}\" href=\"{}\"></a>\n",
+                "<a hidden{}{} data-figure-of=\"{}\" data-run=\"{}\" href=\"{}\"></a>\n",
                 former_id_attribute(former_id),
+                labels_attribute(&figure.ids.labels),
                 escaped(&figure.fence.id),
                 escaped(&run_settings(figure)),
                 href(&figure.location)

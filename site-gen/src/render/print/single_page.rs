@@ -13,6 +13,7 @@ const ID_REFERENCE_ATTRIBUTES: &[&str] = &[
     "aria-labelledby",
     "aria-owns",
     "data-former-id",
+    "data-labels",
     "data-preview",
     "for",
     "headers",

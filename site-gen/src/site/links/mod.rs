@@ -29,7 +29,7 @@ pub(super) use index::LinkIndex;
 pub(crate) use missions::{MISSION_PREFIX, mission_targets};
 pub(crate) use repository::{Repository, is_repository_link};
 pub(super) use resolver::{from_page, from_root, moved, targets};
-pub(crate) use share_links::SHARE_PREFIX;
+pub(crate) use share_links::{SHARE_PREFIX, SharedRun};
 
 use super::PageIndex;
 use super::config::project::MissingReason;

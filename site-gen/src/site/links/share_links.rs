@@ -1,32 +1,62 @@
 //! Resolves a share link, such as `#demo:lock:seed=0;free`, to a figure on the page that it leads to.
 
+use std::borrow::Cow;
+
+use percent_encoding::percent_decode_str;
+
 use super::{Anchor, AnchorState, Target};
-use crate::markdown::Link;
+use crate::markdown::{DemoIds, Link};
 use crate::site::Site;
 use crate::site::urls::moved_content::figures;
 
-/// The start of a share link's fragment, which continues with `FIGURE:STATE`.
+/// The start of a share link's fragment, which continues with `ID:STATE` or `ID@LABEL:STATE`.
 pub(crate) const SHARE_PREFIX: &str = "demo:";
 
-/// Returns the target of a link whose fragment names a figure. As in the browser, the name is a figure's current or
-/// former ID, or else the ID of a demo, which selects its first figure.
+/// The parts of a share link's fragment.
+pub(crate) struct SharedRun<'a> {
+    /// The ID that the figure had when the link was made.
+    pub(crate) id: &'a str,
+    /// The figure's label, percent-encoded.
+    pub(crate) label: Option<&'a str>,
+    pub(crate) state: &'a str,
+}
+
+impl<'a> SharedRun<'a> {
+    /// Parses a fragment without its `#`.
+    pub(crate) fn parse(fragment: &'a str) -> Option<Self> {
+        let (figure, state) = fragment.strip_prefix(SHARE_PREFIX)?.split_once(':')?;
+        let (id, label) = figure.split_once('@').map_or((figure, None), |(id, label)| (id, Some(label)));
+        Some(Self { id, label, state })
+    }
+
+    /// Returns the anchor that identifies the figure.
+    pub(crate) fn anchor(&self) -> Cow<'a, str> {
+        self.label.map_or(self.id.into(), |label| percent_decode_str(label).decode_utf8_lossy())
+    }
+}
+
+/// Returns the target of a link whose fragment names a figure. As in the browser, a label wins. Otherwise, the ID is a
+/// figure's current or former ID, or else the ID of a demo, which selects its first figure.
 pub(super) fn resolve(site: &Site, link: &Link, target: &Target) -> Option<Target> {
     let &Target::Page { page, .. } = target else { return None };
-    let (name, state) = link.shared_run()?;
+    let run = link.shared_run()?;
 
     let figures = figures(site, page);
-    let by_id =
-        figures.iter().find(|figure| figure.ids.id == name || figure.ids.former.as_deref() == Some(name));
-    let figure = by_id.or_else(|| figures.iter().find(|figure| figure.fence.id == name))?;
+    let figure = if run.label.is_some() {
+        figures.iter().find(|figure| figure.has_label(&run.anchor()))?
+    } else {
+        let has_id = |ids: &DemoIds| ids.id == run.id || ids.former.as_deref() == Some(run.id);
+        let by_id = figures.iter().find(|figure| has_id(figure.ids));
+        by_id.or_else(|| figures.iter().find(|figure| figure.fence.id == run.id))?
+    };
 
-    let id = format!("{SHARE_PREFIX}{}:{state}", figure.location.id);
+    let id = format!("{SHARE_PREFIX}{}:{}", figure.location.id, run.state);
     Some(Target::Page { page, anchor: Some(Anchor { id, state: AnchorState::Found }) })
 }
 
 impl Link {
-    /// Returns the figure's name and the run's state, if this is a share link.
-    pub(crate) fn shared_run(&self) -> Option<(&str, &str)> {
-        let (_, fragment) = self.destination.split_once('#')?;
-        fragment.strip_prefix(SHARE_PREFIX)?.split_once(':')
+    /// Returns the parts of the fragment, if this is a share link.
+    pub(crate) fn shared_run(&self) -> Option<SharedRun<'_>> {
+        SharedRun::parse(self.destination.split_once('#')?.1)
     }
 }

@@ -1,7 +1,7 @@
 //! The front matter key `moved_from`, which forwards a page's former anchors and share links to the pages that now
 //! have its content.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use serde_json::Value;
@@ -10,7 +10,9 @@ use crate::base::catalog::Demo;
 use crate::markdown::{DemoFence, DemoIds, Document};
 use crate::site::config::Config;
 use crate::site::links::{self, LinkIndex};
-use crate::site::{Anchor, AnchorState, Page, PageIndex, SHARE_PREFIX, Site, Target, relative_url};
+use crate::site::{
+    Anchor, AnchorState, Page, PageIndex, SHARE_PREFIX, SharedRun, Site, Target, relative_url,
+};
 use crate::{Diagnostic, Severity};
 
 const KEY: &str = "moved_from";
@@ -28,6 +30,12 @@ pub(crate) struct Figure<'a> {
     pub(crate) ids: &'a DemoIds,
     pub(crate) fence: &'a DemoFence,
     pub(crate) demo: &'a Demo,
+}
+
+impl Figure<'_> {
+    pub(crate) fn has_label(&self, label: &str) -> bool {
+        self.ids.labels.iter().any(|own| own == label)
+    }
 }
 
 /// The forwarding rules of one page.
@@ -209,6 +217,27 @@ impl Site {
         Some((moved, pages.flat_map(|page| figures(self, *page)).collect()))
     }
 
+    /// Returns the pages that questions and tasks may have moved from, according to `moved_from` and `data-was`.
+    pub(crate) fn former_pages<'a>(&'a self, page: &'a Page) -> impl Iterator<Item = &'a Page> {
+        // A translation need not repeat its original's front matter.
+        let key = self.original_url(page);
+        let is_target = move |target: &PageIndex| self.original_url(&self.pages[*target]) == key;
+        let moves = self.urls.moves.iter().filter(move |(_, moved)| moved.pages.iter().any(is_target));
+        let mut former = BTreeSet::from_iter(moves.map(|(former, _)| *former));
+
+        for question in page.document.iter().flat_map(|document| &document.question_ids) {
+            if let Some(url) = question.was.as_ref().and_then(|was| was.page.as_ref()) {
+                let position = || self.pages.iter().position(|other| other.url == *url);
+                former.extend(self.redirects.get(url).copied().or_else(position));
+            }
+        }
+
+        let home = self.home(&page.folder);
+        let in_language = |index: PageIndex| self.translation(&self.pages[index], home).unwrap_or(index);
+        let former = BTreeSet::from_iter(former.into_iter().map(in_language));
+        former.into_iter().map(|index| &self.pages[index]).filter(move |other| other.url != page.url)
+    }
+
     fn moves_from(&self, page: &Page) -> Option<(&PageIndex, &MovedContent)> {
         self.urls.moves.iter().find(|(former, _)| self.pages[**former].url == page.url)
     }
@@ -229,15 +258,17 @@ impl Site {
             for (position, (link, target)) in document.links.iter().zip(&page.targets).enumerate() {
                 let Target::Page { page: former, anchor: Some(anchor) } = target else { continue };
                 let run = link.shared_run();
-                let name = run.map_or(anchor.id.as_str(), |(figure, _)| figure);
-                let moved = self.urls.moves.get(former).and_then(|moved| moved.anchors.get(name));
+                let name = run.as_ref().map_or(anchor.id.as_str().into(), SharedRun::anchor);
+                let moved = self.urls.moves.get(former).and_then(|moved| moved.anchors.get(&*name));
                 let Some(mut location) = moved.cloned() else { continue };
-                if let Some((_, state)) = run {
+                if let Some(SharedRun { state, .. }) = run {
                     // A share link needs a figure, but the anchor may lead to a heading or an `<a id>`.
-                    if figures(self, location.page).iter().all(|figure| figure.location != location) {
+                    let is_target =
+                        |figure: &Figure<'_>| figure.location == location || figure.has_label(&location.id);
+                    let Some(figure) = figures(self, location.page).into_iter().find(is_target) else {
                         continue;
-                    }
-                    location.id = format!("{SHARE_PREFIX}{}:{state}", location.id);
+                    };
+                    location.id = format!("{SHARE_PREFIX}{}:{state}", figure.location.id);
                 }
 
                 followed.push((index, position, location.clone()));
