@@ -8,6 +8,7 @@ pub use crate::base::diagnostic::grouping::group_by_cause;
 pub use crate::base::diagnostic::{format_human, nearest, with_every_place};
 pub use crate::base::execution::git;
 pub use crate::base::files::path::{SourcePath, displayed, shell_word};
+pub use crate::base::files::saving::{create as create_file, replace as replace_file};
 pub use crate::base::formats::date::BuildDate;
 pub use crate::base::locale::words::Words;
 pub use crate::base::output::{MARKER, Output};

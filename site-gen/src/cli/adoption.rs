@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use site_gen::internal::{Build, MARKER, SourcePath, displayed};
+use site_gen::internal::{Build, MARKER, SourcePath, create_file, displayed};
 use site_gen::{BuildOptions, DemoMode, Error, Silent};
 use walkdir::{DirEntry, WalkDir};
 
@@ -56,12 +56,12 @@ pub(super) fn configure(folder: &Path, starter: &str) -> Result<bool, Error> {
 
     // Naming the folder can change the site. For example, it publishes an application's `static/` as a theme.
     for text in [with_folder, settings] {
-        fs::write(&options.config, text).map_err(Error::io("write", &options.config))?;
+        create_file(&options.config, text.as_bytes()).map_err(Error::io("write", &options.config))?;
         if Publication::of(&options).is_ok_and(|after| after.as_ref() == Some(&before)) {
             return Ok(true);
         }
+        fs::remove_file(&options.config).map_err(Error::io("remove", &options.config))?;
     }
-    fs::remove_file(&options.config).map_err(Error::io("remove", &options.config))?;
     Ok(false)
 }
 

@@ -6,7 +6,7 @@ use std::path::Path;
 use clap::ValueEnum;
 use include_dir::{Dir, File, include_dir};
 use site_gen::Error;
-use site_gen::internal::displayed;
+use site_gen::internal::{create_file, displayed, replace_file};
 
 use super::workflow::{self, Location, Origin};
 use super::{adoption, alias, sample_urls};
@@ -62,7 +62,7 @@ pub(super) fn write(folder: &Path, layout: Layout, mut origin: Origin) -> Result
         let existing = is_workflow.then(|| fs::read_to_string(&path).ok()).flatten();
         let completed = existing.and_then(|text| Some(origin.fill_in(&text)).filter(|new| *new != text));
         report += &if let Some(completed) = completed {
-            save(&path, completed.as_bytes())?;
+            replace_file(&path, completed.as_bytes()).map_err(Error::io("write", &path))?;
             format!("updated  {}\n", displayed(&path))
         } else if path.symlink_metadata().is_ok() {
             format!("skipped  {} (already exists)\n", displayed(&path))
@@ -149,5 +149,5 @@ fn files<'a>(folder: &'a Dir<'a>) -> Vec<&'a File<'a>> {
 fn save(path: &Path, contents: &[u8]) -> Result<(), Error> {
     let parent = path.parent().unwrap_or(Path::new("."));
     fs::create_dir_all(parent).map_err(Error::io("create", parent))?;
-    fs::write(path, contents).map_err(Error::io("write", path))
+    create_file(path, contents).map_err(Error::io("write", path))
 }

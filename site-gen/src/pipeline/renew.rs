@@ -10,6 +10,7 @@ use demos::pack::provider::{Migration, Request};
 
 use crate::base::catalog::{Catalog, Failure};
 use crate::base::files::path::displayed;
+use crate::base::files::saving;
 use crate::base::formats::text;
 use crate::demos::packs::{Loader, Purpose, SiteDemos};
 use crate::markdown::{Document, Fence};
@@ -17,6 +18,7 @@ use crate::pipeline::discover::discover;
 use crate::pipeline::stages;
 use crate::site::cache::Cache;
 use crate::site::source::SiteComponents;
+use crate::site::{SHARE_PREFIX, SharedRun};
 use crate::{BuildOptions, Error, Progress};
 
 /// An outdated saved run, and whether it was updated.
@@ -102,8 +104,7 @@ fn renew_page<'a>(runs: &'a [SavedRun], catalog: &Catalog) -> Result<Vec<&'a Sav
 
         match migration {
             Migration::Unchanged => continue,
-            // The new link is a URL fragment without its `#`.
-            Migration::Renewed(fragment) => _ = new_links.insert(link.clone(), format!("#{fragment}")),
+            Migration::Renewed(fragment) => new_links.extend(replacement(link, &fragment, demo)),
             // `Migration::Failed`: no equivalent run was found. The enum is non-exhaustive.
             _ => {}
         }
@@ -116,13 +117,25 @@ fn renew_page<'a>(runs: &'a [SavedRun], catalog: &Catalog) -> Result<Vec<&'a Sav
     Ok(outdated)
 }
 
+/// Returns the part of a saved run from `demo:` on, and what replaces it. `renewed` is a URL fragment without its `#`.
+///
+/// The URL stays, and so do the figure's ID and label, unless the ID is from a former name of the demo.
+fn replacement(saved: &str, renewed: &str, demo: &str) -> Option<(String, String)> {
+    let mut fragments =
+        saved.split_ascii_whitespace().map(|word| word.split_once('#').map_or(word, |parts| parts.1));
+    let (old, link) = fragments.find_map(|fragment| Some((fragment, SharedRun::parse(fragment)?)))?;
+    let id = if link.id.contains(demo) { link.id } else { demo };
+    let label = link.label.map_or(String::new(), |label| format!("@{label}"));
+    Some((old.to_owned(), format!("{SHARE_PREFIX}{id}{label}:{}", SharedRun::parse(renewed)?.state)))
+}
+
 /// Rewrites a file, replacing each key of `links` with its value. The file keeps its encoding and line endings.
 fn replace_links(file: &Path, links: &BTreeMap<String, String>) -> Result<(), Error> {
     let bytes = fs::read(file).map_err(Error::io("read", file))?;
     let bytes = text::edit(&bytes, |text| {
         links.iter().fold(text, |text, (old, new)| with_link_replaced(&text, old, new))
     });
-    fs::write(file, bytes).map_err(Error::io("write", file))
+    saving::replace(file, &bytes).map_err(Error::io("write", file))
 }
 
 /// Replaces `old` wherever it is a whole link. A longer link that starts with it is another run.

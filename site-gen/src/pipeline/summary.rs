@@ -6,8 +6,8 @@ use std::iter::successors;
 use std::path::PathBuf;
 
 use super::stages::{self, Linked};
-use super::template_copy::write_new;
 use crate::base::files::path::displayed;
+use crate::base::files::saving;
 use crate::demos::packs::{Loader, Purpose};
 use crate::site::Site;
 use crate::site::cache::Cache;
@@ -64,7 +64,7 @@ pub fn write_summary(options: &BuildOptions, progress: &dyn Progress) -> Result<
     }
 
     // Only a real build shows what the project's own rules make of the file.
-    write_new(&file, site.inferred_summary().as_bytes()).map_err(Error::io("write", &file))?;
+    saving::create(&file, site.inferred_summary().as_bytes()).map_err(Error::io("write", &file))?;
     let refusal = match read().map(|after| difference(&before, &after)) {
         Ok(None) => return Ok(SummaryOutcome::Created(file)),
         Ok(Some(change)) => {

@@ -1,12 +1,12 @@
 //! Copies a built-in template, style sheet or script into a site, where it overrides the original.
 
 use std::fs;
-use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
 use super::discover::discover;
 use crate::base::diagnostic::{alternatives, nearest};
 use crate::base::files::path::displayed;
+use crate::base::files::saving;
 use crate::site::source::{Theme, built_in_template, built_in_templates};
 use crate::{BuildOptions, Error};
 
@@ -65,7 +65,7 @@ pub fn copy_template(options: &BuildOptions, name: &str) -> Result<PathBuf, Erro
     let path = folder.join(file_name);
     let parent = path.parent().unwrap_or(folder);
     fs::create_dir_all(parent).map_err(Error::io("create", parent))?;
-    write_new(&path, &bytes).map_err(Error::io("write", &path))?;
+    saving::create(&path, &bytes).map_err(Error::io("write", &path))?;
     Ok(path)
 }
 
@@ -100,10 +100,4 @@ fn static_file(name: &str) -> Result<Vec<u8>, Error> {
         };
         Error::Environment(format!("there is no built-in style sheet or script `{name}`; {remedy}"))
     })
-}
-
-/// Creates a file that must not exist yet, and removes it again if it cannot be written completely.
-pub(super) fn write_new(path: &Path, bytes: &[u8]) -> std::io::Result<()> {
-    let written = fs::File::create_new(path)?.write_all(bytes);
-    written.inspect_err(|_| drop(fs::remove_file(path)))
 }

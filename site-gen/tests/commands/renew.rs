@@ -123,3 +123,40 @@ fn renew_refuses_a_project_whose_configuration_cannot_be_read() {
     let output = program(&site).arg("renew").output().unwrap();
     assert_eq!(output.status.code(), Some(2));
 }
+
+#[test]
+fn only_the_run_of_a_link_is_updated() {
+    let state = "seed=5;v=0;do=3.5.c1";
+    for start in [
+        "https://example.org/raft/#demo:raft-election:",
+        "#demo:raft-election-2@fig-vote:",
+        "demo:raft-election:",
+    ] {
+        let prose = format!("[Run](https://example.org/raft/#{}", &start[start.find("demo:").unwrap()..]);
+        let page = format!(
+            "# Home\n\n```demo\nid = 'raft-election'\nrun = '{start}{state}'\n```\n\n{prose}{state})\n"
+        );
+        let site = site_with_readme(&page);
+        assert_eq!(exit_code(&output_of(site.path(), &["renew"])), 0, "{start}");
+
+        let renewed = site.read("content/README.md");
+        let new_state = renewed.split_once(start).unwrap().1.split('\'').next().unwrap();
+        assert_ne!(new_state, state);
+        assert_eq!(renewed, page.replace(state, new_state));
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_page_that_cannot_be_written_stays_whole() {
+    let block = "```demo\nid = 'raft-election'\nrun = '#demo:raft:seed=5;v=0;do=3.5.c1'\n```\n\n";
+    let page = format!("# Home\n\n{block}{}", "A paragraph.\n\n".repeat(1000));
+    let site = site_with_readme(&page);
+    // A limit on the size of files stands in for a full disk.
+    let mut shell = std::process::Command::new("bash");
+    shell.args(["-c", "trap '' XFSZ; ulimit -f 4; \"$0\" renew", env!("CARGO_BIN_EXE_site-gen")]);
+    let output = shell.current_dir(site.path()).env("SITE_GEN_CACHE", "").output().unwrap();
+    assert!(String::from_utf8_lossy(&output.stderr).contains("cannot write"), "{output:?}");
+    assert_eq!(site.read("content/README.md"), page);
+    assert_eq!(site.files("content").len(), 1);
+}

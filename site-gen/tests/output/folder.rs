@@ -1,12 +1,13 @@
 //! Tests which output folders are accepted, and what happens to the files that are already in them.
 
 use std::fs;
+use std::path::Path;
 use std::process::Command;
 
 use site_gen::{BuildOptions, Error, Silent, build};
 
 use crate::support::Project;
-use crate::support::program::{exit_code, output_of, run};
+use crate::support::program::{exit_code, output_of, run, run_cached, suggested};
 use crate::support::samples::{sandbox, site_with_readme};
 use crate::support::site_in_memory::assert_contains;
 
@@ -43,6 +44,7 @@ fn in_repository(site: &Project, script: &str) -> String {
         echo /dist >.gitignore; git init -q; git add .; git commit -qm Start";
     let mut shell = isolated(site, "bash");
     shell.env("PROGRAM", env!("CARGO_BIN_EXE_site-gen")).env("SITE_GEN_CACHE", "");
+    shell.env("XDG_DATA_HOME", site.join("../data"));
     let output = shell.args(["-ec", &format!("{start}\n{script}")]).current_dir(site).output().unwrap();
     assert!(output.status.success(), "{output:?}");
     String::from_utf8(output.stdout).unwrap()
@@ -59,7 +61,7 @@ fn a_repository_or_a_worktree_in_the_output_folder_keeps_its_commits() {
         git(&site, "dist", "add --all");
         git(&site, "dist", "commit -m Publish");
         site.write("content/old.md", "# Old\n\nEdited.\n");
-        assert!(!run_build(&site).contains("removed"));
+        assert!(!run_build(&site).contains("moved"));
         assert_contains(&git(&site, "dist", "log --oneline"), &["Publish"]);
         assert_contains(&git(&site, "dist", "status --porcelain"), &[" M old/index.html"]);
     }
@@ -75,10 +77,10 @@ fn a_domain_file_is_kept_only_if_the_build_did_not_write_it() {
         assert_eq!(site.read("dist/CNAME"), "added.example");
     }
     site.write("static/CNAME", "source.example");
-    assert_contains(&run_build(&site), &["removed `CNAME`"]);
+    assert_contains(&run_build(&site), &["moved `CNAME`"]);
     assert_eq!(site.read("dist/CNAME"), "source.example");
     fs::remove_file(site.join("static/CNAME")).unwrap();
-    assert!(!run_build(&site).contains("removed") && !site.join("dist/CNAME").exists());
+    assert!(!run_build(&site).contains("moved") && !site.join("dist/CNAME").exists());
 }
 
 #[test]
@@ -100,9 +102,37 @@ fn a_note_names_the_added_files_that_were_removed_and_is_not_repeated() {
     site.write("dist/old/plan.pdf", "");
     site.write("dist/.hg/requires", "mine");
     fs::remove_file(site.join("content/old.md")).unwrap();
-    assert_contains(&run_build(&site), &["dist: removed `old/plan.pdf`, `verify.html` from"]);
+    assert_contains(&run_build(&site), &["dist: moved `old/plan.pdf`, `verify.html` from"]);
     assert!(!site.join("dist/old").exists() && site.join("dist/.hg/requires").exists());
-    assert!(!run_build(&site).contains("removed"));
+    assert!(!run_build(&site).contains("moved"));
+}
+
+#[test]
+fn an_added_file_is_moved_out_of_the_project_and_the_note_says_where() {
+    let site = site();
+    run_build(&site);
+    for text in ["First draft.", "Second draft."] {
+        site.write("dist/notes/thesis.txt", text);
+        let report = run_build(&site);
+        let folder = Path::new(suggested(&report, "site-gen/removed/"));
+        assert_eq!(fs::read_to_string(folder.join("notes/thesis.txt")).unwrap(), text);
+        assert!(!site.join("dist/notes").exists());
+    }
+    assert_eq!(site.files("../data").len(), 2);
+}
+
+#[test]
+fn a_build_stops_if_an_added_file_cannot_be_moved() {
+    let site = site();
+    run_build(&site);
+    site.write("../data", "A file is in the way.");
+    site.write("dist/thesis.txt", "years of work");
+    for _ in 0..2 {
+        assert_contains(&run_cached(&site, "build --demos none", 2), &["thesis.txt", "move or delete it"]);
+        assert_eq!(site.read("dist/thesis.txt"), "years of work");
+    }
+    fs::remove_file(site.join("dist/thesis.txt")).unwrap();
+    run_build(&site);
 }
 
 #[test]
@@ -131,7 +161,7 @@ fn a_repositorys_settings_are_kept_and_other_hidden_files_get_advice_that_works(
     let kept = ["dist/.gitattributes", "dist/.gitlab-ci.yml"];
     kept.iter().chain(&["dist/.domains", "dist/old/.htaccess"]).for_each(|name| site.write(name, "mine"));
     let report = run_build(&site);
-    assert_contains(&report, &["removed `.domains`, `old/.htaccess` from", "`static/`"]);
+    assert_contains(&report, &["moved `.domains`, `old/.htaccess` from", "`static/`"]);
     assert!(!report.contains("content folder"), "{report}");
     assert_eq!(kept.map(|name| site.read(name)), ["mine"; 2]);
 }

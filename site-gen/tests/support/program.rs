@@ -12,6 +12,7 @@ impl Project {
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
         let mut command = program(self);
         command.args(arguments).env("SITE_GEN_CACHE", self.join("../cache"));
+        command.env("XDG_DATA_HOME", self.join("../data"));
         command.env_remove("SOURCE_DATE_EPOCH").env_remove("CARGO_TARGET_DIR");
         command
     }
@@ -62,9 +63,9 @@ pub(crate) fn run(folder: impl AsRef<Path>, line: &str, code: i32) -> String {
     text
 }
 
-/// Returns a command that runs `site-gen` in `folder`, without a cache.
+/// Returns a command that runs `site-gen` in `folder`, without a cache, and without the user's data directory.
 pub(crate) fn program(folder: impl AsRef<Path>) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_site-gen"));
-    command.current_dir(folder).env("SITE_GEN_CACHE", "");
+    command.current_dir(folder).env("SITE_GEN_CACHE", "").env("XDG_DATA_HOME", env!("CARGO_TARGET_TMPDIR"));
     command
 }

@@ -21,6 +21,7 @@ mod memory;
 #[cfg(unix)]
 mod permissions;
 mod place;
+mod removed;
 mod settings;
 mod spare;
 mod staged;
@@ -83,7 +84,7 @@ impl Output {
 #[derive(Debug)]
 pub(crate) struct Committed {
     pub(crate) files: Manifest,
-    /// A note that names the files that someone had added to the folder, and that were removed.
+    /// A note that names the files that someone had added to the folder, and says where they were moved.
     pub(crate) removal: Option<Diagnostic>,
 }
 

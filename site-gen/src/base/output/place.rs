@@ -7,10 +7,11 @@ use std::path::{Path, PathBuf};
 use walkdir::WalkDir;
 
 use super::MARKER;
-use super::added::{self, DOMAIN, Removed, is_version_control};
+use super::added::{self, DOMAIN, is_version_control};
 use super::exchange::{exchange_entries, exchange_entry, exchanged_at_once, is_immovable};
 use super::held::{Held, NEW, OLD, Reservation, is_abandoned, is_temporary};
 use super::marker::{Marker, MarkerExchange};
+use super::removed::Removed;
 use crate::Error;
 use crate::base::files::path::real_path;
 
@@ -73,8 +74,8 @@ impl Place {
     }
 
     /// Swaps a staged site with the output folder, in whichever way is possible. Returns the folder that then holds
-    /// the old site, and the added files that are left in it.
-    pub(super) fn replace(&self, mut fresh: Held) -> Result<(Held, Removed), Error> {
+    /// the old site, and the added files that were taken out of it.
+    pub(super) fn replace(&self, mut fresh: Held) -> Result<(Held, Option<Removed>), Error> {
         if fresh.is_in(&self.folder) || self.must_stay(&fresh) {
             if !self.can_move_to(&fresh) {
                 fresh = self.copy_within(&fresh)?;
@@ -115,7 +116,7 @@ impl Place {
         &self,
         fresh: &mut Held,
         exchange: fn(&Self, &Held) -> Result<(), Error>,
-    ) -> Result<Removed, Error> {
+    ) -> Result<Option<Removed>, Error> {
         fresh.reserve(&self.folder)?;
         let exchanged = exchange(self, fresh);
         let removed = added::move_kept(fresh.path(), &self.folder)?;

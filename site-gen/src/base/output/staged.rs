@@ -126,7 +126,7 @@ impl Staged {
             )));
         }
         let (old, removed) = place.replace(fresh)?;
-        let committed = Committed { removal: removed.note(&out, &now), files: now };
+        let committed = Committed { removal: removed.map(|removed| removed.note(&out)), files: now };
         if before.len() > 0 && old.is_in(&place.parent) {
             return Ok((committed, Some(Spare { folder: old, files: before })));
         }

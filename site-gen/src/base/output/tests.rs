@@ -137,8 +137,8 @@ fn every_kind_of_swap_keeps_version_control_data_and_names_other_files() {
         add_kept_files(&place.folder);
         fs::write(place.folder.join("old/added.txt"), "").unwrap();
         let removed = place.keeping_added(&mut fresh, exchange).unwrap();
-        let note = removed.note(&place.folder, &Manifest::default()).unwrap();
-        assert!(note.message.starts_with("removed `old/added.txt` from"), "{note:?}");
+        let note = removed.unwrap().note(&place.folder);
+        assert!(note.message.starts_with("moved `old/added.txt` from"), "{note:?}");
         drop(fresh);
         assert_has_kept_files(&place.folder);
         assert_eq!(names(&place.folder), [".git", MARKER, "CNAME", "new.html", "old"]);

@@ -1,12 +1,10 @@
 //! A list of changes to files that is applied completely or not at all.
 
-use std::fs::{self, File};
-use std::io::{self, Write as _};
+use std::fs;
 use std::path::{Path, PathBuf};
 
 use site_gen::Error;
-use site_gen::internal::displayed;
-use tempfile::NamedTempFile;
+use site_gen::internal::{create_file, displayed, replace_file};
 
 /// A function that writes generated files into a folder.
 type Generator = fn(&Path) -> Result<(), Error>;
@@ -70,13 +68,12 @@ impl Change {
         match self {
             Self::Create { text } => {
                 create_folders(path.parent().unwrap_or(Path::new("")), undo)?;
-                let mut file = File::create_new(path).map_err(Error::io("create", path))?;
+                create_file(path, text.as_bytes()).map_err(Error::io("create", path))?;
                 undo.push(Undo::RemoveFile(path));
-                file.write_all(text.as_bytes()).map_err(Error::io("write", path))?;
                 Ok("created")
             }
             Self::Edit { old, new } => {
-                replace(path, new).map_err(Error::io("write", path))?;
+                replace_file(path, new.as_bytes()).map_err(Error::io("write", path))?;
                 undo.push(Undo::Restore(path, old));
                 Ok("updated")
             }
@@ -95,7 +92,9 @@ impl Undo<'_> {
         match *self {
             Self::RemoveFile(path) => fs::remove_file(path).map_err(Error::io("remove", path)),
             Self::RemoveFolder(path) => fs::remove_dir_all(path).map_err(Error::io("remove", path)),
-            Self::Restore(path, text) => replace(path, text).map_err(Error::io("restore", path)),
+            Self::Restore(path, text) => {
+                replace_file(path, text.as_bytes()).map_err(Error::io("restore", path))
+            }
         }
     }
 }
@@ -106,19 +105,5 @@ fn create_folders<'a>(folder: &'a Path, undo: &mut Vec<Undo<'a>>) -> Result<(), 
         fs::create_dir(path).map_err(Error::io("create", path))?;
         undo.push(Undo::RemoveFolder(path));
     }
-    Ok(())
-}
-
-/// Atomically replaces a file, preserving its permissions and any symbolic link to it.
-fn replace(path: &Path, text: &str) -> io::Result<()> {
-    let path = path.canonicalize()?;
-    let permissions = path.metadata()?.permissions();
-    if permissions.readonly() {
-        return Err(io::Error::new(io::ErrorKind::PermissionDenied, "the file is read-only"));
-    }
-    let mut file = NamedTempFile::new_in(path.parent().unwrap_or(&path))?;
-    file.write_all(text.as_bytes())?;
-    file.as_file().set_permissions(permissions)?;
-    file.persist(&path)?;
     Ok(())
 }
