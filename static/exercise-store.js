@@ -38,8 +38,8 @@ class CodeStore {
   #onChangeElsewhere;
   /** Whether storage is blocked, or the last change could not be stored. */
   hasFailed = isStorageBlocked();
-  #name;
-  #starter;
+  name;
+  starter;
   #previous;
   /** What could not be written, because storage is full or forbidden. @type {SavedCode | null} */
   #unsaved = null;
@@ -52,10 +52,10 @@ class CodeStore {
    */
   constructor(name, starter, onChangeElsewhere, previous) {
     this.#previous = previous;
-    this.#name = name;
-    this.#starter = starter;
+    this.name = name;
+    this.starter = starter;
     this.#onChangeElsewhere = onChangeElsewhere;
-    // progress.js calls `exportTo` and `importFrom`.
+    // progress.js reads `name` and `starter`, and calls `exportTo` and `importFrom`.
     Object.assign(globalThis, { bookCodeStores: [...(Reflect.get(globalThis, "bookCodeStores") ?? []), this] });
     addEventListener("storage", ({ key }) => (key === STORAGE_KEY || key === null) && onChangeElsewhere());
     addEventListener("pageshow", ({ persisted }) => persisted && onChangeElsewhere());
@@ -63,7 +63,7 @@ class CodeStore {
 
   /** Whether the reader has code neither for this exercise nor for the previous stage. */
   get isEmpty() {
-    return !this.#readAll()[this.#name] && !this.previous;
+    return !this.#readAll()[this.name] && !this.previous;
   }
 
   /** The reader's code for the previous stage, if there is any. */
@@ -74,15 +74,15 @@ class CodeStore {
 
   /** @param {string} name of any exercise */
   hasPassed(name) {
-    return name === this.#name ? this.read().passed : this.#readAll()[name]?.passed === true;
+    return name === this.name ? this.read().passed : this.#readAll()[name]?.passed === true;
   }
 
   /** @returns {SavedCode} */
   read() {
-    const own = this.#unsaved ?? this.#readAll()[this.#name];
+    const own = this.#unsaved ?? this.#readAll()[this.name];
     const { code, passed, earlier, page, carried } = typeof own?.code === "string" ? own : { ...own, ...this.previous };
     return {
-      code: typeof code === "string" ? code : this.#starter,
+      code: typeof code === "string" ? code : this.starter,
       passed: passed === true,
       earlier: Array.isArray(earlier) ? earlier.filter((version) => typeof version === "string") : [],
       page,
@@ -94,7 +94,7 @@ class CodeStore {
   write(changes) {
     const saved = { ...this.read(), ...changes };
     try {
-      localStorage.setItem(STORAGE_KEY, JSON.stringify({ ...this.#readAll(), [this.#name]: saved }));
+      localStorage.setItem(STORAGE_KEY, JSON.stringify({ ...this.#readAll(), [this.name]: saved }));
       this.#unsaved = null;
     } catch {
       this.#unsaved = saved;
@@ -104,12 +104,12 @@ class CodeStore {
 
   /** @param {Record<string, SavedCode>} exercises receives the reader's code, even if it could not be stored */
   exportTo(exercises) {
-    if (this.#unsaved ?? this.#readAll()[this.#name]) exercises[this.#name] = this.read();
+    if (this.#unsaved ?? this.#readAll()[this.name]) exercises[this.name] = this.read();
   }
 
   /** @param {Record<string, SavedCode>} exercises the reader's code, merged with that of a progress file */
   importFrom(exercises) {
-    if (exercises[this.#name]) this.write(exercises[this.#name]);
+    if (exercises[this.name]) this.write(exercises[this.name]);
     this.#onChangeElsewhere();
   }
 
@@ -120,7 +120,7 @@ class CodeStore {
    */
   saveVerdict(subject, outcome) {
     try {
-      sessionStorage.setItem(`${STORAGE_KEY}:${this.#name}`, JSON.stringify({ [hashCode(subject)]: outcome }));
+      sessionStorage.setItem(`${STORAGE_KEY}:${this.name}`, JSON.stringify({ [hashCode(subject)]: outcome }));
     } catch {
       // Without storage, the reader checks again after a reload.
     }
@@ -132,7 +132,7 @@ class CodeStore {
    */
   readVerdict(subject) {
     try {
-      return JSON.parse(sessionStorage.getItem(`${STORAGE_KEY}:${this.#name}`) ?? "{}")[hashCode(subject)];
+      return JSON.parse(sessionStorage.getItem(`${STORAGE_KEY}:${this.name}`) ?? "{}")[hashCode(subject)];
     } catch {
       return undefined;
     }

@@ -1,15 +1,13 @@
 // What the reader has done: modules finished, answers judged by the reader's own word, tasks ticked, missions of demos solved, and
 // the place of the last visit. It stays in this browser, under addresses relative to the book's root, so that it holds at any path and from disk;
-// it leaves only as a file that the reader saves.
+// it leaves only as a file that the reader saves. `progress/store.js` is joined in front of this script.
 (() => {
   const word = bookSay;
   const all = (selector, root = document) => [...root.querySelectorAll(selector)];
   const { book } = document.documentElement.dataset;
   const { page: here } = document.body.dataset;
-  const KEY = `progress:${book}`;
-  // What version 2 added has its own keys, because a tab with an older script drops unknown fields from KEY.
-  const ANSWERS = `answers:${book}`;
-  const EXERCISES = `exercises:${book}`;
+  const { load, save, pageRecord, locateSlot } = bookProgress;
+  const scriptUrl = document.currentScript.src;
 
   const said = document.getElementById('_said');
   const say = (text) => {
@@ -23,90 +21,34 @@
     return element;
   };
 
-  // ---- what is kept: { pages: { address: { done, marks: { question: "right" }, tasks: { id: true } } },
-  // missions: { demo: 'one another' }, last: { page, id, text }, answers: { questionId: "right" },
-  // exercises: { name: { code, passed, earlier: [code], page, carried } } }
-
-  const entries = (value) => (value && typeof value === 'object' ? Object.entries(value) : []);
-  const pick = (values, allowed) =>
-    Object.fromEntries(entries(values).filter(([name, value]) => /^[\w-]{1,80}$/.test(name) && allowed.includes(value)));
-  // Storage and files can hold anything, so only what is known gets in.
-  const clean = (data) => {
-    const pages = {};
-    for (const [address, page] of entries(data?.pages)) {
-      if (!address.endsWith('.html')) continue;
-      const kept = { done: page?.done === true, marks: pick(page?.marks, ['right', 'wrong']), tasks: pick(page?.tasks, [true, false]) };
-      if (kept.done || entries(kept.marks).length || entries(kept.tasks).length) pages[address] = kept;
-    }
-    const names = (value) => (typeof value === 'string' && /^[\w -]{1,500}$/.test(value) ? value : '');
-    // A demo may be called as what every object has.
-    const missions = { __proto__: null, ...Object.fromEntries(entries(data?.missions).filter(([demo, ids]) => names(demo) && names(ids))) };
-    const said = (value) => (typeof value === 'string' ? value.slice(0, 1_000) : '');
-    const { page, id, text } = data?.last ?? {};
-    const last = said(page) ? { page: said(page), id: said(id), text: said(text).slice(0, 200) } : null;
-    const exercises = { __proto__: null };
-    for (const [name, exercise] of entries(data?.exercises)) {
-      if (!/^[\w-]{1,80}$/.test(name) || typeof exercise?.code !== 'string') continue;
-      const earlier = [exercise.earlier].flat().filter((code) => typeof code === 'string');
-      exercises[name] = { code: exercise.code, passed: exercise.passed === true, earlier };
-      for (const key of ['page', 'carried']) if (said(exercise[key])) exercises[name][key] = said(exercise[key]);
-    }
-    return { pages, missions, last, answers: { __proto__: null, ...pick(data?.answers, ['right', 'wrong']) }, exercises };
+  const { entries } = Object;
+  const page = (data, address = here) => data.pages[address] ?? { marks: {}, tasks: {} };
+  const slotOf = (data, position, address) => page(data, address).current?.get(position) ?? position;
+  const locateMark = (data, { dataset }) => {
+    const slot = dataset.id ? `#${dataset.id}` : slotOf(data, dataset.question ?? dataset.name, dataset.page);
+    return locateSlot(data, page(data, dataset.page), slot);
   };
-
-  // Moves each answer that is stored by position to the id of the question that was there.
-  const migrate = (data) => {
-    for (const { dataset } of all('[data-id][data-was]')) {
-      const [, address, position] = /(.*)#(.*)/.exec(dataset.was) ?? [];
-      const marks = data.pages[address]?.marks;
-      if (!marks?.[position]) continue;
-      data.answers[dataset.id] = marks[position];
-      delete marks[position];
-    }
-    return data;
+  const markOf = (data, question) => {
+    const [marks, key] = locateMark(data, question);
+    return marks[key];
   };
-
-  // If storage is forbidden or full, progress lasts as long as the page.
-  let memory;
-  const load = () => {
-    if (memory) return memory;
-    const read = (key) => {
-      try {
-        return JSON.parse(localStorage.getItem(key));
-      } catch {
-        return null;
-      }
-    };
-    return migrate(clean({ ...read(KEY), answers: read(ANSWERS), exercises: read(EXERCISES) }));
+  const setMark = (data, question, value) => {
+    const [marks, key] = locateMark(data, question);
+    if (value) marks[key] = value;
+    else delete marks[key];
   };
-  // exercise.js writes the exercises, so they are saved here only on request.
-  const save = (data, withExercises) => {
-    const { answers, exercises, ...rest } = data;
-    try {
-      // Answers go first, so that a migrated answer is never in neither place.
-      localStorage.setItem(ANSWERS, JSON.stringify(answers));
-      localStorage.setItem(KEY, JSON.stringify(rest));
-      if (withExercises) localStorage.setItem(EXERCISES, JSON.stringify(exercises));
-    } catch {
-      memory = data;
-    }
-  };
-  const page = (data, address = here) => data.pages[address] ?? { done: false, marks: {}, tasks: {} };
-  // A question's answer is stored under its id, or else under its page and position.
-  const markOf = (data, { dataset }) => (dataset.id ? data.answers[dataset.id] : page(data, dataset.page).marks[dataset.question ?? dataset.name]);
-  const setMark = (data, { dataset }, value) => {
-    if (dataset.id) data.answers[dataset.id] = value;
-    else page(data).marks[dataset.question] = value;
-  };
-  const hasAnswered = (data, address) =>
-    entries(page(data, address).marks).length > 0 || all('#_still [data-id]').some((item) => item.dataset.page === address && markOf(data, item));
+  // The index lists each module's questions and missions.
+  const still = document.getElementById('_still');
+  const hasBegun = (data, address) =>
+    page(data, address).done ||
+    entries(page(data, address).marks).length > 0 ||
+    all('#_still li').some((item) => item.dataset.page === address && (data.missions[item.dataset.demo] || markOf(data, item)));
   // Another tab may have written since, so every change starts from what is stored now.
   const change = (edit) => {
     const data = load();
-    edit((data.pages[here] = page(data)), data);
-    const kept = clean(data);
-    save(kept);
-    show(kept);
+    edit(pageRecord(data, here), data);
+    save(data);
+    show(data);
   };
 
   // ---- ticks in the navigation and on the cards
@@ -126,14 +68,14 @@
     if (word) host.append(make('span', `state ${className}`, word));
   };
   const showTicks = (data) => {
-    const solved = new Set(Object.values(data.exercises).map((exercise) => exercise.passed && exercise.page && rootPath + pathOf(exercise.page)));
+    const solved = new Set(Object.values(data.exercises).map((exercise) => exercise.passed === true && typeof exercise.page === 'string' && rootPath + pathOf(exercise.page)));
     const solvedWord = (link) => solved.has(barePath(link)) && ` (${word('Solved')})`;
     for (const [address, link] of links) mark(link, page(data, address).done ? ` (${word('done')})` : solvedWord(link), 'tick');
     for (const link of listedLinks) mark(link, link.pathname !== location.pathname && link.host === location.host && solvedWord(link), 'tick');
     for (const card of cards) {
       const { page: address } = card.dataset;
       const { done, tasks } = page(data, address);
-      const begun = data.last?.page === address || hasAnswered(data, address) || entries(tasks).length > 0 || hasSolved(data, address);
+      const begun = data.last?.page === address || hasBegun(data, address) || entries(tasks).length > 0;
       card.classList.toggle('done', done);
       mark(card, done ? word('Done') : begun && word('Started'), done ? 'is-done' : 'is-begun');
     }
@@ -267,16 +209,25 @@
     outcome.role = 'status';
     // Only the first complete attempt is saved.
     let isTried = false;
+    // An answer that the author left open is no secret.
+    const isSecret = !answer.open;
+    let wasOpened = false;
+    answer.addEventListener('toggle', () => (wasOpened ||= answer.open));
+    const record = (data, isRight) => {
+      // A right choice after a look at the answer earns nothing, and loses nothing.
+      const hasPeeked = isSecret && (wasOpened || answer.open);
+      setMark(data, question, isRight && (!hasPeeked || markOf(data, question) === 'right') ? 'right' : 'wrong');
+    };
     const report = (isRight, why, isComplete) => {
       outcome.dataset.mark = isRight ? 'right' : 'wrong';
       outcome.replaceChildren(make('strong', '', word(isRight ? 'Correct.' : 'Not quite.')), ' ', ...why);
-      if (isComplete && !isTried) change((_, data) => setMark(data, question, outcome.dataset.mark));
+      if (isComplete && !isTried) change((_, data) => record(data, isRight));
       isTried ||= isComplete;
     };
     const controls = answer.dataset.correct ? addChoices(question, answer, report) : addField(answer, report);
     controls.after(outcome);
     return () => {
-      isTried = false;
+      isTried = wasOpened = false;
       outcome.replaceChildren();
       controls.reset?.();
       for (const pick of all('.pick', controls)) delete pick.dataset.mark;
@@ -365,10 +316,10 @@
     return { own, bar, words };
   });
   for (const box of tasks) {
-    box.addEventListener('change', () => change(({ tasks: kept }) => (kept[box.id] = box.checked)));
+    box.addEventListener('change', () => change(({ tasks: kept }, data) => (kept[slotOf(data, box.id)] = box.checked)));
   }
-  const showTasks = ({ tasks: kept }) => {
-    for (const box of tasks) box.checked = kept[box.id] ?? given.get(box);
+  const showTasks = (data) => {
+    for (const box of tasks) box.checked = page(data).tasks[slotOf(data, box.id)] ?? given.get(box);
     for (const { own, bar, words } of tallies) {
       bar.value = own.filter((box) => box.checked).length;
       words.textContent = word('{done} of {count} task done|{done} of {count} tasks done', { done: bar.value, count: own.length });
@@ -384,30 +335,6 @@
   document.addEventListener('solved', ({ target: { dataset } }) =>
     change((_, { missions }) => (missions[dataset.demo] = both(missions[dataset.demo], dataset.solved))),
   );
-
-  // ---- on the index: questions and missions that are still open, mixed, five at a time; what was missed comes first
-
-  const still = document.getElementById('_still');
-  const hasSolved = ({ missions }, address) => all('#_still [data-demo]').some(({ dataset }) => dataset.page === address && missions[dataset.demo]);
-  const showStill = (data) => {
-    if (!still) return;
-    const items = all('li', still);
-    const state = (item) => {
-      const { name, demo } = item.dataset;
-      return demo ? both(data.missions[demo]).split(' ').includes(name) && 'right' : markOf(data, item);
-    };
-    const hasBegun = ({ dataset: { page: address } }) => page(data, address).done || hasAnswered(data, address) || hasSolved(data, address);
-    // The first of each module, then the second of each, and so on.
-    const left = items.filter((item) => state(item) !== 'right' && hasBegun(item));
-    const turn = (item) => left.filter(({ dataset }) => dataset.page === item.dataset.page && !dataset.demo === !item.dataset.demo).indexOf(item);
-    const open = [...left].sort((one, other) => turn(one) - turn(other));
-    const missed = open.filter((item) => state(item) === 'wrong');
-    const rest = [true, false].map((isMission) => open.filter((item) => !missed.includes(item) && Boolean(item.dataset.demo) === isMission));
-    const mixed = [...missed, ...open.flatMap((_, at) => rest.map((kind) => kind[at]).filter(Boolean))];
-    const offered = new Set(mixed.slice(0, 5));
-    for (const item of items) item.hidden = !offered.has(item);
-    still.hidden = !open.length;
-  };
 
   // ---- the end of a module
 
@@ -458,115 +385,59 @@
     if (data.last?.page !== here) save({ ...data, last: { page: here, id: '', text: '' } });
   }
 
-  // ---- save to a file, load from it, clear
+  // ---- what is rarely needed: following the author's edits, the index's review list, and saving, loading and clearing
 
-  // The editors on this page may hold code that could not be stored.
-  const editors = () => globalThis.bookCodeStores ?? [];
-  const loadWithEditors = () => {
-    const data = load();
-    for (const store of editors()) store.exportTo(data.exercises);
-    return data;
-  };
-  for (const tools of [document.getElementById('_progress'), ...all('[data-backup]')].filter(Boolean)) {
-    const isBesideExercise = 'backup' in tools.dataset;
+  // The build replaces the name with that of the published file.
+  let extras;
+  const loadExtras = () =>
+    (extras ??= new Promise((onload, reject) => {
+      const onerror = () => reject((extras = undefined));
+      document.head.append(Object.assign(make('script', ''), { src: new URL('progress/file.js', scriptUrl), onload, onerror }));
+    }));
+
+  const root = new URL('..', scriptUrl).href;
+  for (const tools of all('#_progress, [data-backup]')) {
     tools.hidden = false;
     tools.dataset.ready = '';
     const get = (name) => tools.querySelector(`[data-do="${name}"]`);
-    const answer = tools.querySelector('[role="status"]');
-    const what = ({ pages, missions, answers, exercises }) => {
-      const kept = Object.values(pages);
-      const sum = (size) => kept.reduce((total, each) => total + size(each), 0);
-      const ticked = sum(({ tasks: own }) => Object.values(own).filter(Boolean).length);
-      const solved = Object.values(missions).join(' ').split(' ').filter(Boolean).length;
-      const part = (text, count, showsZero) => (count || showsZero ? word(text, { count }) : []);
-      return [
-        part('{count} module done|{count} modules done', sum(({ done }) => Number(done)), !isBesideExercise),
-        part('{count} answer|{count} answers', sum(({ marks }) => entries(marks).length) + entries(answers).length, !isBesideExercise),
-        part('{count} task|{count} tasks', ticked, !isBesideExercise),
-        part('{count} mission|{count} missions', solved),
-        part('{count} exercise|{count} exercises', entries(exercises).length, isBesideExercise),
-      ].flat().join(', ');
-    };
-
-    get('export').addEventListener('click', () => {
-      const file = new Blob([JSON.stringify({ format: 'book-progress', version: 2, book, ...loadWithEditors() }, null, 2)], { type: 'application/json' });
-      const link = make('a', '');
-      link.href = URL.createObjectURL(file);
-      link.download = `${book.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-')}-progress.json`;
-      link.click();
-      setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-      answer.textContent = word('Saved as {file}: {what}.', { file: link.download, what: what(loadWithEditors()) });
-    });
-
-    const file = tools.querySelector('input[type="file"]');
-    get('import').addEventListener('click', () => file.click());
-    file.addEventListener('change', async () => {
-      const [chosen] = file.files;
-      if (!chosen) return;
-      let found;
-      try {
-        if (chosen.size < 5_000_000) found = JSON.parse(await chosen.text());
-      } catch {
-        // Said below: it isn't what was asked for.
-      }
-      file.value = '';
-      if (found?.format !== 'book-progress' || ![1, 2].includes(found.version)) {
-        answer.textContent = word('“{file}” is not a progress file. Nothing was changed.', { file: chosen.name });
-      } else if (found.book !== book) {
-        answer.textContent = word('“{file}” is from another book, “{book}”. Nothing was changed.', { file: chosen.name, book: found.book });
-      } else {
-        const news = migrate(clean(found));
-        const data = loadWithEditors();
-        for (const [address, { done, marks, tasks: ticked }] of Object.entries(news.pages)) {
-          const old = page(data, address);
-          data.pages[address] = { done: old.done || done, marks: { ...old.marks, ...marks }, tasks: { ...old.tasks, ...ticked } };
-        }
-        for (const [demo, ids] of entries(news.missions)) data.missions[demo] = both(data.missions[demo], ids);
-        Object.assign(data.answers, news.answers);
-        for (const [name, added] of entries(news.exercises)) {
-          // The code in this browser stays in the editor, which offers the file's code as another version.
-          const own = data.exercises[name] ?? added;
-          const earlier = [...new Set([...own.earlier, ...added.earlier, added.code])].filter((code) => code !== own.code);
-          data.exercises[name] = { page: added.page, ...own, passed: own.passed || added.passed, earlier };
-        }
-        data.last ??= news.last;
-        save(data, true);
-        for (const store of editors()) store.importFrom(data.exercises);
-        show(data);
-        answer.textContent = word('Added to your progress: {what}.', { what: what(news) });
-      }
-    });
-
-    if (isBesideExercise) continue;
-    const dialog = tools.querySelector('dialog');
-    get('ask').addEventListener('click', () => {
-      dialog.querySelector('p').textContent = word('This deletes {what}. You can’t undo this without a saved file.', { what: what(load()) });
-      dialog.showModal();
-    });
-    get('keep').addEventListener('click', () => dialog.close());
-    get('clear').addEventListener('click', () => {
-      dialog.close();
-      memory &&= clean();
-      save(clean(), true);
+    const act = async (name, chosen) => {
+      const run = () => bookProgress.actions[name](tools, root, chosen);
+      const text = await loadExtras().then(run, () => word('This needs a script that could not be loaded. Try again, or reload the page.'));
       show(load());
-      answer.textContent = word('Cleared.');
-    });
+      tools.querySelector('[role="status"]').textContent = text;
+    };
+    const file = tools.querySelector('input[type="file"]');
+    file.addEventListener('change', () => file.files[0] && act('import', file.files[0]).then(() => (file.value = '')));
+    get('import').addEventListener('click', () => file.click());
+    for (const name of ['keep', 'clear']) get(name)?.addEventListener('click', () => tools.querySelector('dialog').close());
+    for (const name of ['export', 'ask', 'clear']) get(name)?.addEventListener('click', () => act(name));
+    // A reader who writes code must be able to save it after going offline.
+    addEventListener('input', () => loadExtras().catch(() => {}), { once: true });
   }
 
   // ---- all of it, whenever something has changed here or in another tab
 
   const show = (data) => {
-    const own = page(data);
     showTicks(data);
     showPanel(data);
     showQuiz(data);
-    showTasks(own);
+    showTasks(data);
     showFinish(data);
     showMissions(data);
-    showStill(data);
+    if (still) bookProgress.showReview?.(still, data, markOf, hasBegun);
   };
-  show(load());
-  addEventListener('storage', (event) => [KEY, ANSWERS, EXERCISES, null].includes(event.key) && show(load()));
+  // The fingerprints are stored at once, because the author's next edit starts from this version.
+  const start = () => {
+    const data = load();
+    show(data);
+    if (entries(bookProgress.format(data).fingerprints).length) save(data);
+    return data.isOutdated || (still && data.hasBegun);
+  };
+  // A new title adopts the progress of the last one that this URL had.
+  const former = bookProgress.readKey(`books:${root}`)?.[0];
+  if (!former && all('#_reader, #_finish, [data-progress-page], [data-backup], [data-demo]').length) bookProgress.write({ books: [book] }, root);
+  if (start() || (former && former !== book)) loadExtras().then(() => bookProgress.adopt(root)).then(start);
+  addEventListener('storage', ({ key }) => (key?.endsWith(`:${book}`) ?? true) && show(load()));
   addEventListener('exercise-solved', () => show(load()));
   addEventListener('pageshow', (event) => event.persisted && show(load()));
 })();

@@ -5,7 +5,7 @@ use site_gen::internal::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{Project, served};
 
-const RELEASED_SCRIPT: &str = include_str!("../compat/fixtures/87423787/progress.js");
+const RELEASED_SCRIPT: &str = include_str!("../compat/fixtures/567dd30d/progress.js");
 
 /// Serves a quiz of prompts and answers, and other files.
 fn quiz(questions: &[(&str, &str)], files: &[(&str, &str)]) -> Server {
@@ -44,9 +44,9 @@ fn a_theme_with_the_released_script_grades_as_the_current_script_does() {
     ];
     let servers = [quiz(&questions, &[]), quiz(&questions, &[("static/progress.js", RELEASED_SCRIPT)])];
     in_browser(|browser| async move {
-        for (server, is_released) in servers.iter().zip([false, true]) {
+        for server in &servers {
             browser.open(&server.url()).await;
-            assert_eq!(browser.text(".score-text").await.contains("grade yourself"), is_released);
+            assert_eq!(browser.text(".score-text").await, "0 of 3 right, 3 to go");
             assert_eq!(pick(&browser, 1, 1).await.trim(), "Not quite. x is lost.");
             assert_eq!(pick(&browser, 1, 2).await.trim(), "Correct. It is saved.");
             assert_eq!(pick(&browser, 2, 2).await.trim(), "Correct.");

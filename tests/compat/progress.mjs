@@ -1,47 +1,26 @@
 // Runs the book's progress script on a progress file, in a minimal document, and prints the results as JSON.
 //
-// Usage: node progress.mjs static/progress.js progress.json
+// Usage: node progress.mjs STATIC FILE [STORAGE]    (a progress file, and `localStorage` with the same progress, as JSON)
 
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import process from "node:process";
-import { Script } from "node:vm";
+import { runInNewContext } from "node:vm";
 
-const script = new Script(readFileSync(process.argv[2], "utf8"));
-const file = readFileSync(process.argv[3], "utf8");
-const { book, pages, missions, last } = JSON.parse(file);
+const [folder, fileName, storageName] = process.argv.slice(2);
+const read = (/** @type {string} */ name) => readFileSync(join(folder, `${name}.js`), "utf8");
+const script = ["progress/store", "progress", "progress/matching", "progress/edits", "progress/file"].map(read).join("\n");
+const file = readFileSync(fileName, "utf8");
+const { book, pages, missions, last, answers, exercises } = JSON.parse(file);
 const key = `progress:${book}`;
-
-/** An element with the few members that the script uses. */
-class FakeElement {
-  /** @type {Record<string, string>} */
-  dataset = {};
-  /** @type {Record<string, () => unknown>} */
-  listeners = {};
-  /** @type {Record<string, FakeElement>} */
-  parts = {};
-  files = [{ name: "progress.json", size: file.length, text: async () => file }];
-
-  /** @param {string} name @param {() => unknown} listener */
-  addEventListener(name, listener) {
-    this.listeners[name] = listener;
-  }
-
-  /** @param {string} selector */
-  querySelector(selector) {
-    return (this.parts[selector] ??= new FakeElement());
-  }
-
-  toggleAttribute() {}
-}
 
 /**
  * Opens a page with one figure per demo.
  * @param {Record<string, string>} storage the contents of `localStorage`
  */
 function open(storage) {
-  const tools = new FakeElement();
   const figures = Object.keys(missions).map((demo) => ({ dataset: { demo, solved: "" } }));
-  script.runInNewContext({
+  const page = {
     bookSay: String,
     URL,
     location: new URL("file:///index.html"),
@@ -51,21 +30,28 @@ function open(storage) {
       setItem: (/** @type {string} */ name, /** @type {string} */ value) => (storage[name] = value),
     },
     document: {
-      documentElement: { dataset: { book }, toggleAttribute() {} },
+      documentElement: { dataset: { book } },
       body: { dataset: { page: "index.html" } },
+      currentScript: { src: "file:///assets/progress.js" },
       addEventListener() {},
       querySelectorAll: (/** @type {string} */ selector) => (selector.startsWith("figure[data-demo]") ? figures : []),
-      getElementById: (/** @type {string} */ id) => (id === "_progress" ? tools : null),
+      getElementById: () => null,
     },
-  });
-  return { tools, figures };
+  };
+  return { store: runInNewContext(`${script}\nbookProgress`, page), figures };
 }
 
 /** @type {Record<string, string>} */
 const storage = {};
-await open(storage).tools.querySelector('input[type="file"]').listeners.change();
+await open(storage).store.actions.import({ dataset: {} }, "file:///", new File([file], "progress.json"));
+const stored = (/** @type {string} */ part) => JSON.parse(storage[`${part}:${book}`]);
+const imported = { ...stored("progress"), answers: stored("answers"), exercises: stored("exercises") };
 
-const { figures } = open({ [key]: JSON.stringify({ pages, missions, last }) });
+const asStorage = {
+  [key]: JSON.stringify({ pages, missions, last }),
+  [`answers:${book}`]: JSON.stringify(answers),
+  [`exercises:${book}`]: JSON.stringify(exercises),
+};
+const { store, figures } = open(storageName ? JSON.parse(readFileSync(storageName, "utf8")) : asStorage);
 const solved = Object.fromEntries(figures.map(({ dataset }) => [dataset.demo, dataset.solved]));
-const [answers, exercises] = ["answers", "exercises"].map((part) => JSON.parse(storage[`${part}:${book}`]));
-process.stdout.write(JSON.stringify({ imported: { ...JSON.parse(storage[key]), answers, exercises }, solved }));
+process.stdout.write(JSON.stringify({ imported, loaded: store.format(store.load()), solved }));

@@ -7,7 +7,11 @@ use crate::book::book;
 use crate::{fixture, fixture_path, text};
 
 const VERSION_1: &str = "progress.json";
-const VERSION_2: [&str; 3] = ["0a2a2671/progress.json", "bbd4cd05/progress.json", "1a235731/progress.json"];
+const LATEST: &str = "567dd30d/progress.json";
+/// The `localStorage` of the browser that saved [`LATEST`].
+const LATEST_STORAGE: &str = "567dd30d/progress-storage.json";
+const VERSION_2: [&str; 4] =
+    ["0a2a2671/progress.json", "bbd4cd05/progress.json", "1a235731/progress.json", LATEST];
 
 fn released(name: &str) -> Value {
     serde_json::from_str(&fixture(name)).unwrap()
@@ -102,8 +106,9 @@ fn each_file_is_imported_whole_and_stored_progress_reaches_the_demos() {
 fn assert_imported(name: &str, parts: &[&str]) {
     let output = node()
         .arg(repository().join("tests/compat/progress.mjs"))
-        .arg(repository().join("static/progress.js"))
+        .arg(repository().join("static"))
         .arg(fixture_path(name))
+        .args((name == LATEST).then(|| fixture_path(LATEST_STORAGE)))
         .output()
         .unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
@@ -111,6 +116,7 @@ fn assert_imported(name: &str, parts: &[&str]) {
     let file = released(name);
     for part in parts {
         assert_eq!(result["imported"][part], file[part], "{name}: {part}");
+        assert_eq!(result["loaded"][part], file[part], "{name}: {part} in storage");
     }
     // A figure is identified by its demo's id alone, so no version, wording or picture can reset a mission.
     assert_eq!(result["solved"], file["missions"]);

@@ -467,7 +467,8 @@ async function saveAndLoad(tab, place) {
   await tab.reload();
   assert.notEqual(await tab.inputValue("textarea"), "// Mine.");
   await tab.setInputFiles(".exercise-backup input", await download.path());
-  await tab.getByText("Added to your progress").waitFor();
+  const isBlocked = await tab.evaluate(() => globalThis.isBlocked);
+  await tab.getByText(isBlocked ? "This browser can’t store" : "Added to your progress").waitFor();
   assert.equal(await tab.inputValue("textarea"), "// Mine.");
 }
 

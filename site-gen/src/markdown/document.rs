@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::body::{UnparsedLink, WikiLink};
 use super::packed::Packed;
+use super::structure::fingerprints::Item;
 use super::text::title_of_file;
 use super::{
     Asked, Caption, Definition, Fence, FrontMatter, Piece, QuestionId, Reference, front_matter, structure,
@@ -40,6 +41,8 @@ pub struct Document {
     pub questions: Vec<Asked>,
     /// The ids that the author gave to questions.
     pub(crate) question_ids: Vec<QuestionId>,
+    /// The questions and tasks for which readers' progress is stored.
+    pub(crate) items: Vec<Item>,
     /// Every heading, the first H1 included, in order.
     pub headings: Vec<Heading>,
     /// Every link and image, in order.

@@ -112,6 +112,7 @@ pub(crate) fn parse_for_site(
         body: Packed::of(&pieces),
         questions: structure::questions(&pieces),
         question_ids,
+        items: structure::fingerprints::items(&pieces, &body.headings, &body.fences),
         headings: body.headings,
         links: body.links,
         captions: body.captions,

@@ -7,7 +7,9 @@ use crate::Output;
 use crate::base::caching::hash::Parts;
 pub(crate) use crate::base::caching::hash::hashed_name;
 use crate::base::caching::memo::Memo;
-use crate::base::web::asset_manifest::{DEMO_SHEET, HEAD_SCRIPT, is_only_joined};
+use crate::base::web::asset_manifest::{
+    DEMO_SHEET, HEAD_SCRIPT, PROGRESS_EXTRAS, PROGRESS_SCRIPT, ThemeAsset, is_only_joined,
+};
 use crate::base::web::{css_fallback, minify};
 use crate::site::relative_url;
 use crate::site::source::minified_built_in;
@@ -89,10 +91,15 @@ impl Assets<'_> {
                 self.sheet(name, DEMO_SHEET.sources, &self.joined(DEMO_SHEET.sources), open)
             }
             Ok(css) if name.ends_with(".css") => self.sheet(name, &[name], css, open),
-            _ if name == HEAD_SCRIPT.name => {
-                let sources = HEAD_SCRIPT.sources.iter().filter_map(|source| self.script(source));
-                // A theme's script may end in a comment, or without a semicolon.
-                Vec::from_iter(sources).join(b"\n;".as_slice())
+            _ if name == HEAD_SCRIPT.name => self.joined_script(&HEAD_SCRIPT),
+            // A template can't supply the URL, because a theme may have its own.
+            _ if name == PROGRESS_SCRIPT.name => {
+                let url = relative_url("assets/", &self.place(PROGRESS_EXTRAS.name, open)?);
+                let script = self.joined_script(&PROGRESS_SCRIPT);
+                String::from_utf8_lossy(&script).replace(PROGRESS_EXTRAS.name, &url).into_bytes()
+            }
+            _ if name == PROGRESS_EXTRAS.name => {
+                [b"(() => {\n".as_slice(), &self.joined_script(&PROGRESS_EXTRAS), b"\n})();"].concat()
             }
             _ if name.ends_with(".js") => self.script(name)?,
             _ => original.clone(),
@@ -108,6 +115,11 @@ impl Assets<'_> {
     fn script(&self, name: &str) -> Option<Vec<u8>> {
         let original = self.statics.get(name)?;
         Some(minified_built_in(name, original).map_or_else(|| original.clone(), Vec::from))
+    }
+
+    fn joined_script(&self, asset: &ThemeAsset) -> Vec<u8> {
+        // A theme's script may end in a comment, or without a semicolon.
+        Vec::from_iter(asset.sources.iter().filter_map(|source| self.script(source))).join(b"\n;".as_slice())
     }
 
     /// Joins style sheets. A byte order mark in the middle of the result would become part of a selector.

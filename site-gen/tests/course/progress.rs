@@ -152,3 +152,31 @@ fn lost_progress_is_listed_among_the_things_to_check_before_publishing() {
     assert_contains(&printed, &["check these before you publish", "progress_key"]);
     assert_lacks(&printed, &["problems are in unpublished pages"]);
 }
+
+/// Browsers store these fingerprints. Changing one hides readers' marks.
+#[test]
+fn the_fingerprints_of_questions_and_tasks_are_the_stored_ones() {
+    let answer = |text: &str| format!("<details><summary>Answer</summary>\n\n{text}\n\n</details>\n\n");
+    let page = [
+        "# Bees\n\n## Quiz\n\n**Q1. Who lays eggs?**\n\n1. A drone\n2. The queen\n\n",
+        &answer("**Correct answer: 2**"),
+        "How long are 2 days?\n\n",
+        &answer("**Correct answer: 48 h**"),
+        "Explain swarms.\n\n",
+        &answer("No room."),
+        "## Work\n\n- [ ] Step 1: Don't *smoke* hive B.\n",
+    ]
+    .concat();
+    for text in [page.clone(), page.replace('\n', "\r\n")] {
+        let site = Project::of(&[("content/README.md", &text)]);
+        let outline = home_text(&site, "data-progress-page=\"", '"').replace("&quot;", "'");
+        assert_eq!(
+            outline,
+            "{'page':'index.html','items':{\
+             '01296b q7a8563 71b23c who lays eggs':'quiz-1',\
+             '1894c5 qd06871 93d08d explain swarms':'quiz-3',\
+             '6df10f q7fbbf9 93d08d how long are 2 days':'quiz-2',\
+             'b63f9e t5bc922 8f7cfb don t smoke hive b':'_task-1'}}"
+        );
+    }
+}

@@ -1,11 +1,12 @@
 // Loads damaged files of progress with the page's own script, in a document that has the parts for that and nothing else.
 //
-// node progress.mjs static/progress.js FROM TO
+// node progress.mjs static FROM TO
 
 import { readFileSync } from 'node:fs';
 import { Script } from 'node:vm';
 
-const [script, from, to] = [new Script(readFileSync(process.argv[2], 'utf8')), Number(process.argv[3]), Number(process.argv[4])];
+const parts = ['store', 'matching', 'edits', 'file'].map((name) => readFileSync(`${process.argv[2]}/progress/${name}.js`, 'utf8'));
+const [script, from, to] = [new Script(`${parts.join('\n')}\nbookProgress`), Number(process.argv[3]), Number(process.argv[4])];
 
 const KEPT = {
   pages: {
@@ -16,6 +17,7 @@ const KEPT = {
   last: { page: 'a/index.html', id: 'part-1', text: 'Part 1' },
 };
 const ADDED = { answers: { charged: 'right' }, exercises: { gossip: { code: 'theirs', passed: true, earlier: ['older'] } } };
+ADDED.fingerprints = { 'a/index.html': { slots: { 'a qb c why': 'quiz-1', 'd te f do': '_task-1' }, copied: ['quiz-1'], renamed: 'b/index.html' } };
 const FILE = { format: 'book-progress', version: 1, book: 'Book', ...KEPT, missions: { crdt: 'one', 'raft-log': 'another' } };
 
 const VALUES = [null, true, false, 0, -1, 1e999, '', 'right', 'x', 'x'.repeat(600), 'm'.repeat(480), '<b>', [], [1], {}, { toString: 1, valueOf: 1 }, { length: 3 }];
@@ -23,28 +25,14 @@ const NAMES = ['__proto__', 'constructor', 'toString', 'pages', 'missions', 'las
 
 // A page as far as this script looks at it; resolves with what is stored once the file is loaded.
 async function load(stored, file) {
-  const element = () => ({ dataset: {}, heard: {}, addEventListener(name, act) { this.heard[name] = act; }, toggleAttribute() {} });
-  const parts = {};
-  const tools = { ...element(), querySelector: (selector) => (parts[selector] ??= element()) };
-  const root = { ...element(), dataset: { book: 'Book' } };
   const storage = { 'progress:Book': stored, 'answers:Book': '{"own":"wrong"}', 'exercises:Book': '{"gossip":{"code":"own"}}' };
-  script.runInNewContext({
+  const page = {
     bookSay: (text, values) => `${text} ${JSON.stringify(values ?? '')}`,
     URL,
-    location: new URL('file:///index.html'),
-    addEventListener() {},
     localStorage: { getItem: (key) => storage[key] ?? null, setItem: (key, value) => (storage[key] = value) },
-    document: {
-      documentElement: root,
-      body: { dataset: { page: 'index.html' } },
-      addEventListener() {},
-      querySelectorAll: () => [],
-      getElementById: (id) => (id === '_progress' ? tools : null),
-    },
-  });
-  const input = parts['input[type="file"]'];
-  input.files = [{ name: 'file.json', size: file.length, text: async () => file }];
-  await input.heard.change();
+    document: { documentElement: { dataset: { book: 'Book' } }, querySelectorAll: () => [] },
+  };
+  await script.runInNewContext(page).actions.import({ dataset: {} }, 'file:///', { name: 'file.json', size: file.length, text: async () => file });
   const exercises = JSON.parse(storage['exercises:Book']);
   if (exercises.gossip.code !== 'own' || JSON.parse(storage['answers:Book']).own !== 'wrong') throw new Error('code or an answer is gone');
   if (Object.values(exercises).some(({ code, earlier = [] }) => [code, ...earlier].some((text) => typeof text !== 'string'))) throw new Error('exercises');
@@ -64,6 +52,8 @@ function wrong(stored) {
   for (const [address, page] of Object.entries(KEPT.pages)) {
     for (const part of ['marks', 'tasks']) {
       if (Object.keys(page[part]).some((name) => !(name in (pages[address]?.[part] ?? {})))) return `${part} of ${address} are gone`;
+      const best = Object.entries(page[part]).filter(([, value]) => value === 'right' || value === true);
+      if (best.some(([name, value]) => pages[address][part][name] !== value)) return `${part} of ${address} are worse`;
     }
     if (page.done && !pages[address].done) return `${address} isn't done any more`;
   }

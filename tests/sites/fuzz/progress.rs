@@ -11,7 +11,7 @@ fn a_file_of_any_kind_adds_to_what_a_reader_has_done_and_takes_nothing_away() {
     let script = repository().join("tests/sites/fuzz/progress.mjs");
     let output = node()
         .arg(script)
-        .arg(repository().join("static/progress.js"))
+        .arg(repository().join("static"))
         .args([cases.start.to_string(), cases.end.to_string()])
         .output()
         .unwrap();

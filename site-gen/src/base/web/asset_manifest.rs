@@ -68,10 +68,20 @@ pub(crate) const EXERCISE_SCRIPT: ThemeAsset = ThemeAsset {
 pub(crate) const HEAD_SCRIPT: ThemeAsset =
     ThemeAsset { name: "theme.js", sources: &["theme.js", "frame/sidebar-position.js"] };
 
-/// Whether a file in `static/` is published only as a part of [`DEMO_SHEET`] or [`HEAD_SCRIPT`].
+/// Stores and shows the reader's progress.
+pub(crate) const PROGRESS_SCRIPT: ThemeAsset =
+    ThemeAsset { name: "progress.js", sources: &["progress/store.js", "progress.js"] };
+
+/// What [`PROGRESS_SCRIPT`] loads on demand, by this name.
+pub(crate) const PROGRESS_EXTRAS: ThemeAsset = ThemeAsset {
+    name: "progress/file.js",
+    sources: &["progress/matching.js", "progress/edits.js", "progress/review.js", "progress/file.js"],
+};
+
+/// Whether a file in `static/` is published only as a part of another.
 pub(crate) fn is_only_joined(name: &str) -> bool {
-    (is_demo_style(name) || HEAD_SCRIPT.sources.contains(&name))
-        && ![DEMO_SHEET.name, HEAD_SCRIPT.name].contains(&name)
+    let joined = [DEMO_SHEET, HEAD_SCRIPT, PROGRESS_SCRIPT, PROGRESS_EXTRAS];
+    joined.iter().any(|asset| asset.name != name && asset.sources.contains(&name))
 }
 
 /// Whether a file in `static/` is a source of [`DEMO_SHEET`].

@@ -5,6 +5,7 @@
 
 mod blocks;
 mod family;
+pub(super) mod fingerprints;
 pub(super) mod glossary;
 pub(crate) mod grading;
 mod layout;

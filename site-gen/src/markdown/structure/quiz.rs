@@ -308,13 +308,13 @@ fn is_answer(pieces: &[Piece], block: &Block) -> bool {
     block.is_details(pieces) && !summary(pieces, block).trim().to_lowercase().starts_with("hint")
 }
 
-fn is_asked_by_summary(pieces: &[Piece], details: &Block) -> bool {
+pub(super) fn is_asked_by_summary(pieces: &[Piece], details: &Block) -> bool {
     let summary = summary(pieces, details);
     summary.contains('?') || summary.split_whitespace().count() > MAX_BUTTON_WORDS
 }
 
 /// Returns the summary text of a `<details>`, or an empty string if it has no summary.
-fn summary(pieces: &[Piece], details: &Block) -> String {
+pub(super) fn summary(pieces: &[Piece], details: &Block) -> String {
     let inside = details.inside(pieces);
     let is_summary =
         |block: &&Block| matches!(&pieces[block.start], Piece::Html(html) if html.starts_with("<summary"));

@@ -21,7 +21,7 @@ use crate::base::web::url::is_address;
 use crate::render::html::bidi;
 use crate::render::html::text::escaped;
 use crate::render::interactive::playground::{self, Playground};
-use crate::render::page::name_key;
+use crate::render::page::{aliases_attribute, name_key};
 use crate::site::branding::frame::Frame;
 use crate::site::config::Config;
 use crate::site::navigation::Role;
@@ -216,7 +216,7 @@ fn link_attributes(from: &Page, to: &Page) -> String {
 /// Returns the attributes by which `progress.js` identifies a page's navigation entry, and counts the modules.
 pub(super) fn progress_attributes(site: &Site, page: &Page) -> String {
     let kind = if page.kind == PageKind::Module { " data-kind=\"module\"" } else { "" };
-    format!(" data-page=\"{}\"{kind}", escaped(site.original_url(page)))
+    format!(" data-page=\"{}\"{kind}{}", escaped(site.original_url(page)), aliases_attribute(site, page))
 }
 
 /// Renders a page's label or title for its navigation entry, with any leading number in a separate element.

@@ -6,6 +6,7 @@ mod frame;
 mod home;
 mod listing;
 mod moved_content;
+mod outlines;
 mod playground;
 mod previews;
 mod whole;
@@ -20,6 +21,7 @@ use tera::{Context, Value};
 pub(super) use self::brand::menu_destinations;
 pub(super) use self::chapter::{Chapter, Chapters, PageKeys};
 pub(super) use self::frame::{REFERENCE_SHEET, remove_unused_assets};
+pub(super) use self::outlines::aliases_attribute;
 use super::assets::{AssetUrls, NOT_FOUND_SHEET};
 use super::body::{Sheet, original_anchors};
 use super::html::bidi;
@@ -136,6 +138,7 @@ impl RenderContext<'_> {
         parts.add(site.last_updated(page).unwrap_or_default());
         parts.add([site.visibility(page) as u8, u8::from(site.is_noindex(page))]);
         parts.add(self.written_listing(page).unwrap_or_default()).add(self.hidden_parts(page));
+        parts.add(self.outlines(page));
         parts.add(format!("{:?}{}", self.offers(page), self.has_modules));
 
         let near = std::iter::once(Some(index)).chain(site.neighbours(index));
@@ -369,7 +372,7 @@ impl RenderContext<'_> {
         if document.is_none_or(|document| document.lists_pages) || lists_children {
             html += &self.listing(page);
         }
-        html + &self.hidden_parts(page)
+        html + &self.hidden_parts(page) + &self.outlines(page)
     }
 
     /// Renders the HTML that follows a page's text, and that only scripts and links reveal.

@@ -26,6 +26,8 @@ pub(crate) struct UrlData {
     /// Old URLs that get a copy of their page instead of a redirect, because a file system or a host may confuse them
     /// with the page's own URL. They differ from it only in case, or in the extension `.html`.
     pub(crate) other_spellings: BTreeMap<String, PageIndex>,
+    /// The aliases of each page, by its URL. Readers may have progress under them.
+    pub(super) aliases: BTreeMap<String, Vec<String>>,
     /// The forwarding rules of the pages that content has moved from. They apply to anchors, not to whole URLs.
     pub(super) moves: moved_content::Moves,
     /// A map from the path of each file that conflicted with a page's URL to the file's new URL.

@@ -64,6 +64,11 @@ pub(in crate::site) fn aliases(
 }
 
 impl Site {
+    /// Returns the keys under which readers' progress on the page at `url` was stored before it was renamed.
+    pub(crate) fn former_keys(&self, url: &str) -> &[String] {
+        self.urls.aliases.get(url).map_or(&[], Vec::as_slice)
+    }
+
     /// Adds redirects from the URLs that the original generator gave to the pages, and from the configured redirects in
     /// `moved`. An existing page or file takes precedence, as on a host. An original URL that is lost this way is
     /// reported.

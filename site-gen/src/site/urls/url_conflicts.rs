@@ -30,6 +30,9 @@ impl Site {
         let mut problems = if is_foreign { self.move_files() } else { Vec::new() };
         problems.extend(self.same_urls());
         let (aliases, taken) = redirects::aliases(self, project);
+        for (alias, page) in &aliases {
+            self.urls.aliases.entry(self.pages[*page].url.clone()).or_default().push(alias.clone());
+        }
         self.redirects = aliases;
         // In other generators, an existing page or file takes precedence over an alias.
         problems.extend(taken.into_iter().map(|problem| match is_foreign {

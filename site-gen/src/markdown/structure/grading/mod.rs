@@ -123,14 +123,35 @@ pub(crate) fn keep_only_stated_questions(pieces: &mut Vec<Piece>, locale: Locale
 fn prompts_and_answers(pieces: &[Piece]) -> impl Iterator<Item = (Vec<Block>, Block)> {
     let is_start = |piece: &Piece| matches!(piece, Piece::Structure(mark) if mark.question().is_some());
     let starts = (1..pieces.len()).filter(move |start| is_start(&pieces[start - 1]));
-    starts.filter_map(|start| {
-        let mut parts = blocks(pieces, start..end_of_question(pieces, start));
-        if matches!(pieces[start], Piece::Markdown(Event::Start(Tag::Item))) {
-            parts = parts.first()?.inside(pieces);
+    starts.filter_map(|start| prompt_and_answer(pieces, start))
+}
+
+/// Returns those blocks for the question that begins at `start`.
+pub(super) fn prompt_and_answer(pieces: &[Piece], start: usize) -> Option<(Vec<Block>, Block)> {
+    let mut parts = blocks(pieces, start..end_of_question(pieces, start));
+    if matches!(pieces[start], Piece::Markdown(Event::Start(Tag::Item))) {
+        parts = parts.first()?.inside(pieces);
+    }
+    let mark = parts.iter().position(|block| pieces[block.start] == Piece::Structure(Mark::Answer))?;
+    Some((parts[..mark].to_vec(), parts.get(mark + 1)?.clone()))
+}
+
+/// Returns a graded question's correct responses as a text that doesn't depend on the order of its choices, and the
+/// range of the choices' pieces.
+pub(super) fn key_as_text(
+    pieces: &[Piece],
+    prompt: &[Block],
+    details: &Block,
+) -> Option<(String, Range<usize>)> {
+    match read(pieces, prompt, details, Locale { language: "en", words: &Words::new() })?.key.ok()? {
+        Key::Number(Accepted { min, max, unit, .. }) => Some((format!("{min} to {max} {unit}"), 0..0)),
+        Key::Choices { correct, .. } => {
+            let Choices { items, range, .. } = Choices::find(pieces, prompt)?;
+            let mut texts = Vec::from_iter(correct.choices.iter().map(|choice| items[*choice].text.as_str()));
+            texts.sort_unstable();
+            Some((texts.join(";"), range))
         }
-        let mark = parts.iter().position(|block| pieces[block.start] == Piece::Structure(Mark::Answer))?;
-        Some((parts[..mark].to_vec(), parts.get(mark + 1)?.clone()))
-    })
+    }
 }
 
 /// Whether the blocks of a `prompt` and their `details` state a correct answer, using a built-in label.

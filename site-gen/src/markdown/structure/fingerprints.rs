@@ -1,0 +1,251 @@
+//! Describes each question and task, so that a reader's browser recognizes it after the author has edited the page.
+//!
+//! A fingerprint is `TEXT ANSWER PLACE WORD…`, and `static/progress/matching.js` compares them. Browsers store them, so
+//! any change to how they are computed hides readers' marks.
+//!
+//! | Part | Changes with |
+//! |---|---|
+//! | `TEXT` | Any edit of the wording, the code, or a graded answer, except for numbering, spacing and case |
+//! | `ANSWER` | What a rewording must keep: the answer, the code, and the words that [`is_decisive`] accepts. It starts with `q` for a question, and with `t` for a task |
+//! | `PLACE` | What tells identical items apart: the heading, the author's numbering, and their order |
+
+use std::ops::Range;
+
+use foldhash::HashMap;
+use pulldown_cmark::{Event, Tag, TagEnd};
+use serde::{Deserialize, Serialize};
+
+use super::blocks::{Block, blocks, end_of_question, text};
+use super::{grading, quiz};
+use crate::markdown::{Fence, Heading, Piece};
+
+/// The number of words that a fingerprint has, at most.
+const WORDS_MAX: usize = 32;
+
+/// The number of hexadecimal digits that are kept of each hash.
+const HASH_LENGTH: usize = 6;
+
+/// The maximum length in characters of the word in a label such as "Question 3" or "Schritt 2".
+const LABEL_WORD_MAX: usize = 10;
+
+/// The English words that reverse a sentence. `t` is the end of "isn't".
+const NEGATIONS: [&str; 7] = ["not", "no", "never", "cannot", "t", "except", "without"];
+
+/// A question or a task.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Item {
+    /// Its position on the page, such as `quiz-2`, `ask-1` or `_task-3`.
+    pub(crate) position: String,
+    pub(crate) fingerprint: String,
+}
+
+/// What an item says.
+#[derive(Default)]
+struct Content {
+    /// The author's numbering, such as "Question 3".
+    label: String,
+    wording: String,
+    code: String,
+    answer: Answer,
+}
+
+#[derive(Default)]
+enum Answer {
+    /// A task has no answer.
+    #[default]
+    None,
+    /// The correct choices or numbers.
+    Graded(String),
+    /// The text of an open-ended answer, which an author may improve without changing the question.
+    Open(String),
+}
+
+/// Returns a page's questions and tasks, in order.
+pub(in crate::markdown) fn items(pieces: &[Piece], headings: &[Heading], fences: &[Fence]) -> Vec<Item> {
+    let mut found = Vec::new();
+    let (mut heading, mut tasks) = ("", 0);
+    for (at, piece) in pieces.iter().enumerate() {
+        match piece {
+            // A heading that starts a question is not above the next one.
+            Piece::HeadingStart(index) if !pieces[..at].last().is_some_and(starts_question) => {
+                heading = &headings[*index].text;
+            }
+            Piece::Markdown(Event::TaskListMarker(_)) => {
+                tasks += 1;
+                found.push((format!("_task-{tasks}"), heading, task(pieces, at + 1)));
+            }
+            Piece::Structure(mark) if let Some(position) = mark.question() => {
+                found.push((position, heading, question(pieces, at + 1, fences)));
+            }
+            _ => {}
+        }
+    }
+
+    let described = Vec::from_iter(found.iter().map(|(_, heading, content)| {
+        let heading = Some(split_label(heading).1).filter(|name| !name.is_empty()).unwrap_or(heading);
+        (content.hashes(), heading, content.label.as_str())
+    }));
+    let mut copies: HashMap<_, Vec<usize>> = HashMap::default();
+    for (index, description) in described.iter().enumerate() {
+        copies.entry(description).or_default().push(index);
+    }
+
+    let mut items = Vec::new();
+    for (index, (position, _, content)) in found.iter().enumerate() {
+        let description @ (hashes, heading, label) = &described[index];
+        // The order of identical items identifies them only while none is added or removed.
+        let copies = &copies[description];
+        let order = format!("{} of {}", copies.partition_point(|other| *other < index), copies.len());
+        let mut parts = vec![hashes.clone(), hash(&[heading, label, &order])];
+        parts.extend(words(&content.wording).into_iter().take(WORDS_MAX).map(str::to_lowercase));
+        items.push(Item { position: position.clone(), fingerprint: parts.join(" ") });
+    }
+    items
+}
+
+fn starts_question(piece: &Piece) -> bool {
+    matches!(piece, Piece::Structure(mark) if mark.question().is_some())
+}
+
+impl Content {
+    /// Returns `TEXT ANSWER`.
+    fn hashes(&self) -> String {
+        let words = words(&self.wording);
+        let decisive = words.iter().enumerate().filter(|(index, word)| is_decisive(word, *index));
+        let decisive = Vec::from_iter(decisive.map(|(_, word)| *word)).join(" ");
+        let (kind, key, answer) = match &self.answer {
+            Answer::None => ("t", "", ""),
+            Answer::Graded(key) => ("q", key.as_str(), key.as_str()),
+            Answer::Open(answer) => ("q", "", answer.as_str()),
+        };
+        let text = hash(&[kind, &self.wording, &self.code, key]);
+        format!("{text} {kind}{}", hash(&[answer, &self.code, &decisive]))
+    }
+
+    /// Adds a paragraph or a heading to the wording.
+    fn add_line(&mut self, line: &str) {
+        let (label, rest) = if self.wording.is_empty() { split_label(line.trim()) } else { ("", line) };
+        self.label += label;
+        if !rest.trim().is_empty() {
+            self.wording += rest;
+            self.wording.push(' ');
+        }
+    }
+
+    /// Adds the text and the code of some pieces, except for those in `skipped`.
+    fn add(&mut self, pieces: &[Piece], block: &Block, skipped: &Range<usize>, fences: &[Fence]) {
+        let mut line = String::new();
+        for at in (block.start..block.end).filter(|at| !skipped.contains(at)) {
+            match &pieces[at] {
+                Piece::Fence(index) => self.code += fences[*index].code(),
+                Piece::Image { alternative, .. } => line += alternative,
+                Piece::HeadingEnd(_)
+                | Piece::Markdown(Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableCell)) => {
+                    self.add_line(&std::mem::take(&mut line));
+                }
+                _ => line += &text(&pieces[at..=at]),
+            }
+        }
+        self.add_line(&line);
+    }
+}
+
+/// Reads the task whose text starts at `start`. Nested lists and later paragraphs are not part of it.
+fn task(pieces: &[Piece], start: usize) -> Content {
+    let is_end = |piece: &Piece| {
+        matches!(
+            piece,
+            Piece::Markdown(Event::Start(Tag::List(_)) | Event::End(TagEnd::Paragraph | TagEnd::Item))
+        )
+    };
+    let length = pieces[start..].iter().position(is_end).unwrap_or_default();
+    let mut content = Content::default();
+    content.add_line(&text(&pieces[start..start + length]));
+    // "Exercise 3" is not numbering if the task says nothing else.
+    if content.wording.is_empty() {
+        content.wording = std::mem::take(&mut content.label);
+    }
+    content
+}
+
+/// Reads the question that starts at `start`.
+fn question(pieces: &[Piece], start: usize, fences: &[Fence]) -> Content {
+    let mut content = Content { answer: Answer::Open(String::new()), ..Content::default() };
+    let Some((prompt, details)) = grading::prompt_and_answer(pieces, start) else {
+        for block in blocks(pieces, start..end_of_question(pieces, start)) {
+            content.add(pieces, &block, &(0..0), fences);
+        }
+        return content;
+    };
+
+    // Choices can be reordered and improved, so only the correct ones count.
+    let (key, choices) = grading::key_as_text(pieces, &prompt, &details).unzip();
+    let choices = choices.unwrap_or_default();
+    for block in prompt.iter().filter(|block| !block.is_details(pieces)) {
+        content.add(pieces, block, &choices, fences);
+    }
+    if quiz::is_asked_by_summary(pieces, &details) {
+        content.add_line(&quiz::summary(pieces, &details));
+    }
+    // A quiz also has a question for an answer that follows a plain statement, such as "Explain quorums."
+    if content.wording.is_empty() && prompt.is_empty() {
+        content.add_line(&paragraph_before(pieces, start - 1));
+    }
+    let answer = details.text(pieces);
+    // Without words, only the answer can identify the question.
+    let key = key.or_else(|| content.wording.is_empty().then(|| answer.clone()));
+    content.answer = key.map_or(Answer::Open(answer), Answer::Graded);
+    content
+}
+
+/// Returns the text of the paragraph that ends right before `end`, if there is one.
+fn paragraph_before(pieces: &[Piece], end: usize) -> String {
+    let before = &pieces[..end];
+    if before.last() != Some(&Piece::Markdown(Event::End(TagEnd::Paragraph))) {
+        return String::new();
+    }
+    let start = before.iter().rposition(|piece| *piece == Piece::Markdown(Event::Start(Tag::Paragraph)));
+    text(&before[start.unwrap_or(end)..])
+}
+
+/// Splits off the numbering that a text starts with, such as `3.`, `Q3)`, `Step 2:` or `Question 3`.
+fn split_label(text: &str) -> (&str, &str) {
+    let after_word = text.trim_start_matches(char::is_alphabetic);
+    let word = text[..text.len() - after_word.len()].to_lowercase();
+    let numbered = after_word.trim_start_matches([' ', '#']);
+    let rest = numbered.trim_start_matches(|letter: char| letter.is_ascii_digit() || letter == '.');
+    let number = &numbered[..numbered.len() - rest.len()];
+    let after_separator = rest.trim_start().strip_prefix([':', '：', ')', '–', '—']);
+
+    let is_delimited = after_separator.is_some() || number.ends_with('.') || rest.is_empty();
+    let is_label = number.starts_with(|digit: char| digit.is_ascii_digit())
+        && word.chars().count() <= LABEL_WORD_MAX
+        && (is_delimited || word == "question" || word == "q");
+    if !is_label {
+        return ("", text);
+    }
+    (&text[..text.len() - rest.len()], after_separator.unwrap_or(rest).trim_start())
+}
+
+/// Splits a text into words. In scripts without spaces, each character is a word.
+fn words(text: &str) -> Vec<&str> {
+    let is_unspaced = |letter: char| matches!(letter, '\u{0e00}'..='\u{0eff}' | '\u{3040}'..='\u{9fff}');
+    let runs = text.split(|letter: char| !letter.is_alphanumeric());
+    runs.flat_map(|run| run.split_inclusive(is_unspaced)).collect()
+}
+
+/// Whether changing a word makes another item out of a similar one: a number, a negation, or a name such as `B`.
+fn is_decisive(word: &str, index: usize) -> bool {
+    let is_name = index > 0 && word.len() == 1 && word != "I" && word != word.to_lowercase();
+    is_name || word.contains(char::is_numeric) || NEGATIONS.contains(&word.to_lowercase().as_str())
+}
+
+/// Hashes some texts, without regard to case and spacing.
+fn hash(texts: &[&str]) -> String {
+    let mut hasher = blake3::Hasher::new();
+    for text in texts {
+        hasher.update(String::from_iter(text.split_whitespace()).to_lowercase().as_bytes());
+        hasher.update(b"\n");
+    }
+    hasher.finalize().to_hex().as_str()[..HASH_LENGTH].to_owned()
+}
