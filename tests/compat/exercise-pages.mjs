@@ -8,7 +8,7 @@ import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { inflateSync } from "node:zlib";
+import { deflateSync, inflateSync } from "node:zlib";
 import { CHROMIUM } from "../chromium.mjs";
 
 /** @typedef {{ url: string, status: string }} Link `url` is relative to the site, and `status` is the released verdict. */
@@ -35,70 +35,47 @@ async function open(context, root, url) {
 }
 
 /**
- * The hash (FNV-1a) with which released links identify their model. It is repeated here so that a change to it is noticed.
- * @param {string} model
- */
-function releasedHash(model) {
-  const hash = [...model].reduce((sum, character) => Math.imul(sum ^ (character.codePointAt(0) ?? 0), 0x01000193), 0x811c9dc5);
-  return (hash >>> 0).toString(36);
-}
-
-/**
- * Checks that a link opens its code, and plays its run if the page still has the link's model.
+ * Checks that a link opens its code, plays its run, and returns the verdict.
  * @param {import("node:test").TestContext} context
  * @param {string} root
- * @param {Link} link
- * @returns {Promise<boolean>} whether the model is unchanged
+ * @param {string} url
  */
-async function checkLink(context, root, { url, status }) {
-  const { code, run } = JSON.parse(inflateSync(Buffer.from(url.slice(url.lastIndexOf(":") + 1, -1), "base64url")).toString());
-  const page = readFileSync(join(root, url.split("#")[0]), "utf8");
+async function play(context, root, url) {
+  const { code } = JSON.parse(inflateSync(Buffer.from(url.slice(url.lastIndexOf(":") + 1, -1), "base64url")).toString());
   const tab = await open(context, root, url);
-  // The editor replaces this element, so it is read from the page's source.
-  const model = await tab.evaluate(
-    (/** @type {string} */ html) => new DOMParser().parseFromString(html, "text/html").querySelector(".exercise-model")?.textContent,
-    page,
-  );
-  const isUnchanged = run.startsWith(`${releasedHash(model)}:`);
   await tab.click('[data-action="replay"]');
   const verdict = tab.locator('.exercise-verdict[data-status]:not([data-status="busy"])');
   const message = await verdict.locator(".exercise-message").textContent();
-  assert.equal(await verdict.getAttribute("data-status"), isUnchanged ? status : "error", message);
-  assert.notEqual(message, "");
   assert.equal(await tab.locator(".exercise textarea").first().inputValue(), code);
-  return isUnchanged;
+  return { status: await verdict.getAttribute("data-status"), message, hasTimeline: await tab.isVisible(".exercise-run") };
 }
 
-/** @type {{ book: Link[], site: Link[] }} */
-const links = read("bbd4cd05/exercise-links.json");
-// Every model has changed since `0a2a2671`, so one of its links stands for all.
-const { exercise, fragment } = read("0a2a2671/exercise-links.json")[0];
-const olderLink = { url: `exercises/${exercise}/index.html${fragment}`, status: "ran" };
-
-for (const link of [olderLink, ...links.book]) {
-  test(`a link to ${link.url.split("#")[0]} opens its code, and its run plays or is refused`, async (context) => {
-    context.diagnostic((await checkLink(context, book, link)) ? "played" : "refused, because the model has changed");
-  });
+for (const release of ["bbd4cd05", "66a2af1e", "d96ee0fc", "567dd30d"]) {
+  /** @type {{ book: Link[], site?: Link[] }} */
+  const links = read(`${release}/exercise-links.json`);
+  for (const [root, { url, status }] of [...links.book.map((link) => [book, link]), ...(links.site ?? []).map((link) => [site, link])]) {
+    test(`a link from ${release} to ${url.split("#")[0]} plays its run`, async (context) => {
+      const verdict = await play(context, root, url);
+      assert.deepEqual([verdict.status, verdict.hasTimeline], [status, true], verdict.message);
+      assert.doesNotMatch(verdict.message, /different result/);
+    });
+  }
 }
 
-for (const link of read("66a2af1e/exercise-links.json").book) {
-  test(`a link from 0.8 to ${link.url.split("#")[0]} opens its code, and plays its run outside Build Raft`, async (context) => {
-    // Build Raft's model has changed, because it includes the explanations of stalls.
-    assert.equal(await checkLink(context, book, link), !link.url.startsWith("build-raft/"));
-  });
-}
+test("a link for another model says if its result differs, and is refused only if its schedule is impossible", async (context) => {
+  const [{ url }] = read("567dd30d/exercise-links.json").book;
+  const start = url.lastIndexOf(":") + 1;
+  const { code, run } = JSON.parse(inflateSync(Buffer.from(url.slice(start, -1), "base64url")).toString());
+  const playEdited = (/** @type {string} */ edited) => {
+    const data = deflateSync(JSON.stringify({ code, run: edited.replace(/^\w+/, "other") })).toString("base64url");
+    return play(context, book, `${url.slice(0, start)}${data}z`);
+  };
 
-for (const link of read("d96ee0fc/exercise-links.json").book) {
-  test(`a link from 0.9 to ${link.url.split("#")[0]} opens its code, and plays its run outside Build Raft`, async (context) => {
-    assert.equal(await checkLink(context, book, link), !link.url.startsWith("build-raft/"));
-  });
-}
-
-for (const link of links.site) {
-  test(`a link to an author's ${link.url.split("#")[0]} plays its run`, async (context) => {
-    assert.ok(await checkLink(context, site, link), "the model's text has changed, although its files have not");
-  });
-}
+  const different = await playEdited(run.replace(/sum-\w+/, "sum-00000000"));
+  assert.deepEqual([different.status, different.hasTimeline], ["failed", true]);
+  assert.match(different.message, /has a different result\. \S/);
+  assert.match((await playEdited(run.replace(/\.g\d+/, ".g900"))).message, /no longer possible/);
+});
 
 test("each stage of Build Raft opens with the reader's code, and offers only code that has changed", async (context) => {
   const { exercises } = read("bbd4cd05/progress.json");

@@ -22,6 +22,7 @@
  * @property {number} [column]
  * @property {number} [tried] The number of schedules.
  * @property {string} [run] The run to play, as a link's state.
+ * @property {string} [notice] Precedes the verdict of a shared run that may have changed.
  * @property {TestResult[]} [tests]
  */
 
@@ -137,6 +138,15 @@ class Checker {
    */
   replay(run) {
     return this.ask("exercise.replay", run);
+  }
+
+  /**
+   * Plays the schedule of a run that was made with another version of the model.
+   * @param {string} run
+   * @returns {Outcome}
+   */
+  adapt(run) {
+    return this.ask("exercise.adapt", run);
   }
 
   /**

@@ -7,6 +7,7 @@
 //! | `exercise.step`, a number of steps | The search's progress |
 //! | `exercise.outcome` | The search's outcome |
 //! | `exercise.replay`, a link's state | The run's outcome |
+//! | `exercise.adapt`, the state of a link for another version of the model | The outcome of its schedule |
 //! | `exercise.report`, a link's state, `folded` or `all` | The run's steps, for the workbench |
 //! | `exercise.timeline`, a report, `wide` or `narrow` | SVG. This needs no `exercise.load`, and runs no JavaScript |
 //! | `exercise.stage`, a link's state | The HTML in which `page.mount` plays the run |
@@ -25,7 +26,7 @@ use crate::model::{self, Model};
 use crate::report::{Check, Outcome, Report, timeline};
 use crate::search::Search;
 use crate::simulation::demo::NamedExercise;
-use crate::simulation::link::Link;
+use crate::simulation::link::{Adapted, Link};
 
 const ENTRY: DemoEntry = DemoEntry::Run(&NamedExercise);
 
@@ -70,6 +71,10 @@ fn dispatch(search: &mut Option<Check>, request: &[&str]) -> Result<Vec<String>,
                 Err(problem) => Outcome::error(CodeError::new(problem.to_owned())),
             })
         }
+        (["exercise.adapt", state], _) => json(&match Link::adapt(state) {
+            Ok(Adapted { run, state, notice }) => Outcome { run: Some(state), notice, ..Outcome::of(&run) },
+            Err(problem) => Outcome::error(CodeError::new(problem.to_owned())),
+        }),
         (["exercise.report", state, extent], _) => json(&Report::of(&Link::parse(state)?, *extent == "all")?),
         (["exercise.timeline", report, arrangement], _) => vec![timeline::draw(report, arrangement)?],
         (["exercise.stage", state], _) => {

@@ -95,16 +95,14 @@ class ExerciseSession {
   }
 
   /**
-   * Repeats the result of `currentRun`.
+   * Repeats the result of `currentRun`. If the model has changed since, the run's schedule is played on the current one.
    * @param {string} code
    * @param {string} run
    * @returns {Promise<Outcome>}
    */
   async replay(code, run) {
-    if (run.startsWith(this.prefix)) return this.attempt(code, ["replay", run.slice(this.prefix.length)]);
-    this.command.abort();
-    const message = "This exercise has changed since the link was made, so its run can’t be shown. Use Check to find a new one.";
-    return { status: "error", message, tests: [] };
+    const outcome = await this.attempt(code, [run.startsWith(this.prefix) ? "replay" : "adapt", run.slice(run.indexOf(":") + 1)]);
+    return outcome.notice ? { ...outcome, message: `${outcome.notice} ${outcome.message}` } : outcome;
   }
 
   /** The current run as text for a link, with what the reader has done in the cluster view; empty if there is none. */
@@ -120,7 +118,10 @@ class ExerciseSession {
    */
   async report({ all = false } = {}) {
     if (!this.current) throw new Error("there is no run to report");
-    const report = conform(await this.current.sandbox.request(["report", this.current.run, all]), REPORT_SHAPE);
+    const { sandbox, run, outcome } = this.current;
+    const report = conform(await sandbox.request(["report", run, all]), REPORT_SHAPE);
+    // The workbench shows a report's verdict instead of the outcome's message.
+    if (outcome.notice && report.verdict.length) report.verdict.unshift({ text: `${outcome.notice} ` });
     return { ...withoutIdleClients(report), focus: stepToBlame(report) };
   }
 

@@ -14,7 +14,7 @@ const TEST_SHAPE = {
 const PROGRESS_SHAPE = { phase: /^(searching|shrinking)$/, tried: "number", total: "number", steps: "number", tests: [TEST_SHAPE] };
 const OUTCOME_SHAPE = {
   ...{ status: /^(ran|passed|failed|unknown|error)$/, message: "string", "line?": "number", "column?": "number" },
-  ...{ "tried?": "number", "run?": "string", "tests?": [TEST_SHAPE] },
+  ...{ "tried?": "number", "run?": "string", "notice?": "string", "tests?": [TEST_SHAPE] },
 };
 const ROW_SHAPE = {
   isUp: "boolean",

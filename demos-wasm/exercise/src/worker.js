@@ -42,6 +42,7 @@ function serveSandbox(port) {
     search: (mode, options) =>
       checker.search(mode, { ...options, onProgress: (progress) => send({ progress }), isStopped: () => isClosed }),
     replay: (run) => checker.replay(run),
+    adapt: (run) => checker.adapt(run),
     report: (run, all) => checker.report(run, { all }),
     /** The page's simulator makes the same calls only if both have the same history, so loading starts a new instance. */
     mirror(request) {

@@ -26,6 +26,9 @@ pub(crate) struct Outcome {
     /// The run to show, encoded as the state string of a shared link.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) run: Option<String>,
+    /// A sentence that precedes the verdict of a shared run that may have changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) notice: Option<&'static str>,
     pub(crate) tests: Vec<TestOutcome>,
 }
 

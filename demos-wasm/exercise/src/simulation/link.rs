@@ -18,6 +18,11 @@ const STEPS_MAX: usize = 400_000;
 const DAMAGED: &str = "The run in this link is damaged or incomplete";
 const DIVERGED: &str = "This code no longer behaves as it did when the link was made, so the link’s run can’t be shown. \
                         Use Check to find a new one";
+const UNPLAYABLE: &str = "This exercise has changed since the link was made, and the link’s schedule is no longer possible. \
+                          Use Check to find a new one";
+const DIFFERS: &str =
+    "This exercise has changed since the link was made, and the same schedule now has a different result.";
+const MAY_DIFFER: &str = "This exercise has changed since the link was made, so the result may differ.";
 
 /// Combines a test and a number below 2⁴⁰ into the seed of a run.
 pub(crate) fn seed(test: &Model, number: u64) -> u64 {
@@ -47,6 +52,15 @@ fn checksum(run: &Simulation) -> String {
     let events: Vec<_> = run.log.iter().map(|entry| entry.action).collect();
     let messages: Vec<_> = run.messages.iter().map(|message| &message.body).collect();
     format!("{:08x}", Fingerprint::of(&(events, messages, run.violated())) >> 32)
+}
+
+/// The run of a link's schedule on a model that has changed.
+pub(crate) struct Adapted {
+    pub(crate) run: Simulation,
+    /// A link to the run that is valid for the current model.
+    pub(crate) state: String,
+    /// What to tell the reader, unless the run and its verdict are known to be the shared ones.
+    pub(crate) notice: Option<&'static str>,
 }
 
 pub(crate) struct Link<'a> {
@@ -84,31 +98,62 @@ impl<'a> Link<'a> {
     }
 
     /// Plays the run up to its first failure, and calls `observe` after each step.
-    pub(crate) fn replay(&self, mut observe: impl FnMut(&Simulation)) -> Result<Simulation, &'static str> {
+    pub(crate) fn replay(&self, observe: impl FnMut(&Simulation)) -> Result<Simulation, &'static str> {
+        let is_complete = |run: &Simulation| run.failure().is_some() || run.log.len() >= self.length;
+        match self.play(observe).filter(is_complete) {
+            None if !self.is_from_search() => Err(DAMAGED),
+            Some(run) if self.is_same(&run) => Ok(run),
+            _ => Err(DIVERGED),
+        }
+    }
+
+    /// Plays the schedule of a link that was made with another version of the model.
+    pub(crate) fn adapt(state: &'a str) -> Result<Adapted, &'static str> {
+        let link = Self::parse(state).map_err(|_| UNPLAYABLE)?;
+        let run = link.play(|_| {}).ok_or(UNPLAYABLE)?;
+        let (state, notice) = match (link.is_from_search(), link.is_same(&run)) {
+            (true, true) => (state.to_owned(), None),
+            (true, false) => (encode(&run), Some(DIFFERS)),
+            // The player's fingerprint covers neither the verdict nor the steps after the link's position.
+            (false, is_same) => {
+                let is_shorter = run.log.len() < link.length;
+                let is_outdated =
+                    |field: &str| field.starts_with("fp=") || is_shorter && field.starts_with("at=");
+                let fields = Vec::from_iter(state.split(';').filter(|field| !is_outdated(field)));
+                (fields.join(";"), Some(if is_same { MAY_DIFFER } else { DIFFERS }))
+            }
+        };
+        Ok(Adapted { run, state, notice })
+    }
+
+    /// Returns `None` if one of the actions is impossible.
+    fn play(&self, mut observe: impl FnMut(&Simulation)) -> Option<Simulation> {
         let mut run = Simulation::new(self.test, self.seed);
         let mut actions = self.actions.iter().peekable();
-        let error = if self.is_from_search() { DIVERGED } else { DAMAGED };
         while run.failure().is_none() && run.log.len() < STEPS_MAX {
             // The player's link may be from the middle of a run, and a violation can occur after its last action.
             let continues =
                 !self.is_from_search() && run.next_at().is_some_and(|at| at <= self.test.deadline());
             let has_stepped = match actions.next_if(|action| action.step == run.log.len()) {
                 Some(action) => run.intervene(action.at.0, action.what),
-                None if run.log.len() < self.length => run.advance(),
+                None if actions.peek().is_some() => run.advance(),
                 // A scheduled event may cause no step, such as the start of a node that has already crashed.
-                None if continues && run.advance() => true,
+                None if (continues || run.log.len() < self.length) && run.advance() => true,
                 None => break,
             };
             if !has_stepped {
-                return Err(error);
+                return None;
             }
             observe(&run);
         }
-        let is_same = match self.checksum {
-            Some(linked) => linked == checksum(&run),
+        Some(run)
+    }
+
+    fn is_same(&self, run: &Simulation) -> bool {
+        match self.checksum {
+            Some(linked) => linked == checksum(run),
             None => self.is_same_for_player(),
-        };
-        if is_same { Ok(run) } else { Err(DIVERGED) }
+        }
     }
 
     fn is_same_for_player(&self) -> bool {

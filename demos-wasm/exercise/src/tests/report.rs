@@ -62,3 +62,31 @@ fn a_link_replays_a_crash_that_precedes_the_start_of_its_node() {
         assert_eq!(outcome["message"], "Your code violates nothing in this run.");
     });
 }
+
+#[test]
+fn a_link_for_another_model_plays_its_schedule_and_says_if_the_result_differs() {
+    let tests = || json!([{ "name": "Crashes", "untimed": true, "faults": { "crash": ["store"] } }]);
+    let volatile = Flaws { is_volatile: true, ..Flaws::default() };
+    let shared = with(volatile, tests(), outcome);
+    let link = shared["run"].as_str().unwrap();
+
+    let same = with(volatile, tests(), || ask(&["exercise.adapt", link]));
+    assert_eq!(
+        [&same["message"], &same["run"], &same["notice"]],
+        [&shared["message"], &shared["run"], &Value::Null]
+    );
+
+    with(Flaws::default(), tests(), || {
+        let other = ask(&["exercise.adapt", link]);
+        assert_eq!(other["status"], "ran");
+        assert!(other["notice"].as_str().unwrap().contains("different result"), "{other}");
+        assert_eq!(ask(&["exercise.replay", other["run"].as_str().unwrap()])["message"], other["message"]);
+
+        let from_player = ask(&["exercise.adapt", "seed=0;scenario=run;v=1;fp=0000000000000000;at=9999"]);
+        assert!(from_player["notice"].is_string(), "{from_player}");
+        assert_eq!(ask(&["exercise.replay", from_player["run"].as_str().unwrap()])["status"], "ran");
+
+        let impossible = ask(&["exercise.adapt", "seed=0;v=1;sum-00000000;at=3;do=2.15.g900"]);
+        assert!(impossible["message"].as_str().unwrap().contains("no longer possible"), "{impossible}");
+    });
+}
