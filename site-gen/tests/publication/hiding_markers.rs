@@ -132,7 +132,13 @@ fn a_broken_tag_of_another_generator_stops_the_build() {
     assert_refused(HUGO, &hugo.map(|passage| (0, passage)));
     assert_honored(HUGO, &["{{< logo >}} {{< internal />}} zzshown"]);
 
-    let jekyll = ["{% comment %}42", "{% if false %}42", "{% coment %}42{% endcomment %}", "{::comment}42"];
+    let jekyll = [
+        "{% comment %}42",
+        "{% if false %}42",
+        "{% coment %}42{% endcomment %}",
+        "{::comment}42",
+        "{% comment %42{% endcomment %}",
+    ];
     assert_refused(JEKYLL, &jekyll.map(|passage| (0, passage)));
     assert_refused(MKDOCS, &[(0, "{# 42")]);
     assert_refused(DOCUSAURUS, &[(0, "<Internal>42"), (0, "<Intrenal>42</Internal>"), (0, "{/* 42")]);

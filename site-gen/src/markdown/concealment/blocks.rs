@@ -21,14 +21,29 @@ const HIDING_OPTIONS: [&str; 8] = [
     "remove_input",
 ];
 
+/// The number of bytes of a line that are searched for the class or directive that hides a block.
+const HEADER_MAX: usize = 1_024;
+
 /// Whether a text may have something that [`Page::hide_blocks`] changes or reports.
 pub(super) fn may_occur_in(text: &str) -> bool {
-    let has = |marker: &str| memchr::memmem::find(text.as_bytes(), marker.as_bytes()).is_some();
-    ["`{", "~{", ":{", "{.", "{ .", "{:", "{#", "{ #", "{style", "{ style", "::: "].into_iter().any(has)
-        && (html::may_be_invisible(text)
-            || ["content-visible", "{only}", "{ifconfig}", "remove-", "remove_", "echo", "include"]
-                .into_iter()
-                .any(has))
+    let opens_cell =
+        |at: usize| ["```", "~~~"].iter().any(|fence| text[..at].trim_end_matches(' ').ends_with(fence));
+    let may_hide = |at: usize| {
+        let rest = &text[at..text.floor_char_boundary(at + HEADER_MAX)];
+        let header = rest.lines().next().unwrap_or_default();
+        html::may_be_invisible(header)
+            || ["content-visible", "{only}", "{ifconfig}"].iter().any(|it| header.contains(it))
+    };
+
+    let mut braces = memchr::memchr_iter(b'{', text.as_bytes());
+    braces.any(|at| opens_cell(at) || is_attribute_list(&text[at + 1..]) && may_hide(at))
+        || memchr::memmem::find_iter(text.as_bytes(), ":::").any(may_hide)
+}
+
+/// Whether the text after a `{` starts like an attribute list. `{hidden}` is a placeholder.
+fn is_attribute_list(text: &str) -> bool {
+    let text = text.trim_start_matches(' ');
+    text.starts_with(['.', ':', '#']) || text.starts_with("style=")
 }
 
 impl Page<'_> {
@@ -98,9 +113,8 @@ impl Page<'_> {
                 continue;
             };
             let (list, end) = (rest[..length].trim(), start + length + "{}".len());
-            // `{hidden}` and `{{ .hidden }}` are placeholders.
-            let is_list = list.starts_with(['.', ':', '#']) || list.starts_with("style=");
-            if !is_list || text[..start].ends_with(['{', '\\']) || self.code.contains(start) {
+            // `{{ .hidden }}` is a template's variable.
+            if !is_attribute_list(list) || text[..start].ends_with(['{', '\\']) || self.code.contains(start) {
                 continue;
             }
             let Some(reason) = reason_for_attributes(list) else { continue };

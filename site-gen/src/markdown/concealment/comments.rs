@@ -34,12 +34,50 @@ pub(crate) struct CommentSyntax {
 }
 
 impl CommentSyntax {
-    /// Whether a text may have something that [`Page::hide_comments`] changes or reports.
-    pub(super) fn may_occur_in(self, text: &str) -> bool {
-        let has = |marker: &str| memchr::memmem::find(text.as_bytes(), marker.as_bytes()).is_some();
-        ["<!", "{/*", "comment %}", "]: #", "]: <>"].into_iter().chain(REMARK_LABELS).any(has)
-            || (self.percent_pairs || self.percent_lines) && has("%")
+    /// Whether a text may have something that [`Page::hide_comments`] changes or reports. This is much faster than the
+    /// search itself, because it doesn't ask what is code.
+    pub(super) fn needs_search(self, text: &str) -> bool {
+        let has = |marker: &str| positions(text, marker).next().is_some();
+        let is_unusual_mdx =
+            |rest: &str| !rest.split_once("*/").is_some_and(|(_, rest)| rest.starts_with('}'));
+        ["comment %}", "]: # ", "]: <>"].into_iter().chain(REMARK_LABELS).any(has)
+            || self.percent_pairs && has("%%")
+            || self.percent_lines && has("%")
+            || has("{/*") && text.split("{/*").skip(1).any(is_unusual_mdx)
+            || !has_only_simple_comments(text)
     }
+}
+
+fn positions<'a>(text: &'a str, marker: &'a str) -> impl Iterator<Item = usize> + 'a {
+    memchr::memmem::find_iter(text.as_bytes(), marker)
+}
+
+/// Whether the parser reads each HTML comment in a text whole, and nothing after one looks like its closer.
+fn has_only_simple_comments(text: &str) -> bool {
+    let mut fences = positions(text, "```").peekable();
+    let has_tildes = LazyCell::new(|| text.contains("~~~"));
+    let mut is_in_fence = false;
+    let mut openers =
+        positions(text, "<!").filter(|at| !text[at + 2..].starts_with(char::is_alphabetic)).peekable();
+
+    while let Some(start) = openers.next() {
+        let following = &text[start..openers.peek().copied().unwrap_or(text.len())];
+        let Some((inside, after)) = following.strip_prefix(OPENER).and_then(|rest| rest.split_once(CLOSER))
+        else {
+            return false;
+        };
+        while fences.next_if(|at| *at < start).is_some() {
+            is_in_fence = !is_in_fence;
+        }
+
+        let starts_block = start == 0 || follows_blank_line(&text[..start]);
+        let is_whole = starts_block || !inside.contains(['\n', '|']);
+        let may_follow_open_fence = starts_block && (is_in_fence || *has_tildes);
+        if !is_whole || may_follow_open_fence || after.contains(CLOSER) {
+            return false;
+        }
+    }
+    true
 }
 
 /// A closed HTML comment.

@@ -9,20 +9,28 @@ use crate::markdown::{Dialect, Source};
 
 impl Markers {
     /// Whether a file has the start tag of an element that [`Page::hide_invisible_elements`] may remove.
-    pub(super) fn may_have_invisible(self, source: Source<'_>) -> bool {
-        let starts = memchr::memchr_iter(b'<', source.text.as_bytes());
-        let mut tags = starts.filter_map(|start| Tag::at(source.text, start));
-        tags.any(|tag| self.omits(&tag, source.text, source.dialect))
+    pub(super) fn may_have_invisible(self, source: Source<'_>, language: Option<TemplateLanguage>) -> bool {
+        let Source { text, dialect, .. } = source;
+        let language = language.unwrap_or(TemplateLanguage::None);
+        // A start tag that can hide anything has a space before its attribute, or is `<template>`.
+        let is_candidate = |start: &usize| {
+            let rest = &text[start + 1..];
+            let after_name = rest.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '-');
+            after_name.starts_with(char::is_whitespace) || rest.starts_with("template")
+        };
+        let mut starts = memchr::memchr_iter(b'<', text.as_bytes()).filter(is_candidate);
+        starts.any(|start| Tag::at(text, start).is_some_and(|tag| self.omits(&tag, text, dialect, language)))
     }
 
     /// Whether a tag of `text` opens an element that is not published.
-    fn omits(self, tag: &Tag<'_>, text: &str, dialect: Dialect) -> bool {
+    fn omits(self, tag: &Tag<'_>, text: &str, dialect: Dialect, language: TemplateLanguage) -> bool {
         if tag.kind == Kind::Closing {
             return false;
         }
         if tag.name == "template" && !self.trust_raw_html {
-            // With attributes, it may fill a component's slot.
-            return tag.arguments.is_empty() || !dialect.has_components;
+            // Vue renders it, and with attributes, it may fill a component's slot.
+            return language != TemplateLanguage::Vue
+                && (tag.arguments.is_empty() || !dialect.has_components);
         }
         if !html::may_be_invisible(tag.arguments) {
             return false;
@@ -47,7 +55,7 @@ impl Page<'_> {
         let mut at = self.start;
         while let Some(tag) = self.next_tag(&mut at) {
             let is_escaped = text[..tag.range.start].ends_with('\\');
-            if is_escaped || !markers.omits(&tag, text, self.dialect) {
+            if is_escaped || !markers.omits(&tag, text, self.dialect, self.scope.language) {
                 continue;
             }
 
@@ -55,10 +63,9 @@ impl Page<'_> {
             let lowercase = name.to_ascii_lowercase();
             let is_html = html::verdict(&lowercase) != Verdict::Text;
             let is_call = has_template(name) && (!is_html || name != lowercase);
-            let is_vue_template = name == "template" && self.scope.language == TemplateLanguage::Vue;
             // `<template>` and `<some hidden file>` may be placeholders in a sentence.
             let is_placeholder = (!is_html || arguments.is_empty()) && !closing_tags.has_element(name);
-            if is_call || is_vue_template || is_placeholder {
+            if is_call || is_placeholder {
                 continue;
             }
 

@@ -41,17 +41,14 @@ impl Markers {
         has_template: &dyn Fn(&str) -> bool,
     ) -> Option<(String, Vec<Diagnostic>)> {
         // Finding the code takes longer than everything else, and most pages have no marker.
-        let has_comments = self.comments.may_occur_in(source.text);
         let has_blocks = blocks::may_occur_in(source.text);
-        let has_elements = self.may_have_invisible(source);
-        if !has_comments && !has_blocks && !has_elements {
+        let has_elements = self.may_have_invisible(source, language);
+        if !has_blocks && !has_elements && !self.comments.needs_search(source.text) {
             return None;
         }
 
         let mut page = page_of(source, language);
-        if has_comments {
-            page.hide_comments(self.comments, source.is_mdx() || source.dialect.has_components);
-        }
+        page.hide_comments(self.comments, source.is_mdx() || source.dialect.has_components);
         if has_blocks {
             page.hide_blocks(has_template);
         }
@@ -69,7 +66,7 @@ impl Markers {
         expanded: Traced,
     ) -> (Traced, Vec<Diagnostic>) {
         let output = Source { text: &expanded.text, ..source };
-        if !self.may_have_invisible(output) {
+        if !self.may_have_invisible(output, language) {
             return (expanded, Vec::new());
         }
 

@@ -222,7 +222,7 @@ impl<'a> Page<'a> {
         let mut next_tag = self.find(open, at);
         let mut next_comment = if has_comments { self.find(comment, at) } else { None };
         let mut is_raw = false;
-        while let Some(start) = [next_tag, next_comment].into_iter().flatten().min() {
+        while let Some(mut start) = [next_tag, next_comment].into_iter().flatten().min() {
             let is_comment = next_comment == Some(start);
             at = start + if is_comment { comment.len() } else { open.len() };
             let rest = &text[at..];
@@ -239,7 +239,14 @@ impl<'a> Page<'a> {
                     self.never_closed(start..at, "this comment", comment_end);
                 }
             } else if at <= last_close && (!is_raw || is_raw_end) {
-                let inside = at..self.after(close, at) - close.len();
+                let mut inside = at..self.after(close, at) - close.len();
+                // A tag that lacks its closing delimiter must not take the end tag of its block with it.
+                if let Some((before, last)) = text[inside.clone()].rsplit_once(open.as_str())
+                    && last.trim_start_matches(['-', ' ']).starts_with("end")
+                {
+                    start = at + before.len();
+                    inside.start = start + open.len();
+                }
                 at = inside.end + close.len();
                 let inside = text[inside].trim_matches(['-', '+']).trim();
                 let (name, argument) = inside.split_once(char::is_whitespace).unwrap_or((inside, ""));
