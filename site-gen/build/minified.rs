@@ -3,6 +3,8 @@
 
 #[path = "../src/base/web/css_fallback.rs"]
 mod css_fallback;
+#[path = "../src/base/web/css_tokens.rs"]
+mod css_tokens;
 #[path = "../src/base/web/minify.rs"]
 mod minify;
 #[path = "../src/base/web/script_spaces.rs"]

@@ -104,7 +104,7 @@ fn without_template_syntax(text: &str) -> String {
 
 fn in_style_sheet(text: &str, file: &str, config: &Config) -> Vec<Diagnostic> {
     let references = css::references(text).into_iter();
-    references.filter_map(|it| Some(blocked(it.resource, it.url, file, config)?.at(text, it.span))).collect()
+    references.filter_map(|it| Some(blocked(it.resource, &it.url, file, config)?.at(text, it.span))).collect()
 }
 
 /// Reports blocked network calls to literal URLs in a script. These are only notes, because the code may never run.

@@ -2,7 +2,10 @@
 
 use std::ops::Range;
 
+use cssparser::{CowRcStr, Token};
+
 use super::allow_list::Resource;
+use super::css_tokens::{ITEM_ENDS, split, tokens};
 use super::minify;
 
 /// A URL in a style sheet, written either as `url(…)` or as a string in an `@import` or an `image-set(…)`.
@@ -10,7 +13,8 @@ use super::minify;
 pub(crate) struct Reference<'a> {
     /// The byte range of the whole token, including `url(` or the quotes.
     pub(crate) span: Range<usize>,
-    pub(crate) url: &'a str,
+    /// The URL, with its CSS escapes decoded.
+    pub(crate) url: CowRcStr<'a>,
     pub(crate) resource: Resource,
     /// Whether the URL is a plain string in an `image-set(…)`.
     pub(crate) is_image_set_string: bool,
@@ -18,84 +22,53 @@ pub(crate) struct Reference<'a> {
 
 /// Returns the URLs that a style sheet refers to, in order. Comments and strings that aren't URLs are skipped.
 pub(crate) fn references(css: &str) -> Vec<Reference<'_>> {
-    // For each open parenthesis, whether it belongs to `image-set` or a vendor-prefixed variant.
-    let mut functions: Vec<bool> = Vec::new();
     let mut found = Vec::new();
-    let mut at = 0;
-    let mut rule = "";
+    // The name of each open function, in lowercase. It is empty for a plain parenthesis.
+    let mut functions: Vec<String> = Vec::new();
+    // The name of the at-rule that the token belongs to, in lowercase.
+    let mut rule = String::new();
 
-    while let Some(first) = css[at..].chars().next() {
-        let rest = &css[at..];
+    let mut tokens = tokens(css);
+    while let Some((token, mut span)) = tokens.next() {
+        // The name may have a vendor's prefix.
+        let is_in_image_set = functions.last().is_some_and(|name| name.ends_with("image-set"));
+        let is_image_set_string = is_in_image_set && matches!(token, Token::QuotedString(_));
+
         let mut url = None;
-        let is_image_set_string = matches!(first, '"' | '\'') && functions.last() == Some(&true);
-        let length = match first {
-            '/' if rest.starts_with("/*") => rest[2..].find("*/").map_or(rest.len(), |end| end + 4),
-            '"' | '\'' => {
-                let (text, length) = string(rest, first);
-                url = Some(text).filter(|_| rule == "@import" || is_image_set_string);
-                length
+        match token {
+            Token::UnquotedUrl(text) => url = Some(text),
+            Token::QuotedString(text) if is_in_image_set || rule == "import" => url = Some(text),
+            Token::Function(name) if name.eq_ignore_ascii_case("url") => {
+                for (argument, argument_span) in tokens.by_ref() {
+                    span.end = argument_span.end;
+                    match argument {
+                        Token::QuotedString(text) => url = url.or(Some(text)),
+                        Token::CloseParenthesis => break,
+                        _ => {}
+                    }
+                }
             }
-            'u' | 'U' if rest.get(..4).is_some_and(|name| name.eq_ignore_ascii_case("url(")) => {
-                let (text, length) = url_token(rest);
-                url = Some(text).filter(|_| rule != "@namespace");
-                length
-            }
-            '(' => {
-                let name = css.get(at.saturating_sub("image-set".len())..at);
-                functions.push(name.is_some_and(|name| name.eq_ignore_ascii_case("image-set")));
-                1
-            }
-            ')' => {
-                functions.pop();
-                1
-            }
-            '@' => {
-                let end = rest[1..].find(|c: char| !c.is_ascii_alphabetic() && c != '-');
-                rule = &rest[..end.map_or(rest.len(), |end| end + 1)];
-                rule.len()
-            }
-            '}' | ';' if first == '}' || rule != "@font-face" => {
-                rule = "";
-                1
-            }
-            _ => first.len_utf8(),
-        };
+            Token::Function(name) => functions.push(name.to_ascii_lowercase()),
+            Token::ParenthesisBlock => functions.push(String::new()),
+            Token::CloseParenthesis => _ = functions.pop(),
+            Token::AtKeyword(name) => rule = name.to_ascii_lowercase(),
+            Token::CloseCurlyBracket => rule.clear(),
+            Token::Semicolon if rule != "font-face" => rule.clear(),
+            _ => {}
+        }
 
-        let resource = match rule {
-            "@import" => Resource::Styles,
-            "@font-face" => Resource::Fonts,
+        let resource = match rule.as_str() {
+            // A namespace's URL is only a name.
+            "namespace" => continue,
+            "import" => Resource::Styles,
+            "font-face" => Resource::Fonts,
             _ => Resource::Images,
         };
-        found.extend(url.map(|url| Reference { span: at..at + length, url, resource, is_image_set_string }));
-        at += length;
+        if let Some(url) = url {
+            found.push(Reference { span, url, resource, is_image_set_string });
+        }
     }
     found
-}
-
-/// Parses the quoted string at the start of `text`. Returns its contents and its length in bytes, including the quotes.
-fn string(text: &str, quote: char) -> (&str, usize) {
-    let mut is_escaped = false;
-    for (at, character) in text.char_indices().skip(1) {
-        if character == quote && !is_escaped {
-            return (&text[1..at], at + 1);
-        }
-        is_escaped = character == '\\' && !is_escaped;
-    }
-    (&text[1..], text.len())
-}
-
-/// Parses the `url(…)` token at the start of `text`. Returns the URL and the token's length in bytes.
-fn url_token(text: &str) -> (&str, usize) {
-    let inside = text["url(".len()..].trim_start();
-    let (url, length) = match inside.chars().next() {
-        Some(quote @ ('"' | '\'')) => string(inside, quote),
-        _ => {
-            let end = inside.find(')').unwrap_or(inside.len());
-            (inside[..end].trim_end(), end)
-        }
-    };
-    let end = text.len() - inside.len() + length;
-    (url, text[end..].find(')').map_or(text.len(), |parenthesis| end + parenthesis + 1))
 }
 
 /// A declaration and the selector list of its rule.
@@ -106,20 +79,57 @@ pub(crate) struct Declaration {
     pub(crate) value: String,
 }
 
-/// Returns the declarations in the innermost blocks of a style sheet. As a known limitation, braces inside strings are
-/// treated as block delimiters.
+/// Returns the declarations in the innermost blocks of a style sheet.
 pub(crate) fn declarations(css: &str) -> Vec<Declaration> {
     let css = minify::css(css);
     let mut found = Vec::new();
-    for (head, block) in css.split('}').filter_map(|rule| rule.rsplit_once('{')) {
-        let selectors = head.rsplit(['{', ';']).next().unwrap_or_default().trim();
-        found.extend(block.split(';').filter_map(|it| it.split_once(':')).map(|(property, value)| {
-            Declaration {
-                selectors: selectors.to_owned(),
-                property: property.trim().to_owned(),
-                value: value.trim().trim_end_matches("!important").trim_end().to_owned(),
+    // The selectors and the items of the open block, unless it contains another block.
+    let mut innermost: Option<(&str, Vec<&str>)> = None;
+
+    let mut rest = css.as_str();
+    while let Some((item, end, after)) = split(rest, ITEM_ENDS) {
+        rest = after;
+        if end == Token::CurlyBracketBlock {
+            innermost = Some((item.trim(), Vec::new()));
+        } else if let Some((_, items)) = &mut innermost {
+            items.push(item);
+        }
+
+        if end == Token::CloseCurlyBracket
+            && let Some((selectors, items)) = innermost.take()
+        {
+            for (property, value) in items.iter().filter_map(|item| item.split_once(':')) {
+                found.push(Declaration {
+                    selectors: selectors.to_owned(),
+                    property: property.trim().to_owned(),
+                    value: value.trim().trim_end_matches("!important").trim_end().to_owned(),
+                });
             }
-        }));
+        }
     }
     found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reference_has_its_whole_token_and_its_decoded_url() {
+        let css =
+            r#"@namespace url(n); @IMPORT "a"; b { c: URL( 'd)' ) url(\68ttp://e) "f" image-set("g" 1x) }"#;
+        let references = references(css);
+        let found: Vec<_> = references.iter().map(|it| (&css[it.span.clone()], &*it.url)).collect();
+        assert_eq!(
+            found,
+            [("\"a\"", "a"), ("URL( 'd)' )", "d)"), (r"url(\68ttp://e)", "http://e"), ("\"g\"", "g")]
+        );
+    }
+
+    #[test]
+    fn a_brace_in_a_string_ends_no_block() {
+        let found = declarations("@media print { a { content: '}'; --b: red !important } }");
+        let found: Vec<_> = found.iter().map(|it| [&it.selectors, &it.property, &it.value]).collect();
+        assert_eq!(found, [["a", "content", "'}'"], ["a", "--b", "red"]]);
+    }
 }

@@ -1,6 +1,10 @@
 //! Fallbacks for two features that supported versions of Safari lack: `light-dark()` (before 17.5), and alternative text
 //! in `content` (before 17.4).
 
+use cssparser::Token;
+
+use super::css_tokens::{ITEM_ENDS, split};
+
 const FUNCTION: &str = "light-dark(";
 const UNSUPPORTED: &str = "@supports not (color:light-dark(red,red))";
 
@@ -15,9 +19,8 @@ pub(crate) fn add(sheet: &str) -> String {
     let mut open_rules: Vec<(&str, String)> = Vec::new();
     let mut rest = sheet;
 
-    while let Some((item, delimiter, after)) = split(rest, &['{', ';', '}']) {
-        rest = after;
-        if delimiter == '{' {
+    while let Some((item, delimiter, after)) = split(rest, ITEM_ENDS) {
+        if delimiter == Token::CurlyBracketBlock {
             open_rules.push((item, String::new()));
         } else if let Some((_, properties)) = open_rules.last_mut()
             && let Some(fallback) = with_light_colors(item).or_else(|| without_alternative_text(item))
@@ -26,10 +29,10 @@ pub(crate) fn add(sheet: &str) -> String {
             target.extend([&fallback, ";"]);
         }
 
-        text.push_str(item);
-        text.push(delimiter);
+        text.push_str(&rest[..rest.len() - after.len()]);
+        rest = after;
 
-        if delimiter == '}'
+        if delimiter == Token::CloseCurlyBracket
             && let Some((selector, properties)) = open_rules.pop()
             && !properties.is_empty()
         {
@@ -45,9 +48,9 @@ fn with_light_colors(declaration: &str) -> Option<String> {
     let mut text = String::new();
     let mut rest = declaration;
     while let Some((before, arguments)) = rest.split_once(FUNCTION) {
-        let (light, _, dark) = split(arguments, &[','])?;
+        let (light, _, dark) = split(arguments, &[Token::Comma])?;
         text.extend([before, light]);
-        (_, _, rest) = split(dark, &[')'])?;
+        (_, _, rest) = split(dark, &[Token::CloseParenthesis])?;
     }
 
     (!text.is_empty()).then(|| text + rest)
@@ -55,38 +58,8 @@ fn with_light_colors(declaration: &str) -> Option<String> {
 
 /// Shortens `content: "a" / "b"` to `content: "a"`. Returns `None` for any other declaration.
 fn without_alternative_text(declaration: &str) -> Option<String> {
-    let (value, ..) = split(declaration.strip_prefix("content:")?, &['/'])?;
+    let (value, ..) = split(declaration.strip_prefix("content:")?, &[Token::Delim('/')])?;
     Some(format!("content:{}", value.trim_end()))
-}
-
-/// Splits `text` around the first of `delimiters` that is outside strings, parentheses, and `/*! … */` comments. The
-/// text is minified, so other comments aren't recognized.
-fn split<'a>(text: &'a str, delimiters: &[char]) -> Option<(&'a str, char, &'a str)> {
-    let mut depth = 0_usize;
-    let mut quote = None;
-    let mut characters = text.char_indices();
-
-    while let Some((index, character)) = characters.next() {
-        match character {
-            // Most characters are part of a name or a number, and are never delimiters.
-            'a'..='z' | '0'..='9' | '-' => {}
-            '\\' => _ = characters.next(),
-            _ if quote == Some(character) => quote = None,
-            _ if quote.is_some() => {}
-            _ if depth == 0 && delimiters.contains(&character) => {
-                return Some((&text[..index], character, &text[index + 1..]));
-            }
-            '/' if text[index..].starts_with("/*!") => {
-                characters.find(|(end, _)| text[*end..].starts_with("*/"));
-            }
-            '"' | '\'' => quote = Some(character),
-            '(' => depth += 1,
-            ')' => depth = depth.saturating_sub(1),
-            _ => {}
-        }
-    }
-
-    None
 }
 
 #[cfg(test)]

@@ -1,5 +1,9 @@
 //! Removes comments and indentation from scripts and style sheets.
 
+use cssparser::Token;
+
+use super::css_tokens::tokens;
+
 /// Removes indentation, comment-only lines, and type annotations from a script. Use this only for the built-in scripts, because it could
 /// change the contents of a multiline template literal.
 #[must_use]
@@ -28,88 +32,41 @@ pub(crate) fn script(script: &str) -> String {
 #[must_use]
 pub(crate) fn css(sheet: &str) -> String {
     let mut text = String::with_capacity(sheet.len());
-    let mut rest = sheet;
+    let mut previous = None;
+    // The shortest text with the same effect as what was dropped since the previous token.
+    let mut gap = "";
 
-    while let Some(first) = rest.chars().next() {
-        if let length @ 1.. = plain_end(rest) {
-            rest = keep(&mut text, rest, length);
-        } else if first == '"' || first == '\'' {
-            rest = keep(&mut text, rest, string_end(rest, first));
-        } else if let Some(after) = rest.strip_prefix("/*") {
-            let end = after.find("*/").map_or(rest.len(), |end| end + 4);
-            if after.starts_with('!') {
-                rest = keep(&mut text, rest, end);
-            } else {
-                // If the comment is all that separates two tokens, leave an empty comment so that they don't merge.
-                let is_token_part = |letter: char| !letter.is_whitespace() && !is_separator(letter);
-                let next = rest[end..].chars().next();
-                if text.chars().next_back().is_some_and(is_token_part) && next.is_some_and(is_token_part) {
-                    text.push_str("/**/");
+    for (token, span) in tokens(sheet) {
+        match token {
+            // A string without its closing quote ends at a line break.
+            Token::WhiteSpace(_) if matches!(previous, Some(Token::BadString(_))) => text.push('\n'),
+            Token::WhiteSpace(_) => gap = " ",
+            // A comment separates two tokens without being a descendant combinator.
+            Token::Comment(comment) if !comment.starts_with('!') => {
+                if gap.is_empty() {
+                    gap = "/**/";
                 }
-                rest = &rest[end..];
             }
-        } else if first.is_whitespace() {
-            rest = rest.trim_start();
-            let is_needed = |letter: char| !is_separator(letter) && !letter.is_whitespace();
-            if text.chars().next_back().is_some_and(is_needed) && !rest.starts_with(['{', '}', ';', ',']) {
-                text.push(' ');
+            _ => {
+                // A block's last declaration needs no semicolon.
+                if token == Token::CloseCurlyBracket && previous == Some(Token::Semicolon) {
+                    text.pop();
+                }
+                if previous.as_ref().is_some_and(needs_gap) && needs_gap(&token) {
+                    text.push_str(gap);
+                }
+                text.push_str(&sheet[span]);
+                previous = Some(token);
+                gap = "";
             }
-        } else if rest.starts_with("url(") && !rest[4..].trim_start().starts_with(['"', '\'']) {
-            rest = keep(&mut text, rest, rest.find(')').map_or(rest.len(), |end| end + 1));
-        } else if first == '\\' {
-            rest = keep(&mut text, rest, escape_end(rest));
-        } else {
-            // Remove the space before a separator, unless the space is escaped and therefore part of a name.
-            if is_separator(first) && text.ends_with(' ') && !text.ends_with("\\ ") {
-                text.pop();
-            }
-            // A block's last declaration needs no semicolon.
-            if first == '}' && text.ends_with(';') && !text.ends_with("\\;") {
-                text.pop();
-            }
-            rest = keep(&mut text, rest, first.len_utf8());
         }
     }
     text
 }
 
-/// Returns whether a character is CSS punctuation that needs no space on either side.
-fn is_separator(letter: char) -> bool {
-    matches!(letter, '{' | '}' | ';' | ',')
-}
-
-fn keep<'a>(text: &mut String, rest: &'a str, length: usize) -> &'a str {
-    let (head, after) = rest.split_at(length);
-    text.push_str(head);
-    after
-}
-
-/// Returns the number of bytes at the start of `text` that can be copied without further checks. A `u` may begin `url(`.
-fn plain_end(text: &str) -> usize {
-    let is_special = |byte: &u8| matches!(byte, 0..=b' ' | b'"' | b'\'' | b'/' | b'\\' | b'u' | b'{' | b'}' | b';' | b',' | 0x80..);
-    text.as_bytes().iter().position(is_special).unwrap_or(text.len())
-}
-
-/// Returns the length in bytes of the CSS escape at the start of `text`. It includes the spaces after a hexadecimal
-/// escape, because the first ends the escape and a second separates words.
-fn escape_end(text: &str) -> usize {
-    let digits = text[1..].bytes().take(6).take_while(u8::is_ascii_hexdigit).count();
-    if digits == 0 {
-        return 1 + text[1..].chars().next().map_or(0, char::len_utf8);
-    }
-    text.len() - text[1 + digits..].trim_start().len()
-}
-
-/// Returns the length in bytes of the quoted string at the start of `text`, including both quotes.
-fn string_end(text: &str, quote: char) -> usize {
-    let mut is_escaped = false;
-    for (place, letter) in text.char_indices().skip(1) {
-        if letter == quote && !is_escaped {
-            return place + 1;
-        }
-        is_escaped = letter == '\\' && !is_escaped;
-    }
-    text.len()
+/// Returns whether removing the space beside a token could change the style sheet's meaning.
+fn needs_gap(token: &Token) -> bool {
+    !matches!(token, Token::CurlyBracketBlock | Token::CloseCurlyBracket | Token::Semicolon | Token::Comma)
 }
 
 #[cfg(test)]
@@ -142,7 +99,8 @@ mod tests {
             ("/*! MIT */ a { b: calc(1px + 2px) }", "/*! MIT */ a{b: calc(1px + 2px)}"),
             ("a :hover { } .\\32  b{}", "a :hover{}.\\32  b{}"),
             (".a\\ { }", ".a\\ {}"),
-            ("a { b: c /* never closed", "a{b: c "),
+            ("a { b: c /* never closed", "a{b: c"),
+            ("a { b: \"never closed\n c: d }", "a{b: \"never closed\nc: d}"),
         ] {
             assert_eq!(css(sheet), slim, "{sheet}");
         }

@@ -220,7 +220,7 @@ impl<'a> Files<'a> {
     fn reference(
         &mut self,
         sheet: &Path,
-        &Reference { url, resource, .. }: &Reference<'_>,
+        &Reference { ref url, resource, .. }: &Reference<'_>,
         source: &Source,
     ) -> Result<Option<String>, Box<Diagnostic>> {
         let file = sheet.display().to_string();
