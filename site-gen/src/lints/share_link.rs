@@ -36,11 +36,6 @@ pub(super) fn check(
         return Some(warning(&format!("`{flag}` is not a setting"), &hint));
     }
 
-    // The editors in earlier packs open links, but can't validate them.
-    if demo.manifest().is_editor && !demo.is_built_in() {
-        return None;
-    }
-
     let mut request = Request::new(demo.id());
     request.settings = parse_settings(state);
     request.run = Some(format!("#{fragment}"));

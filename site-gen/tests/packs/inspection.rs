@@ -36,3 +36,13 @@ fn an_editor_is_not_inspected() {
     let stderr = Project::with_pack(&module.bytes()).succeed(&["check"]).stderr;
     assert!(!stderr.contains("the demo `ring`"), "{stderr}");
 }
+
+#[test]
+fn a_link_that_a_packs_editor_cannot_open_is_reported() {
+    let module = Module::new("ring", "picture").on("manifest", ok(&["demo", "ring", "editor", "true"]));
+    let site = Project::with_pack(&module.bytes());
+    site.write("content/README.md", site.read("content/README.md") + "\n[Open it](#demo:ring:d=damaged)\n");
+
+    let stderr = site.succeed(&["check"]).stderr;
+    assert!(stderr.contains("its run is incomplete or damaged"), "{stderr}");
+}

@@ -149,3 +149,13 @@ fn templates_and_styles_of_a_web_application_are_not_used_as_a_theme() {
         assert!(site.output.files.values().all(|bytes| **bytes != *b"theirs"), "{config}");
     }
 }
+
+#[test]
+fn a_template_cannot_store_progress_under_the_title_however_it_is_spelled() {
+    for value in ["\"{{ site.title }}\"", "'{{site.title}}'", "\"{{ site.title | escape }}\""] {
+        let base = include_str!("../../../templates/base.html").replace("\"{{ site.progress_key }}\"", value);
+        let site = with_parts("", &[("templates/base.html", &base)]).built();
+        let error = site.problem("cannot be stored under the site's title");
+        assert_eq!(error.severity, Severity::Error, "{value}");
+    }
+}
