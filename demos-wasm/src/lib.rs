@@ -8,11 +8,3 @@ pub mod demos;
 
 #[doc(hidden)]
 pub use demos_engine::*;
-
-/// The [`Demo`](figure::Demo) trait and its supporting types, with the registry of the book's demos.
-#[doc(hidden)]
-pub mod figure {
-    pub use demos_engine::figure::*;
-
-    pub use crate::demos::{REGISTRY, find, find_run};
-}

@@ -13,8 +13,8 @@
   /** The maximum number of printed pages that a frame can request. */
   const PAGES_MAX = 100;
   /**
-   * Without `max-height`, the frame is never shorter than this, in pixels, and the element clips its empty end. The style sheets of
-   * earlier releases size a scene by its frame, so a frame that followed its content all the way would resize that content again.
+   * Without `max-height`, the frame is never shorter than this, in pixels, and the element clips its empty end. Some of the player's
+   * rules size a scene by its frame, so a frame that followed its content all the way would resize that content again.
    */
   const VIEWPORT_MIN = 900;
   /** The part of the window that is left for the page's fixed header, in pixels. */

@@ -30,7 +30,7 @@ export function instructions(generator) {
 }
 
 /**
- * Opens the Lab of the only demo in a page or frame. A player has it under More, unless it is from an earlier pack.
+ * Opens the Lab of the only demo in a page or frame. It may be under More.
  * @param {Page | Frame} frame
  */
 export async function openLab(frame) {

@@ -68,7 +68,7 @@ impl<H: Host> LiveDemo<H> {
         self.show(true);
         self.restore(hash);
         self.keep_playing();
-        // The players of earlier packs don't understand the inputs `stages` and `text`.
+        // An embed's frame sends the input `stages` to the element with this attribute.
         self.host.set_shell_attribute("data-printable", "");
         self.host.set_figure_attribute("data-live", "true");
     }

@@ -100,10 +100,7 @@ fn manifest(demo: &Demo) -> Value {
         "id": info.id,
         "isEditor": info.is_editor,
         "hasSteps": info.has_steps,
-        "hasCuts": !info.is_editor,
         "hasManualElections": info.has_manual_elections,
-        "hasFreePlay": !info.is_editor,
-        "hasShowcase": !info.is_editor,
         "options": options.collect::<serde_json::Map<_, _>>(),
         "scenarios": guided.chain(missions).collect::<Vec<_>>(),
     })

@@ -122,7 +122,7 @@ fn of_editor(editor: &EditorPlayer) -> Preview {
 
 /// Renders the element that contains all regions, in reading order. The page finds the regions by `data-region`.
 fn stage(widget: &dyn Widget) -> String {
-    // The style sheets tell this player from those in earlier packs by these attributes, which `ENGINE.md` lists.
+    // Themes' copies of our style sheets select these attributes, and `site-gen` refuses a pack without `data-concise`.
     let mut attributes = match widget.phase() {
         Some(phase) => {
             format!(

@@ -64,7 +64,6 @@ fn of_example(player: &mut Player, stages_max: usize) -> String {
     for index in stops {
         player.go_to_stop(&example, index);
         player.synchronize();
-        // In earlier packs, a `demo-result` has no `data-stage`, and is printed in addition to the player.
         put!(html, "<div class=\"demo-result\" data-stage=\"{}\">", if is_half_width { "half" } else { "" });
         write_stage(player, &example, index, &mut html);
         put!(html, "</div>");

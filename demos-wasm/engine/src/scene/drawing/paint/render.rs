@@ -22,7 +22,7 @@ impl Drawing {
     fn opening_tag(&self, painter: &Painter<'_>, class: &str, description: &str) -> Html {
         let context = painter.context;
         let mut svg = Html::new();
-        // Released packs share `drawing.css` and keep their look, so `data-contrast` selects the rules that came later.
+        // Themes' copies of `drawing.css` select `data-contrast`.
         put!(
             svg,
             "<svg class=\"demo-drawing {}{}{}{}\" viewBox=\"0 0 {} {}\" data-contrast role=\"{}\" aria-label=\"{}\">",
