@@ -19,6 +19,7 @@ use tokio::sync::watch;
 use super::address::{is_accepted_host, reachable};
 use super::events::Events;
 use super::{Answer, Changes, answer, answer::content_type};
+use crate::base::web::html::escaped;
 use crate::base::web::url::decoded;
 use crate::demos::jobs::{Delay, Job};
 use crate::pipeline::EarlyPage;
@@ -433,7 +434,7 @@ fn with_script(page: &[u8], name: &str, version: &str, mount: &Mount) -> Vec<u8>
     if !mount.live {
         return page.to_vec();
     }
-    let quoted = name.replace('&', "&amp;").replace('"', "&quot;");
+    let quoted = escaped(name);
     let script = format!(
         "<script src=\"{}{RESERVED}live.js\" data-file=\"{quoted}\" data-version=\"{version}\" defer></script>",
         mount.prefix

@@ -1,4 +1,4 @@
-//! How are URLs, style sheets, and scripts handled?
+//! How are URLs, HTML text, style sheets, and scripts handled?
 //!
 //! In reading order:
 //!
@@ -9,6 +9,7 @@
 //! 5. `css_fallback` adds fallbacks for older browsers.
 //! 6. `css` finds the files and values in a style sheet.
 //! 7. `color` computes contrast.
+//! 8. `html` escapes text.
 
 pub(crate) mod allow_list;
 pub(crate) mod asset_manifest;
@@ -16,6 +17,7 @@ pub(crate) mod color;
 pub(crate) mod css;
 pub(crate) mod css_fallback;
 mod css_tokens;
+pub(crate) mod html;
 pub(crate) mod minify;
 #[cfg(test)]
 mod script_spaces;

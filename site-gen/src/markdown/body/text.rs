@@ -6,6 +6,7 @@ use pulldown_cmark::{Event, TagEnd};
 
 use super::Walker;
 use crate::base::locale::language::is_ideograph;
+use crate::base::web::html::escaped;
 use crate::markdown::image_layout::{self, ImageLayout};
 use crate::markdown::inline::{autolinks, emoji};
 use crate::markdown::metadata::ProjectPaths;
@@ -145,11 +146,7 @@ impl<'a> Walker<'a> {
     pub(super) fn with_abbreviations(&mut self, text: &str) {
         let mut at = 0;
         for (range, meaning) in self.abbreviations.find(text) {
-            let title = meaning
-                .replace('&', "&amp;")
-                .replace('"', "&quot;")
-                .replace('<', "&lt;")
-                .replace('>', "&gt;");
+            let title = escaped(meaning);
             self.plain(&text[at..range.start]);
             self.piece(Piece::Html(format!("<abbr title=\"{title}\">")));
             self.plain(&text[range.clone()]);

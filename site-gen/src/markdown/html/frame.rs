@@ -1,6 +1,7 @@
 //! Writes the `<iframe>` that embeds a page from an allowed host.
 
 use super::{Tag, unescaped};
+use crate::base::web::html::escaped;
 
 /// The browser features that an `<iframe>` may request. These are the features that video players use; camera,
 /// microphone and location access are never granted.
@@ -37,8 +38,7 @@ pub(in crate::markdown) fn frame(tag: &Tag<'_>, url: &str) -> String {
         ("loading", Some("lazy".to_owned())),
     ];
     let written = attributes.into_iter().filter_map(|(name, value)| {
-        let value =
-            value?.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;");
+        let value = escaped(&value?);
         Some(format!(" {name}=\"{value}\""))
     });
     format!("<iframe{}></iframe>", written.collect::<String>())

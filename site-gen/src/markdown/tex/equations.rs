@@ -8,6 +8,7 @@ use std::ops::Range;
 
 use foldhash::HashMap;
 
+use crate::base::web::html::escaped;
 use crate::markdown::authors_id;
 
 /// The TeX commands that refer to a label. Each entry also has a prefix that marks the link target until it is
@@ -73,7 +74,7 @@ pub(in crate::markdown) fn decode(mathml: String) -> String {
     let decoded = |hex: &str| {
         let bytes = (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(hex.get(at..at + 2)?, 16).ok());
         let text = String::from_utf8(bytes.collect::<Option<_>>()?).ok()?.replace(char::is_control, " ");
-        Some(text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;"))
+        Some(escaped(&text))
     };
     let (mut restored, mut rest) = (String::new(), mathml.as_str());
     while let Some((before, after)) = rest.split_once(ENCODED) {

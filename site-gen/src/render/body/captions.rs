@@ -3,8 +3,8 @@
 use pulldown_cmark::Event;
 
 use super::Writer;
+use crate::base::web::html::escaped;
 use crate::markdown::{Caption, Piece};
-use crate::render::html::text::escaped;
 
 /// The styles of numbered images, diagrams and tables.
 pub(in crate::render) const FIGURE_SHEET: &str = "numbered-figures.css";

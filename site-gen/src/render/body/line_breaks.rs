@@ -3,7 +3,7 @@
 
 use pulldown_cmark::Event;
 
-use crate::render::html::text::escaped_text;
+use crate::base::web::html::escaped_text;
 
 /// The maximum length of a flag's unbroken part, in bytes. A longer one might not fit a phone's screen.
 const MAX_FLAG_BYTES: usize = 24;

@@ -5,9 +5,9 @@ use pulldown_cmark::Event;
 use super::Writer;
 use super::{image_backdrop, image_size};
 use crate::base::files::media::MediaKind;
+use crate::base::web::html::escaped;
 use crate::base::web::url;
 use crate::markdown::{LINK_CLASS, Link, Piece, Value};
-use crate::render::html::text::escaped;
 use crate::site::{AnchorState, Target, relative_url};
 
 enum Url {

@@ -2,8 +2,8 @@
 
 use super::{Sheet, Writer};
 use crate::base::locale::words::say;
+use crate::base::web::html::escaped;
 use crate::markdown::Mark;
-use crate::render::html::text::escaped;
 
 impl Writer<'_> {
     pub(super) fn mark(&mut self, mark: Mark) {

@@ -4,8 +4,8 @@ use foldhash::HashSet;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::Sheet;
+use crate::base::web::html::escaped;
 use crate::markdown::Piece;
-use crate::render::html::text::escaped;
 use crate::site::{Page, PageIndex, PageKind, Site, Target, module_number, relative_url};
 
 /// A table's cells by row, starting with the header. Each cell is a slice of pieces.

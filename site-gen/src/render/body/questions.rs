@@ -6,9 +6,9 @@ use std::borrow::Cow;
 
 use pulldown_cmark::Event;
 
+use crate::base::web::html::escaped;
 use crate::markdown::Piece;
 use crate::markdown::grading::{self, ChoicePlace, Key, Locale, Position};
-use crate::render::html::text::escaped;
 
 /// The start of a marker, stored as a [`Piece::Html`] before a list item, that has the item's attributes as a choice. It
 /// never appears in the output.

@@ -4,8 +4,8 @@ use pulldown_cmark::{Alignment, Event, Tag, TagEnd};
 
 use super::Writer;
 use crate::base::locale::words::say;
+use crate::base::web::html::escaped;
 use crate::markdown::Piece;
-use crate::render::html::text::escaped;
 
 /// The length, in bytes, from which a cell's text counts as a description.
 const MIN_DESCRIPTION_BYTES: usize = 30;

@@ -1,8 +1,8 @@
 //! Groups of tabs.
 
 use super::Writer;
+use crate::base::web::html::escaped;
 use crate::markdown::{Piece, SELECTED_TAB, TAB_LINK};
-use crate::render::html::text::escaped;
 
 /// An open group of tabs. Groups and tabs are counted from 1.
 pub(super) struct TabGroup {

@@ -13,7 +13,7 @@ mod words;
 use grid::Grid;
 
 use super::body::columns;
-use super::html::text::{escaped, escaped_text};
+use crate::base::web::html::{escaped, escaped_text};
 
 /// The minimum number of line-drawing characters needed to treat a text without boxes as a diagram.
 const MIN_LINE_CELLS: usize = 4;

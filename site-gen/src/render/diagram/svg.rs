@@ -6,7 +6,7 @@ use std::fmt::{self, Write as _};
 use super::arms::{Arms, Side, Weight};
 use super::boxes::Frame;
 use super::grid::Grid;
-use crate::render::html::text::escaped_text;
+use crate::base::web::html::escaped_text;
 
 const COLUMN: usize = 84;
 const ROW: usize = 180;

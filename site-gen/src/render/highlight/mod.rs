@@ -23,8 +23,8 @@ use self::budget::Condensed;
 pub(crate) use self::budget::MAX_LINE;
 pub(super) use self::lines::clear_line_caches;
 use self::scanner::Scanner;
-use super::html::text::{escaped_text as escaped, push_escaped};
 use crate::base::diagnostic::nearest;
+use crate::base::web::html::{escaped_text as escaped, push_escaped};
 use crate::site::config::syntaxes::Syntaxes;
 
 static SYNTAXES: LazyLock<SyntaxSet> = LazyLock::new(two_face::syntax::extra_newlines);

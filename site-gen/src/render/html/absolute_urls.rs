@@ -5,10 +5,10 @@
 
 use bytes::Bytes;
 
-use super::text::escaped;
 use crate::base::caching::hash::Key;
 use crate::base::files::path::normal;
 use crate::base::output::Destination;
+use crate::base::web::html::escaped;
 use crate::markdown::rewrite_attributes;
 use crate::site::config::Config;
 use crate::site::urls::url_style::UrlStyle;

@@ -2,7 +2,7 @@
 //!
 //! In reading order:
 //!
-//! 1. `text` escapes text.
+//! 1. `text` replaces forbidden characters.
 //! 2. `bidi` keeps the direction of code in right-to-left text.
 //! 3. `absolute_urls` rewrites the URLs of finished pages.
 

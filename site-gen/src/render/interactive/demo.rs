@@ -3,8 +3,8 @@
 use demos::figure::{Settings, Value};
 
 use crate::base::catalog::Demo;
+use crate::base::web::html::escaped;
 use crate::markdown::DemoFence;
-use crate::render::html::text::escaped;
 
 /// Renders a demo's `<figure>` element. `id` must be unique on the page.
 #[must_use]

@@ -7,9 +7,9 @@ use serde_json::{Value, json};
 
 use crate::base::catalog::Demo;
 use crate::base::web::asset_manifest::is_demo_style;
+use crate::base::web::html::escaped;
 use crate::demos::LiveDemos;
 use crate::render::assets::{self, AssetUrls};
-use crate::render::html::text::escaped;
 use crate::render::navigation::book::Navigation;
 use crate::render::page::{REFERENCE_SHEET, RenderContext};
 use crate::render::theme::templates::Templates;

@@ -1,10 +1,10 @@
 //! An exercise's HTML: the task, the starter code, the hints, and the solution. Its script turns the code into an editor.
 
 use crate::base::locale::words::say;
+use crate::base::web::html::{escaped, escaped_text};
 use crate::markdown::{Document, Exercise, ExerciseFence};
 use crate::render::body::Sheet;
 use crate::render::highlight;
-use crate::render::html::text::{escaped, escaped_text};
 use crate::site::{Page, relative_url};
 
 /// Returns the tags that load the exercise style sheet and script. They are written before the first exercise on a

@@ -1,7 +1,7 @@
 //! A widget's figure. It reserves the widget's space and shows the fallback until the loader mounts the widget.
 
+use crate::base::web::html::escaped;
 use crate::markdown::WidgetFence;
-use crate::render::html::text::escaped;
 use crate::site::config::widgets::Published;
 use crate::site::relative_url;
 

@@ -29,8 +29,8 @@ use std::ops::Range;
 
 use serde_json::Value;
 
-use super::html::text::escaped_text;
 use crate::base::execution::guard::catch_panic_on_stack;
+use crate::base::web::html::escaped_text;
 use kind::Kind;
 use library::Spacing;
 use source::{Leniency, Prepared, Source};

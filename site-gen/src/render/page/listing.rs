@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::RenderContext;
+use crate::base::web::html::escaped;
 use crate::render::html::bidi;
-use crate::render::html::text::escaped;
 use crate::site::{NavEntry, Page, PageIndex, PageKind, relative_url};
 
 /// An entry of the template variable `children`.

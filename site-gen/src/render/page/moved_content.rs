@@ -2,7 +2,7 @@
 
 use super::RenderContext;
 use crate::base::locale::words::say;
-use crate::render::html::text::escaped;
+use crate::base::web::html::escaped;
 use crate::render::interactive::demo::{former_id_attribute, labels_attribute, settings_text};
 use crate::site::urls::moved_content::{Figure, Location};
 use crate::site::{Page, relative_url};

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::RenderContext;
+use crate::base::web::html::escaped;
 use crate::markdown::Document;
-use crate::render::html::text::escaped;
 use crate::site::{Page, Site};
 
 /// Maps the fingerprint of each question or task to its position, or to `#ID`.

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use super::RenderContext;
 use crate::base::locale::language;
+use crate::base::web::html::escaped;
 use crate::markdown::Piece;
-use crate::render::html::text::escaped;
 use crate::site::pages::glossary::Term;
 use crate::site::{Page, relative_url};
 

@@ -4,7 +4,7 @@
 //! sheet itself. An attribute such as `fill="var(--ink)"` is not an inline style, so the content security policy allows
 //! it.
 
-use crate::render::html::text::{escaped, escaped_text};
+use crate::base::web::html::{escaped, escaped_text};
 
 /// The info string of a code fence that lists design tokens.
 pub(crate) const LABEL: &str = "style-tokens";

@@ -9,7 +9,7 @@ use super::super::source::StandIns;
 use super::super::{Kind, font};
 use super::element::{Element as _, pixels};
 use super::geometry::{Matrix, Quad, Rect, number};
-use crate::render::html::text::escaped_text;
+use crate::base::web::html::escaped_text;
 
 /// The font size that labels inherit, in pixels.
 pub(super) const DEFAULT_SIZE: f64 = 16.0;

@@ -15,7 +15,7 @@ use roxmltree::{Document, Node};
 
 use super::source::StandIns;
 use super::{Kind, font};
-use crate::render::html::text::escaped;
+use crate::base::web::html::escaped;
 use element::{Element as _, numbers};
 pub(super) use geometry::Quad;
 use geometry::{Matrix, Point, Rect, number};

@@ -13,7 +13,7 @@ use self::writer::{Writer, push_url};
 use super::ranges::RANGE_MAX;
 use crate::base::caching::hash::{self, Key};
 use crate::base::locale::words::{Words, say};
-use crate::render::html::text::escaped;
+use crate::base::web::html::escaped;
 use crate::site::branding::frame::EntryStyle;
 use crate::site::config::Config;
 use crate::site::{Page, PageIndex, Site, relative_url};

@@ -4,8 +4,8 @@ use serde_json::Value;
 
 use crate::base::caching::hash;
 use crate::base::files::path::SourcePath;
+use crate::base::web::html::escaped;
 use crate::base::web::url::is_address;
-use crate::render::html::text::escaped;
 use crate::render::navigation::book::{progress_attributes, title};
 use crate::site::branding::frame::{EntryStyle, Frame};
 use crate::site::navigation::Role;

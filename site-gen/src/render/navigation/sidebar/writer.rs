@@ -1,7 +1,7 @@
 //! Joins the prepared entries of a tree into the sidebar of one page.
 
 use super::tree::{Link, Node};
-use crate::render::html::text::escaped;
+use crate::base::web::html::escaped;
 use crate::render::navigation::ranges;
 
 /// The maximum number of entries in a sidebar or group that is written in full. In a larger one, the groups away from
