@@ -442,10 +442,14 @@ pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| ids(now).filter(|&id| has(now, id, 11, 8)).count() >= 4,
             act: nothing,
-            say: |_| {
-                "A majority has stored the entry from term 8. Once S1 has the acknowledgments, it commits \
-                 that entry and everything before it."
-                    .to_owned()
+            say: |now| {
+                let search = if server(now, S1).config.rules.consistency_check {
+                    "After each mismatch, S1 steps back to an earlier index. At a match, the follower replaces the \
+                     rest of its log with S1’s."
+                } else {
+                    "No follower rejects the write, so S1 never steps back."
+                };
+                format!("{search} A majority has stored the new entry so far.")
             },
         },
         Cue {

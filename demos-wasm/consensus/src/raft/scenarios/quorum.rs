@@ -126,9 +126,14 @@ pub(super) const MAJORITY: ScenarioOf<Raft> = Scenario {
             when: |now| response_count(now) >= 1 && informed(now).len() >= 3,
             act: nothing,
             say: |now| {
+                let response = if super::missions::waits(now, C1) {
+                    "The leader’s response is on its way to C1"
+                } else {
+                    "C1 has the leader’s response"
+                };
                 format!(
-                    "The leader has responded to C1. A later AppendEntries message has carried the new commit index, \
-                     so {} now know that the entry is committed.",
+                    "{response}. A later AppendEntries message has carried the new commit index, so {} now know that \
+                     the entry is committed.",
                     list(&informed(now))
                 )
             },

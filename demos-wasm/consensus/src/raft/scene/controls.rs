@@ -18,10 +18,17 @@ pub(in crate::raft) type Button<'a> = &'a dyn Fn(NodeId, CommandId, &str) -> Opt
 /// The number of nodes up to which a ring leaves its corner free for buttons.
 const CORNER_NODES_MAX: usize = 6;
 
+/// The height of a row of buttons.
+const ROW_HEIGHT: i64 = 44;
+
+/// The width of a column of buttons in a narrow drawing.
+const COLUMN_WIDTH: i64 = 56;
+
 /// The width and height of the button that adds or removes a server.
 const CHANGE_SIZE: i64 = 44;
 
-/// Places the buttons in `area`, and returns the part of it that remains for the ring.
+/// Places the buttons in `area`, and returns the part of it that remains for the ring. A lesson has no buttons, but
+/// leaves the same room, so that the ring doesn't move when the reader takes over.
 ///
 /// The last client is at the ring's upper left, so its buttons go in that corner, and those of other clients go below.
 /// On a phone, two clients share the top row. Without clients, writes go to the latest leader, which the button names.
@@ -54,31 +61,26 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
         [ref others @ .., last] => (Vec::from_iter(named_row(last)), others.to_vec()),
     };
 
-    // Leave room beside the ring for the buttons of `draw_changes`. The corner is empty if the reader has no buttons.
-    let side_margin = if cluster.focus == Focus::Membership && !corner.is_empty() {
-        CHANGE_SIZE - drawing.pick(6, 18)
-    } else {
-        0
-    };
+    // A crowded ring has no free corner. It starts below the buttons, or beside them if a phone has just one client's.
+    let is_column = is_crowded && is_narrow && clients.len() <= 1 && cluster.focus != Focus::Membership;
+    let top_margin = if is_crowded && !is_column { ROW_HEIGHT } else { 0 };
+    let bottom_margin = if clients_below.is_empty() { 0 } else { ROW_HEIGHT };
+    // The buttons of `draw_changes` need room on both sides.
+    let right_margin = if cluster.focus == Focus::Membership { CHANGE_SIZE - drawing.pick(2, 18) } else { 0 };
+    let left_margin = if is_column { COLUMN_WIDTH - 12 } else { right_margin };
 
-    let corner = Part::row(corner).gap(BUTTON_GAP);
-    let below = Part::row(clients_below.into_iter().rev().filter_map(named_row))
-        .gap(BUTTON_GAP)
-        .align(Align::Start, Align::Center);
-    let (_, corner_height) = drawing.size_within(area.width, &corner);
-    let (_, below_height) = drawing.size_within(area.width, &below);
+    let (corner, width) =
+        if is_column { (Part::column(corner), COLUMN_WIDTH) } else { (Part::row(corner), area.width) };
+    let corner = corner.gap(BUTTON_GAP).align(Align::Start, Align::Start);
+    let (_, height) = drawing.size_within(width, &corner);
+    drawing.arrange_in(Rect::new(area.x, area.y + drawing.pick(4, -2), width, height), corner);
 
-    drawing.arrange_in(
-        Rect::new(area.x, area.y + drawing.pick(4, -2), area.width, corner_height),
-        corner.align(Align::Start, Align::Start),
-    );
-    drawing.arrange_in(Rect::new(area.x, area.bottom() - below_height - 2, area.width, below_height), below);
+    let below = Part::row(clients_below.into_iter().rev().filter_map(named_row)).gap(BUTTON_GAP);
+    let below_area = Rect::new(area.x, area.bottom() - ROW_HEIGHT - 2, area.width, ROW_HEIGHT);
+    drawing.arrange_in(below_area, below.align(Align::Start, Align::Center));
 
-    // A crowded ring has no free corner, so it starts below the buttons.
-    let top_margin = if is_crowded { corner_height } else { 0 };
-    let ring_width = area.width - 2 * side_margin;
-    let ring_height = area.height - top_margin - below_height;
-    Rect::new(area.x + side_margin, area.y + top_margin, ring_width, ring_height)
+    let (width, height) = (area.width - left_margin - right_margin, area.height - top_margin - bottom_margin);
+    Rect::new(area.x + left_margin, area.y + top_margin, width, height)
 }
 
 fn latest_leader(cluster: &Cluster<'_>) -> NodeId {

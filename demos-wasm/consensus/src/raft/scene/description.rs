@@ -1,7 +1,9 @@
 //! Describes the drawing for screen readers.
 
+use super::repair::Verdict;
+use super::table::Story;
 use super::tally::Tally;
-use super::{Cluster, View, members, ring, slots, tokens};
+use super::{Cluster, Focus, members, ring, tokens};
 use crate::raft::ghost::invariants::describe_violation;
 use crate::raft::node::log::count;
 use crate::raft::node::server::{Role, Server};
@@ -9,7 +11,7 @@ use demos_engine::names::capital;
 use demos_engine::scene::drawing::Drawing;
 use demos_engine::scene::duration;
 
-pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
+pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story) {
     if members::is_contest(cluster) {
         drawing.describe(if cluster.leader().is_some() {
             "Only one candidate has won, because the majorities overlap"
@@ -21,9 +23,9 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
     for server in cluster.running() {
         let role = ring::role_name(cluster, server);
         let tally = Tally::of(cluster, server).map(|tally| format!(", {} {}", tally.count(), tally.unit()));
-        let timer = ring::timer(cluster, server).filter(|_| cluster.view == View::Votes);
+        let timer = ring::timer(cluster, server).filter(|_| cluster.focus == Focus::Elections);
         let timer = timer.map(|(left, _)| format!(", {} left", duration(left)));
-        let terms = entry_terms(server).filter(|_| cluster.view == View::Logs);
+        let terms = entry_terms(server);
 
         let parts = [tally, votes_in_flight(cluster, server), timer, log_summary(server), terms];
         let details: String = parts.into_iter().flatten().collect();
@@ -34,8 +36,8 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
     }
 
     for id in cluster.world.ids() {
-        if let Some((request, status, _)) = ring::latest_request(cluster, id) {
-            drawing.describe(format!("{id} requested {request}: {status}"));
+        if let Some(request) = ring::latest_request(cluster, id) {
+            drawing.describe(format!("{id} requested {}: {}", request.label, request.status));
         }
     }
 
@@ -46,9 +48,7 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
         drawing.describe(format!("The {} is {voters}, with a majority of {size}", title.trim_start()));
     }
 
-    if let Some(deletion) = slots::deletion(cluster) {
-        drawing.describe(deletion);
-    }
+    describe_story(drawing, cluster, story);
     if let Some(change) = members::rejected_change(cluster) {
         drawing.describe(format!("The leader rejected {change}"));
     }
@@ -57,6 +57,31 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: &Cluster<'_>) {
         && let Some(evidence) = describe_violation(cluster.ghost, violation.property())
     {
         drawing.describe(capital(evidence));
+    }
+}
+
+/// Describes the table's elections, and what it emphasizes.
+fn describe_story(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story) {
+    for election in &story.elections {
+        drawing.describe(election.description(cluster));
+    }
+    if let Some(stake) = story.stake.filter(|stake| !stake.overlap.is_empty()) {
+        drawing.describe(format!("In both majorities: {}", stake.overlap));
+    }
+    if let Some(minority) = &story.minority {
+        drawing.describe(minority.description());
+    }
+
+    for walk in &story.repair.walks {
+        let probes = walk.probes.iter().map(|probe| match probe.verdict {
+            Verdict::Pending => format!("is asked about index {}", probe.index),
+            Verdict::Mismatch => format!("differs at index {}", probe.index),
+            Verdict::Match => format!("matches at index {}", probe.index),
+        });
+        drawing.describe(format!("{}’s log {}", walk.follower, probes.collect::<Vec<_>>().join(", then ")));
+    }
+    if let Some(deletions) = story.repair.summary(cluster) {
+        drawing.describe(deletions);
     }
 }
 

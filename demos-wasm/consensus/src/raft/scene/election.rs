@@ -1,387 +1,308 @@
-//! The stages of an election as bands beside the ring: the heartbeats, the election timers, and the votes. A last band
-//! shows the write that the election must preserve. Free play puts the timers and votes in the table of logs.
+//! The columns of the latest elections. Each cell names the candidate that a server voted for, or says why it refused.
 
-use super::headline::Headline;
+use super::events::Objection;
+use super::table::Poll;
 use super::tally::{Kind, Tally};
 use super::view::label;
-use super::{Cluster, Event, View, ring, tokens};
-use crate::raft::node::server::Server;
-use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Part, Style, Token};
-use demos_engine::sim::Intervention;
+use super::{Cluster, Event, Focus, set, tokens};
+use crate::raft::node::configuration::Servers;
+use crate::raft::node::log::{LogIndex, Payload, Term};
+use crate::raft::node::server::Role;
+use demos_engine::order::in_order;
+use demos_engine::scene::drawing::{Color, Drawing, Rect, Style, Token};
+use demos_engine::sim::NodeId;
 
-/// The maximum number of missed heartbeats that are drawn.
-const MISSED_BEATS_MAX: u64 = 3;
-
-/// The number of recent events that are searched for the timeout that began an election.
-const TIMEOUT_SEARCH_DEPTH: usize = 128;
-
-/// The number of heartbeat intervals that the first band shows.
-const BEATS: u64 = 5;
-
-/// The width of a band's title in a narrow drawing.
-const TITLE_WIDTH: i64 = 46;
-
-/// The maximum sum of the scales of the tokens in a band, in percent.
-const TOTAL_SCALE_MAX: i64 = 1_050;
-
-pub(super) struct Election<'a> {
-    drawing: &'a Drawing,
-    cluster: &'a Cluster<'a>,
-    tally: Option<Tally<'a>>,
-    /// The leading candidate, or the server that has just won, if its timer was the first to expire.
-    first_to_time_out: Option<&'a Server>,
-    /// The leader whose heartbeats the first band shows, even if they have stopped.
-    leader: Option<&'a Server>,
-    /// Whether the bands explain an election, which they do only if the timeout followed the last heartbeat.
-    is_explained: bool,
+#[derive(Clone, Copy)]
+struct Ballot {
+    voter: NodeId,
+    candidate: NodeId,
+    /// Whether the vote has reached the candidate.
+    is_counted: bool,
 }
 
-/// The parts of the panel that a guided run has introduced so far. The write is always shown.
-struct Introduced {
-    heartbeats: bool,
-    timers: bool,
-    votes: bool,
-    headline: bool,
+/// The votes of one term.
+pub(super) struct Election {
+    term: Term,
+    ballots: Vec<Ballot>,
+    objections: Vec<(NodeId, Objection)>,
+    /// There is at most one, unless a safety rule is off.
+    winners: Vec<NodeId>,
+    /// The last committed index when the election began, and the servers that stored its entry then.
+    committed: (LogIndex, Servers),
+    /// Whether the election is open, or its result is still news.
+    is_current: bool,
 }
 
-impl Introduced {
-    fn of(cluster: &Cluster<'_>) -> Self {
-        // A saved run has no narration to introduce anything.
-        if cluster.log.shows_saved_run() {
-            return Self { heartbeats: true, timers: true, votes: true, headline: true };
-        }
+/// A committed entry that some server lacked when an election began, so that the election restriction had to protect it.
+#[derive(Clone, Copy)]
+pub(super) struct Stake {
+    pub(super) index: LogIndex,
+    /// The servers that stored the entry when the election began.
+    pub(super) holders: Servers,
+    /// The holders that voted for the winner, if there is one.
+    pub(super) overlap: Servers,
+}
 
-        let has_had_leader = !cluster.ghost.leaders().is_empty();
-        let Some(first_note) = cluster.log.records().iter().position(|record| record.note.is_some()) else {
-            // A question is about the leader and its write, or else about the timeouts that will produce a leader.
-            return Self { heartbeats: false, timers: !has_had_leader, votes: false, headline: false };
+impl Election {
+    /// The latest elections since the last write, in order of their terms. A scene about elections has room for two, and
+    /// keeps one after a write.
+    pub(super) fn recent(cluster: &Cluster<'_>) -> Vec<Self> {
+        let limit = match cluster.focus {
+            Focus::Elections => 2,
+            Focus::Clients | Focus::Terms => 1,
+            Focus::Membership => return Vec::new(),
         };
 
-        // An election before the first note only set the stage.
-        let mut narrated = cluster.events().take_while(|logged| logged.step >= first_note);
-        Self {
-            heartbeats: has_had_leader || !cluster.is_split(),
-            timers: true,
-            votes: narrated.any(|logged| *logged.event == Event::Campaign),
-            headline: true,
-        }
-    }
-}
-
-/// The panel of a guided run: the bands above the headline. A narrow drawing has a row of server names instead of the
-/// band of heartbeats. A band that the run hasn't introduced leaves its room empty, so that the others never move.
-pub(super) fn part(drawing: &Drawing, cluster: &Cluster<'_>, width: i64) -> Part {
-    let election = Election::new(drawing, cluster);
-    let introduced = Introduced::of(cluster);
-    let reserved = |band: Part, is_shown| {
-        if is_shown { band } else { Part::space().min_size((0, drawing.size_within(width, &band).1)) }
-    };
-
-    let names = election.labeled("", election.slots(|server| name(cluster, server).into()));
-    let heading = drawing
-        .pick(reserved(election.heartbeats(), introduced.heartbeats), reserved(names, introduced.timers));
-    let timers = reserved(election.timers(), introduced.timers);
-    let votes = reserved(election.votes(), introduced.votes);
-    let bands = [heading, timers, votes].into_iter().chain(election.write());
-
-    let headline_height = drawing.pick(42, 24);
-    let headline =
-        Headline::of(cluster).filter(|_| introduced.headline).map(|headline| headline.line(drawing));
-    let headline = Part::from(headline).min_size((0, headline_height));
-
-    // On a phone, the spare room goes above the bands, for the captions of the lowest servers.
-    let column = Part::column(bands.chain([headline])).gap(drawing.pick(10, 5));
-    column.align(Align::Center, drawing.pick(Align::Center, Align::End))
-}
-
-fn name(cluster: &Cluster<'_>, server: &Server) -> Token {
-    Token::text(server.id.to_string()).bold().faded(!cluster.world.is_up(server.id))
-}
-
-/// The time since which a leader's heartbeats have reached no server, and the end of the phrase "S1’s heartbeats …".
-/// For an isolated leader, the time is that of the latest partition or cut link.
-fn silence(cluster: &Cluster<'_>, leader: &Server) -> Option<(u64, &'static str)> {
-    if let Some(since) = cluster.silent_since(leader.id) {
-        return Some((since, "stop"));
-    }
-
-    let links = cluster.log.scheduler().links();
-    let is_isolated =
-        cluster.running().all(|server| server.id == leader.id || !links.get(leader.id, server.id).up);
-    if !is_isolated {
-        return None;
-    }
-
-    let mut actions = cluster.log.interventions().iter();
-    let partition =
-        actions.rfind(|action| matches!(action.what, Intervention::Partition(_) | Intervention::Cut(..)))?;
-    Some((partition.at.0, "are lost"))
-}
-
-/// The time at which a running candidate timed out, if it was the first of its term to do so and the vote isn't split.
-fn timed_out_first(cluster: &Cluster<'_>, candidate: &Server) -> Option<u64> {
-    if !cluster.world.is_up(candidate.id) || cluster.is_split() {
-        return None;
-    }
-
-    // The events are listed latest first.
-    let events = cluster.events().take(TIMEOUT_SEARCH_DEPTH);
-    let timeouts: Vec<_> =
-        events.filter(|logged| *logged.event == Event::TimedOut(candidate.term())).collect();
-    let earliest = timeouts.last()?;
-
-    let is_tied = matches!(timeouts[..], [.., runner_up, _] if runner_up.at == earliest.at);
-    if earliest.node == candidate.id && !is_tied { Some(earliest.at.0) } else { None }
-}
-
-impl<'a> Election<'a> {
-    /// Chooses the election and the leader that the bands show.
-    pub(super) fn new(drawing: &'a Drawing, cluster: &'a Cluster<'a>) -> Self {
-        let tally = Tally::focal(cluster).filter(Tally::is_election);
-
-        // A timeout is highlighted only while its election is open or has just been won.
-        let candidate = tally
-            .filter(|tally| tally.kind == Kind::Votes && (tally.is_fresh || !tally.has_succeeded))
-            .map(|tally| tally.server);
-        let timeout = candidate.and_then(|candidate| timed_out_first(cluster, candidate));
-        let first_to_time_out = if timeout.is_some() { candidate } else { None };
-
-        // Just after an election, the first band still shows the winner's predecessor.
-        let winner = first_to_time_out.filter(|server| server.is_leader());
-        let elections = cluster.ghost.leaders();
-        let shown =
-            elections.iter().rfind(|elected| winner.is_none_or(|winner| elected.term < winner.term()));
-        let leader = shown.and_then(|elected| cluster.server(elected.id)).filter(|server| server.is_leader());
-
-        // Missing heartbeats explain the timeout if there is no leader, or if it fell silent before the timeout.
-        let is_explained = timeout.is_some_and(|timeout| {
-            leader.is_none_or(|leader| silence(cluster, leader).is_some_and(|(since, _)| since <= timeout))
-        });
-        Self { drawing, cluster, tally, first_to_time_out, leader, is_explained }
-    }
-
-    /// Numbers a band's title while the bands of a guided run explain an election.
-    fn step(&self, number: u8, title: impl Into<String>) -> String {
-        if self.is_explained && !self.cluster.is_free {
-            format!("{number}. {}", title.into())
-        } else {
-            title.into()
-        }
-    }
-
-    /// Puts a title above a band in a wide drawing, and before it in a narrow one.
-    fn labeled(&self, title: impl Into<Token>, band: Part) -> Part {
-        let title = Part::from(title.into().bold().scaled(self.drawing.pick(112, 100)));
-        let title = title.align(Align::Start, Align::Center).min_size((TITLE_WIDTH, 0));
-        Part::cross_flow([title, band.grow(self.drawing.pick(0, 1))]).gap(4)
-    }
-
-    /// Frames and labels a row of slots. A narrow drawing uses `short_title`.
-    fn band(&self, title: String, short_title: &str, (color, style): (Color, Style), slots: Part) -> Part {
-        let title = Token::text(self.drawing.pick(title, short_title.to_owned()));
-        let title = title.color(if color == Color::Gray { Color::Ink } else { color });
-        self.labeled(title, slots.framed(color, style).fill())
-    }
-
-    /// A row with one slot for each server.
-    fn slots(&self, slot: impl Fn(&Server) -> Part) -> Part {
-        Part::row(self.cluster.servers().map(slot)).evenly().gap(0).padding(4, 4)
-    }
-
-    /// A row of large tokens, each above its server's name in a wide drawing.
-    fn named_slots(&self, token: impl Fn(&Server, i64) -> Part) -> Part {
-        let scale = self.drawing.pick(175, 150).min(TOTAL_SCALE_MAX / self.cluster.size());
-        self.slots(|server| {
-            let slot = token(server, scale).min_size((0, self.drawing.pick(44, 32)));
-            let name = self.drawing.pick(Some(name(self.cluster, server).into()), None);
-            Part::column([slot].into_iter().chain(name)).gap(2)
-        })
-    }
-
-    /// A heart for each recent round of heartbeats, and dashed hearts for the missed rounds that
-    /// [`Self::heartbeat_summary`] counts.
-    pub(super) fn heartbeats(&self) -> Part {
-        let (title, sent, missed) = self.heartbeat_summary();
-
-        let slot = |beat| {
-            let heart = Token::icon(Icon::HEART).color(Color::Teal).scaled(130);
-            let token = if beat < sent {
-                Some(heart)
-            } else if beat < sent + missed {
-                Some(heart.color(Color::Gray).style(Style::Dashed))
-            } else {
-                None
-            };
-            Part::from(token).min_size((0, 32)).grow(1)
-        };
-
-        let hearts = Part::row((0..BEATS).map(slot).chain([Token::note("time →").into()])).padding(12, 6);
-        self.band(self.step(1, title), "", (Color::Gray, Style::Soft), hearts)
-    }
-
-    /// The title of the first band, and the numbers of sent and missed heartbeats that it shows.
-    fn heartbeat_summary(&self) -> (String, u64, u64) {
-        let Some((leader, state)) = self.leader.zip(self.leader.and_then(Server::leader)) else {
-            let has_winner = self.tally.is_some_and(|tally| tally.has_succeeded);
-            let title = if has_winner { "no heartbeats arrived" } else { "no heartbeats arrive" };
-            return (title.to_owned(), 0, BEATS);
-        };
-
-        let rounds = u64::from(state.round.0);
-        let Some((since, fate)) = silence(self.cluster, leader) else {
-            return (format!("{} sends heartbeats", leader.id), rounds.min(BEATS), 0);
-        };
-
-        let silent_time = self.cluster.log.now().saturating_sub(since);
-        let intervals = silent_time / leader.config.heartbeat_interval.max(1);
-        // The interval in progress counts too, so a missed heartbeat appears as soon as the silence begins.
-        let missed = (intervals + 1).min(MISSED_BEATS_MAX);
-        (format!("{}’s heartbeats {fate}", leader.id), rounds.min(BEATS - missed), missed)
-    }
-
-    fn timers(&self) -> Part {
-        let (title, color) = match self.first_to_time_out {
-            Some(server) => {
-                let title =
-                    format!("{} times out{}", server.id, if self.is_explained { " first" } else { "" });
-                (self.step(2, title), tokens::term_color(self.cluster, server.term()))
+        let mut elections: Vec<Self> = Vec::new();
+        let mut needed = limit;
+        for logged in cluster.events() {
+            if *logged.event == Event::Appended {
+                needed = limit - 1;
             }
-            None => ("election timers".to_owned(), Color::Gray),
-        };
-
-        let slots = self.named_slots(|server, scale| self.timer(server, scale));
-        self.band(title, "timers", (color, Style::Soft), slots)
-    }
-
-    /// A server's slot among the timers: a clock if it timed out first, a gauge while its timer runs, a crown for a
-    /// leader, and otherwise a dash. A guided run labels a deposed leader in words.
-    pub(super) fn timer(&self, server: &Server, scale: i64) -> Part {
-        let cluster = self.cluster;
-        let color = ring::color(cluster, server);
-        let is_up = cluster.world.is_up(server.id);
-
-        let token = if self.first_to_time_out.is_some_and(|first| first.id == server.id) {
-            Token::badge(Icon::CLOCK).color(tokens::term_color(cluster, server.term()))
-        } else if is_up && let Some((left, total)) = ring::timer(cluster, server) {
-            Token::gauge(left, total, "").color(color).scaled(92)
-        } else if is_up && server.is_leader() {
-            if cluster.is_deposed(server) && !cluster.is_free {
-                return Token::note("old\nleader").into();
+            if elections.len() >= needed {
+                break;
             }
-            Token::icon(Icon::CROWN).color(color).scaled(85)
-        } else {
-            Token::icon(Icon::MINUS).color(Color::Gray).scaled(60)
-        };
-        token.scaled(scale).into()
-    }
-
-    fn is_past(&self) -> bool {
-        self.tally.is_some_and(|tally| !tally.is_recent(self.cluster))
-    }
-
-    fn is_won(&self) -> bool {
-        !self.is_past()
-            && self.tally.is_some_and(|tally| tally.has_succeeded)
-            && self.cluster.ghost.violations().is_empty()
-    }
-
-    /// The frame around the votes, which is green while the winner's victory is recent.
-    pub(super) fn votes_frame(&self) -> (Color, Style) {
-        if self.is_won() { (Color::Green, Style::Outline) } else { (Color::Gray, Style::Soft) }
-    }
-
-    /// A slot for each server's vote.
-    fn votes(&self) -> Part {
-        let tally = if self.cluster.is_split() { None } else { self.tally };
-        let title = match tally {
-            Some(tally) if self.is_past() => format!("votes that elected {}", tally.server.id),
-            Some(tally) if self.is_won() => self.step(3, format!("a majority votes for {}", tally.server.id)),
-            Some(tally) => self.step(3, format!("{} for {}", tally.unit(), tally.server.id)),
-            None => "votes".to_owned(),
-        };
-        let short_title = match tally {
-            Some(tally) if tally.kind == Kind::PreVotes => "pre-\nvotes".to_owned(),
-            Some(tally) => format!("votes\nfor {}", tally.server.id),
-            None => "votes".to_owned(),
-        };
-
-        let slots = self.named_slots(|server, scale| self.vote(server, scale));
-        self.band(title, &short_title, self.votes_frame(), slots)
-    }
-
-    pub(super) fn vote(&self, server: &Server, scale: i64) -> Part {
-        let blank = Token::icon(tokens::BLANK_BALLOT).color(Color::Gray).style(Style::Dashed);
-        let blank = blank.scaled(scale).key(format!("slot {}", server.id));
-        let Some(tally) = self.tally else { return blank.into() };
-
-        let ballot = self.ballot(&tally, server, scale).unwrap_or(blank);
-        Part::from(ballot.faded(self.is_past())).held_by(tally.server.id)
-    }
-
-    /// How `server` voted in an election that is open or has just been won, for the column beside the logs.
-    pub(super) fn current_vote(&self, server: &Server, scale: i64) -> Option<Token> {
-        let tally = self.tally.filter(|tally| tally.is_fresh || !tally.has_succeeded)?;
-        self.ballot(&tally, server, scale)
-    }
-
-    /// The token for how `server` voted: a ballot if the candidate has counted it, the name of a rival that got the
-    /// vote, or "no" for a denial. In a split vote, every slot names the server's choice. `None` leaves the slot blank.
-    fn ballot(&self, tally: &Tally<'_>, server: &Server, scale: i64) -> Option<Token> {
-        let cluster = self.cluster;
-        let candidate = tally.server;
-        let is_split = cluster.is_split();
-
-        if tally.members.has(server.id) && !is_split {
-            let is_binding = tally.kind == Kind::Votes;
-            let vote = if is_binding {
-                tokens::vote(server.id, candidate.term()).color(tokens::candidate_color(cluster, candidate))
-            } else {
-                tokens::pre_vote(server.id)
-            };
-            return Some(vote.scaled(scale));
+            if let Event::Candidacy { term, .. } = *logged.event
+                && elections.iter().all(|election| election.term != term)
+            {
+                elections.push(Self::of(cluster, term));
+            }
         }
 
-        let is_same_election = tally.kind == Kind::Votes && server.term() == candidate.term();
-        if is_same_election && let Some(choice) = server.persistent.voted_for {
-            if choice == candidate.id && !is_split {
-                return self.uncounted_vote(tally, server);
-            }
+        let mut elections = in_order(elections, |election| u64::from(election.term.0));
+        if let [earlier, _] = &mut elections[..] {
+            earlier.is_current = false;
+        }
+        elections
+    }
 
-            let text = if cluster.is_free { choice.to_string() } else { format!("for\n{choice}") };
-            let color = tokens::term_color(cluster, server.term());
-            return Some(Token::text(text).bold().color(color).key(format!("choice {}", server.id)));
+    fn of(cluster: &Cluster<'_>, wanted: Term) -> Self {
+        let (mut ballots, mut objections, mut winners) = (Vec::<Ballot>::new(), Vec::new(), Vec::new());
+        let mut committed = None;
+        let mut is_news = false;
+        for logged in cluster.log.events::<Event>() {
+            let node = logged.node;
+            match *logged.event {
+                Event::Candidacy { term, commit_index, holders } if term == wanted => {
+                    committed.get_or_insert((commit_index, holders));
+                    ballots.push(Ballot { voter: node, candidate: node, is_counted: true });
+                }
+                Event::Voted(term, candidate) if term == wanted => {
+                    ballots.push(Ballot { voter: node, candidate, is_counted: false });
+                }
+                Event::Counted(term, voter) if term == wanted => {
+                    for ballot in ballots.iter_mut().filter(|it| (it.voter, it.candidate) == (voter, node)) {
+                        ballot.is_counted = true;
+                    }
+                }
+                Event::Refused(term, objection) if term == wanted => objections.push((node, objection)),
+                Event::Elected(term, _) if term == wanted => {
+                    winners.push(node);
+                    // Where elections aren't the subject, a victory is news only for a moment.
+                    is_news = cluster.focus == Focus::Elections || cluster.is_fresh(logged);
+                }
+                Event::Appended => is_news = false,
+                _ => {}
+            }
         }
 
-        // Look for a denial since the candidate last sent its requests. The events are listed latest first.
-        let candidate_events = cluster.events().filter(|logged| logged.node == candidate.id);
-        let mut latest_campaign = candidate_events.take_while(|logged| *logged.event != Event::Campaign);
-        if !latest_campaign.any(|logged| *logged.event == Event::Denied(server.id)) {
+        let is_open = winners.is_empty()
+            && cluster.running().any(|it| it.term() == wanted && matches!(it.role, Role::Candidate { .. }));
+        let committed = committed.unwrap_or_default();
+        Self { term: wanted, ballots, objections, winners, committed, is_current: is_open || is_news }
+    }
+
+    /// The servers whose votes have reached a candidate.
+    fn voters_of(&self, candidate: NodeId) -> Servers {
+        set(self.ballots.iter().filter(|it| it.candidate == candidate && it.is_counted).map(|it| it.voter))
+    }
+
+    fn candidates(&self) -> Servers {
+        set(self.ballots.iter().map(|ballot| ballot.candidate))
+    }
+
+    /// The winners, or else the candidates with the most votes.
+    fn favorites(&self) -> Servers {
+        if !self.winners.is_empty() {
+            return set(self.winners.iter().copied());
+        }
+        let most = self.candidates().iter().map(|id| self.voters_of(id).count()).max();
+        set(self.candidates().iter().filter(|id| Some(self.voters_of(*id).count()) == most))
+    }
+
+    /// Whether a vote was cast, but hasn't reached its candidate.
+    pub(super) fn has_uncounted_vote(&self) -> bool {
+        self.ballots.iter().any(|ballot| !ballot.is_counted)
+    }
+
+    /// The committed entry that this election puts at risk. A candidate beside a working leader puts nothing at risk.
+    pub(super) fn stake(&self, cluster: &Cluster<'_>) -> Option<Stake> {
+        let (index, holders) = self.committed;
+        let is_harmless =
+            self.winners.is_empty() && cluster.leader().is_some_and(|it| cluster.is_healthy_leader(it));
+        let is_on_every_server = i64::from(holders.count()) == cluster.size();
+        if cluster.focus != Focus::Elections || !self.is_current || is_harmless || is_on_every_server {
             return None;
         }
 
-        let denial = if cluster.is_free { Token::text("no") } else { Token::chip("no") };
-        Some(denial.color(Color::Gray).style(Style::Outline).key(format!("denial {}", server.id)))
+        let voters = self.winners.first().map_or(Servers::NONE, |winner| self.voters_of(*winner));
+        Some(Stake { index, holders, overlap: holders.and(voters) })
     }
 
-    /// The slot of a vote that is late or lost, where a blank would say that the server never voted. Until the election
-    /// is decided, a guided run keeps the slot open for the ballot that it shows in flight.
-    fn uncounted_vote(&self, tally: &Tally<'_>, voter: &Server) -> Option<Token> {
-        if self.cluster.is_free {
-            return Some(Token::note("voted"));
+    /// The count of the favorites' votes, and the words for what it means, longest first.
+    fn result(&self, cluster: &Cluster<'_>) -> (String, [String; 2]) {
+        let favorites = self.favorites();
+        let id = favorites.iter().next().unwrap_or(NodeId(0));
+        let count = format!("{} of {}", self.voters_of(id).count(), cluster.size());
+
+        let is_tied = favorites.count() > 1;
+        let (long, short) = match (self.winners.len(), self.is_current) {
+            (1, true) => (format!("{id} wins"), "wins"),
+            (1, false) => (format!("{id} won"), "won"),
+            (2.., _) => ("two winners".to_owned(), "2 win"),
+            _ if is_tied => ("split vote".to_owned(), "split"),
+            (0, true) => (format!("{id} needs {}", cluster.size() / 2 + 1), "votes"),
+            (0, false) => (format!("{id} lost"), "lost"),
+        };
+        (count, [long, short.to_owned()])
+    }
+
+    /// The election in words, for screen readers.
+    pub(super) fn description(&self, cluster: &Cluster<'_>) -> String {
+        let (count, [verdict, _]) = self.result(cluster);
+        let mut phrases = vec![format!("Term {}: {count} votes, {verdict}", self.term)];
+        for server in cluster.servers() {
+            let choices = self.choices(server.id);
+            if let Some(objection) = self.objection(server.id).filter(|_| choices.is_empty()) {
+                phrases.push(format!("{} said {}", server.id, reasons(cluster, objection)[0]));
+            } else if !choices.is_empty() {
+                phrases.push(format!("{} voted for {choices}", server.id));
+            }
+        }
+        phrases.join("; ")
+    }
+
+    /// The candidates that a server voted for. There is at most one, unless a safety rule is off.
+    fn choices(&self, voter: NodeId) -> Servers {
+        set(self.ballots.iter().filter(|ballot| ballot.voter == voter).map(|ballot| ballot.candidate))
+    }
+
+    fn objection(&self, voter: NodeId) -> Option<Objection> {
+        self.objections.iter().rfind(|(id, _)| *id == voter).map(|(_, objection)| *objection)
+    }
+
+    /// A server's vote or refusal. `cell` has the size of its chip.
+    fn cell(&self, drawing: &Drawing, cluster: &Cluster<'_>, voter: NodeId, cell: Rect) -> Option<Token> {
+        let choices = self.choices(voter);
+        let Some(choice) = choices.iter().next() else {
+            let reasons = reasons(cluster, self.objection(voter)?);
+            let chip = tokens::cell(drawing, &reasons.each_ref().map(String::as_str), cell);
+            return Some(chip.color(Color::Red).style(if self.is_current {
+                Style::Outline
+            } else {
+                Style::Soft
+            }));
+        };
+        if choices.count() > 1 {
+            return Some(tokens::cell(drawing, &[&choices.to_string(), "twice"], cell).color(Color::Red));
         }
 
-        let mut flights = self.cluster.world.flights().iter();
-        let is_in_flight = flights.any(|flight| flight.from == voter.id && flight.message.grants());
-        // A band's slots are narrow, and the rows of the logs are low.
-        let pending = if self.cluster.view == View::Votes { "on its\nway" } else { "on its way" };
-        tally.has_succeeded.then(|| Token::note(if is_in_flight { pending } else { "voted" }))
+        let style = if !self.voters_of(choice).has(voter) {
+            Style::Dashed
+        } else if !self.is_current {
+            Style::Soft
+        } else if self.favorites() == Servers::only(choice) {
+            Style::Solid
+        } else {
+            Style::Outline
+        };
+        let chip = tokens::cell(drawing, &[&format!("for {choice}"), &choice.to_string()], cell);
+        Some(chip.color(tokens::term_color(cluster, self.term)).style(style))
     }
 
-    /// The only write, which every server stores.
-    fn write(&self) -> Option<Part> {
-        let entry = self.cluster.writes().next()?;
-        let chip = Token::chip(label(entry)).color(tokens::term_color(self.cluster, entry.term)).scaled(94);
-        let slots = self.slots(|server| Part::from(chip.clone()).held_by(server.id));
-        Some(self.band("committed in every log".to_owned(), "log", (Color::Gray, Style::Soft), slots))
+    fn poll(&self, drawing: &Drawing, cluster: &Cluster<'_>, cell: Rect) -> Poll {
+        let term = self.term;
+        let color = tokens::term_color(cluster, term);
+        let heading = tokens::fitting(
+            drawing,
+            &[&format!("term {term} votes"), &format!("term {term}")],
+            cell.width + 10,
+        );
+        let vote = |id| Some((id, self.cell(drawing, cluster, id, cell)?.key(format!("ballot {term}"))));
+        let (count, [verdict, short_verdict]) = self.result(cluster);
+        let outlined = if self.is_current { &self.winners[..] } else { &[] };
+        Poll {
+            heading: Token::note(heading).bold().color(color).key(format!("election {term}")),
+            cells: cluster.world.servers().filter_map(vote).collect(),
+            outlines: outlined.iter().map(|winner| self.voters_of(*winner)).collect(),
+            count,
+            verdict: tokens::fitting(drawing, &[&verdict, &short_verdict], cell.width + 10),
+            color: if self.winners.len() > 1 { Color::Red } else { color },
+        }
     }
+}
+
+/// The words for a refusal, from the most to the least informative.
+fn reasons(cluster: &Cluster<'_>, objection: Objection) -> [String; 3] {
+    let (reason, short_reason) = match objection {
+        Objection::LaterTerm(term) => (format!("in term {term}"), format!("term {term}")),
+        Objection::Log { last, has_later_term } => {
+            let comparison = if has_later_term { "newer" } else { "longer" };
+            match last.filter(|entry| entry.payload != Payload::NoOp && cluster.focus != Focus::Terms) {
+                Some(entry) => (format!("has {}", label(&entry)), comparison.to_owned()),
+                None => (format!("{comparison} log"), comparison.to_owned()),
+            }
+        }
+    };
+    [format!("no: {reason}"), format!("no: {short_reason}"), "no".to_owned()]
+}
+
+/// The column of the pre-candidate with the most pre-votes, if there is one. Pre-votes bind nobody, so they are gray.
+fn pre_vote_poll(drawing: &Drawing, cluster: &Cluster<'_>, cell: Rect) -> Option<Poll> {
+    let pre_candidates = cluster.running().filter(|server| matches!(server.role, Role::PreCandidate { .. }));
+    let tallies = pre_candidates.filter_map(|server| Tally::of(cluster, server));
+    let tally = tallies.filter(|it| it.kind == Kind::PreVotes).max_by_key(|it| it.members.count())?;
+    let id = tally.server.id;
+
+    let mut cells = Vec::new();
+    for voter in tally.members.iter() {
+        cells.push((
+            voter,
+            tokens::cell(drawing, &[&format!("for {id}"), &id.to_string()], cell).color(Color::Gray),
+        ));
+    }
+    let own_events = cluster.events().filter(|logged| logged.node == id);
+    for logged in own_events.take_while(|logged| *logged.event != Event::PreCandidacy) {
+        if let Event::PreVoteDenied(voter) = *logged.event
+            && cells.iter().all(|(other, _)| *other != voter)
+        {
+            cells.push((voter, tokens::cell(drawing, &["no"], cell).color(Color::Red)));
+        }
+    }
+
+    let needs = format!("needs {}", cluster.size() / 2 + 1);
+    Some(Poll {
+        heading: Token::note(tokens::fitting(drawing, &["pre-votes", "pre-vote", "pre"], cell.width + 12))
+            .bold(),
+        cells: cells.into_iter().map(|(id, chip)| (id, chip.style(Style::Outline).key("pre-vote"))).collect(),
+        outlines: Vec::new(),
+        count: tally.count(),
+        verdict: tokens::fitting(drawing, &[&format!("{id} {needs}"), &needs], cell.width + 10),
+        color: Color::Gray,
+    })
+}
+
+/// The columns of the elections, followed by that of a pre-vote unless an election is open.
+pub(super) fn polls(
+    drawing: &Drawing,
+    cluster: &Cluster<'_>,
+    elections: &[Election],
+    cell: Rect,
+) -> Vec<Poll> {
+    let mut polls: Vec<Poll> =
+        elections.iter().map(|election| election.poll(drawing, cluster, cell)).collect();
+    if !elections.iter().any(|election| election.is_current && election.winners.is_empty()) {
+        polls.extend(pre_vote_poll(drawing, cluster, cell));
+    }
+    polls
 }

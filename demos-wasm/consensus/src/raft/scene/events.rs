@@ -1,12 +1,12 @@
 //! Records the events that the scenes need to show but that the servers no longer store.
 
+use super::set;
 use super::tally::acknowledged_by;
-use super::view::label;
 use crate::raft::ghost::GhostState;
 use crate::raft::node::Member;
 use crate::raft::node::configuration::{Configuration, Servers};
-use crate::raft::node::log::{LogIndex, Payload, Term};
-use crate::raft::node::message::Message;
+use crate::raft::node::log::{Entry, LogIndex, Payload, Term};
+use crate::raft::node::message::{Agreement, Message};
 use crate::raft::node::server::{Role, Server};
 use demos_engine::scene::Fact;
 use demos_engine::sim::{Action, Change, NodeId, World};
@@ -16,12 +16,22 @@ use demos_engine::sim::{Action, Change, NodeId, World};
 pub(in crate::raft) enum Event {
     /// The server's election timer expired, and it wants to lead this term.
     TimedOut(Term),
-    /// The server requested votes or pre-votes.
-    Campaign,
-    /// The server's request for a vote or a pre-vote was denied by this server.
-    Denied(NodeId),
-    /// The server that denied the vote has a write that this server lacks.
-    LackedWrite,
+    /// The server requested pre-votes.
+    PreCandidacy,
+    /// The pre-candidate's request was denied by this server.
+    PreVoteDenied(NodeId),
+    /// The server became a candidate, when `holders` stored the last committed entry.
+    Candidacy {
+        term: Term,
+        commit_index: LogIndex,
+        holders: Servers,
+    },
+    /// The server voted for this candidate.
+    Voted(Term, NodeId),
+    /// The server refused a candidate of this term.
+    Refused(Term, Objection),
+    /// The candidate, or the winner, received this server's vote.
+    Counted(Term, NodeId),
     /// The server won this term with these votes.
     Elected(Term, Servers),
     SteppedDown,
@@ -33,14 +43,27 @@ pub(in crate::raft) enum Event {
         index: LogIndex,
         holders: Servers,
     },
-    /// The follower deleted an entry with this term and label.
-    Deleted(Term, String),
+    /// The follower compared its entry at `index` with that of the leader of `term`, which didn't know the result.
+    Checked {
+        term: Term,
+        index: LogIndex,
+        matches: bool,
+    },
+    /// The follower deleted this entry.
+    Deleted(LogIndex, Entry),
     /// The server switched to this configuration.
     Configured(Configuration),
-    /// The follower installed a snapshot.
-    Installed,
     /// A server responded to the client's request with this serial number.
     Answered(u32),
+}
+
+/// Why a server refused its vote, other than having voted already.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::raft) enum Objection {
+    /// The server is already in this later term.
+    LaterTerm(Term),
+    /// The server's log is more up to date. It ends with `last`, unless that entry is in a snapshot.
+    Log { last: Option<Entry>, has_later_term: bool },
 }
 
 /// Returns the facts to record for one simulation step.
@@ -62,13 +85,15 @@ pub(in crate::raft) fn facts(
         && !matches!(action, Action::Restart(_))
     {
         let mut record = |event| facts.push(fact(after.id, event));
-        record_election(before, after, change, &mut record);
-        if is_denied_for_write(world, after, change) {
-            record(Event::LackedWrite);
-        }
-        record_replication(before, after, change, &mut record);
-        for entry in &ghost.erased().entries {
-            record(Event::Deleted(entry.term, label(entry)));
+        record_campaign(world, ghost, before, after, change, &mut record);
+        record_vote(after, change, &mut record);
+        record_leadership(before, after, change, &mut record);
+        record_replication(before, after, &mut record);
+
+        let erased = ghost.erased();
+        record_check(world, after, change, !erased.entries.is_empty(), &mut record);
+        for (place, entry) in erased.entries.iter().enumerate() {
+            record(Event::Deleted(erased.first.plus(place), *entry));
         }
     }
     facts
@@ -80,27 +105,77 @@ fn fact(id: NodeId, event: Event) -> Fact {
     if is_stage { Fact::event(id, event).narrated() } else { Fact::event(id, event) }
 }
 
-/// Records a server's campaign, timeout, denied request, victory, or loss of leadership in one step.
-fn record_election(before: &Server, after: &Server, change: &Change<Member>, record: &mut dyn FnMut(Event)) {
-    let is_request =
-        |message: &Message| matches!(message, Message::RequestVote { .. } | Message::RequestPreVote { .. });
-    if change.sent.iter().any(|sent| is_request(&sent.message)) {
-        record(Event::Campaign);
+/// Records that a server timed out, or became a candidate or a pre-candidate.
+fn record_campaign(
+    world: &World<Member>,
+    ghost: &GhostState,
+    before: &Server,
+    after: &Server,
+    change: &Change<Member>,
+    record: &mut dyn FnMut(Event),
+) {
+    let is_pre_candidacy =
+        change.sent.iter().any(|sent| matches!(sent.message, Message::RequestPreVote { .. }));
+    let is_candidacy = after.term() > before.term() && !matches!(after.role, Role::Follower { .. });
+    let is_timeout = change.envelope.is_none() && change.command.is_none();
+    if is_timeout && (is_pre_candidacy || is_candidacy) {
+        record(Event::TimedOut(before.term().next()));
+    }
 
-        let is_timeout = change.envelope.is_none() && change.command.is_none();
-        if is_timeout {
-            // A pre-candidate hasn't incremented its term yet.
-            let is_pre_candidate = matches!(after.role, Role::PreCandidate { .. });
-            record(Event::TimedOut(Term(after.term().0 + u32::from(is_pre_candidate))));
+    if is_pre_candidacy {
+        record(Event::PreCandidacy);
+    }
+    if is_candidacy {
+        let commit_index = LogIndex(0).plus(ghost.committed().len());
+        let term = ghost.committed().last().map(|committed| committed.entry.term);
+        let servers = world.nodes().iter().filter_map(|node| node.process.server());
+        let stores_entry =
+            |it: &&Server| it.log().base_index() >= commit_index || it.log().term_at(commit_index) == term;
+        let holders = set(servers.filter(stores_entry).map(|server| server.id));
+        record(Event::Candidacy { term: after.term(), commit_index, holders });
+    }
+}
+
+/// Records how a server responded to a candidate, or what response a candidate received.
+fn record_vote(server: &Server, change: &Change<Member>, record: &mut dyn FnMut(Event)) {
+    let Some(received) = &change.envelope else { return };
+    let response = change.sent.iter().find(|sent| matches!(sent.message, Message::Vote { .. }));
+
+    match (&received.message, &server.role) {
+        (&Message::RequestVote { term, last_log_index, last_log_term, .. }, _) => {
+            let Some(response) = response else { return };
+            let log = server.log();
+            if response.message.grants() {
+                record(Event::Voted(term, received.from));
+            } else if term < server.term() {
+                record(Event::Refused(term, Objection::LaterTerm(server.term())));
+            } else if !log.is_at_most_as_up_to_date_as(last_log_term, last_log_index) {
+                let last = log.get(log.last_index()).copied();
+                record(Event::Refused(
+                    term,
+                    Objection::Log { last, has_later_term: log.last_term() > last_log_term },
+                ));
+            }
         }
+        (&Message::Vote { term, granted: true }, Role::Candidate { .. } | Role::Leader(_))
+            if term == server.term() =>
+        {
+            record(Event::Counted(term, received.from));
+        }
+        (Message::PreVote { granted: false, .. }, Role::PreCandidate { .. }) => {
+            record(Event::PreVoteDenied(received.from));
+        }
+        _ => {}
     }
+}
 
-    if let Some(received) = &change.envelope
-        && is_denial(&received.message, after)
-    {
-        record(Event::Denied(received.from));
-    }
-
+/// Records a server's victory, or its loss of leadership.
+fn record_leadership(
+    before: &Server,
+    after: &Server,
+    change: &Change<Member>,
+    record: &mut dyn FnMut(Event),
+) {
     if after.is_leader() && !before.is_leader() {
         // The deciding vote is the message of this step. Without one, the server has elected itself.
         let voters = match (&before.role, &change.envelope) {
@@ -114,34 +189,34 @@ fn record_election(before: &Server, after: &Server, change: &Change<Member>, rec
     }
 }
 
-/// Whether this step's message is a denial from a voter that has more writes than the candidate.
-fn is_denied_for_write(world: &World<Member>, candidate: &Server, change: &Change<Member>) -> bool {
-    let Some(received) = &change.envelope else { return false };
-    let Some(voter) = world.node(received.from).process.server() else { return false };
+/// Records a follower's consistency check, unless it only confirms what the leader knows, as most do.
+fn record_check(
+    world: &World<Member>,
+    follower: &Server,
+    change: &Change<Member>,
+    has_deleted: bool,
+    record: &mut dyn FnMut(Event),
+) {
+    let Some(received) = &change.envelope else { return };
+    let Message::AppendEntries(request) = &received.message else { return };
+    let Some(leader) = world.node(received.from).process.server().and_then(Server::leader) else { return };
+    if request.term != follower.term() || !follower.config.rules.consistency_check {
+        return;
+    }
 
-    let writes =
-        |server: &Server| server.log().entries().iter().filter(|it| it.payload != Payload::NoOp).count();
-    is_denial(&received.message, candidate) && writes(voter) > writes(candidate)
-}
-
-/// Whether a message denies its receiver a vote in the current term, or a pre-vote while it is a pre-candidate.
-fn is_denial(message: &Message, receiver: &Server) -> bool {
-    match (message, &receiver.role) {
-        (Message::Vote { granted: false, term }, Role::Candidate { .. } | Role::Leader(_)) => {
-            *term == receiver.term()
-        }
-        (Message::PreVote { granted: false, .. }, Role::PreCandidate { .. }) => true,
-        _ => false,
+    let index = request.prev_log_index;
+    let is_acknowledgment =
+        |it: &Message| matches!(it, Message::Appended { agreement: Agreement::Matches(_), .. });
+    let matches = change.sent.iter().any(|sent| is_acknowledgment(&sent.message));
+    // A search that goes back to the start of the log ends at index 0, which always matches.
+    let is_first_entry = index.0 == 0 && !request.entries.is_empty();
+    if !matches || has_deleted || is_first_entry || leader.progress[follower.id.index()].match_index < index {
+        record(Event::Checked { term: request.term, index, matches });
     }
 }
 
-/// Records a server's append, commit, switch of configuration, or installed snapshot in one step.
-fn record_replication(
-    before: &Server,
-    after: &Server,
-    change: &Change<Member>,
-    record: &mut dyn FnMut(Event),
-) {
+/// Records a server's append, commit, or switch of configuration in one step.
+fn record_replication(before: &Server, after: &Server, record: &mut dyn FnMut(Event)) {
     let last = after.log().last_index();
     let is_no_op = after.log().get(last).is_some_and(|entry| entry.payload == Payload::NoOp);
     if after.is_leader() && last > before.log().last_index() && !is_no_op {
@@ -149,18 +224,12 @@ fn record_replication(
     }
 
     let index = after.commit_index;
-    let has_committed = index > before.commit_index;
-    if after.is_leader() && has_committed {
+    if after.is_leader() && index > before.commit_index {
         let holders = acknowledged_by(after, |progress| progress.match_index >= index);
         record(Event::Committed { term: after.term(), index, holders });
     }
 
     if after.configuration != before.configuration {
         record(Event::Configured(after.configuration));
-    }
-
-    let received = change.envelope.as_ref().map(|envelope| &envelope.message);
-    if has_committed && matches!(received, Some(Message::InstallSnapshot { .. })) {
-        record(Event::Installed);
     }
 }

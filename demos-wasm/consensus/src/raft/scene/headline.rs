@@ -1,10 +1,13 @@
 //! The few words that summarize the current state.
 
+use super::election::Stake;
+use super::table::Story;
 use super::tally::{Kind, Tally};
-use super::{Cluster, Focus, View, logs, members, tokens};
+use super::view::label;
+use super::{Cluster, Focus, logs, members, tokens, units};
 use crate::raft::ghost::Violation;
 use crate::raft::node::log::Payload;
-use crate::raft::node::server::{Role, Server};
+use crate::raft::node::server::Server;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Part, Token, parts};
 
 pub(super) struct Headline {
@@ -20,16 +23,17 @@ impl Headline {
         Self { words: words.into(), unit: String::new(), detail: detail.into(), color }
     }
 
-    /// Describes a violation, a split vote, a membership change, the most relevant count, or the
-    /// leader, in that order of priority.
-    pub(super) fn of(cluster: &Cluster<'_>) -> Option<Self> {
-        // In a contest, the bands count each candidate's votes.
+    /// Describes a violation, what the table emphasizes, a membership change, the most relevant count, or the leader, in
+    /// that order of priority.
+    pub(super) fn of(cluster: &Cluster<'_>, story: &Story) -> Option<Self> {
+        // In a contest, the columns count each candidate's votes.
         if members::is_contest(cluster) {
             return None;
         }
 
         Self::violation(cluster)
-            .or_else(|| Self::split_vote(cluster))
+            .or_else(|| Self::stake(cluster, story.stake?))
+            .or_else(|| Self::repair(cluster, story))
             .or_else(|| Self::membership_change(cluster))
             .or_else(|| Self::count(cluster, &Tally::headline(cluster)?))
             .or_else(|| Self::leadership(cluster))
@@ -37,7 +41,7 @@ impl Headline {
 
     fn violation(cluster: &Cluster<'_>) -> Option<Self> {
         let (words, detail) = match cluster.ghost.violations().first()? {
-            Violation::TwoLeaders { term, .. } => ("two winners", format!("in term {term}")),
+            Violation::TwoLeaders { term, .. } => ("two leaders", format!("in term {term}")),
             Violation::Overwritten { .. } | Violation::Mismatch { .. } | Violation::Different { .. } => {
                 ("logs conflict", String::new())
             }
@@ -48,12 +52,30 @@ impl Headline {
         Some(Self::new(words, detail, Color::Red))
     }
 
-    fn split_vote(cluster: &Cluster<'_>) -> Option<Self> {
-        if !cluster.is_split() {
-            return None;
-        }
-        let term = cluster.running().next()?.term();
-        Some(Self::new("split vote", format!("in term {term}"), Color::Ink))
+    /// Counts the copies that a committed entry had when an election began.
+    fn stake(cluster: &Cluster<'_>, stake: Stake) -> Option<Self> {
+        let entry = label(&cluster.ghost.committed().get(stake.index.previous().0 as usize)?.entry);
+        let words = format!("{} of {}", stake.holders.count(), cluster.size());
+        let (unit, detail) = if stake.overlap.is_empty() {
+            ("store the entry".to_owned(), format!("{entry} committed"))
+        } else {
+            (format!("stored {entry}"), "before the vote".to_owned())
+        };
+        Some(Self { words, unit, detail, color: Color::Green })
+    }
+
+    /// Counts the logs that equal the leader's, while the consistency check is the subject.
+    fn repair(cluster: &Cluster<'_>, story: &Story) -> Option<Self> {
+        let leader = cluster.leader().filter(|_| story.is_about_repair(cluster))?;
+        let end = |server: &Server| (server.log().last_index(), server.log().last_term());
+        let equal = units(cluster.servers().filter(|server| end(server) == end(leader)).count());
+        let (detail, color) = if equal == cluster.size() {
+            (String::new(), Color::Green)
+        } else {
+            (format!("{} looks for the last shared entry", leader.id), Color::Ink)
+        };
+        let words = format!("{} of {}", equal - 1, cluster.size() - 1);
+        Some(Self { words, unit: format!("followers have {}’s log", leader.id), detail, color })
     }
 
     /// In a membership scene, describes a change that was just rejected or jointly committed, or else the leader's last
@@ -68,7 +90,7 @@ impl Headline {
             return Some(Self::new(change, "rejected", Color::Red));
         }
         if Tally::joint_commit(cluster).is_some() {
-            return Some(Self::new("old+new", "committed by both majorities", Color::Green));
+            return Some(Self::new("old+new", "committed by both", Color::Green));
         }
 
         let log = server.log();
@@ -87,11 +109,10 @@ impl Headline {
         Some(Self::new(tokens::entry_label(server, index, entry), detail, color))
     }
 
-    /// Describes a tally, such as `2 of 5 votes for S1`.
+    /// Describes a tally, such as `2 of 5 acknowledged`.
     fn count(cluster: &Cluster<'_>, tally: &Tally<'_>) -> Option<Self> {
         match tally.kind {
-            Kind::Votes if tally.has_succeeded => Self::victory(cluster, tally),
-            Kind::Votes | Kind::PreVotes => Some(Self::campaign(cluster, tally)),
+            Kind::Votes | Kind::PreVotes => None,
             Kind::Confirmations => {
                 let unit = format!("confirm that {} leads", tally.server.id);
                 Some(Self {
@@ -101,48 +122,10 @@ impl Headline {
                     color: Color::Ink,
                 })
             }
-            // The bands already count the copies.
+            // The columns already count the copies.
             Kind::Copies if cluster.focus == Focus::Membership => None,
             Kind::Copies | Kind::Acknowledgments => Some(Self::replication(cluster, tally)),
         }
-    }
-
-    /// Describes an election that was won recently. If the winner can't commit, it does so only just after the win.
-    fn victory(cluster: &Cluster<'_>, tally: &Tally<'_>) -> Option<Self> {
-        let is_relevant =
-            tally.is_recent(cluster) && (cluster.is_healthy_leader(tally.server) || tally.is_fresh);
-        if !is_relevant {
-            return None;
-        }
-
-        let id = tally.server.id;
-        if cluster.view != View::Votes {
-            // Beside the logs, a green count would look like a commit.
-            let detail = format!("{} {}", tally.count(), tally.unit());
-            return Some(Self::new(format!("{id} elected"), detail, Color::Teal));
-        }
-
-        let unit = format!("votes elect {id}");
-        Some(Self { words: tally.count(), unit, detail: String::new(), color: Color::Green })
-    }
-
-    /// Describes the votes or pre-votes of a candidate that hasn't won.
-    fn campaign(cluster: &Cluster<'_>, tally: &Tally<'_>) -> Self {
-        let candidate = tally.server;
-        let id = candidate.id;
-        let detail = if !cluster.world.is_up(id) {
-            format!("but {id} crashed")
-        } else if let Some(leader) = cluster.leader()
-            && cluster.is_healthy_leader(leader)
-        {
-            format!("{} still leads", leader.id)
-        } else {
-            Self::rivals(cluster, candidate)
-        };
-
-        let color =
-            if tally.kind == Kind::Votes { tokens::candidate_color(cluster, candidate) } else { Color::Ink };
-        Self { words: tally.count(), unit: format!("{} for {id}", tally.unit()), detail, color }
     }
 
     /// Describes the progress of the leader's last entry.
@@ -170,32 +153,9 @@ impl Headline {
         let last = server.log().last_index();
         match server.log().get(last) {
             // The request's first entry may have committed already.
-            Some(entry) if cluster.is_free && logs::is_retry(cluster, server, last, entry) => {
-                "retry ".to_owned()
-            }
+            Some(entry) if logs::is_retry(cluster, server, last, entry) => "retry ".to_owned(),
             Some(entry) => tokens::entry_label(server, last, entry) + " ",
             None => String::new(),
-        }
-    }
-
-    /// Names the other candidates of a term, which the logs don't show.
-    fn rivals(cluster: &Cluster<'_>, candidate: &Server) -> String {
-        if cluster.view == View::Votes {
-            return String::new();
-        }
-
-        let is_rival = |server: &&Server| {
-            matches!(server.role, Role::Candidate { .. })
-                && server.term() == candidate.term()
-                && server.id != candidate.id
-        };
-        let rivals: Vec<String> =
-            cluster.running().filter(is_rival).map(|server| server.id.to_string()).collect();
-
-        match rivals.len() {
-            0 => String::new(),
-            1 | 2 => format!("split with {}", rivals.join(", ")),
-            count => format!("split {} ways", count + 1),
         }
     }
 
@@ -225,30 +185,13 @@ impl Headline {
         Some(Self::new(words, detail, Color::Ink))
     }
 
-    fn lines(&self) -> impl Iterator<Item = Token> {
-        let unit = Token::text(&self.unit);
-        let detail = Token::text(&self.detail).bold();
-        let unit = if self.detail.is_empty() { unit.bold() } else { unit };
-
-        let lines = [(&self.unit, unit), (&self.detail, detail)].into_iter();
-        lines.filter(|(text, _)| !text.is_empty()).map(|(_, line)| line.color(self.color).scaled(105))
-    }
-
-    fn title(&self, scale: i64) -> Part {
-        Part::headline(Token::text(&self.words).color(self.color).scaled(scale))
-    }
-
-    /// The headline above its details, for the space beside the logs.
-    pub(super) fn stack(&self) -> Part {
-        Part::column(parts![self.title(135), Token::column(self.lines()).gap(0)]).gap(2)
-    }
-
-    /// The headline before its details, for the bottom of a panel.
-    pub(super) fn line(&self, drawing: &Drawing) -> Part {
-        let details = drawing.pick(
-            Token::column(self.lines()).gap(0).align_parts(Align::Start),
-            Token::row(self.lines()).gap(8),
-        );
-        Part::row(parts![self.title(drawing.pick(120, 100)), details]).gap(10)
+    /// The words and their unit, above the detail.
+    pub(super) fn part(&self, drawing: &Drawing) -> Part {
+        let text = |text: &str| Token::text(text).color(self.color);
+        let title = Part::headline(text(&self.words).scaled(drawing.pick(90, 80)));
+        let start = |part: Part| part.align(Align::Start, Align::Center);
+        let first_line = Part::row(parts![title, text(&self.unit)]).gap(6);
+        let lines = [start(first_line), start(text(&self.detail).bold().scaled(94).into())];
+        Part::column(lines).gap(0).align(Align::Start, Align::Start)
     }
 }

@@ -1,32 +1,37 @@
-//! The drawing that the three Raft demos share: the servers, and either an election or a log for each of them.
+//! The drawing that the three Raft demos share: a ring of servers, and a table with a row for each of them. Lessons, free
+//! play, and examples all use it.
 //!
 //! | Mark | Meaning |
 //! |---|---|
-//! | Blue, gold, purple, pink | The term of a vote, an entry, a heartbeat, or a server. Beside configurations, terms are blue, pink, or teal. Figure 7 also uses teal and ink |
+//! | Blue, gold, purple, pink | The term of a vote, an entry, a heartbeat, or a server. Beside configurations, terms are blue, pink, or teal. Figure 7 needs every color but red |
 //! | Line in a log, `t2` after it | A change of term, and the term of the last entry |
 //! | Number in a box, `x=1` next to it | With manual elections, an entry's term and its command |
 //! | `↻` after an entry's value | A client's retry of a request that is earlier in the log |
 //! | Dot, hollow dot | A heartbeat, and its reply |
-//! | Dashed entry | Not committed |
+//! | Dashed entry, dashed vote | Not committed, or not received by the candidate |
 //! | Hollow entry | Committed, but this server doesn't know that yet. Only the demo with clients draws this distinction |
 //! | Solid entry | Committed |
-//! | Outline around entries | The copies that the headline counts |
-//! | Row of ballots | The votes that the leading candidate has received |
-//! | Gold and purple bands | The voters of the old and the new configuration. A server has the color of the one that it uses |
-//! | Filled slot in a band | A vote or an acknowledgment that counts toward a majority of that configuration |
+//! | Slashed text below a cell | The entry that the server deleted there. It is red if it was committed |
+//! | Frame around a cell, badges below the row | The entry that the leader probes, and the results of its probes |
+//! | Outline around cells | The copies or the votes that are counted below them |
+//! | Band across rows | The servers in both majorities, or the minority of a partition |
+//! | Gold and purple columns | The voters of the old and the new configuration. A server has the color of the one that it uses |
 
 mod controls;
 mod description;
 mod election;
 pub(super) mod events;
-mod guided;
 mod headline;
+mod legend;
 pub(super) mod logs;
 mod majorities;
 pub(super) mod members;
+mod minority;
+mod repair;
 mod ring;
 pub(super) mod showcase;
 mod slots;
+mod table;
 pub(super) mod tally;
 mod terms;
 pub(super) mod tokens;
@@ -37,22 +42,24 @@ use super::demo::ELECTION;
 use super::ghost::{GhostState, Violation, acting_leader};
 use super::node::Member;
 use super::node::configuration::Servers;
-use super::node::log::{Entry, LogIndex, Payload};
+use super::node::log::{Entry, LogIndex};
 use super::node::message::Message;
-use super::node::server::{Role, Server};
-use demos_engine::scene::drawing::{Color, Drawing, Part, Transit};
+use super::node::server::Server;
+use demos_engine::scene::drawing::{Color, Drawing, Rect, Transit};
 use demos_engine::scene::{EventLog, Logged, Scene};
 use demos_engine::sim::{EventKind, MessageId, NodeId, Tick, World};
 use events::Event;
 use members::Group;
-use view::label;
+use table::Story;
 
 pub(super) use events::facts;
+
+const WIDE_HEIGHT: i64 = 436;
 
 /// The subject that the drawing emphasizes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Focus {
-    /// The drawing shows the votes. A guided run switches to the logs once they differ or contain more than one write.
+    /// The drawing shows the two latest elections.
     Elections,
     /// The drawing shows the logs and the state machines that serve clients.
     Clients,
@@ -60,15 +67,6 @@ pub(super) enum Focus {
     Terms,
     /// The drawing shows the majorities of the old and the new configuration.
     Membership,
-}
-
-/// The composition of the drawing.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum View {
-    /// A ring of nodes, and the stages of an election.
-    Votes,
-    /// A ring of nodes, and a table of their logs.
-    Logs,
 }
 
 /// The details of a request that determine the appearance of its reply.
@@ -85,9 +83,8 @@ pub(super) struct Cluster<'a> {
     /// Looks up a message, even after its delivery.
     origin: &'a dyn Fn(MessageId) -> Option<Origin>,
     focus: Focus,
-    view: View,
-    /// Whether the reader is in control, so that the layout must have room for whatever happens.
-    is_free: bool,
+    /// Whether a lesson is playing, so that the reader has no buttons.
+    is_guided: bool,
     /// The color of each term, starting with term 0.
     term_colors: Vec<Color>,
     /// The configurations that a membership scene shows.
@@ -102,8 +99,7 @@ impl<'a> Cluster<'a> {
             log,
             origin: &|_| None,
             focus: Focus::Clients,
-            view: View::Logs,
-            is_free: true,
+            is_guided: false,
             term_colors: Vec::new(),
             groups: Vec::new(),
         }
@@ -117,14 +113,12 @@ impl<'a> Cluster<'a> {
         focus: Focus,
     ) -> Self {
         // `quiet` returns `None` only in a guided run.
-        let is_free = drawing.quiet(()).is_some();
+        let is_guided = drawing.quiet(()).is_none();
         let term_colors = tokens::term_colors(self.world, self.log, focus);
-        let mut cluster = Self { origin, focus, is_free, term_colors, ..self };
+        let mut cluster = Self { origin, focus, is_guided, term_colors, ..self };
 
         if focus == Focus::Membership {
             cluster.groups = members::groups(&cluster);
-        } else if focus == Focus::Elections && (is_free || cluster.has_trivial_logs()) {
-            cluster.view = View::Votes;
         }
         cluster
     }
@@ -145,15 +139,6 @@ impl<'a> Cluster<'a> {
 
     pub(super) fn size(&self) -> i64 {
         units(self.servers().count())
-    }
-
-    /// Whether the cluster has too many nodes or buttons for a phone's window. No scenario has such a cluster by default.
-    fn is_large(&self) -> bool {
-        let clients = units(self.world.nodes().len()) - self.size();
-        match self.focus {
-            Focus::Membership => self.size() > 5,
-            _ => self.is_free && (clients > 2 || self.size() + clients > 8),
-        }
     }
 
     /// The latest leader, if it is running and hasn't stepped down.
@@ -227,46 +212,6 @@ impl<'a> Cluster<'a> {
         })
     }
 
-    /// The committed entries other than no-ops.
-    fn writes(&self) -> impl Iterator<Item = &'a Entry> + use<'a> {
-        self.ghost
-            .committed()
-            .iter()
-            .map(|committed| &committed.entry)
-            .filter(|entry| entry.payload != Payload::NoOp)
-    }
-
-    /// Whether the logs agree, and contain at most one write, which is short enough for a slot below a server's vote,
-    /// such as `x=1`. A recently deleted write, or any violation other than two leaders, also needs the full logs.
-    /// Once a log has decided a vote, the logs stay, so that the picture keeps its layout to the end.
-    fn has_trivial_logs(&self) -> bool {
-        let is_write = |entry: &&Entry| entry.payload != Payload::NoOp;
-        self.writes().nth(1).is_none()
-            && self.writes().all(|entry| label(entry).len() <= 3)
-            && self.servers().all(|server| server.log().entries().iter().filter(is_write).eq(self.writes()))
-            && !self.recent().any(|logged| matches!(logged.event, Event::Deleted(_, text) if text != "no-op"))
-            && !self.events().any(|logged| *logged.event == Event::LackedWrite)
-            && self
-                .ghost
-                .violations()
-                .iter()
-                .all(|violation| matches!(violation, Violation::TwoLeaders { .. }))
-    }
-
-    /// Whether at least three servers are running, and all of them are candidates in the same term.
-    fn is_split(&self) -> bool {
-        let term = self.running().next().map(Server::term);
-        self.running().count() > 2
-            && self
-                .running()
-                .all(|server| matches!(server.role, Role::Candidate { .. }) && Some(server.term()) == term)
-    }
-
-    /// Whether a message was sent in response to a heartbeat, which its content doesn't reveal.
-    fn is_heartbeat_reply(&self, reply: &Transit<'_, Message>) -> bool {
-        self.cause(reply).is_some_and(|request| request.is_heartbeat)
-    }
-
     /// The message whose arrival caused a reply.
     fn cause(&self, reply: &Transit<'_, Message>) -> Option<Origin> {
         let EventKind::Arrival(id) = self.log.records().get(reply.sent_step)?.happening else { return None };
@@ -285,9 +230,14 @@ impl<'a> Cluster<'a> {
         self.log.events::<Event>().rev()
     }
 
-    /// The events that are still worth showing, latest first. They expire with time, and when a leader appends an entry.
+    /// The events since a leader last appended an entry other than a no-op, latest first.
+    fn since_write(&self) -> impl Iterator<Item = Logged<'a, Event>> {
+        self.events().take_while(|logged| *logged.event != Event::Appended)
+    }
+
+    /// The events that are still worth showing, latest first. They expire with time, and at the next write.
     fn recent(&self) -> impl Iterator<Item = Logged<'a, Event>> {
-        self.events().take_while(|logged| *logged.event != Event::Appended && self.is_recent(logged.at))
+        self.since_write().take_while(|logged| self.is_recent(logged.at))
     }
 
     /// Whether an event happened within the last half of a heartbeat interval, before the next heartbeats need the links.
@@ -296,40 +246,34 @@ impl<'a> Cluster<'a> {
     }
 }
 
-/// Draws the ring with its buttons and messages, and a panel beside or below it. The panel has the table of slots in
-/// free play, and the stages of an election or the labeled logs in a guided run.
+/// Draws the ring with its buttons and messages, and the table beside or below it.
 pub(super) fn draw<'a>(
     drawing: Drawing,
     cluster: &Cluster<'_>,
     messages: impl Iterator<Item = Transit<'a, Message>>,
     button: controls::Button<'_>,
 ) -> Scene {
-    let wide_height = if cluster.focus == Focus::Membership { 430 } else { 420 };
-    let narrow_height = if cluster.is_large() { 560 } else { 440 };
-    let mut drawing = drawing.with_height(wide_height, narrow_height).with_room_for_buttons(20, 0);
+    let (table_width, table_height) = table::size(&drawing, cluster);
+    let narrow_height = table_height + ring::narrow_height(cluster);
+    let mut drawing = drawing.with_height(WIDE_HEIGHT, narrow_height);
 
-    // The panel's size is fixed, so that the ring stays in place while the logs grow.
-    let size = if cluster.is_free { slots::size(&drawing, cluster) } else { logs::size(&drawing, cluster) };
-    let panel = Part::space().min_size(size).named("panel");
-    drawing.arrange(Part::flow([Part::space().named("ring").grow(1), panel]).gap(drawing.pick(22, 2)));
-    let ring = drawing.area("ring").unwrap_or(drawing.bounds());
-    let panel = drawing.area("panel").unwrap_or(drawing.bounds());
+    let Rect { width, height, .. } = drawing.bounds();
+    let table_y = (height - table_height) / drawing.pick(2, 1);
+    let table = Rect::new(width - table_width, table_y, table_width, table_height);
+    let ring = drawing.pick(Rect::new(0, 0, table.x - 20, height), Rect::new(0, 0, width, table.y));
 
+    let story = Story::of(cluster);
     let ring = controls::draw(&mut drawing, cluster, ring, button);
     ring::draw(&mut drawing, cluster, ring);
     controls::draw_changes(&mut drawing, cluster, button);
-
-    if cluster.is_free {
-        slots::draw(&mut drawing, cluster, panel);
-    } else if cluster.view == View::Votes {
-        drawing.arrange_in(panel, election::part(&drawing, cluster, panel.width));
-    } else {
-        logs::draw(&mut drawing, cluster, panel);
+    table::draw(&mut drawing, cluster, &story, table);
+    if let Some(minority) = &story.minority {
+        minority.draw_former_wall(&mut drawing, cluster);
     }
 
     ring::connect(&mut drawing, cluster);
     traffic::draw(&mut drawing, cluster, messages);
-    description::describe(&mut drawing, cluster);
+    description::describe(&mut drawing, cluster, &story);
     drawing.into()
 }
 

@@ -2,49 +2,60 @@
 
 use super::tally::Tally;
 use super::view::{operation_label, outcome_label, role};
-use super::{Cluster, Event, Focus, View, members, tokens};
+use super::{Cluster, Event, Focus, members, tokens, units};
 use crate::raft::demo::ELECTION;
 use crate::raft::ghost::{Property, Violation};
 use crate::raft::node::config::Reads;
-use crate::raft::node::log::Term;
 use crate::raft::node::message::Message;
 use crate::raft::node::server::{Role, Server};
 use crate::raft::node::store::Operation;
 use crate::raft::node::store::key_name;
 use crate::raft::node::{Member, Timer};
 use demos_engine::check::linearizability::{Kind, Outcome};
-use demos_engine::scene::drawing::{
-    Actor, Color, Drawing, Icon, Part, Rect, Side, Silhouette, Style, Token, Wire,
-};
+use demos_engine::scene::drawing::{Actor, Color, Drawing, Icon, Part, Rect, Side, Silhouette, Token, Wire};
 use demos_engine::sim::NodeId;
 use demos_engine::sim::world::place_of;
+
+/// The diameter from which a server's disc has room for its term.
+const SUBTITLE_DIAMETER_MIN: i64 = 60;
+
+/// The number of wires up to which all are drawn, and not only those in use.
+const WIRES_MAX: usize = 15;
 
 /// Places all nodes on a ring, so that no link passes through a third node.
 pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect) {
     let diameter = match cluster.world.nodes().len() {
-        ..=5 if cluster.is_free => drawing.pick(58, 38),
-        ..=5 if cluster.focus == Focus::Elections => drawing.pick(66, 46),
-        ..=5 => drawing.pick(62, 44),
-        6 => drawing.pick(56, 38),
-        7 => drawing.pick(54, 34),
-        _ => drawing.pick(46, 30),
+        ..=5 => drawing.pick(64, 38),
+        6 => drawing.pick(62, 36),
+        7 => drawing.pick(54, 32),
+        _ => drawing.pick(44, 30),
     };
 
     let actor = |id| match cluster.server(id) {
-        Some(server) => server_actor(drawing, cluster, server, diameter),
-        None => client_actor(drawing, cluster, id, diameter * 4 / 5),
+        Some(server) => server_actor(drawing, cluster, server, diameter).into(),
+        // Figure 7 has a client only for the reader's requests, so its lesson leaves that place empty.
+        None if cluster.focus == Focus::Terms && cluster.is_guided && !cluster.log.is_involved(id) => {
+            Part::space()
+        }
+        None => client_actor(drawing, cluster, id, diameter * 4 / 5).into(),
     };
 
-    // The margins are for the captions. On a phone, the bands of a guided run leave no room for one above the ring.
-    let narrow_margins = match cluster.focus {
-        _ if cluster.is_free => (15, 16),
-        Focus::Membership => (6, 19),
-        _ => (19, 19),
-    };
-    let (top, bottom) = drawing.pick((24, 24), narrow_margins);
-
-    let ring = Part::ring(cluster.world.ids().map(actor), 0).padding(drawing.pick(14, 22), 0).fill();
+    // The margins are for the captions.
+    let (top, bottom) = drawing.pick((area.height / 9, area.height / 9), (15, 16));
+    let ring = Part::ring(cluster.world.ids().map(actor), 0).padding(drawing.pick(4, 22), 0).fill();
     drawing.arrange_in(Rect::new(area.x, area.y + top, area.width, area.height - top - bottom), ring);
+}
+
+/// The height of the ring in a narrow drawing. A crowded ring needs more, also for the buttons above and below it.
+pub(super) fn narrow_height(cluster: &Cluster<'_>) -> i64 {
+    let node_count = units(cluster.world.nodes().len());
+    let clients = node_count - cluster.size();
+    match cluster.focus {
+        Focus::Membership if node_count > 5 => 290,
+        _ if clients > 2 || node_count > 8 => 310,
+        _ if clients > 1 => 250,
+        _ => 200,
+    }
 }
 
 /// A short name for the server's role, such as `old leader`. A server is joining if only the leader knows that it is a member.
@@ -67,7 +78,7 @@ fn was_member(server: &Server) -> bool {
 }
 
 /// Whether the server is one of two leaders of the same term.
-pub(super) fn has_rival(cluster: &Cluster<'_>, server: &Server) -> bool {
+fn has_rival(cluster: &Cluster<'_>, server: &Server) -> bool {
     let violation = cluster.ghost.violation(Property::ElectionSafety);
     server.is_leader()
         && matches!(violation, Some(Violation::TwoLeaders { term, .. }) if term == server.term())
@@ -91,15 +102,10 @@ pub(super) fn timer(cluster: &Cluster<'_>, server: &Server) -> Option<(u64, u64)
     Some((left, *server.config.election_timeout.end()))
 }
 
-/// Whether all running servers are followers, which wait for an election timer to expire.
-fn is_waiting(cluster: &Cluster<'_>) -> bool {
-    cluster.running().all(|server| matches!(server.role, Role::Follower { .. }))
-}
-
 /// The color of a server and its timer. Leaders, candidates, crashed servers, and a contest's deciding voter have the
 /// color of their role. Any other server has that of its configuration in a membership scene, and otherwise that of its
-/// term. Beside the votes, while all are followers, the one that will time out first has the color of the next term.
-pub(super) fn color(cluster: &Cluster<'_>, server: &Server) -> Color {
+/// term.
+fn color(cluster: &Cluster<'_>, server: &Server) -> Color {
     let color = role_color(cluster, server);
     let has_distinct_role = color != Color::Ink;
     if has_distinct_role || members::is_deciding(cluster, server) {
@@ -113,11 +119,7 @@ pub(super) fn color(cluster: &Cluster<'_>, server: &Server) -> Color {
         return members::color(cluster, server.configuration).unwrap_or(Color::Gray);
     }
 
-    let own_timer = timer(cluster, server);
-    let shortest_timer = cluster.running().filter_map(|other| timer(cluster, other)).min();
-    let expires_first = own_timer.is_some() && own_timer == shortest_timer;
-    let starts_next_term = cluster.view == View::Votes && is_waiting(cluster) && expires_first;
-    tokens::term_color(cluster, Term(server.term().0 + u32::from(starts_next_term)))
+    tokens::term_color(cluster, server.term())
 }
 
 /// Whether a server is a follower without a vote.
@@ -127,12 +129,7 @@ fn is_outsider(cluster: &Cluster<'_>, server: &Server) -> bool {
 
 /// A server as a disc, with its election timer as an arc and its caption.
 fn server_actor(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, diameter: i64) -> Actor {
-    let timers_matter = cluster.focus == Focus::Elections
-        || cluster.leader().is_none_or(|leader| !cluster.is_healthy_leader(leader));
-    // Free play always shows the timer. In a guided run, `quiet` hides it unless it matters.
-    let timer = timer(cluster, server)
-        .and_then(|timer| if timers_matter { Some(timer) } else { drawing.quiet(timer) });
-
+    let timer = timer(cluster, server);
     let is_follower = matches!(server.role, Role::Follower { .. });
     let mut actor = Actor::of(server.id, Silhouette::Disc)
         .size((diameter, diameter))
@@ -142,51 +139,39 @@ fn server_actor(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, diame
         // A pale disc doesn't compete with its timer arc.
         .faded(is_follower && (timer.is_some() || is_outsider(cluster, server)))
         .timer(timer);
-    if server.is_leader() {
-        actor = actor.icon(Icon::CROWN);
-    }
 
-    for line in caption(drawing, cluster, server, timer.is_some()) {
-        actor = actor.status(line);
+    let mut lines = Vec::from_iter(status(drawing, cluster, server));
+    let term = server.term();
+    if diameter >= SUBTITLE_DIAMETER_MIN && term.0 < 100 {
+        actor = actor.subtitle(format!("term {term}"));
+        if server.is_leader() {
+            let crown = Token::icon(Icon::CROWN).scaled(85);
+            lines = vec![Token::row([crown].into_iter().chain(lines))];
+        }
+    } else {
+        if server.is_leader() {
+            actor = actor.icon(Icon::CROWN);
+        }
+        lines.push(Token::text(format!("term {term}")).color(tokens::term_color(cluster, term)));
     }
-    actor
+    arrange_caption(drawing, cluster, server, lines).into_iter().fold(actor, Actor::status)
 }
 
-/// The lines of a server's caption: its status and its term.
-fn caption(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, shows_timer: bool) -> Vec<Token> {
-    let mut lines = Vec::from_iter(status(drawing, cluster, server));
-
-    // A guided run names a term only where it is news. Free play, in which `quiet` keeps the label, also names any
-    // other term after 0.
-    let term = server.term();
-    let term_label = Token::text(format!("term {term}")).color(tokens::term_color(cluster, term));
-    let is_follower = matches!(server.role, Role::Follower { .. });
-    let is_alone_in_term = cluster.servers().all(|other| other.id == server.id || other.term() != term);
-    let is_news =
-        cluster.focus != Focus::Membership && !cluster.is_split() && (!is_follower || is_alone_in_term);
-    if is_news {
-        lines.push(term_label);
-    } else if let Some(label) = drawing.quiet(term_label)
-        && term.0 > 0
-    {
-        lines.push(label);
-    }
-
-    // The top server's caption explains the arcs, if it has nothing else to say.
-    let is_wide = drawing.is_wide();
-    let is_at_top = server.id.0 == 0;
-    if lines.is_empty() && shows_timer && is_at_top && is_wide && cluster.view == View::Votes {
-        lines.push(Token::note("election timer"));
-    }
-
+/// Joins or drops the lines of a server's caption, where they have no room.
+fn arrange_caption(
+    drawing: &Drawing,
+    cluster: &Cluster<'_>,
+    server: &Server,
+    mut lines: Vec<Token>,
+) -> Vec<Token> {
     // One line fits above or below the ring. A taller caption would lie beside the server, on its links.
     let node_count = cluster.world.nodes().len();
     // The bottom is halfway around the ring. In a wide drawing, both nodes next to that point count if none is on it.
     // The distance is doubled, because that point is between two nodes if the count is odd.
     let is_at_bottom = (2 * server.id.index()).abs_diff(node_count) <= drawing.pick(1, 0);
-    if lines.len() > 1 && (is_at_top || is_at_bottom) {
+    if lines.len() > 1 && (server.id.0 == 0 || is_at_bottom) {
         lines = vec![Token::row(lines).gap(6)];
-    } else if cluster.focus == Focus::Membership && cluster.is_free {
+    } else if cluster.focus == Focus::Membership {
         // The server's button takes the room beside it.
         lines.truncate(drawing.pick(2, 1));
     }
@@ -207,8 +192,6 @@ fn status(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server) -> Option<T
         "follower" if cluster.focus == Focus::Membership => configuration(cluster, server).map(word),
         "follower" if honors_lease(cluster, server) => Some(Token::note("won’t vote yet")),
         "follower" => None,
-        // In a split vote, every running server is a candidate.
-        _ if cluster.is_split() => None,
         _ if server.holds_lease() => Some(lease(cluster, server)),
         "pre-candidate" => Some(word(drawing.pick("pre-candidate", "pre-vote"))),
         name => Some(word(name)),
@@ -226,7 +209,7 @@ fn honors_lease(cluster: &Cluster<'_>, server: &Server) -> bool {
 }
 
 /// A follower's caption in a membership scene: `uses both` in a joint configuration, `added` for a new voter, or the
-/// configuration that it uses while the voters disagree. `other config` is one that has no band.
+/// configuration that it uses while the voters disagree. `other config` is one that has no column.
 fn configuration(cluster: &Cluster<'_>, server: &Server) -> Option<&'static str> {
     let [old, new] = &cluster.groups[..] else {
         let is_shown = cluster.groups.iter().any(|group| group.is_used_by(server));
@@ -249,58 +232,41 @@ fn configuration(cluster: &Cluster<'_>, server: &Server) -> Option<&'static str>
     }
 }
 
-/// Adds the network links, and marks a crashed leader until its successor is established.
-///
-/// A guided run hides quiet links. A link is quiet unless a waiting client, a leader, or the leading candidate uses it.
-/// In a small election scene with only followers or a split vote, all links between running servers are shown.
+/// Adds the network links. A crowded ring shows only those that a leader, a candidate, or a waiting client uses.
 pub(super) fn connect(drawing: &mut Drawing, cluster: &Cluster<'_>) {
     let world = cluster.world;
-    let tally = Tally::focal(cluster);
-    let shows_all_links = cluster.size() <= 5
-        && cluster.focus == Focus::Elections
-        && (is_waiting(cluster) || cluster.is_split());
+    let node_count = world.nodes().len();
+    let is_crowded = node_count * (node_count - 1) / 2 > WIRES_MAX;
+    let focal = Tally::focal(cluster).map(|tally| tally.server.id);
 
     let uses = |from: NodeId, to: NodeId| match &world.node(from).process {
         _ if !world.is_up(from) || !world.is_up(to) => false,
         Member::Client(client) => client.leader == to && client.requests.pending().is_some(),
         Member::Server(server) => {
-            let is_latest_leader = cluster.leader().is_some_and(|leader| leader.id == from);
-            let is_sending = server.is_leader()
-                || (!cluster.is_split() && tally.is_some_and(|tally| tally.server.id == from));
-            let is_delivering = is_sending && cluster.log.is_connected(from, to);
-            (shows_all_links || is_latest_leader || is_delivering) && server.configuration.members().has(to)
+            (server.is_leader() || focal == Some(from)) && server.configuration.members().has(to)
         }
     };
 
     for a in world.servers() {
         for b in world.ids().filter(|b| *b > a) {
-            drawing.wire(Wire::new(a, b).quiet(!uses(a, b) && !uses(b, a)));
+            drawing.wire(Wire::new(a, b).quiet(is_crowded && !uses(a, b) && !uses(b, a)));
         }
     }
-
-    label_crashed_leader(drawing, cluster, tally);
+    label_crashed_leader(drawing, cluster);
 }
 
-/// Labels the previous leader "was leader" if it crashed while leading, until just after its successor's election.
-/// Membership scenes and crowded rings omit the label.
-fn label_crashed_leader(drawing: &mut Drawing, cluster: &Cluster<'_>, tally: Option<Tally<'_>>) {
+/// Labels the latest leader "was leader" if it crashed while leading. Membership scenes and crowded rings omit the label.
+fn label_crashed_leader(drawing: &mut Drawing, cluster: &Cluster<'_>) {
     let world = cluster.world;
-    let is_vacant =
-        cluster.leader().is_none() || tally.is_some_and(|tally| tally.is_election() && tally.is_fresh);
-    let current = cluster.leader().map(|leader| leader.id);
-    let previous = cluster.ghost.leaders().iter().rfind(|elected| Some(elected.id) != current);
-
-    if let Some(old) = previous.and_then(|elected| cluster.server(elected.id))
-        && is_vacant
+    if let Some(old) = cluster.ghost.leaders().last().and_then(|elected| cluster.server(elected.id))
         && old.is_leader()
         && !world.is_up(old.id)
-        && cluster.focus != Focus::Membership
-        && world.nodes().len() <= drawing.pick(6, 5)
+        && cluster.focus == Focus::Elections
+        && world.nodes().len() <= 5
         && let Some(body) = drawing.area(old.id)
     {
         let words = Token::row([Token::icon(Icon::CROWN).scaled(75), Token::text("was leader").bold()]);
-        let is_at_top = body.center().y < drawing.pick(100, 60);
-        let side = if is_at_top { Side::Left } else { Side::Above };
+        let side = if old.id.0 == 0 { Side::Left } else { Side::Above };
         drawing.label(words.color(Color::Gray), body.grown(8), side);
     }
 }
@@ -317,29 +283,48 @@ fn lease(cluster: &Cluster<'_>, server: &Server) -> Token {
     Token::row([Token::gauge(left, total, "").scaled(85), Token::text("lease").bold()])
 }
 
-/// A client as a person, with the status of its latest request. Free play adds a gauge of the time until it times out,
-/// which replaces the status in a narrow drawing. The request itself is shown only in a ring of up to five nodes.
+/// A client as a person, with the status of its latest request. A wide drawing adds a gauge of the time until it times out.
 fn client_actor(drawing: &Drawing, cluster: &Cluster<'_>, id: NodeId, size: i64) -> Actor {
     let actor = Actor::of(id, Silhouette::Person).size((size, size));
-    let Some((request, status, color)) = latest_request(cluster, id) else { return actor };
+    let Some(request) = latest_request(cluster, id) else { return actor };
 
-    let mut status = Token::text(status).bold().color(color);
-    if cluster.is_free
-        && let Some((left, total)) = cluster.log.countdown(id, place_of::<Member>(Timer::Retry))
-    {
-        let gauge = Token::gauge(left, total, "").scaled(85);
-        let text_if_wide = drawing.pick(Some(status), None);
-        status = Token::row([gauge].into_iter().chain(text_if_wide));
+    let status = Token::text(request.status).bold().color(request.color);
+    match cluster.log.countdown(id, place_of::<Member>(Timer::Retry)) {
+        Some((left, total)) if drawing.is_wide() => {
+            actor.status(Token::row([Token::gauge(left, total, "").scaled(85), status]))
+        }
+        _ => actor.status(status),
     }
-
-    if cluster.world.nodes().len() > 5 {
-        return actor.status(status);
-    }
-    actor.status(Token::chip(request).style(Style::Outline)).status(status)
 }
 
-/// A client's latest request, the request's status, and the color of that status.
-pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<(String, String, Color)> {
+/// A client's latest request.
+pub(super) struct Request {
+    /// The operation, such as `x=1`.
+    pub(super) label: String,
+    /// What has become of it, such as `waiting` or `x=1 OK`.
+    pub(super) status: String,
+    color: Color,
+}
+
+/// The reply to a client's request, which names that request, as in `x=1 OK`. The reply to a read is the value, as in `x is 1`.
+pub(super) fn reply_label(cluster: &Cluster<'_>, id: NodeId, serial: u32, outcome: Outcome) -> String {
+    let latest_serial = cluster.world.node(id).process.client().map_or(0, |client| client.requests.serial());
+    let operations = cluster.ghost.operations().operations().iter().rev();
+    let mut own = operations.filter(|operation| operation.process == u32::from(id.0));
+    let Some(operation) = latest_serial.checked_sub(serial).and_then(|age| own.nth(age as usize)) else {
+        return outcome_label(outcome);
+    };
+
+    match (operation.kind, outcome) {
+        (_, Outcome::Saw(value)) => format!("{} is {}", key_name(operation.key), value.0),
+        (Kind::Write(value) | Kind::CompareAndSwap { to: value, .. }, Outcome::Done) => {
+            format!("{}={} OK", key_name(operation.key), value.0)
+        }
+        _ => outcome_label(outcome),
+    }
+}
+
+pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<Request> {
     let client = cluster.world.node(id).process.client()?;
     let mut operations = cluster.ghost.operations().operations().iter().enumerate();
     let (number, latest) = operations.rfind(|(_, operation)| operation.process == u32::from(id.0))?;
@@ -368,12 +353,8 @@ pub(super) fn latest_request(cluster: &Cluster<'_>, id: NodeId) -> Option<(Strin
         Outcome::Unknown => ("waiting".to_owned(), Color::Gray),
         Outcome::Saw(value) if is_stale => (format!("stale: {}", value.0), Color::Red),
         Outcome::Saw(value) if is_overwritten(value) => (format!("was {}", value.0), Color::Ink),
-        // On a phone, a longer label doesn't fit beside the client.
-        Outcome::Saw(value) if cluster.is_free => {
-            (format!("{}={}", key_name(latest.key), value.0), Color::Green)
-        }
         Outcome::Mismatch | Outcome::Failed => (outcome_label(latest.outcome), Color::Ink),
-        outcome => (outcome_label(outcome), Color::Green),
+        outcome => (reply_label(cluster, id, client.requests.serial(), outcome), Color::Green),
     };
-    Some((operation_label(Operation { key: latest.key, kind: latest.kind }), status, color))
+    Some(Request { label: operation_label(Operation { key: latest.key, kind: latest.kind }), status, color })
 }

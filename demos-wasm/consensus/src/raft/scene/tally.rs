@@ -1,6 +1,6 @@
 //! The votes or acknowledgments that a candidate or leader has collected toward a majority.
 
-use super::{Cluster, Event, Focus, View};
+use super::{Cluster, Event, Focus};
 use crate::raft::node::configuration::Servers;
 use crate::raft::node::log::Payload;
 use crate::raft::node::server::{Progress, Role, Server};
@@ -29,8 +29,6 @@ pub(super) struct Tally<'a> {
     /// Whether the candidate was elected or the entry is committed. A majority alone doesn't commit an entry from an
     /// earlier term.
     pub(super) has_succeeded: bool,
-    /// Whether the success is [fresh](Cluster::is_fresh).
-    pub(super) is_fresh: bool,
 }
 
 /// The leader and the servers whose replication progress meets `condition`.
@@ -50,7 +48,7 @@ impl<'a> Tally<'a> {
     /// A tally that hasn't succeeded, which counts only the voters among `members`.
     fn open(server: &'a Server, kind: Kind, members: Servers) -> Self {
         let members = members.and(server.configuration.all_voters());
-        Self { server, kind, members, has_succeeded: false, is_fresh: false }
+        Self { server, kind, members, has_succeeded: false }
     }
 
     /// What a server is collecting, or else what it collected for its latest election or commit. `None` for a follower,
@@ -72,32 +70,25 @@ impl<'a> Tally<'a> {
             return Some(Self::open(server, Kind::Confirmations, members));
         }
 
-        if cluster.view == View::Votes {
-            return Self::election(cluster, server);
-        }
-
         let last = server.log().last_index();
         let is_from_own_term = last >= leader.first_index;
         if let Some(tally) = Self::replication(cluster, server, is_from_own_term) {
             return Some(tally);
         }
 
-        // Beside the logs, a past election matters only while it is recent. Unless the scene is about elections, it
-        // must also be after term 1, and the logs must differ.
+        // The columns of a membership scene count the votes of a recent election, unless the logs already agree.
         let logs_agree = cluster.last_index() == last
             && i64::from(cluster.holders(server, last).count()) == cluster.size();
-        let is_subject = cluster.focus == Focus::Elections || (server.term().0 > 1 && !logs_agree);
-        Self::election(cluster, server).filter(|tally| is_subject && tally.is_recent(cluster))
+        let is_recent = cluster.recent().any(|logged| matches!(logged.event, Event::Elected(..)));
+        Self::election(cluster, server).filter(|_| is_recent && server.term().0 > 1 && !logs_agree)
     }
 
     /// The votes that elected `server` in its current term.
     fn election(cluster: &Cluster<'_>, server: &'a Server) -> Option<Self> {
         cluster.events().find_map(|logged| match *logged.event {
-            Event::Elected(term, voters) if (logged.node, term) == (server.id, server.term()) => Some(Self {
-                has_succeeded: true,
-                is_fresh: cluster.is_fresh(logged),
-                ..Self::open(server, Kind::Votes, voters)
-            }),
+            Event::Elected(term, voters) if (logged.node, term) == (server.id, server.term()) => {
+                Some(Self { has_succeeded: true, ..Self::open(server, Kind::Votes, voters) })
+            }
             _ => None,
         })
     }
@@ -139,7 +130,7 @@ impl<'a> Tally<'a> {
             }
             _ => Self::open(server, Kind::Copies, cluster.holders(server, last)),
         };
-        Some(Self { has_succeeded: true, is_fresh, ..tally })
+        Some(Self { has_succeeded: true, ..tally })
     }
 
     /// The acknowledgments that have just committed a joint configuration, which the leader replaced in the same step.
@@ -152,19 +143,15 @@ impl<'a> Tally<'a> {
         })?;
 
         match server.log().get(index)?.payload {
-            Payload::Configuration(configuration) if configuration.is_joint() => Some(Self {
-                server,
-                kind: Kind::Acknowledgments,
-                members,
-                has_succeeded: true,
-                is_fresh: true,
-            }),
+            Payload::Configuration(configuration) if configuration.is_joint() => {
+                Some(Self { server, kind: Kind::Acknowledgments, members, has_succeeded: true })
+            }
             _ => None,
         }
     }
 
     /// The tally that the scene emphasizes: that of a pending read, or else the leading tally of the latest term.
-    /// Beside the logs, a leader that can commit outranks every candidate. `None` if the chosen server has nothing to
+    /// A leader that can commit outranks every candidate. `None` if the chosen server has nothing to
     /// show.
     pub(super) fn focal(cluster: &Cluster<'a>) -> Option<Self> {
         let active = cluster.running().filter(|server| !matches!(server.role, Role::Follower { .. }));
@@ -176,7 +163,7 @@ impl<'a> Tally<'a> {
             }
 
             let is_pre_candidate = matches!(server.role, Role::PreCandidate { .. });
-            let is_serving = cluster.view != View::Votes && cluster.is_healthy_leader(server);
+            let is_serving = cluster.is_healthy_leader(server);
             // A pre-candidate competes for the next term.
             let term = server.term().0 + u32::from(is_pre_candidate);
             let count = tally.map(|tally| tally.members.count());
@@ -190,25 +177,9 @@ impl<'a> Tally<'a> {
         tally
     }
 
-    /// The tally that the headline counts. With manual elections, an old entry that a majority stores without committing
-    /// it, as in Figure 8 of the Raft paper, matters more than the votes that elected the leader.
+    /// The tally that the headline counts, which is never one of votes, because they have their own column.
     pub(super) fn headline(cluster: &Cluster<'a>) -> Option<Self> {
-        let focal = Self::focal(cluster)?;
-        let is_from_own_term = false;
-        if focal.kind == Kind::Votes
-            && cluster.log.shows_manual_elections()
-            && let Some(copies) = Self::replication(cluster, focal.server, is_from_own_term)
-            && !copies.has_succeeded
-            && focal.server.configuration.is_quorum(copies.members)
-        {
-            return Some(copies);
-        }
-        Some(focal)
-    }
-
-    /// Whether an election is in progress or was won [recently](Cluster::recent).
-    pub(super) fn is_recent(&self, cluster: &Cluster<'_>) -> bool {
-        !self.has_succeeded || cluster.recent().any(|logged| matches!(logged.event, Event::Elected(..)))
+        Self::focal(cluster).filter(|tally| !tally.is_election())
     }
 
     pub(super) fn is_election(&self) -> bool {

@@ -4,11 +4,10 @@
 //! that conflict always end in different terms, by the Log Matching property. With manual elections, every entry shows
 //! its own term instead, as in the figures of the Raft paper.
 
-use super::logs::cell;
 use super::{Cluster, Focus, tokens};
 use crate::raft::node::log::Term;
 use crate::raft::node::server::Server;
-use demos_engine::scene::drawing::{Color, Drawing, Line, Token};
+use demos_engine::scene::drawing::Token;
 
 /// The heading of the column of labels.
 pub(super) const HEADING: &str = "last";
@@ -33,23 +32,4 @@ pub(super) fn label(cluster: &Cluster<'_>, server: &Server) -> Option<Token> {
         return None;
     }
     Some(Token::note(format!("t{term}")).color(tokens::term_color(cluster, term)).durable().key("last term"))
-}
-
-/// Draws a line before each visible entry whose term differs from that of the previous entry.
-pub(super) fn draw_dividers(drawing: &mut Drawing, cluster: &Cluster<'_>) {
-    if !are_marked(cluster) {
-        return;
-    }
-
-    for server in cluster.servers() {
-        let log = server.log();
-        // `index` is that of the pair's second entry.
-        for (pair, index) in log.entries().windows(2).zip(log.base_index().0 + 2..) {
-            if pair[0].term != pair[1].term
-                && let Some(area) = drawing.area(cell(server.id, index))
-            {
-                drawing.line(Line::new((area.x, area.y), (area.x, area.bottom())).color(Color::Gray));
-            }
-        }
-    }
 }

@@ -6,17 +6,13 @@ use crate::raft::node::Member;
 use crate::raft::node::configuration::Servers;
 use crate::raft::node::log::{Entry, LogIndex, Payload, Term};
 use crate::raft::node::server::Server;
-use crate::raft::requests::X;
 use demos_engine::scene::EventLog;
-use demos_engine::scene::drawing::{Color, Icon, Style, Token};
+use demos_engine::scene::drawing::{Color, Drawing, Icon, Rect, Style, Token};
 use demos_engine::sim::{NodeId, World};
 
 /// A sheet of paper with a folded corner and a check mark. Ballots have no spoken name, because the description counts them.
 pub(super) const BALLOT: Icon =
     Icon::filled("", "M2.5 .5h13l6 6v17h-19zM5.5 14l4.7 4.7 8.3-8.6-2.1-2.1-6.2 6.4-2.6-2.5z");
-
-/// The slot of a vote that has not arrived.
-pub(super) const BLANK_BALLOT: Icon = Icon::filled("", "M3 1h12.5l5.5 5.5V23H3z");
 
 pub(super) fn term_color(cluster: &Cluster<'_>, term: Term) -> Color {
     match term.0 as usize {
@@ -27,16 +23,16 @@ pub(super) fn term_color(cluster: &Cluster<'_>, term: Term) -> Color {
     }
 }
 
-/// The colors of the terms in the initial logs of Figure 7. Terms that share a color are never adjacent or in conflict.
+/// The colors of the terms in the initial logs of Figure 7, which all differ.
 const FIGURE_7_COLORS: [Color; 7] =
-    [Color::Blue, Color::Gold, Color::Blue, Color::Pink, Color::Teal, Color::Gold, Color::Pink];
+    [Color::Blue, Color::Gray, Color::Ink, Color::Pink, Color::Teal, Color::Gold, Color::Green];
 
-/// The color of each term up to the next one. The colors take turns, but a new term skips those of the last two terms
+/// The color of each term. The colors take turns, but a new term skips those of the last two terms
 /// that added entries, so that neighboring and conflicting entries look different.
 pub(super) fn term_colors(world: &World<Member>, log: EventLog<'_>, focus: Focus) -> Vec<Color> {
     let (initial, palette): (&[Color], &[Color]) = match focus {
-        // A new entry can meet any of the initial ones, so the unused colors come first.
-        Focus::Terms => (&FIGURE_7_COLORS, &[Color::Purple, Color::Ink, Color::Blue]),
+        // The unused color comes first, and then those of the terms that the repair deletes.
+        Focus::Terms => (&FIGURE_7_COLORS, &[Color::Purple, Color::Ink, Color::Green]),
         _ => (&[], &[Color::Blue, Color::Gold, Color::Purple, Color::Pink]),
     };
     let mut palette = palette.iter().copied().cycle();
@@ -66,9 +62,8 @@ pub(super) fn term_colors(world: &World<Member>, log: EventLog<'_>, focus: Focus
         }
     }
 
-    // The follower that will time out first already has the color of its next term.
     for server in world.nodes().iter().filter_map(|node| node.process.server()) {
-        assign(server.term().next(), taken);
+        assign(server.term(), taken);
     }
     colors
 }
@@ -91,13 +86,19 @@ pub(super) fn pre_vote(voter: NodeId) -> Token {
     Token::icon(BALLOT).color(Color::Gray).style(Style::Outline).key(format!("pre-vote {voter}"))
 }
 
-/// A server's snapshot, which glows if the server has just installed it.
-pub(super) fn snapshot(cluster: &Cluster<'_>, server: &Server) -> Option<Token> {
-    let value = server.log().snapshot()?.store.value(X).0;
-    let is_new = cluster.recent().any(|logged| *logged.event == Event::Installed && logged.node == server.id);
-    let is_roomy = cluster.size() <= 3;
-    let text = if is_roomy { format!("snapshot x={value}") } else { "snapshot".to_owned() };
-    Some(Token::chip(text).color(Color::Gray).key("snapshot").highlighted(is_new))
+/// The first of `texts` that is at most `width` wide in bold, or else the last.
+pub(super) fn fitting(drawing: &Drawing, texts: &[&str], width: i64) -> String {
+    let Some((last, longer)) = texts.split_last() else { return String::new() };
+    let fits = |text: &&&str| drawing.size_of(&Token::note(**text).bold()).0 <= width;
+    (*longer.iter().find(fits).unwrap_or(last)).to_owned()
+}
+
+/// A chip with the size of `cell`, and the first of `texts` that fits in it.
+pub(super) fn cell(drawing: &Drawing, texts: &[&str], cell: Rect) -> Token {
+    Token::chip(fitting(drawing, texts, cell.width - 4))
+        .compact()
+        .scaled(94)
+        .min_size(cell.width, cell.height)
 }
 
 /// The labeled box for a log entry that `server` stores or sends.
@@ -120,9 +121,9 @@ pub(super) fn styled(cluster: &Cluster<'_>, token: Token, index: LogIndex, entry
         .key(format!("entry {index} {}", entry.term))
 }
 
-/// The style of an entry that isn't committed. Dashes would blur one that shows only its term.
+/// The style of an entry that isn't committed. In Figure 7, dashes would blur the terms and hide the probes' frames.
 pub(super) fn tentative(cluster: &Cluster<'_>) -> Style {
-    if cluster.focus == Focus::Terms { Style::Outline } else { Style::Dashed }
+    if cluster.focus == Focus::Terms { Style::Soft } else { Style::Dashed }
 }
 
 /// The color of an entry's term, unless the entry holds one of the configurations that the scene shows.
@@ -151,23 +152,5 @@ pub(in crate::raft) fn entry_label(server: &Server, index: LogIndex, entry: &Ent
         format!("remove {id}")
     } else {
         first(new.learners.except(old.learners)).map_or_else(|| label(entry), |id| format!("learner {id}"))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::FIGURE_7_COLORS;
-    use crate::raft::demo::FIGURE_7;
-
-    #[test]
-    fn adjacent_and_conflicting_terms_of_figure_7_differ_in_color() {
-        let color = |term: &u32| FIGURE_7_COLORS[*term as usize - 1];
-        for log in FIGURE_7 {
-            let adjacent = log.iter().zip(&log[1..]);
-            let same_index = FIGURE_7.into_iter().flat_map(|other| log.iter().zip(other));
-            for (a, b) in adjacent.chain(same_index) {
-                assert!(a == b || color(a) != color(b), "terms {a} and {b}");
-            }
-        }
     }
 }

@@ -1,7 +1,8 @@
 //! The appearance of each message.
 
-use super::view::{operation_label, outcome_label};
-use super::{Cluster, Focus, View, guided, ring, tokens};
+use super::repair::Verdict;
+use super::view::operation_label;
+use super::{Cluster, Focus, ring, tokens};
 use crate::raft::node::log::count;
 use crate::raft::node::message::{Agreement, Entries, Message};
 use demos_engine::check::linearizability::Outcome;
@@ -11,44 +12,25 @@ use demos_engine::sim::{EventKind, NodeId};
 /// The length of the longest label that an entry in flight shows on its chip.
 const CHIP_LABEL_MAX: usize = 5;
 
-pub(super) type Sent<'a> = Transit<'a, Message>;
+type Sent<'a> = Transit<'a, Message>;
 
 pub(super) fn draw<'a>(
     drawing: &mut Drawing,
     cluster: &Cluster<'_>,
     messages: impl Iterator<Item = Sent<'a>>,
 ) {
-    let messages: Vec<Sent<'a>> = messages.collect();
-    let focus = guided::focus(cluster, &messages);
     let is_narrow = !drawing.is_wide();
-
-    // On a phone, the short links of Figure 7 have room for one label. The notes are about the acknowledgments once
-    // there are any, and about the mismatches until then.
-    let is_acknowledgment = |transit: &Sent<'_>| {
-        matches!(transit.message, Message::Appended { agreement: Agreement::Matches(_), .. })
-    };
-    let shows_acknowledgment =
-        messages.iter().any(|transit| focus.contains(&transit.id) && is_acknowledgment(transit));
-    let labels_mismatches = !(is_cramped(cluster, is_narrow) && shows_acknowledgment && !cluster.is_free);
-
     drawing.messages(messages, 0, |transit| {
-        style(cluster, transit, is_narrow, labels_mismatches).in_focus(focus.contains(&transit.id))
+        let style = style(cluster, transit, is_narrow);
+        // A crash explains itself, so a lesson omits the servers' messages to a crashed node.
+        let is_futile = !cluster.world.is_up(transit.to) && !transit.from.is_client();
+        if is_futile { style.in_focus(false) } else { style }
     });
-}
-
-/// Whether the labels of several messages would cover the links and each other.
-fn is_cramped(cluster: &Cluster<'_>, is_narrow: bool) -> bool {
-    is_narrow && cluster.focus == Focus::Terms
 }
 
 /// How a message is drawn. Heartbeats, most retransmissions, and their acknowledgments are routine dots. Other messages
 /// carry a token, such as an entry, a ballot, or a badge.
-fn style(
-    cluster: &Cluster<'_>,
-    transit: &Sent<'_>,
-    is_narrow: bool,
-    labels_mismatches: bool,
-) -> MessageStyle {
+fn style(cluster: &Cluster<'_>, transit: &Sent<'_>, is_narrow: bool) -> MessageStyle {
     let term = transit.message.term();
     let scale = if is_narrow { 105 } else { 120 };
     let color = tokens::term_color(cluster, term);
@@ -57,7 +39,10 @@ fn style(
         Some(candidate) if cluster.focus == Focus::Membership => tokens::candidate_color(cluster, candidate),
         _ => color,
     };
-    let badge = |icon, color, label| Token::badge(icon).color(color).scaled(scale - 10).message_label(label);
+    // The seven links of Figure 7 have no room for labels, and its table explains each message.
+    let labeled =
+        |token: Token, label| if cluster.focus == Focus::Terms { token } else { token.message_label(label) };
+    let badge = |icon, color, label| labeled(Token::badge(icon).color(color).scaled(scale - 10), label);
     let refusal = |label| MessageStyle::reply(badge(Icon::MINUS, Color::Gray, label).scaled(90));
     let chip = |text, color| Token::chip(text).color(color);
 
@@ -67,7 +52,7 @@ fn style(
         Message::Appended { agreement: Agreement::Matches(_), .. }
             if cluster
                 .cause(transit)
-                .is_some_and(|request| request.is_heartbeat || is_resent(cluster, request.sent_step)) =>
+                .is_some_and(|request| request.is_heartbeat || is_periodic(cluster, request.sent_step)) =>
         {
             MessageStyle::routine_reply().color(color)
         }
@@ -78,7 +63,7 @@ fn style(
         Message::Appended { round, .. } if round.0 == 0 => {
             MessageStyle::reply(chip(format!("term {term}"), color))
         }
-        Message::Appended { .. } => refusal(if labels_mismatches { "mismatch" } else { "" }),
+        Message::Appended { .. } => MessageStyle::reply(labeled(Verdict::Mismatch.badge(), "mismatch")),
 
         Message::InstallSnapshot { .. } => {
             MessageStyle::payload(chip("snapshot".to_owned(), Color::Gray).key("snapshot"))
@@ -90,19 +75,14 @@ fn style(
         Message::RequestPreVote { .. } => {
             MessageStyle::payload(badge(Icon::QUESTION, Color::Gray, "pre-vote?"))
         }
-        Message::Vote { granted: true, .. } => MessageStyle::reply(
-            tokens::vote(transit.from, term)
-                .color(candidate_color(transit.to))
-                .scaled(scale)
-                .message_label("vote"),
-        ),
+        Message::Vote { granted: true, .. } => {
+            let ballot = tokens::vote(transit.from, term).color(candidate_color(transit.to)).scaled(scale);
+            MessageStyle::reply(labeled(ballot, "vote"))
+        }
         Message::PreVote { granted: true, .. } => {
             MessageStyle::reply(tokens::pre_vote(transit.from).message_label("pre-vote"))
         }
-        Message::Vote { .. } if !cluster.is_free && is_behind(cluster, transit.to, transit.from) => {
-            refusal("your log is behind")
-        }
-        Message::Vote { .. } | Message::PreVote { .. } => refusal("denied"),
+        Message::Vote { .. } | Message::PreVote { .. } => refusal("no"),
         Message::TimeoutNow { .. } => {
             MessageStyle::payload(Token::icon(Icon::CROWN).message_label("take over"))
         }
@@ -110,28 +90,16 @@ fn style(
         Message::Request { operation, .. } => {
             MessageStyle::payload(chip(operation_label(operation), Color::Ink).style(Style::Outline))
         }
-        Message::Response { outcome, .. } => {
-            // A delivered response is red if the client's status is, as after a stale read.
-            let outcome_color = match ring::latest_request(cluster, transit.to) {
-                Some((.., Color::Red)) if transit.fate == Fate::Delivered => Color::Red,
-                _ if matches!(outcome, Outcome::Mismatch | Outcome::Failed) => Color::Ink,
-                _ => Color::Green,
+        Message::Response { serial, outcome } => {
+            let color = if matches!(outcome, Outcome::Mismatch | Outcome::Failed) {
+                Color::Ink
+            } else {
+                Color::Green
             };
-            MessageStyle::payload(chip(outcome_label(outcome), outcome_color))
+            MessageStyle::payload(chip(ring::reply_label(cluster, transit.to, serial, outcome), color))
         }
         Message::Redirect { .. } => refusal("not leader"),
     }
-}
-
-/// Whether the election restriction makes `voter` refuse `candidate`, in a scene about elections.
-fn is_behind(cluster: &Cluster<'_>, candidate: NodeId, voter: NodeId) -> bool {
-    let (Some(candidate), Some(voter)) = (cluster.server(candidate), cluster.server(voter)) else {
-        return false;
-    };
-    let log = candidate.log();
-    cluster.focus == Focus::Elections
-        && voter.config.rules.up_to_date_check
-        && !voter.log().is_at_most_as_up_to_date_as(log.last_term(), log.last_index())
 }
 
 /// How an `AppendEntries` request is drawn. `color` is that of its term.
@@ -143,40 +111,21 @@ fn append_entries_style(
     is_narrow: bool,
 ) -> MessageStyle {
     match entries(cluster, transit.from, sent, is_narrow) {
-        Some(token) if is_futile(cluster, transit) => {
-            MessageStyle::routine().color(color).with_guided_token(token)
+        Some(token) if !is_periodic(cluster, transit.sent_step) || is_needed(cluster, transit, sent) => {
+            MessageStyle::payload(token)
         }
-        Some(_) if is_resent(cluster, transit.sent_step) => resent(cluster, transit, sent).color(color),
-        Some(token) => MessageStyle::payload(token),
-        None => {
-            let is_subject = cluster.view == View::Votes || guided::is_confirming(cluster, transit.from);
-            let heart = Token::icon(Icon::HEART).color(Color::Teal).message_label("heartbeat");
-            let guided_token = if is_subject { Some(heart) } else { None };
-            MessageStyle::routine().color(color).with_guided_token(guided_token)
-        }
+        _ => MessageStyle::routine().color(color),
     }
 }
 
-/// Whether a message is a periodic retransmission into a cut link, which is as routine as a heartbeat.
-fn is_futile(cluster: &Cluster<'_>, transit: &Sent<'_>) -> bool {
-    is_periodic(cluster, transit.sent_step)
-        && transit.fate == Fate::Lost
-        && transit.ended_step == Some(transit.sent_step)
-}
-
-/// Whether a timer caused this step, rather than a request or a reply.
+/// Whether a timer caused this step, rather than a request or a reply. Every heartbeat repeats the unacknowledged entries.
 fn is_periodic(cluster: &Cluster<'_>, step: usize) -> bool {
     cluster.log.records().get(step).is_some_and(|record| record.happening == EventKind::Timeout)
 }
 
-/// Whether free play draws the entries sent in a step as retransmissions. Every heartbeat repeats the unacknowledged entries.
-fn is_resent(cluster: &Cluster<'_>, step: usize) -> bool {
-    cluster.is_free && is_periodic(cluster, step)
-}
-
-/// The style of a retransmission: an empty box if its running receiver lacks the last entry and no earlier message in
-/// flight carries it, and otherwise a dot. Unlike a new write, it shows no value.
-fn resent(cluster: &Cluster<'_>, transit: &Sent<'_>, sent: &Entries) -> MessageStyle {
+/// Whether a retransmission can change something: its running receiver lacks the last entry, their link isn't cut, and no
+/// earlier message in flight carries the entry.
+fn is_needed(cluster: &Cluster<'_>, transit: &Sent<'_>, sent: &Entries) -> bool {
     let index = sent.prev_log_index.plus(sent.entries.len());
     let last = sent.entries.last();
     let is_already_in_flight = cluster.world.flights().iter().any(|flight| {
@@ -186,15 +135,8 @@ fn resent(cluster: &Cluster<'_>, transit: &Sent<'_>, sent: &Entries) -> MessageS
     });
     let is_missing =
         cluster.running().any(|server| server.id == transit.to && server.log().get(index) != last);
-
-    let token = match last {
-        Some(entry) if is_missing && !is_already_in_flight => {
-            let color = tokens::entry_color(cluster, entry);
-            Some(Token::block(14, 18).color(color).style(Style::Outline).message_label("resent"))
-        }
-        _ => None,
-    };
-    token.into()
+    let is_blocked = transit.fate == Fate::Lost && transit.ended_step == Some(transit.sent_step);
+    is_missing && !is_already_in_flight && !is_blocked
 }
 
 /// The last entry of an `AppendEntries` request, with a count if others precede it. `None` for a heartbeat.
@@ -222,5 +164,5 @@ fn entries(cluster: &Cluster<'_>, from: NodeId, sent: &Entries, is_narrow: bool)
 
     let row = Token::row([Token::block(7, 14).style(Style::Outline), token]).gap(2);
     let row = row.color(tokens::entry_color(cluster, last));
-    Some(if is_cramped(cluster, is_narrow) { row } else { row.message_label(count(length)) })
+    Some(if cluster.focus == Focus::Terms { row } else { row.message_label(count(length)) })
 }

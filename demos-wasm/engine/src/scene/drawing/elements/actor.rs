@@ -76,6 +76,7 @@ pub struct Actor {
     /// The side of the caption, if the actor has one.
     side: Option<Side>,
     icon: Option<Icon>,
+    subtitle: Option<String>,
     /// The remaining fraction of the actor's timer, in thousandths.
     timer: Option<i64>,
     is_filled: bool,
@@ -104,6 +105,7 @@ impl Actor {
             target: None,
             side: Some(Side::Below),
             icon: None,
+            subtitle: None,
             timer: None,
             is_filled: false,
             is_dashed: false,
@@ -158,6 +160,13 @@ impl Actor {
     #[must_use]
     pub fn icon(self, icon: Icon) -> Self {
         Self { icon: Some(icon), ..self }
+    }
+
+    /// Writes a few characters below the name inside a disc, such as “term 3”. Unlike the status, they remain after a
+    /// crash. The disc needs a diameter of about 60 units, and its icon becomes a badge.
+    #[must_use]
+    pub fn subtitle(self, text: impl Into<String>) -> Self {
+        Self { subtitle: Some(text.into()), ..self }
     }
 
     /// Draws a timer's remaining time as an arc around a disc-shaped actor. Pass the result of
@@ -258,7 +267,8 @@ impl Actor {
         let is_known =
             context.hidden != Some(self.node) && context.node_status(self.node) != NodeStatus::Crashed;
         let lines: &[Token] = if is_known { &self.status } else { &[] };
-        let status = lines.iter().map(|line| context.name(&line.accessible_text()));
+        let subtitle = self.subtitle.clone().filter(|_| context.hidden != Some(self.node));
+        let status = lines.iter().map(|line| context.name(&line.accessible_text())).chain(subtitle);
 
         // The visible name comes first, so that users of voice control can select the node by that name.
         let title = context.title(self.node);
@@ -323,8 +333,17 @@ impl Painter<'_> {
         let is_large_disc = actor.silhouette == Silhouette::Disc && !is_small;
         let class = if paint.is_filled { "on" } else { "" };
 
+        if let Some(subtitle) = &actor.subtitle
+            && self.context.hidden != Some(actor.node)
+        {
+            let font = self.metrics.font(STATUS_SCALE);
+            let style = TextStyle { font, color: paint.color, is_bold: false, class };
+            self.text(subtitle, at.offset(0, font * 3 / 5), style);
+            at.y -= font * 3 / 5;
+        }
+
         match icon {
-            Some(icon) if is_large_disc => {
+            Some(icon) if is_large_disc && actor.subtitle.is_none() => {
                 let class = if paint.is_filled { "on" } else { "solid" };
                 self.icon(icon, class, paint.color, at.offset(0, -body.height / 5), body.height * 2 / 5);
                 at.y += body.height / 6;

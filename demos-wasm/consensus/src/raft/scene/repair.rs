@@ -1,0 +1,218 @@
+//! The consistency check (§5.3): the entries that a leader has probed in each follower's log, and those that the followers
+//! have deleted. Both remain until the next write.
+
+use super::slots::{Content, Slots};
+use super::table::Rows;
+use super::view::label;
+use super::{Cluster, Event, set, tokens};
+use crate::raft::node::log::{Entry, LogIndex, count};
+use crate::raft::node::server::Server;
+use demos_engine::scene::drawing::{Color, Drawing, Icon, Line, Style, Token};
+use demos_engine::sim::NodeId;
+
+/// The result of comparing one entry of a follower's log with the leader's.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Verdict {
+    /// The leader has asked, and the follower has yet to check.
+    Pending,
+    Mismatch,
+    Match,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Probe {
+    pub(super) index: LogIndex,
+    pub(super) verdict: Verdict,
+}
+
+/// The probes of one follower's log, whose indexes decrease.
+pub(super) struct Walk {
+    pub(super) follower: NodeId,
+    pub(super) probes: Vec<Probe>,
+}
+
+pub(super) struct Deletion {
+    pub(super) server: NodeId,
+    pub(super) index: LogIndex,
+    entry: Entry,
+}
+
+pub(super) struct Repair {
+    pub(super) walks: Vec<Walk>,
+    /// The latest deletion from each cell, latest first.
+    pub(super) deletions: Vec<Deletion>,
+}
+
+impl Verdict {
+    fn color(self) -> Color {
+        match self {
+            Self::Pending => Color::Ink,
+            Self::Mismatch => Color::Red,
+            Self::Match => Color::Green,
+        }
+    }
+
+    pub(super) fn badge(self) -> Token {
+        let icon = match self {
+            Self::Pending => Icon::QUESTION,
+            Self::Mismatch => Icon::CROSS,
+            Self::Match => Icon::CHECK,
+        };
+        Token::badge(icon).color(self.color())
+    }
+}
+
+impl Walk {
+    /// The leader's probes of a follower's log. `None` if the logs never differed, because every request is checked.
+    fn of(cluster: &Cluster<'_>, leader: &Server, follower: &Server, has_deleted: bool) -> Option<Self> {
+        let mut checks = Vec::new();
+        for logged in cluster.since_write().filter(|logged| logged.node == follower.id) {
+            if let Event::Checked { term, index, matches } = *logged.event
+                && term == leader.term()
+            {
+                checks
+                    .push(Probe { index, verdict: if matches { Verdict::Match } else { Verdict::Mismatch } });
+            }
+        }
+
+        let progress = leader.leader()?.progress[follower.id.index()];
+        let next = progress.next_index.previous();
+        let is_asked = (progress.match_index < next || !checks.is_empty())
+            && follower.config.rules.consistency_check
+            && cluster.reach(leader).or(leader.configuration.learners).has(follower.id);
+        let pending = is_asked.then_some(Probe { index: next, verdict: Verdict::Pending });
+
+        // Requests are repeated and reordered, so keep only the probes that continue the search.
+        let mut probes: Vec<Probe> = Vec::new();
+        for probe in checks.into_iter().rev().chain(pending) {
+            if probes.last().is_none_or(|last| last.verdict == Verdict::Mismatch && probe.index < last.index)
+            {
+                probes.push(probe);
+            }
+        }
+
+        let has_entry = |index| cluster.holders(leader, index).has(follower.id);
+        let conflicts =
+            |index| leader.log().get(index).and(follower.log().get(index)).is_some() && !has_entry(index);
+        let is_shown = match probes[..] {
+            [] => false,
+            // A snapshot has repaired the log instead.
+            [.., Probe { index, verdict: Verdict::Mismatch }] if has_entry(index) => false,
+            [Probe { index, verdict: Verdict::Pending }] => !has_entry(index) || conflicts(index.next()),
+            [Probe { verdict: Verdict::Match, .. }] => has_deleted,
+            _ => true,
+        };
+        is_shown.then_some(Self { follower: follower.id, probes })
+    }
+}
+
+impl Repair {
+    pub(super) fn of(cluster: &Cluster<'_>) -> Self {
+        let mut deletions: Vec<Deletion> = Vec::new();
+        for logged in cluster.since_write() {
+            if let Event::Deleted(index, entry) = *logged.event
+                && deletions.iter().all(|later| (later.server, later.index) != (logged.node, index))
+            {
+                deletions.push(Deletion { server: logged.node, index, entry });
+            }
+        }
+
+        let mut walks = Vec::new();
+        if let Some(leader) = cluster.leader() {
+            for follower in cluster.servers().filter(|server| server.id != leader.id) {
+                let has_deleted = deletions.iter().any(|deletion| deletion.server == follower.id);
+                walks.extend(Walk::of(cluster, leader, follower, has_deleted));
+            }
+        }
+        Self { walks, deletions }
+    }
+
+    /// Whether a deleted entry was committed, which only a disabled safety rule or a wiped disk allows.
+    pub(super) fn has_lost_commit(&self, cluster: &Cluster<'_>) -> bool {
+        self.deletions.iter().any(|deletion| cluster.is_committed(deletion.index, &deletion.entry))
+    }
+
+    /// Says which servers have deleted what, such as `S2, S3 deleted x=2`.
+    pub(super) fn summary(&self, cluster: &Cluster<'_>) -> Option<String> {
+        let latest = self.deletions.first()?.entry;
+        let servers = set(self.deletions.iter().map(|deletion| deletion.server));
+
+        let what =
+            if self.deletions.iter().all(|it| it.entry == latest && it.index == self.deletions[0].index) {
+                label(&latest)
+            } else if servers.count() == 1 {
+                count(self.deletions.len())
+            } else {
+                "entries".to_owned()
+            };
+        let status = if self.has_lost_commit(cluster) { " (committed)" } else { "" };
+        Some(format!("{servers} deleted {what}{status}"))
+    }
+
+    /// Draws the probes and the deleted entries. Call it before the logs are drawn, because a probe's frame is behind its entry.
+    pub(super) fn draw(&self, drawing: &mut Drawing, cluster: &Cluster<'_>, rows: Rows, slots: &Slots<'_>) {
+        for walk in &self.walks {
+            self.draw_walk(drawing, cluster, rows, slots, walk);
+        }
+
+        for Deletion { server, index, entry } in &self.deletions {
+            let Some(cell) = slots.cell(rows, *server, *index) else { continue };
+            let (command, term) = (label(entry), entry.term.to_string());
+            let texts = match slots.content {
+                Content::Term => [&term, "…"],
+                _ => [&command, command.strip_prefix("x=").unwrap_or("…")],
+            };
+            let is_lost = cluster.is_committed(*index, entry);
+            let color = if is_lost { Color::Red } else { tokens::term_color(cluster, entry.term) };
+            let text = Token::note(tokens::fitting(drawing, &texts, cell.width)).bold().color(color);
+
+            let at = (cell.center().x, rows.lane_y(*server));
+            let area = drawing.hold(*server, text.durable().key(format!("deleted {index}")), at);
+            let slash = Line::new((area.x - 3, at.1 + 5), (area.right() + 3, at.1 - 5));
+            drawing.line(slash.color(Color::Red));
+        }
+    }
+
+    /// Draws a badge below each probed entry with an arrow to the next, and a frame around the latest.
+    fn draw_walk(
+        &self,
+        drawing: &mut Drawing,
+        cluster: &Cluster<'_>,
+        rows: Rows,
+        slots: &Slots<'_>,
+        walk: &Walk,
+    ) {
+        let id = walk.follower;
+        let y = rows.lane_y(id);
+        let radius = drawing.pick(8, 6);
+        let is_deleted = |index| self.deletions.iter().any(|it| (it.server, it.index) == (id, index));
+
+        let mut previous_x = None;
+        for probe in &walk.probes {
+            let Some(cell) = slots.cell(rows, id, probe.index) else { continue };
+            let x = cell.center().x;
+            // A deleted entry takes the place of its badge, and the arrow passes behind it.
+            if !is_deleted(probe.index) {
+                let badge = probe.verdict.badge().scaled(drawing.pick(67, 60));
+                drawing.put(badge.key(format!("probe {id} {}", probe.index)), (x, y));
+            }
+            if let Some(from) = previous_x.replace(x).filter(|from| from - x > 2 * radius + 4) {
+                drawing.line(Line::new((from - radius, y), (x + radius + 2, y)).arrow());
+            }
+        }
+
+        let Some(Probe { index, verdict }) = walk.probes.last().copied().filter(|it| it.index.0 > 0) else {
+            return;
+        };
+        let mut frame = |server: NodeId, color, key: String| {
+            let Some(cell) = slots.cell(rows, server, index) else { return };
+            let area = cell.grown(drawing.pick(4, 3));
+            let frame = Token::block(area.width, area.height).color(color).style(Style::Outline);
+            drawing.put(frame.key(key), cell.center());
+        };
+        frame(id, verdict.color(), format!("probe {id}"));
+        if let Some(leader) = cluster.leader().filter(|_| verdict != Verdict::Match) {
+            frame(leader.id, Color::Ink, format!("probe for {id}"));
+        }
+    }
+}
