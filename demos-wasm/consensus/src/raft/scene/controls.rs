@@ -73,7 +73,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
         if is_column { (Part::column(corner), COLUMN_WIDTH) } else { (Part::row(corner), area.width) };
     let corner = corner.gap(BUTTON_GAP).align(Align::Start, Align::Start);
     let (_, height) = drawing.size_within(width, &corner);
-    drawing.arrange_in(Rect::new(area.x, area.y + drawing.pick(4, -2), width, height), corner);
+    drawing.arrange_in(Rect::new(area.x + 2, area.y + drawing.pick(4, 1), width, height), corner);
 
     let below = Part::row(clients_below.into_iter().rev().filter_map(named_row)).gap(BUTTON_GAP);
     let below_area = Rect::new(area.x, area.bottom() - ROW_HEIGHT - 2, area.width, ROW_HEIGHT);

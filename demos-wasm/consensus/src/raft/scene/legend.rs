@@ -24,14 +24,11 @@ pub(super) fn draw(
     items.extend(slots.explanations(drawing).into_iter().map(Token::note));
     items.extend(styles(drawing, cluster, story));
     items.extend(term_colors(drawing, cluster));
-    if cluster.focus == Focus::Elections {
-        if cluster.running().any(|server| ring::timer(cluster, server).is_some()) {
-            items.push(explained(Token::gauge(2, 3, "").color(Color::Gray).scaled(80), "election timer"));
-        }
-        if let Some(leader) = cluster.leader() {
-            let dot = Token::icon(Icon::DOT).color(tokens::term_color(cluster, leader.term()));
-            items.push(explained(dot.scaled(50), "heartbeat"));
-        }
+    let ring_marks = ring_marks(cluster);
+    if drawing.is_wide() {
+        drawing.put(Token::row(ring_marks).gap(16), (area.x / 2 - 10, area.bottom() - area.height / 4));
+    } else {
+        items.extend(ring_marks);
     }
 
     let mut line_ends = [area.x; 2];
@@ -47,6 +44,23 @@ pub(super) fn draw(
 
 fn explained(mark: Token, words: impl Into<String>) -> Token {
     Token::row([mark, Token::note(words)])
+}
+
+/// The arcs and dots of the ring, where elections are the subject. A wide drawing explains them below the ring.
+fn ring_marks(cluster: &Cluster<'_>) -> Vec<Token> {
+    let mut items = Vec::new();
+    if cluster.focus != Focus::Elections {
+        return items;
+    }
+
+    if cluster.running().any(|server| ring::timer(cluster, server).is_some()) {
+        items.push(explained(Token::gauge(2, 3, "").color(Color::Gray).scaled(80), "election timer"));
+    }
+    if let Some(leader) = cluster.leader() {
+        let dot = Token::icon(Icon::DOT).color(tokens::term_color(cluster, leader.term()));
+        items.push(explained(dot.scaled(50), "heartbeat"));
+    }
+    items
 }
 
 /// The verdicts of the probes, and the deletions.

@@ -104,6 +104,24 @@ impl Walk {
         };
         is_shown.then_some(Self { follower: follower.id, probes })
     }
+
+    /// Frames the latest probed entry and, until they match, the leader's entry that it is compared with.
+    fn draw_frames(&self, drawing: &mut Drawing, cluster: &Cluster<'_>, rows: Rows, slots: &Slots<'_>) {
+        let Some(&Probe { index, verdict }) = self.probes.last().filter(|probe| probe.index.0 > 0) else {
+            return;
+        };
+        let mut frame = |server: NodeId, color| {
+            let Some(cell) = slots.cell(rows, server, index) else { return };
+            let area = cell.grown(drawing.pick(3, 2));
+            let frame = Token::block(area.width, area.height).color(color).style(Style::Outline);
+            drawing.put(frame.key(format!("probe of {} at {server}", self.follower)), cell.center());
+        };
+
+        frame(self.follower, verdict.color());
+        if let Some(leader) = cluster.leader().filter(|_| verdict != Verdict::Match) {
+            frame(leader.id, Color::Ink);
+        }
+    }
 }
 
 impl Repair {
@@ -152,7 +170,10 @@ impl Repair {
     /// Draws the probes and the deleted entries. Call it before the logs are drawn, because a probe's frame is behind its entry.
     pub(super) fn draw(&self, drawing: &mut Drawing, cluster: &Cluster<'_>, rows: Rows, slots: &Slots<'_>) {
         for walk in &self.walks {
-            self.draw_walk(drawing, cluster, rows, slots, walk);
+            walk.draw_frames(drawing, cluster, rows, slots);
+        }
+        for walk in &self.walks {
+            self.draw_trail(drawing, rows, slots, walk);
         }
 
         for Deletion { server, index, entry } in &self.deletions {
@@ -168,51 +189,41 @@ impl Repair {
 
             let at = (cell.center().x, rows.lane_y(*server));
             let area = drawing.hold(*server, text.durable().key(format!("deleted {index}")), at);
-            let slash = Line::new((area.x - 3, at.1 + 5), (area.right() + 3, at.1 - 5));
-            drawing.line(slash.color(Color::Red));
+            let slash = Line::new((area.x - 2, at.1 + 5), (area.right() + 2, at.1 - 5));
+            // A full stroke would hide a single digit.
+            drawing.line(if area.width > area.height { slash } else { slash.faint() }.color(Color::Red));
         }
     }
 
-    /// Draws a badge below each probed entry with an arrow to the next, and a frame around the latest.
-    fn draw_walk(
-        &self,
-        drawing: &mut Drawing,
-        cluster: &Cluster<'_>,
-        rows: Rows,
-        slots: &Slots<'_>,
-        walk: &Walk,
-    ) {
+    /// Draws a badge below each probed entry, and an arrow to the next. A deleted entry takes the place of a badge, and
+    /// interrupts an arrow.
+    fn draw_trail(&self, drawing: &mut Drawing, rows: Rows, slots: &Slots<'_>, walk: &Walk) {
         let id = walk.follower;
         let y = rows.lane_y(id);
-        let radius = drawing.pick(8, 6);
-        let is_deleted = |index| self.deletions.iter().any(|it| (it.server, it.index) == (id, index));
+        let clearance = drawing.pick(10, 7);
 
-        let mut previous_x = None;
-        for probe in &walk.probes {
-            let Some(cell) = slots.cell(rows, id, probe.index) else { continue };
-            let x = cell.center().x;
-            // A deleted entry takes the place of its badge, and the arrow passes behind it.
-            if !is_deleted(probe.index) {
-                let badge = probe.verdict.badge().scaled(drawing.pick(67, 60));
-                drawing.put(badge.key(format!("probe {id} {}", probe.index)), (x, y));
+        // The stops of the arrows: the position of each badge or deleted entry, and whether it was probed.
+        let mut stops: Vec<(i64, bool)> = Vec::new();
+        let (first, last) = (walk.probes[0].index, walk.probes[walk.probes.len() - 1].index);
+        for index in (last.0..=first.0).rev().map(LogIndex) {
+            let Some(cell) = slots.cell(rows, id, index) else { continue };
+            let probe = walk.probes.iter().find(|probe| probe.index == index);
+            let is_deleted = self.deletions.iter().any(|it| (it.server, it.index) == (id, index));
+            if is_deleted || probe.is_some() {
+                stops.push((cell.center().x, probe.is_some()));
             }
-            if let Some(from) = previous_x.replace(x).filter(|from| from - x > 2 * radius + 4) {
-                drawing.line(Line::new((from - radius, y), (x + radius + 2, y)).arrow());
+            if let Some(probe) = probe.filter(|_| !is_deleted) {
+                let badge = probe.verdict.badge().scaled(drawing.pick(67, 60));
+                drawing.put(badge.key(format!("probe {id} {index}")), (cell.center().x, y));
             }
         }
 
-        let Some(Probe { index, verdict }) = walk.probes.last().copied().filter(|it| it.index.0 > 0) else {
-            return;
-        };
-        let mut frame = |server: NodeId, color, key: String| {
-            let Some(cell) = slots.cell(rows, server, index) else { return };
-            let area = cell.grown(drawing.pick(4, 3));
-            let frame = Token::block(area.width, area.height).color(color).style(Style::Outline);
-            drawing.put(frame.key(key), cell.center());
-        };
-        frame(id, verdict.color(), format!("probe {id}"));
-        if let Some(leader) = cluster.leader().filter(|_| verdict != Verdict::Match) {
-            frame(leader.id, Color::Ink, format!("probe for {id}"));
+        for pair in stops.windows(2) {
+            let [(from, _), (to, is_probed)] = *pair else { continue };
+            if from - to > 2 * clearance {
+                let line = Line::new((from - clearance, y), (to + clearance, y));
+                drawing.line(if is_probed { line.arrow() } else { line });
+            }
         }
     }
 }

@@ -59,6 +59,10 @@ fn is_conflict(cluster: &Cluster<'_>, index: u32) -> bool {
     terms.next().is_some_and(|first| terms.any(|term| term != first))
 }
 
+fn first_conflict(cluster: &Cluster<'_>) -> Option<u32> {
+    (1..=cluster.last_index().0).find(|index| is_conflict(cluster, *index))
+}
+
 /// Whether some log has the last of a term's entries at an index.
 fn ends_term(cluster: &Cluster<'_>, index: LogIndex) -> bool {
     cluster.servers().any(|server| server.log().term_at(index) != server.log().term_at(index.next()))
@@ -141,13 +145,23 @@ fn priorities(cluster: &Cluster<'_>, story: &Story, last: u32) -> Vec<u32> {
     wanted
 }
 
-/// The short text that stands for an entry, such as `3` for x=3, and its explanation in the
+/// The short text that stands for an entry, such as `3` for x=3 or `+4` for adding S4, and its explanation in the
 /// legend, which is empty if it has none.
 fn symbol(cluster: &Cluster<'_>, server: &Server, index: LogIndex, entry: &Entry) -> (String, &'static str) {
     match entry.payload {
         Payload::NoOp => ("·".to_owned(), "· no-op"),
-        // A membership scene never abbreviates its entries.
-        Payload::Configuration(_) => (String::new(), ""),
+        Payload::Configuration(new) if new.is_joint() => ("±".to_owned(), "±: old+new"),
+        Payload::Configuration(new) => {
+            // After a joint configuration, compare with the voters from before the whole change.
+            let (_, old) = server.configuration_up_to(index.previous());
+            let old_voters = if old.is_joint() { old.outgoing } else { old.voters };
+            let added = new.voters.except(old_voters).or(new.learners.except(old.learners));
+            let removed = old.members().except(new.members());
+
+            let (sign, changed) = if added.count() > 0 { ('+', added) } else { ('−', removed) };
+            let text = changed.iter().next().map(|id| format!("{sign}{}", id.number()));
+            (text.unwrap_or_default(), "+4: add S4, −4: remove S4")
+        }
         Payload::Request(request) => {
             let (text, meaning) = operation_symbol(cluster, server, index, request.operation);
             if logs::is_retry(cluster, server, index, entry) {
@@ -244,7 +258,8 @@ impl<'a> Slots<'a> {
         (used <= room).then_some(slots)
     }
 
-    /// As many columns as fit in `width`. The entries are abbreviated, unless membership changes are the subject.
+    /// As many columns as fit in `width`. The entries are abbreviated, unless they are membership changes and the first
+    /// conflict between the logs has a column anyway.
     pub(super) fn folded(
         drawing: &Drawing,
         cluster: &'a Cluster<'a>,
@@ -252,20 +267,33 @@ impl<'a> Slots<'a> {
         left: i64,
         width: i64,
     ) -> Self {
-        let content = match cluster.focus {
-            _ if terms::are_in_cells(cluster) => Content::Term,
-            Focus::Membership => Content::Command,
-            _ => Content::Symbol,
-        };
-        let slots = Self::empty(drawing, cluster, content, left, width);
-
-        let fits = |spans: &[Span]| {
-            let used: i64 = spans.iter().map(|span| slots.width_of(drawing, span) + slots.gap).sum();
-            used <= width - slots.labels_width
-        };
         let last = last_column(cluster, story);
-        let spans = spans(last, &priorities(cluster, story, last), fits);
-        slots.with_columns(drawing, spans)
+        let wanted = priorities(cluster, story, last);
+        let fold = |content| {
+            let slots = Self::empty(drawing, cluster, content, left, width);
+            let fits = |spans: &[Span]| {
+                let used: i64 = spans.iter().map(|span| slots.width_of(drawing, span) + slots.gap).sum();
+                used <= width - slots.labels_width
+            };
+            let spans = spans(last, &wanted, fits);
+            slots.with_columns(drawing, spans)
+        };
+
+        if terms::are_in_cells(cluster) {
+            return fold(Content::Term);
+        }
+        if cluster.focus == Focus::Membership {
+            let slots = fold(Content::Command);
+            if first_conflict(cluster).into_iter().chain([last]).all(|index| slots.column(index).is_some()) {
+                return slots;
+            }
+        }
+        fold(Content::Symbol)
+    }
+
+    /// The column that shows only `index`.
+    fn column(&self, index: u32) -> Option<&Column> {
+        self.columns.iter().find(|column| column.span == (index..=index))
     }
 
     fn with_columns(mut self, drawing: &Drawing, spans: Vec<Span>) -> Self {
@@ -289,9 +317,9 @@ impl<'a> Slots<'a> {
         let longest = labels.max_by_key(String::len).filter(|label| label.len() > 3);
         // Short labels get one width, so that `x=1` and `x=2` have equal cells.
         let text_width =
-            longest.map_or(drawing.pick(30, 23), |label| drawing.size_of(&Token::text(label).bold()).0);
+            longest.map_or(drawing.pick(34, 24), |label| drawing.size_of(&Token::text(label).bold()).0);
         text_width
-            + if self.content == Content::Command { drawing.pick(16, 9) } else { self.number_width + 2 }
+            + if self.content == Content::Command { drawing.pick(12, 8) } else { self.number_width + 2 }
     }
 
     /// Whether the columns are numbered. A single one is headed `log`.
@@ -314,7 +342,7 @@ impl<'a> Slots<'a> {
         if index.0 == 0 {
             return Some(rows.cell(id, self.left - self.gap, 0));
         }
-        let column = self.columns.iter().find(|column| column.span == (index.0..=index.0))?;
+        let column = self.column(index.0)?;
         Some(rows.cell(id, column.x, column.width))
     }
 
@@ -331,7 +359,10 @@ impl<'a> Slots<'a> {
         for server in cluster.servers() {
             let track = rows.cell(server.id, self.left, self.right - self.left - self.gap);
             let is_leader = cluster.leader().is_some_and(|leader| leader.id == server.id);
-            drawing.region(track, if is_leader { Color::Teal } else { Color::Gray }, Style::Soft);
+            // The pale entries of Figure 7 would blend into a track.
+            if cluster.focus != Focus::Terms {
+                drawing.region(track, if is_leader { Color::Teal } else { Color::Gray }, Style::Soft);
+            }
 
             self.draw_snapshot(drawing, rows, server);
             for column in &self.columns {
@@ -345,7 +376,7 @@ impl<'a> Slots<'a> {
         }
 
         // The picture would mislead if the first conflict were folded, so the conformance suite checks for its column.
-        if let Some(index) = (1..=cluster.last_index().0).find(|index| is_conflict(cluster, *index)) {
+        if let Some(index) = first_conflict(cluster) {
             drawing.require(format!("index {index}"));
         }
     }
@@ -356,7 +387,7 @@ impl<'a> Slots<'a> {
             || drawing.size_of(&Token::note(span_label(&column.span))).0 <= column.width + self.gap
     }
 
-    /// A column's indexes. A folded column's heading is red if it hides a conflict between logs.
+    /// A column's indexes. They are red if the logs conflict there, except in Figure 7, where most do.
     fn heading(&self, drawing: &Drawing, column: &Column) -> Token {
         let span = &column.span;
         let indexes = span_label(span);
@@ -368,8 +399,9 @@ impl<'a> Slots<'a> {
             "…"
         };
         let heading = Token::note(text).key(format!("index {indexes}"));
-        let hides_conflict = is_folded(span) && span.clone().any(|index| is_conflict(self.cluster, index));
-        if hides_conflict { heading.bold().color(Color::Red) } else { heading }
+        let is_marked =
+            self.cluster.focus != Focus::Terms && span.clone().any(|index| is_conflict(self.cluster, index));
+        if is_marked { heading.bold().color(Color::Red) } else { heading }
     }
 
     /// Draws one chip across the columns that a server's snapshot covers.

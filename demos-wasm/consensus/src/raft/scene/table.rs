@@ -56,7 +56,7 @@ impl Story {
         let mut repair = Repair::of(cluster);
         let minority = Minority::of(cluster, &repair);
         let stake = elections.last().and_then(|latest| latest.stake(cluster)).filter(|_| minority.is_none());
-        if stake.is_some() || minority.is_some() {
+        if stake.is_some() || minority.is_some() || cluster.focus == Focus::Membership {
             repair.walks.clear();
         }
         Self { elections, stake, minority, repair }
@@ -72,7 +72,7 @@ impl Rows {
     fn new(drawing: &Drawing, cluster: &Cluster<'_>) -> Self {
         let count = cluster.size();
         let height = drawing.pick((315 / count).min(62), if count > 5 { 30 } else { 32 });
-        let cell_height = drawing.pick((height - 20).min(32), height - 13);
+        let cell_height = drawing.pick((height - 21).min(32), height - 13);
         let heading_height = drawing.pick(30, 22);
         Self { top: heading_height, height, cell_height, count, margin: drawing.pick(5, 3), heading_height }
     }
@@ -93,7 +93,7 @@ impl Rows {
 
     /// The middle of the lane below a server's cells.
     pub(super) fn lane_y(self, id: NodeId) -> i64 {
-        self.cell(id, 0, 0).bottom() + self.lane_height() / 2 + 1
+        self.cell(id, 0, 0).bottom() + self.lane_height() * 9 / 20 + 1
     }
 
     fn bottom(self) -> i64 {
@@ -152,7 +152,7 @@ impl<'a> Layout<'a> {
         let state_width = if cluster.focus == Focus::Clients { drawing.pick(50, 38) } else { 0 };
         let poll_width = match cluster.focus {
             Focus::Elections => drawing.pick(112, 88),
-            Focus::Membership => drawing.pick(104, 78),
+            Focus::Membership => drawing.pick(94, 72),
             Focus::Clients => drawing.pick(104, 58),
             Focus::Terms => drawing.pick(94, 56),
         };
@@ -198,13 +198,17 @@ impl<'a> Layout<'a> {
     }
 
     /// Writes the first of `labels` that fits in the empty end of these servers' logs.
-    fn label_rows(&self, drawing: &mut Drawing, servers: Servers, labels: &[&str], color: Color) {
-        let runs = self.rows.runs(servers, 0, 0);
+    fn label_rows(&self, drawing: &mut Drawing, servers: Servers, labels: &[&str]) {
+        let Some(run) = self.rows.runs(servers, 0, 0).into_iter().max_by_key(|run| run.height) else {
+            return;
+        };
         let (left, right) = self.slots.unused();
-        let mut labels = labels.iter().map(|label| Token::text(*label).bold().color(color));
-        if let Some(label) = labels.find(|label| drawing.size_of(label).0 + 4 <= right - left)
-            && let Some(run) = runs.iter().max_by_key(|run| run.height)
-        {
+        // The middle of an even number of rows is a lane, which the labels after the logs leave free.
+        let is_in_lane = run.height / self.rows.height % 2 == 1;
+        let right = if is_in_lane { self.slots.right() } else { right };
+
+        let mut labels = labels.iter().map(|label| Token::text(*label).bold());
+        if let Some(label) = labels.find(|label| drawing.size_of(label).0 + 4 <= right - left) {
             drawing.put(label, ((left + right) / 2 - 1, run.center().y));
         }
     }
@@ -248,7 +252,7 @@ fn draw_servers(drawing: &mut Drawing, cluster: &Cluster<'_>, layout: &Layout<'_
     let name_x = layout.area.x + drawing.pick(18, 14);
     let state_x = (layout.slots.right() + layout.polls_x) / 2 + 2;
     if layout.slots.has_indexes() {
-        drawing.put(Token::note("index").align(Align::Start), (layout.area.x, rows.heading_y()));
+        drawing.put(Token::note("index").align(Align::Start), (layout.area.x + 1, rows.heading_y()));
     }
     if cluster.focus == Focus::Clients {
         drawing.put(Token::note("state"), (state_x, rows.heading_y()));
@@ -292,7 +296,7 @@ fn emphasize(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, layout
     let is_safe = cluster.ghost.violations().is_empty();
 
     if let Some(stake) = story.stake {
-        layout.label_rows(drawing, stake.overlap, &["in both majorities", "in both"], Color::Ink);
+        layout.label_rows(drawing, stake.overlap, &["in both majorities", "in both"]);
         layout.outline_copies(drawing, stake.holders, stake.index, Color::Green);
         return drawing.require(format!("index {}", stake.index));
     }
@@ -305,7 +309,11 @@ fn emphasize(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, layout
         for band in layout.bands(minority.servers, depth) {
             drawing.region(band, Color::Gray, Style::Dashed);
         }
-        layout.label_rows(drawing, minority.servers, &labels, Color::Ink);
+        layout.label_rows(drawing, minority.servers, &labels);
+        // An outline around the new entries would compete with the ones that they replaced.
+        if depth > 0 {
+            return;
+        }
     }
 
     // The columns of a membership scene count the copies.

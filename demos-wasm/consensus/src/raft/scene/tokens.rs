@@ -25,14 +25,14 @@ pub(super) fn term_color(cluster: &Cluster<'_>, term: Term) -> Color {
 
 /// The colors of the terms in the initial logs of Figure 7, which all differ.
 const FIGURE_7_COLORS: [Color; 7] =
-    [Color::Blue, Color::Gray, Color::Ink, Color::Pink, Color::Teal, Color::Gold, Color::Green];
+    [Color::Blue, Color::Gray, Color::Green, Color::Pink, Color::Teal, Color::Gold, Color::Ink];
 
 /// The color of each term. The colors take turns, but a new term skips those of the last two terms
 /// that added entries, so that neighboring and conflicting entries look different.
 pub(super) fn term_colors(world: &World<Member>, log: EventLog<'_>, focus: Focus) -> Vec<Color> {
     let (initial, palette): (&[Color], &[Color]) = match focus {
         // The unused color comes first, and then those of the terms that the repair deletes.
-        Focus::Terms => (&FIGURE_7_COLORS, &[Color::Purple, Color::Ink, Color::Green]),
+        Focus::Terms => (&FIGURE_7_COLORS, &[Color::Purple, Color::Green, Color::Ink]),
         _ => (&[], &[Color::Blue, Color::Gold, Color::Purple, Color::Pink]),
     };
     let mut palette = palette.iter().copied().cycle();

@@ -156,8 +156,8 @@ fn entries(cluster: &Cluster<'_>, from: NodeId, sent: &Entries, is_narrow: bool)
     };
 
     // A message doesn't know of a commit that happens after it was sent.
-    let token =
-        token.style(if index > sent.leader_commit { tokens::tentative(cluster) } else { Style::Solid });
+    let tentative = if cluster.focus == Focus::Terms { Style::Outline } else { Style::Dashed };
+    let token = token.style(if index > sent.leader_commit { tentative } else { Style::Solid });
     if length == 1 {
         return Some(token);
     }

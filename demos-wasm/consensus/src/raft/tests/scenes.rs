@@ -1,5 +1,7 @@
 //! Tests that the drawings show the cause and outcome of each guided run, and stay legible with any options.
 
+use std::collections::BTreeSet;
+
 use crate::registered;
 
 use demos_engine::conformance::free_play::Trial;
@@ -9,6 +11,9 @@ use demos_engine::scene::Arrangement;
 use demos_engine::sim::{Groups, Intervention, NodeId, Rng, Weight};
 use demos_engine::view::Html;
 use demos_engine::view::Overlay;
+
+/// The start of the path of a ballot in flight.
+const BALLOT_PATH: &str = "M2.5 .5h13";
 
 /// Plays a guided run to the first pause whose narration contains `words`, or to its last pause if `words` is empty.
 fn pause(demo: &str, settings: &str, words: &str) -> DemoRun {
@@ -47,10 +52,20 @@ fn hollow_entries(run: &DemoRun) -> usize {
     svg(run, 0).split("<g class=\"token\"").skip(1).filter(is_entry).count()
 }
 
+/// The colors of the outlines around cells.
+fn outlines(run: &DemoRun) -> Vec<String> {
+    let picture = svg(run, 0);
+    picture
+        .split("<rect class=\"group c-")
+        .skip(1)
+        .map(|rest| rest.split('"').next().unwrap().to_owned())
+        .collect()
+}
+
 fn assert_endings(demo: &str, cases: &[(&str, &str)]) {
     for (settings, expected) in cases {
         let text = labels(&pause(demo, settings, ""));
-        for label in expected.split(", ") {
+        for label in expected.split("; ") {
             assert!(text.contains(&format!("|{label}|")), "{settings}: no “{label}” in {text}");
         }
     }
@@ -61,10 +76,10 @@ fn the_last_frame_of_an_election_keeps_its_cause() {
     assert_endings(
         "raft-election",
         &[
-            ("leader-crash;seed=7", "leader, term 2, 3 of 5|votes elect S5"),
-            ("split-vote", "split vote|in term 4"),
-            ("partition", "deleted, x=2, x=3, stepped down, 5 of 5|store the entry|x=3 committed"),
-            ("figure-8", "deleted, x=2, term 3"),
+            ("leader-crash;seed=7", "leader; term 2 votes; 4 of 5|S5 wins"),
+            ("split-vote", "term 4 votes|for S1|for S2|for S3|for S4|for S5|1 of 5|split vote"),
+            ("partition", "S1, S2 deleted x=2; stepped down; 5 of 5|store the entry|x=3 committed"),
+            ("figure-8", "S2, S3 deleted x=2; term 3"),
             ("figure-8;commit-rule=false", "commit missing"),
         ],
     );
@@ -75,11 +90,11 @@ fn the_last_frame_shows_what_clients_saw() {
     assert_endings(
         "raft-log",
         &[
-            ("write", "OK, 3 of 3|store the entry|x=1 committed"),
-            ("figure-7", "deleted, −8"),
-            ("stale-read", "value 2"),
-            ("stale-read;read-confirmation=false", "stale: 1, wrong result"),
-            ("retry", "retry, value 3"),
+            ("write", "x=1 OK; 3 of 3|store the entry|x=1 committed"),
+            ("figure-7", "S4, S5, S6, S7 deleted entries; 6 of 6|followers have S1’s log"),
+            ("stale-read", "x is 2"),
+            ("stale-read;read-confirmation=false", "stale: 1; wrong result"),
+            ("retry", "retry; x is 3"),
             ("retry;session-dedup=false", "stale: 1"),
         ],
     );
@@ -99,13 +114,13 @@ fn membership_shows_the_old_and_the_new_majority() {
     assert_endings(
         "raft-membership",
         &[
-            ("learner", "promote S4, old|voters|replaced, new|voters, a majority"),
-            ("rivals;seed=2", "one vote, denied, 2 of 3|S2 elected, 2 of 4|no majority"),
-            ("rivals;seed=1", "one vote, old|voters|for S2|1 of 3|no majority, 3 of 4|S1 elected"),
-            ("joint", "new only, committed, removed, old|voters|replaced"),
+            ("learner", "promote S4; old voters; replaced; new voters; 4 of 4|a majority"),
+            ("rivals;seed=2", "one vote; old voters|for S1|for S2|for S2|2 of 3|S2 wins; 2 of 4|S1 lost"),
+            ("rivals;seed=1", "one vote; 1 of 3|S2 lost; 3 of 4|S1 wins"),
+            ("joint", "new only|committed; removed; old voters|voter|voter|voter|replaced"),
             (
                 "two-changes;membership-rule=false",
-                "no overlap, S1’s|voters|3 of 5|could decide, S2’s|voters|2 of 3",
+                "no overlap; S1’s voters; 3 of 5|can decide; S2’s voters; 2 of 3|can decide",
             ),
             ("snapshot", "snapshot x=6"),
         ],
@@ -113,17 +128,20 @@ fn membership_shows_the_old_and_the_new_majority() {
     let rejected = labels(&pause("raft-membership", "two-changes", "rejects the request"));
     assert!(rejected.contains("|remove S1|rejected|"), "{rejected}");
     let joint = labels(&pause("raft-membership", "joint", "appends the joint"));
-    assert_eq!(joint.matches("1 of 3|acknowledged|needs 2|").count(), 2, "{joint}");
+    assert_eq!(joint.matches("1 of 3|needs 2|").count(), 2, "{joint}");
     assert!(joint.contains("|needs both majorities|"), "{joint}");
 }
 
 #[test]
 fn a_learner_stays_outside_the_voters_until_its_promotion() {
     let behind = labels(&pause("raft-membership", "learner", "everything that it has missed"));
-    assert!(behind.contains("|voters|3 of 3|") && behind.contains("|joining|"), "{behind}");
+    assert!(
+        behind.contains("|voters|stores it|stores it|stores it|3 of 3|") && behind.contains("|joining|"),
+        "{behind}"
+    );
     assert!(behind.contains("|standby|"), "the run suggests adding the spare server: {behind}");
     let level = labels(&pause("raft-membership", "learner", "promotes it"));
-    assert!(level.contains("|1 of 4|acknowledged|needs 3|"), "{level}");
+    assert!(level.contains("|1 of 4|needs 3|"), "{level}");
 }
 
 #[test]
@@ -139,43 +157,119 @@ fn a_write_commits_without_the_slow_and_the_crashed_server() {
 }
 
 #[test]
-fn votes_fill_the_slots_and_the_narration_names_the_rival() {
+fn each_vote_names_its_candidate() {
     let traveling = labels(&pause("raft-election", "election", "S5 timed out"));
-    assert!(traveling.contains("|2 of 5|votes for S3|") && traveling.contains("|vote|"), "{traveling}");
-    assert!(!traveling.contains("|vote?|"), "the rival's requests have no icons: {traveling}");
+    assert!(traveling.contains("|for S3|for S3|for S3|for S3|for S5|2 of 5|S3 needs 3|"), "{traveling}");
     let won = labels(&pause("raft-election", "election", "3 of 5 votes"));
-    assert!(won.contains("|3 of 5|votes elect S3|"), "{won}");
+    assert!(won.contains("|3 of 5|S3 wins|"), "{won}");
 }
 
 #[test]
-fn an_election_shows_its_causes_in_order() {
-    let racing = labels(&pause("raft-election", "leader-crash;seed=7", "has crashed"));
-    assert!(racing.contains("|S2’s heartbeats stop|") && !racing.contains("times out"), "{racing}");
-    let won = labels(&pause("raft-election", "leader-crash;seed=7", "has won"));
-    for step in ["1. S2’s heartbeats stop", "2. S5 times out first", "3. a majority votes for S5"] {
-        assert!(won.contains(&format!("|{step}|")), "{won}");
+fn a_vote_is_dashed_exactly_while_it_is_on_its_wire() {
+    for (settings, words) in [("old-log;seed=2", "and it wins"), ("leader-crash;seed=11", "on its way")] {
+        let run = pause("raft-election", settings, words);
+        let picture = svg(&run, 0);
+        let dashed = picture.split("<rect class=\"hollow dashed").skip(1);
+        let pending = dashed.filter(|rest| rest.split("</text>").next().unwrap().contains(">for S")).count();
+        assert!(pending > 0, "{settings}");
+        assert_eq!(picture.matches(BALLOT_PATH).count(), pending, "{settings}");
+    }
+}
+
+#[test]
+fn a_follower_has_the_color_of_its_own_term_until_it_times_out() {
+    let picture = svg(&pause("raft-election", "leader-crash;seed=7", "has crashed"), 0);
+    assert_eq!(picture.matches("class=\"arc c-blue\"").count(), 4);
+    assert!(!picture.contains("c-gold"), "no server is in term 2");
+}
+
+#[test]
+fn the_election_restriction_ends_with_both_majorities_and_their_overlap() {
+    let run = pause("raft-election", "old-log;seed=2", "");
+    let text = labels(&run);
+    for part in [
+        "|term 2 votes|no: has x=1|no: has x=1|for S5|for S5|2 of 5|S5 lost|",
+        "|term 3 votes|for S2|for S2|for S2|for S2|4 of 5|S2 wins|",
+        "|in both majorities|3 of 5|stored x=1|",
+    ] {
+        assert!(text.contains(part), "no {part} in {text}");
+    }
+    assert_eq!(outlines(&run), ["purple", "green"]);
+    assert!(run.describe().contains("In both majorities: S2, S3"), "{}", run.describe());
+}
+
+#[test]
+fn an_election_has_no_overlap_to_show_if_every_log_has_the_write() {
+    let run = pause("raft-election", "leader-crash;seed=11", "has won");
+    assert_eq!(outlines(&run), ["gold"]);
+    assert!(!labels(&run).contains("in both"));
+}
+
+#[test]
+fn a_deleted_entry_is_red_only_if_it_was_committed() {
+    let deleted = |settings, entry: &str| {
+        let picture = svg(&pause("raft-election", settings, ""), 0);
+        let texts = picture.split("<text class=\"").skip(1);
+        texts.filter(|text| text.starts_with("c-red") && text.contains(&format!(">{entry}<"))).count()
+    };
+    assert_eq!(deleted("old-log;seed=2;up-to-date=false", "x=1"), 2);
+    assert_eq!(deleted("partition;seed=21", "x=2"), 0);
+
+    let lost = labels(&pause("raft-election", "old-log;seed=2;up-to-date=false", ""));
+    assert!(lost.contains("|S2, S3 deleted x=1 (committed)|"), "{lost}");
+}
+
+#[test]
+fn the_partitioned_leader_ends_with_the_wall_and_the_minority() {
+    let run = pause("raft-election", "partition;seed=21", "");
+    let text = labels(&run);
+    assert!(text.contains("|minority: 2 of 5|") && text.contains("|healed|partition|"), "{text}");
+    assert!(run.describe().contains("The minority of the partition was S1, S2"), "{}", run.describe());
+}
+
+#[test]
+fn a_reply_names_its_request() {
+    let mut trial = Trial::new(registered("raft-log"), "", 0).unwrap();
+    ["request:65:", "pass", "request:1:"].into_iter().for_each(|action| trial.act(action));
+    let text = labels(trial.player.run());
+    assert!(
+        text.contains("|x=2 OK|") && text.contains("|x=3 not committed|") && !text.contains("|OK|"),
+        "{text}"
+    );
+}
+
+#[test]
+fn the_last_note_of_a_write_agrees_with_the_clients_status() {
+    for seed in [1, 2, 26] {
+        let run = pause("raft-log", &format!("majority;seed={seed}"), "");
+        let note = run.records()[run.position() - 1].note.as_deref().unwrap();
+        assert_eq!(labels(&run).contains("|waiting|"), note.contains("on its way"), "{note}");
     }
 }
 
 #[test]
 fn a_won_election_beside_the_logs_does_not_look_like_a_commit() {
     let run = pause("raft-log", "figure-8", "is elected for term 5");
-    assert!(labels(&run).contains("|S5 elected|3 of 5 votes|"), "{}", labels(&run));
+    assert!(labels(&run).contains("|3 of 5|S5 wins|"), "{}", labels(&run));
+    assert!(!outlines(&run).contains(&"green".to_owned()));
 }
 
 #[test]
-fn a_later_partition_does_not_bring_back_an_election() {
+fn the_log_demo_shows_a_past_election_without_emphasis_and_only_until_a_write() {
     let mut run = registered("raft-log").open(&parse_settings("scenario=majority;seed=26")).unwrap();
     assert!(run.intervene(run.now(), Intervention::Cut(NodeId(0), NodeId(2))));
-    assert!(!labels(&run).contains("votes"), "{}", labels(&run));
+    assert!(labels(&run).contains("|S1 won|") && outlines(&run).is_empty(), "{}", labels(&run));
+
+    let written = labels(&pause("raft-log", "majority;seed=26", "appends the write"));
+    assert!(!written.contains("votes"), "{written}");
 }
 
 #[test]
 fn only_the_latest_leader_keeps_a_crown_after_a_crash() {
-    let mut run = pause("raft-log", "majority;seed=26", "");
+    let mut run = pause("raft-election", "old-log;seed=2", "");
     let crowns = |run: &DemoRun| svg(run, 0).matches("M3 19L1.5 6.5").count();
     assert_eq!(crowns(&run), 1);
-    assert!(run.intervene(run.now(), Intervention::Crash(NodeId(0))));
+    assert!(run.intervene(run.now(), Intervention::Crash(NodeId(1))));
     assert_eq!(crowns(&run), 1);
 }
 
@@ -187,12 +281,6 @@ fn cutting_several_links_at_once_names_all_of_them() {
     }
     let sentence = &run.records()[run.position() - 1].sentence;
     assert!(sentence.starts_with("The links S1–S3, S1–S4, and S2–S4 are cut"), "{sentence}");
-}
-
-#[test]
-fn the_log_demo_does_not_open_with_an_election() {
-    let run = registered("raft-log").open(&parse_settings("scenario=majority;seed=26")).unwrap();
-    assert!(!labels(&run).contains("votes"), "{}", labels(&run));
 }
 
 #[test]
@@ -240,16 +328,15 @@ fn an_overwritten_entry_is_marked_from_that_step_on() {
     assert_eq!(run.records()[step].weight, Weight::Important, "playback waits for it");
     for (position, is_marked) in [(step, false), (step + 1, true), (step + 2, true), (step, false)] {
         run.seek(position);
-        assert_eq!(labels(&run).contains("|deleted|"), is_marked, "after {position} steps");
+        assert_eq!(labels(&run).contains(" deleted x=2|"), is_marked, "after {position} steps");
     }
 }
 
 #[test]
 fn election_timers_count_down_between_steps() {
     let run = registered("raft-election").open(&parse_settings("scenario=split-vote")).unwrap();
-    // Each of the five timers is drawn on the ring and in the band.
-    assert_eq!(svg(&run, 0).matches("stroke-dasharray=\"1000 1000\"").count(), 10);
-    assert_eq!(svg(&run, 30).matches("stroke-dasharray=\"800 1000\"").count(), 10);
+    assert_eq!(svg(&run, 0).matches("stroke-dasharray=\"1000 1000\"").count(), 5);
+    assert_eq!(svg(&run, 30).matches("stroke-dasharray=\"800 1000\"").count(), 5);
 }
 
 #[test]
@@ -277,9 +364,7 @@ fn a_leader_that_steps_down_is_marked() {
 }
 
 #[test]
-fn logs_appear_only_when_they_matter() {
-    let won = labels(&pause("raft-election", "leader-crash;seed=7", "has won a majority"));
-    assert!(!won.contains("|index|"), "{won}");
+fn an_old_entry_on_a_majority_is_counted_but_not_committed() {
     let kept = labels(&pause("raft-election", "figure-8", "does not commit it"));
     assert!(
         kept.contains("|index|") && kept.contains("|3 of 5|acknowledged|not committed: old term|"),
@@ -288,9 +373,12 @@ fn logs_appear_only_when_they_matter() {
 }
 
 #[test]
-fn a_partitioned_candidate_does_not_hide_the_heartbeats_of_a_healthy_leader() {
+fn a_partitioned_candidate_does_not_hide_a_healthy_leader() {
     let text = labels(&pause("raft-election", "rejoin;seed=2", "one election after another"));
-    assert!(text.contains(" sends heartbeats|") && text.contains(" still leads|"), "{text}");
+    assert!(
+        text.contains("|leader|") && text.contains("|x=1 committed|") && text.contains("|1 of 5|S1 needs 3|"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -308,15 +396,60 @@ fn the_leader_crash_narration_mentions_the_pre_vote() {
 }
 
 #[test]
-fn figure_7_shows_mismatches_only_until_the_logs_match() {
-    let stored = labels(&pause("raft-log", "figure-7", "A majority has stored"));
-    assert!(
-        stored.contains(" of 7|acknowledged|not committed|") && stored.contains("|mismatch|"),
-        "{stored}"
-    );
-    let matched = pause("raft-log", "figure-7", "");
-    assert!(!labels(&matched).contains("mismatch"), "{}", labels(&matched));
-    assert!(matched.describe().contains("7 of 7 store the entry"), "{}", matched.describe());
+fn the_probe_of_figure_7_walks_left_until_the_logs_match() {
+    for (words, walk) in [
+        ("appends a write", "is asked about index 10."),
+        ("steps back", "differs at index 10, then is asked about index 6."),
+        ("", "differs at index 10, then differs at index 6, then matches at index 3."),
+    ] {
+        let description = pause("raft-log", "figure-7;seed=1", words).describe();
+        assert!(description.contains(&format!("S7’s log {walk}")), "{description}");
+    }
+
+    let unchecked = pause("raft-log", "figure-7;seed=1;consistency-check=false", "appends a write");
+    assert!(!unchecked.describe().contains("asked about"));
+}
+
+#[test]
+fn figure_7_has_a_color_for_each_term_and_neither_folds_nor_shows_its_client() {
+    let mut run = pause("raft-log", "figure-7;seed=1", "");
+    for position in [run.position(), run.position() - 10, run.position() - 20] {
+        run.seek(position);
+        let text = labels(&run);
+        assert!(text.contains("|1|2|3|4|5|6|7|8|9|10|11|12|") && !text.contains("Ann"), "{text}");
+    }
+
+    let picture = svg(&pause("raft-log", "figure-7;seed=1", "appends a write"), 0);
+    let mut colors = BTreeSet::new();
+    for entry in picture.split("<rect class=\"soft ").skip(1) {
+        colors.insert(entry.split('"').next().unwrap());
+    }
+    assert_eq!(colors.len(), 8, "{colors:?}");
+}
+
+#[test]
+fn a_lesson_and_free_play_have_their_servers_and_rows_in_the_same_places() {
+    for (demo, scenario) in [
+        ("raft-election", "old-log"),
+        ("raft-log", "figure-7"),
+        ("raft-log", "stale-read"),
+        ("raft-membership", "rivals"),
+    ] {
+        let settings = format!("scenario={scenario}");
+        let lesson = Player::new(registered(demo), "", parse_settings(&settings), None).unwrap();
+        let free = Trial::new(registered(demo), &settings, 0).unwrap().player;
+        assert!(free.region("picture").as_str().contains("<button"), "{scenario}");
+
+        let positions = |player: &Player| -> Vec<String> {
+            let picture = player.region("picture").into_string();
+            let names = picture.split("<text").filter(|text| text.contains(">S2</text>"));
+            names
+                .map(|text| text.split_once(" x=").unwrap().1.split(" font").next().unwrap().to_owned())
+                .collect()
+        };
+        assert_eq!(positions(&lesson).len(), 2, "one on the ring, and one in the table");
+        assert_eq!(positions(&lesson), positions(&free), "{scenario}");
+    }
 }
 
 #[test]
