@@ -222,10 +222,10 @@ fn each_entry_shows_its_term_and_its_value() {
     {
         let player = manual(demo, text).at_end();
         assert_drawn(&player, "S1: 2 | 2 | 3");
-        assert_drawn(&player, &["x=2"; 5].join(" | "));
+        assert_drawn(&player, &["x=1 | x=2 | x=3"; 5].join(" | "));
         assert_drawn(&player, "boxed numbers are terms");
     }
-    assert_drawn(&manual("raft-membership", text).at_end(), "S1: t1 | t2 | t2 | t2 | t3 | t3");
+    assert_drawn(&manual("raft-membership", text).at_end(), "S1: 1 | 2 | 2 | 2 | 3 | 3");
 }
 
 #[test]
@@ -234,7 +234,7 @@ fn a_long_log_omits_its_values_and_folds_only_entries_of_one_term() {
         "S1: Force timeout\nS1: Client write\nS2: Force timeout\n{}",
         "S2: Client write\n".repeat(13)
     );
-    assert_drawn(&manual("raft-election", &text).at_end(), &format!("1{}", " | 2".repeat(11)));
+    assert_drawn(&manual("raft-election", &text).at_end(), &format!("1{}", " | 2".repeat(9)));
 }
 
 #[test]
@@ -243,7 +243,8 @@ fn a_lost_vote_differs_from_a_vote_that_was_never_requested() {
         let text = "cut S2, S3 & cut S1 -> S2\nS2: Force timeout";
         let player = Script { demo, options: "elections=manual;nodes=3", text }.at_end();
         for outline in outlines(&player) {
-            assert_eq!(outline.matches("voted").count(), 1, "{outline}");
+            assert!(outline.contains("S1: for S2") && !outline.contains("S3: for S2"), "{outline}");
+            assert!(outline.contains("| 1 of 3 |"), "{outline}");
         }
     }
 }
@@ -251,7 +252,7 @@ fn a_lost_vote_differs_from_a_vote_that_was_never_requested() {
 #[test]
 fn a_refusal_is_drawn_even_if_it_arrives_after_the_victory() {
     let text = "S5: Force timeout\nS5: Isolate & S5: Client write\nheal & S1: Force timeout";
-    assert_drawn(&manual("raft-election", text).at_end(), "voted | no");
+    assert_drawn(&manual("raft-election", text).at_end(), "S5: 1 | no: has x=1");
 }
 
 #[test]
@@ -377,10 +378,13 @@ fn a_refusal_is_narrated_whatever_becomes_of_its_episode() {
 #[test]
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_picture_gives_the_indexes_of_a_folded_column() {
-    for (writes, indexes) in [(14, "1–3"), (22, "“…” = entries 1–11")] {
+    for (writes, indexes) in [(14, ["1–4", "1–5"]), (22, ["“…” = entries 1–12", "“…” = entries 1–13"])]
+    {
         let text =
             format!("S1: Force timeout\n{}", "S1: Client write & S1: Client write\n".repeat(writes / 2));
-        assert_drawn(&manual("raft-election", &text).at_end(), indexes);
+        for (outline, indexes) in outlines(&manual("raft-election", &text).at_end()).iter().zip(indexes) {
+            assert!(outline.contains(indexes), "{indexes}:\n{outline}");
+        }
     }
 }
 

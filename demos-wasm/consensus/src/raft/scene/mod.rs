@@ -4,6 +4,7 @@
 //! | Mark | Meaning |
 //! |---|---|
 //! | Blue, gold, purple, pink | The term of a vote, an entry, a heartbeat, or a server. Beside configurations, terms are blue, pink, or teal. Figure 7 needs every color but red |
+//! | `term 2` or `t2` in a server | Its current term |
 //! | Line in a log, `t2` after it | A change of term, and the term of the last entry |
 //! | Number in a box, `x=1` next to it | With manual elections, an entry's term and its command |
 //! | `↻` after an entry's value | A client's retry of a request that is earlier in the log |

@@ -16,19 +16,16 @@ use demos_engine::scene::drawing::{Actor, Color, Drawing, Icon, Part, Rect, Side
 use demos_engine::sim::NodeId;
 use demos_engine::sim::world::place_of;
 
-/// The diameter from which a server's disc has room for its term.
-const SUBTITLE_DIAMETER_MIN: i64 = 60;
-
 /// The number of wires up to which all are drawn, and not only those in use.
 const WIRES_MAX: usize = 15;
 
 /// Places all nodes on a ring, so that no link passes through a third node.
 pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect) {
     let diameter = match cluster.world.nodes().len() {
-        ..=5 => drawing.pick(64, 38),
-        6 => drawing.pick(62, 36),
-        7 => drawing.pick(54, 32),
-        _ => drawing.pick(44, 30),
+        ..=5 => drawing.pick(64, 46),
+        6 => drawing.pick(62, 38),
+        7 => drawing.pick(54, 36),
+        _ => drawing.pick(46, 34),
     };
 
     let actor = |id| match cluster.server(id) {
@@ -41,7 +38,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect) {
     };
 
     // The margins are for the captions.
-    let (top, bottom) = drawing.pick((area.height / 9, area.height / 9), (15, 16));
+    let (top, bottom) = drawing.pick((area.height / 9, area.height / 9), (8, 8));
     let ring = Part::ring(cluster.world.ids().map(actor), 0).padding(drawing.pick(4, 22), 0).fill();
     drawing.arrange_in(Rect::new(area.x, area.y + top, area.width, area.height - top - bottom), ring);
 }
@@ -54,7 +51,7 @@ pub(super) fn narrow_height(cluster: &Cluster<'_>) -> i64 {
         Focus::Membership if node_count > 5 => 290,
         _ if clients > 2 || node_count > 8 => 310,
         _ if clients > 1 => 250,
-        _ => 200,
+        _ => 208,
     }
 }
 
@@ -127,12 +124,14 @@ fn is_outsider(cluster: &Cluster<'_>, server: &Server) -> bool {
     matches!(role_name(cluster, server), "removed" | "joining" | "standby" | "learner")
 }
 
-/// A server as a disc, with its election timer as an arc and its caption.
+/// A server as a disc, with its term inside, and its election timer as an arc.
 fn server_actor(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, diameter: i64) -> Actor {
     let timer = timer(cluster, server);
     let is_follower = matches!(server.role, Role::Follower { .. });
-    let mut actor = Actor::of(server.id, Silhouette::Disc)
+    let term = server.term();
+    let actor = Actor::of(server.id, Silhouette::Disc)
         .size((diameter, diameter))
+        .subtitle(tokens::fitting(drawing, &[&format!("term {term}"), &format!("t{term}")], diameter - 4))
         .color(color(cluster, server))
         .filled(server.is_leader() || matches!(server.role, Role::Candidate { .. }))
         .dashed(is_outsider(cluster, server))
@@ -140,45 +139,16 @@ fn server_actor(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, diame
         .faded(is_follower && (timer.is_some() || is_outsider(cluster, server)))
         .timer(timer);
 
-    let mut lines = Vec::from_iter(status(drawing, cluster, server));
-    let term = server.term();
-    if diameter >= SUBTITLE_DIAMETER_MIN && term.0 < 100 {
-        actor = actor.subtitle(format!("term {term}"));
-        if server.is_leader() {
-            let crown = Token::icon(Icon::CROWN).scaled(85);
-            lines = vec![Token::row([crown].into_iter().chain(lines))];
+    match status(drawing, cluster, server) {
+        Some(status) if server.is_leader() => {
+            actor.status(Token::row([Token::icon(Icon::CROWN).scaled(85), status]))
         }
-    } else {
-        if server.is_leader() {
-            actor = actor.icon(Icon::CROWN);
-        }
-        lines.push(Token::text(format!("term {term}")).color(tokens::term_color(cluster, term)));
+        Some(status) => actor.status(status),
+        None => actor,
     }
-    arrange_caption(drawing, cluster, server, lines).into_iter().fold(actor, Actor::status)
 }
 
-/// Joins or drops the lines of a server's caption, where they have no room.
-fn arrange_caption(
-    drawing: &Drawing,
-    cluster: &Cluster<'_>,
-    server: &Server,
-    mut lines: Vec<Token>,
-) -> Vec<Token> {
-    // One line fits above or below the ring. A taller caption would lie beside the server, on its links.
-    let node_count = cluster.world.nodes().len();
-    // The bottom is halfway around the ring. In a wide drawing, both nodes next to that point count if none is on it.
-    // The distance is doubled, because that point is between two nodes if the count is odd.
-    let is_at_bottom = (2 * server.id.index()).abs_diff(node_count) <= drawing.pick(1, 0);
-    if lines.len() > 1 && (server.id.0 == 0 || is_at_bottom) {
-        lines = vec![Token::row(lines).gap(6)];
-    } else if cluster.focus == Focus::Membership {
-        // The server's button takes the room beside it.
-        lines.truncate(drawing.pick(2, 1));
-    }
-    lines
-}
-
-/// What a server's caption says besides its term. An ordinary follower needs nothing.
+/// A server's caption. An ordinary follower needs nothing.
 fn status(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server) -> Option<Token> {
     let word = |text: &str| Token::text(text).bold();
     let mut since_election =

@@ -322,11 +322,6 @@ impl<'a> Slots<'a> {
             + if self.content == Content::Command { drawing.pick(12, 8) } else { self.number_width + 2 }
     }
 
-    /// Whether the columns are numbered. A single one is headed `log`.
-    pub(super) fn has_indexes(&self) -> bool {
-        self.columns.len() > 1
-    }
-
     pub(super) fn right(&self) -> i64 {
         self.right
     }
@@ -350,6 +345,13 @@ impl<'a> Slots<'a> {
         let cluster = self.cluster;
         for column in &self.columns {
             drawing.put(self.heading(drawing, column), (column.x + column.width / 2, rows.heading_y()));
+        }
+        // A range of indexes leaves no room for this word before it.
+        if self.columns.len() > 1 && !is_folded(&self.columns[0].span) {
+            drawing.put(
+                Token::note("index").align(Align::End),
+                (self.left + drawing.pick(2, 6), rows.heading_y()),
+            );
         }
         let labels_x = self.right - self.gap - self.labels_width / 2 + 2;
         if self.labels_width > 0 {
@@ -391,7 +393,7 @@ impl<'a> Slots<'a> {
     fn heading(&self, drawing: &Drawing, column: &Column) -> Token {
         let span = &column.span;
         let indexes = span_label(span);
-        let text = if !self.has_indexes() {
+        let text = if self.columns.len() == 1 {
             "log"
         } else if self.is_numbered(drawing, column) {
             &indexes

@@ -13,7 +13,7 @@ use super::{Cluster, Focus, legend, majorities, ring, units};
 use crate::raft::node::configuration::Servers;
 use crate::raft::node::log::LogIndex;
 use crate::raft::requests::X;
-use demos_engine::scene::drawing::{Align, Color, Drawing, Rect, Style, Token};
+use demos_engine::scene::drawing::{Color, Drawing, Rect, Style, Token};
 use demos_engine::sim::NodeId;
 
 /// The positions of the rows. A row has its cells at the top, and below them a lane for the marks of a repair.
@@ -251,9 +251,6 @@ fn draw_servers(drawing: &mut Drawing, cluster: &Cluster<'_>, layout: &Layout<'_
     let rows = layout.rows;
     let name_x = layout.area.x + drawing.pick(18, 14);
     let state_x = (layout.slots.right() + layout.polls_x) / 2 + 2;
-    if layout.slots.has_indexes() {
-        drawing.put(Token::note("index").align(Align::Start), (layout.area.x + 1, rows.heading_y()));
-    }
     if cluster.focus == Focus::Clients {
         drawing.put(Token::note("state"), (state_x, rows.heading_y()));
     }

@@ -163,7 +163,7 @@ impl Actor {
     }
 
     /// Writes a few characters below the name inside a disc, such as “term 3”. Unlike the status, they remain after a
-    /// crash. The disc needs a diameter of about 60 units, and its icon becomes a badge.
+    /// crash. The disc must be large enough for both lines, and its icon becomes a badge.
     #[must_use]
     pub fn subtitle(self, text: impl Into<String>) -> Self {
         Self { subtitle: Some(text.into()), ..self }
