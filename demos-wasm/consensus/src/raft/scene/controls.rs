@@ -10,7 +10,7 @@ use demos_engine::sim::{CommandId, NodeId};
 const BUTTON_GAP: i64 = 4;
 
 /// The space between a server and its membership button.
-const CHANGE_GAP: i64 = 12;
+const CHANGE_GAP: i64 = 10;
 
 /// Returns the button for a node's request with this label, if the reader is in control.
 pub(in crate::raft) type Button<'a> = &'a dyn Fn(NodeId, CommandId, &str) -> Option<Part>;
@@ -66,7 +66,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
     let top_margin = if is_crowded && !is_column { ROW_HEIGHT } else { 0 };
     let bottom_margin = if clients_below.is_empty() { 0 } else { ROW_HEIGHT };
     // The buttons of `draw_changes` need room on both sides.
-    let right_margin = if cluster.focus == Focus::Membership { CHANGE_SIZE - drawing.pick(2, 18) } else { 0 };
+    let right_margin = if cluster.focus == Focus::Membership { CHANGE_SIZE - drawing.pick(0, 14) } else { 0 };
     let left_margin = if is_column { COLUMN_WIDTH - 12 } else { right_margin };
 
     let (corner, width) =

@@ -282,7 +282,7 @@ fn pre_vote_poll(drawing: &Drawing, cluster: &Cluster<'_>, cell: Rect) -> Option
 
     let needs = format!("needs {}", cluster.size() / 2 + 1);
     Some(Poll {
-        heading: Token::note(tokens::fitting(drawing, &["pre-votes", "pre-vote", "pre"], cell.width + 12))
+        heading: Token::note(tokens::fitting(drawing, &["pre-votes", "pre-vote", "pre"], cell.width + 10))
             .bold(),
         cells: cells.into_iter().map(|(id, chip)| (id, chip.style(Style::Outline).key("pre-vote"))).collect(),
         outlines: Vec::new(),

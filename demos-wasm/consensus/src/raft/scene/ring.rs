@@ -37,10 +37,10 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect) {
         None => client_actor(drawing, cluster, id, diameter * 4 / 5).into(),
     };
 
-    // The margins are for the captions.
-    let (top, bottom) = drawing.pick((area.height / 9, area.height / 9), (8, 8));
+    // The margin is for the captions, and keeps a wide drawing's ring round.
+    let margin = drawing.pick(((area.height - area.width) / 2).clamp(24, 48), 8);
     let ring = Part::ring(cluster.world.ids().map(actor), 0).padding(drawing.pick(4, 22), 0).fill();
-    drawing.arrange_in(Rect::new(area.x, area.y + top, area.width, area.height - top - bottom), ring);
+    drawing.arrange_in(Rect::new(area.x, area.y + margin, area.width, area.height - 2 * margin), ring);
 }
 
 /// The height of the ring in a narrow drawing. A crowded ring needs more, also for the buttons above and below it.

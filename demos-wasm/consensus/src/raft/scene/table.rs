@@ -12,6 +12,7 @@ use super::tally::{Kind, Tally};
 use super::{Cluster, Focus, legend, majorities, ring, units};
 use crate::raft::node::configuration::Servers;
 use crate::raft::node::log::LogIndex;
+use crate::raft::node::server::Role;
 use crate::raft::requests::X;
 use demos_engine::scene::drawing::{Color, Drawing, Rect, Style, Token};
 use demos_engine::sim::NodeId;
@@ -126,7 +127,7 @@ pub(super) fn size(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
     let wide_width = match cluster.focus {
         Focus::Terms => 516,
         Focus::Elections => 504,
-        Focus::Clients => 500,
+        Focus::Clients => 480,
         Focus::Membership => 480,
     };
     let (counts, legend) = footer_heights(drawing);
@@ -153,12 +154,12 @@ impl<'a> Layout<'a> {
         let poll_width = match cluster.focus {
             Focus::Elections => drawing.pick(112, 88),
             Focus::Membership => drawing.pick(94, 72),
-            Focus::Clients => drawing.pick(104, 58),
+            Focus::Clients => drawing.pick(104, 60),
             Focus::Terms => drawing.pick(94, 56),
         };
 
-        let polls_x = |poll_count: usize| area.right() - units(poll_count) * poll_width;
-        let logs_width = |poll_count| polls_x(poll_count) - state_width - logs_x;
+        let polls_x = |poll_count: usize| area.right() - state_width - units(poll_count) * poll_width;
+        let logs_width = |poll_count| polls_x(poll_count) - logs_x;
         let unfolded = |poll_count| Slots::unfolded(drawing, cluster, story, logs_x, logs_width(poll_count));
         let folded = |poll_count| Slots::folded(drawing, cluster, story, logs_x, logs_width(poll_count));
 
@@ -169,7 +170,13 @@ impl<'a> Layout<'a> {
                 Some(slots) => (2, slots),
                 None => (1, unfolded(1).unwrap_or_else(|| folded(1))),
             },
-            Focus::Clients => (1, unfolded(1).unwrap_or_else(|| folded(1))),
+            // Most of the time, there is no election to show.
+            Focus::Clients => {
+                let has_pre_candidate =
+                    cluster.running().any(|it| matches!(it.role, Role::PreCandidate { .. }));
+                let count = usize::from(has_pre_candidate || !story.elections.is_empty());
+                (count, unfolded(count).unwrap_or_else(|| folded(count)))
+            }
             Focus::Terms => (1, folded(1)),
         };
         Self { area, rows, slots, polls_x: polls_x(poll_count), poll_width, poll_count }
@@ -250,7 +257,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, 
 fn draw_servers(drawing: &mut Drawing, cluster: &Cluster<'_>, layout: &Layout<'_>) {
     let rows = layout.rows;
     let name_x = layout.area.x + drawing.pick(18, 14);
-    let state_x = (layout.slots.right() + layout.polls_x) / 2 + 2;
+    let state_x = layout.area.right() - drawing.pick(25, 20);
     if cluster.focus == Focus::Clients {
         drawing.put(Token::note("state"), (state_x, rows.heading_y()));
     }

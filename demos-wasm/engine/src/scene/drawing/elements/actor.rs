@@ -362,6 +362,8 @@ impl Painter<'_> {
         if actor.has_name_inside || has_initial {
             let scale = if is_small {
                 90
+            } else if is_large_disc && actor.subtitle.is_some() {
+                110
             } else if is_large_disc {
                 120
             } else {
@@ -377,7 +379,10 @@ impl Painter<'_> {
         let body = actor.body();
         let is_small = actor.placement == Placement::Grid;
         // A round silhouette doesn't reach the corner of `body`, so the badge moves further in as the body grows.
-        let inset = if actor.silhouette.is_round() && !is_small {
+        let inset = if actor.subtitle.is_some() {
+            // A subtitle pushes the name up, toward the badge.
+            (body.width - self.metrics.pick(48, 40)) / 4
+        } else if actor.silhouette.is_round() && !is_small {
             (body.width - 36).clamp(0, body.width / 2) / 4
         } else {
             2
