@@ -26,7 +26,7 @@ pub(super) fn draw(
     items.extend(term_colors(drawing, cluster));
     let ring_marks = ring_marks(cluster);
     if drawing.is_wide() {
-        drawing.put(Token::row(ring_marks).gap(16), (area.x / 2 - 10, area.bottom() - area.height / 4));
+        drawing.put(Token::row(ring_marks).gap(16), (area.x / 2 - 10, drawing.bounds().height - 10));
     } else {
         items.extend(ring_marks);
     }

@@ -38,7 +38,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect) {
     };
 
     // The margin is for the captions, and keeps a wide drawing's ring round.
-    let margin = drawing.pick(((area.height - area.width) / 2).clamp(24, 48), 8);
+    let margin = drawing.pick(((area.height - area.width) / 2).clamp(28, 48), 8);
     let ring = Part::ring(cluster.world.ids().map(actor), 0).padding(drawing.pick(4, 22), 0).fill();
     drawing.arrange_in(Rect::new(area.x, area.y + margin, area.width, area.height - 2 * margin), ring);
 }

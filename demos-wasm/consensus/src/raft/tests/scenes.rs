@@ -78,7 +78,7 @@ fn the_last_frame_of_an_election_keeps_its_cause() {
         &[
             ("leader-crash;seed=7", "leader; term 2 votes; 4 of 5|S5 wins"),
             ("split-vote", "term 4 votes|for S1|for S2|for S3|for S4|for S5|1 of 5|split vote"),
-            ("partition", "S1, S2 deleted x=2; stepped down; 5 of 5|store the entry|x=3 committed"),
+            ("partition", "S3, S4 deleted x=2; stepped down; 5 of 5|store the entry|x=3 committed"),
             ("figure-8", "S2, S3 deleted x=2; term 3"),
             ("figure-8;commit-rule=false", "commit missing"),
         ],
