@@ -34,12 +34,12 @@ fn scattered_servers_get_walls_that_cross_every_cut_link() {
 
 #[test]
 fn a_caption_stays_outside_the_ring_where_no_message_crosses_it() {
-    let picture = picture(&seven_servers("apart:1+3,play:1500,heal"), Arrangement::Narrow);
+    let picture = picture(&seven_servers("apart:1+3,play:1500,heal,pause:3"), Arrangement::Narrow);
     let rightmost = |text: &str| {
         let x = |(end, _)| picture[..end].rsplit_once(" x=\"")?.1.split('"').next()?.parse::<i64>().ok();
         picture.match_indices(&format!(">{text}</text>")).filter_map(x).max().unwrap()
     };
-    assert!(rightmost("term 1") >= rightmost("S3"), "S3 is the rightmost server");
+    assert!(rightmost("paused") >= rightmost("S3"), "S3 is the rightmost server");
 }
 
 #[test]

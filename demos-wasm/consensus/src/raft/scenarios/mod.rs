@@ -1,6 +1,7 @@
 //! The guided runs of the Raft demos. A run only injects faults, forces timeouts and sends requests, as a reader
 //! could, so the protocol alone determines the outcome.
 
+mod conflict;
 mod elections;
 mod free_play;
 mod hints;
@@ -40,8 +41,15 @@ pub(super) const ELECTION: &[ScenarioOf<Raft>] = &[
     restriction::OLD_LOG,
 ];
 /// The scenarios for `raft-log`.
-pub(super) const LOG: &[ScenarioOf<Raft>] =
-    &[logs::WRITE, quorum::MAJORITY, logs::FIGURE_7, logs::FIGURE_8, logs::STALE_READ, logs::RETRY];
+pub(super) const LOG: &[ScenarioOf<Raft>] = &[
+    logs::WRITE,
+    quorum::MAJORITY,
+    logs::FIGURE_7,
+    logs::FIGURE_8,
+    logs::STALE_READ,
+    logs::RETRY,
+    conflict::CONFLICT,
+];
 /// The scenarios for `raft-membership`.
 pub(super) const MEMBERSHIP: &[ScenarioOf<Raft>] =
     &[members::LEARNER, members::RIVALS, members::TWO_CHANGES, members::JOINT, members::SNAPSHOT];

@@ -70,7 +70,7 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
     let left_margin = if is_column { COLUMN_WIDTH - 12 } else { right_margin };
 
     let (corner, width) =
-        if is_column { (Part::column(corner), COLUMN_WIDTH) } else { (Part::row(corner), area.width) };
+        if is_column { (Part::column(corner), COLUMN_WIDTH) } else { (Part::row(corner), area.width - 4) };
     let corner = corner.gap(BUTTON_GAP).align(Align::Start, Align::Start);
     let (_, height) = drawing.size_within(width, &corner);
     drawing.arrange_in(Rect::new(area.x + 2, area.y + drawing.pick(4, 1), width, height), corner);

@@ -6,7 +6,7 @@ use super::tally::{Kind, Tally};
 use super::view::label;
 use super::{Cluster, Event, Focus, set, tokens};
 use crate::raft::node::configuration::Servers;
-use crate::raft::node::log::{LogIndex, Payload, Term};
+use crate::raft::node::log::{Entry, LogIndex, Payload, Term};
 use crate::raft::node::server::Role;
 use demos_engine::order::in_order;
 use demos_engine::scene::drawing::{Color, Drawing, Rect, Style, Token};
@@ -30,7 +30,7 @@ pub(super) struct Election {
     /// The last committed index when the election began, and the servers that stored its entry then.
     committed: (LogIndex, Servers),
     /// Whether the election is open, or its result is still news.
-    is_current: bool,
+    pub(super) is_current: bool,
 }
 
 /// A committed entry that some server lacked when an election began, so that the election restriction had to protect it.
@@ -41,11 +41,21 @@ pub(super) struct Stake {
     pub(super) holders: Servers,
     /// The holders that voted for the winner, if there is one.
     pub(super) overlap: Servers,
+    /// The holders that have refused, once the other running servers are too few to elect anyone.
+    pub(super) objectors: Servers,
+    /// The winner, or the candidate with the most votes.
+    pub(super) candidate: NodeId,
+}
+
+impl Stake {
+    pub(super) fn entry<'a>(&self, cluster: &Cluster<'a>) -> Option<&'a Entry> {
+        Some(&cluster.ghost.committed().get(self.index.previous().0 as usize)?.entry)
+    }
 }
 
 impl Election {
     /// The latest elections since the last write, in order of their terms. A scene about elections has room for two, and
-    /// keeps one after a write.
+    /// keeps one after a write, unless that is the cluster's first.
     pub(super) fn recent(cluster: &Cluster<'_>) -> Vec<Self> {
         let limit = match cluster.focus {
             Focus::Elections => 2,
@@ -57,7 +67,7 @@ impl Election {
         let mut needed = limit;
         for logged in cluster.events() {
             if *logged.event == Event::Appended {
-                needed = limit - 1;
+                needed = if cluster.ghost.leaders().len() > 1 { limit - 1 } else { 0 };
             }
             if elections.len() >= needed {
                 break;
@@ -146,7 +156,12 @@ impl Election {
         }
 
         let voters = self.winners.first().map_or(Servers::NONE, |winner| self.voters_of(*winner));
-        Some(Stake { index, holders, overlap: holders.and(voters) })
+        let candidate = self.favorites().iter().next()?;
+        let refused = holders.and(set(self.objections.iter().map(|(voter, _)| *voter)));
+        let others = set(cluster.running().map(|server| server.id)).except(refused);
+        let is_blocked = self.winners.is_empty() && i64::from(others.count()) * 2 <= cluster.size();
+        let objectors = if is_blocked { refused } else { Servers::NONE };
+        Some(Stake { index, holders, overlap: holders.and(voters), objectors, candidate })
     }
 
     /// The count of the favorites' votes, and the words for what it means, longest first.

@@ -1,6 +1,7 @@
 //! The few words that summarize the current state.
 
 use super::election::Stake;
+use super::repair::{Probe, Verdict, Walk};
 use super::table::Story;
 use super::tally::{Kind, Tally};
 use super::view::label;
@@ -54,7 +55,7 @@ impl Headline {
 
     /// Counts the copies that a committed entry had when an election began.
     fn stake(cluster: &Cluster<'_>, stake: Stake) -> Option<Self> {
-        let entry = label(&cluster.ghost.committed().get(stake.index.previous().0 as usize)?.entry);
+        let entry = label(stake.entry(cluster)?);
         let words = format!("{} of {}", stake.holders.count(), cluster.size());
         let (unit, detail) = if stake.overlap.is_empty() {
             ("store the entry".to_owned(), format!("{entry} committed"))
@@ -64,9 +65,27 @@ impl Headline {
         Some(Self { words, unit, detail, color: Color::Green })
     }
 
-    /// Counts the logs that equal the leader's, while the consistency check is the subject.
+    /// Gives the latest question of a search through one log, and its answer.
+    fn probe(cluster: &Cluster<'_>, leader: &Server, walk: &Walk) -> Option<Self> {
+        let Probe { index, verdict } = *walk.probes.last()?;
+        let follower = cluster.server(walk.follower)?;
+        let (id, term) = (follower.id, leader.log().term_at(index).filter(|_| index.0 > 0)?);
+        let (detail, color) = match (verdict, follower.log().term_at(index)) {
+            (Verdict::Pending, _) => (format!("{} asks {id}", leader.id), Color::Ink),
+            (Verdict::Mismatch, None) => (format!("No, {id} has nothing there: step back"), Color::Red),
+            (Verdict::Mismatch, Some(own)) => (format!("No, {id} has term {own}: step back"), Color::Red),
+            (Verdict::Match, _) => (format!("Yes, so {id} copies the rest"), Color::Green),
+        };
+        Some(Self::new(format!("term {term} at index {index}?"), detail, color))
+    }
+
+    /// Describes the consistency check while it is the subject: the one search, or the logs that equal the leader's.
     fn repair(cluster: &Cluster<'_>, story: &Story) -> Option<Self> {
-        let leader = cluster.leader().filter(|_| story.is_about_repair(cluster))?;
+        let leader = cluster.leader().filter(|_| story.is_about_repair())?;
+        if let [walk] = &story.repair.walks[..] {
+            return Self::probe(cluster, leader, walk);
+        }
+
         let end = |server: &Server| (server.log().last_index(), server.log().last_term());
         let equal = units(cluster.servers().filter(|server| end(server) == end(leader)).count());
         let (detail, color) = if equal == cluster.size() {

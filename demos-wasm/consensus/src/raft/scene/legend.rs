@@ -1,10 +1,10 @@
 //! The two lines below the table, which explain the marks that are visible.
 
 use super::election::Election;
-use super::repair::Verdict;
-use super::slots::Slots;
+use super::repair::{Verdict, Walk};
+use super::slots::{self, Slots};
 use super::table::Story;
-use super::{Cluster, Focus, logs, ring, terms, tokens};
+use super::{Cluster, Focus, logs, ring, tokens};
 use crate::raft::node::log::{LogIndex, Term};
 use demos_engine::order::in_order;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Rect, Style, Token};
@@ -23,7 +23,12 @@ pub(super) fn draw(
     let mut items = repairs(cluster, story);
     items.extend(slots.explanations(drawing).into_iter().map(Token::note));
     items.extend(styles(drawing, cluster, story));
-    items.extend(term_colors(drawing, cluster));
+    if slots.needs_term_colors() {
+        items.extend(term_colors(drawing, cluster));
+    }
+    if cluster.focus != Focus::Terms && slots::first_conflict(cluster).is_some() {
+        items.push(Token::note("red index: logs conflict"));
+    }
     let ring_marks = ring_marks(cluster);
     if drawing.is_wide() {
         drawing.put(Token::row(ring_marks).gap(16), (area.x / 2 - 10, drawing.bounds().height - 10));
@@ -56,9 +61,10 @@ fn ring_marks(cluster: &Cluster<'_>) -> Vec<Token> {
     if cluster.running().any(|server| ring::timer(cluster, server).is_some()) {
         items.push(explained(Token::gauge(2, 3, "").color(Color::Gray).scaled(80), "election timer"));
     }
-    if let Some(leader) = cluster.leader() {
-        let dot = Token::icon(Icon::DOT).color(tokens::term_color(cluster, leader.term()));
-        items.push(explained(dot.scaled(50), "heartbeat"));
+    if let Some(leader) = cluster.ghost.leaders().last() {
+        let dot = Token::icon(Icon::DOT).color(tokens::term_color(cluster, leader.term)).scaled(50);
+        items.push(explained(dot.clone(), "heartbeat"));
+        items.push(explained(dot.style(Style::Outline), "reply"));
     }
     items
 }
@@ -67,13 +73,14 @@ fn ring_marks(cluster: &Cluster<'_>) -> Vec<Token> {
 fn repairs(cluster: &Cluster<'_>, story: &Story) -> Vec<Token> {
     let repair = &story.repair;
     let mut items = Vec::new();
-    if let Some(leader) = cluster.leader() {
+    // The headline explains a single search.
+    if let Some(leader) = cluster.leader().filter(|_| repair.walks.len() > 1 || !story.is_about_repair()) {
         for (verdict, words) in [
             (Verdict::Pending, format!("same as {}’s?", leader.id)),
-            (Verdict::Mismatch, "no: step back".to_owned()),
-            (Verdict::Match, format!("same as {}’s: copy the rest", leader.id)),
+            (Verdict::Mismatch, "differs: step back".to_owned()),
+            (Verdict::Match, "same: copy the rest".to_owned()),
         ] {
-            if repair.walks.iter().flat_map(|walk| &walk.probes).any(|probe| probe.verdict == verdict) {
+            if repair.walks.iter().flat_map(Walk::badges).any(|probe| probe.verdict == verdict) {
                 items.push(explained(verdict.badge().scaled(67), words));
             }
         }
@@ -98,8 +105,11 @@ fn styles(drawing: &Drawing, cluster: &Cluster<'_>, story: &Story) -> Vec<Token>
         cluster.servers().any(|it| logs::is_unaware(cluster, it, LogIndex(it.commit_index.0 + 1)));
 
     let mut items = Vec::new();
-    if is_tentative {
-        items.push(sample(tokens::tentative(cluster), "not committed"));
+    if cluster.focus == Focus::Terms {
+        // A pale sample would look like one of the terms.
+        items.extend((!cluster.ghost.committed().is_empty()).then(|| Token::note("solid: committed")));
+    } else if is_tentative {
+        items.push(sample(Style::Dashed, "not committed"));
     }
     if is_hollow {
         items.push(sample(Style::Outline, "unaware of the commit"));
@@ -110,12 +120,8 @@ fn styles(drawing: &Drawing, cluster: &Cluster<'_>, story: &Story) -> Vec<Token>
     items
 }
 
-/// The colors of the latest terms in the logs, unless every entry shows its term or is from term 1.
+/// The colors of the latest terms in the logs.
 fn term_colors(drawing: &Drawing, cluster: &Cluster<'_>) -> Vec<Token> {
-    if !terms::are_marked(cluster) {
-        return Vec::new();
-    }
-
     let runs = cluster.servers().flat_map(|server| server.log().entries().chunk_by(|a, b| a.term == b.term));
     let mut terms = in_order(runs.map(|run| run[0].term), |term| term.0);
     terms.dedup();

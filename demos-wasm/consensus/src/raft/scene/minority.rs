@@ -14,7 +14,7 @@ pub(super) struct Minority {
     pub(super) servers: Servers,
     /// For each node on the ring, whether it is on this side.
     side: Vec<bool>,
-    is_healed: bool,
+    pub(super) is_healed: bool,
 }
 
 impl Minority {

@@ -12,8 +12,8 @@
 //! | Dashed entry, dashed vote | Not committed, or not received by the candidate |
 //! | Hollow entry | Committed, but this server doesn't know that yet. Only the demo with clients draws this distinction |
 //! | Solid entry | Committed |
-//! | Slashed text below a cell | The entry that the server deleted there. It is red if it was committed |
-//! | Frame around a cell, badges below the row | The entry that the leader probes, and the results of its probes |
+//! | Entry below a cell | The entry that the server deleted there. It is red if it was committed |
+//! | Frame around a cell, `?`, `≠`, `=` | The entry that the leader probes, and the results of its probes |
 //! | Outline around cells | The copies or the votes that are counted below them |
 //! | Band across rows | The servers in both majorities, or the minority of a partition |
 //! | Gold and purple columns | The voters of the old and the new configuration. A server has the color of the one that it uses |
@@ -265,7 +265,7 @@ pub(super) fn draw<'a>(
 
     let story = Story::of(cluster);
     let ring = controls::draw(&mut drawing, cluster, ring, button);
-    ring::draw(&mut drawing, cluster, ring);
+    ring::draw(&mut drawing, cluster, &story, ring);
     controls::draw_changes(&mut drawing, cluster, button);
     table::draw(&mut drawing, cluster, &story, table);
     if let Some(minority) = &story.minority {

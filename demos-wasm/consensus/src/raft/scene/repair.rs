@@ -7,8 +7,14 @@ use super::view::label;
 use super::{Cluster, Event, set, tokens};
 use crate::raft::node::log::{Entry, LogIndex, count};
 use crate::raft::node::server::Server;
-use demos_engine::scene::drawing::{Color, Drawing, Icon, Line, Style, Token};
+use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Rect, Style, Token};
 use demos_engine::sim::NodeId;
+
+const EQUAL: Icon = Icon::stroked("equal", "M4 8h16M4 16h16");
+const NOT_EQUAL: Icon = Icon::stroked("not equal", "M3 8h18M3 16h18M16 2L8 22");
+
+/// The height of a lane from which a deleted entry has a box.
+const BOX_LANE_MIN: i64 = 26;
 
 /// The result of comparing one entry of a follower's log with the leader's.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -55,8 +61,8 @@ impl Verdict {
     pub(super) fn badge(self) -> Token {
         let icon = match self {
             Self::Pending => Icon::QUESTION,
-            Self::Mismatch => Icon::CROSS,
-            Self::Match => Icon::CHECK,
+            Self::Mismatch => NOT_EQUAL,
+            Self::Match => EQUAL,
         };
         Token::badge(icon).color(self.color())
     }
@@ -79,7 +85,7 @@ impl Walk {
         let next = progress.next_index.previous();
         let is_asked = (progress.match_index < next || !checks.is_empty())
             && follower.config.rules.consistency_check
-            && cluster.reach(leader).or(leader.configuration.learners).has(follower.id);
+            && cluster.reach(leader).has(follower.id);
         let pending = is_asked.then_some(Probe { index: next, verdict: Verdict::Pending });
 
         // Requests are repeated and reordered, so keep only the probes that continue the search.
@@ -105,23 +111,96 @@ impl Walk {
         is_shown.then_some(Self { follower: follower.id, probes })
     }
 
-    /// Frames the latest probed entry and, until they match, the leader's entry that it is compared with.
-    fn draw_frames(&self, drawing: &mut Drawing, cluster: &Cluster<'_>, rows: Rows, slots: &Slots<'_>) {
-        let Some(&Probe { index, verdict }) = self.probes.last().filter(|probe| probe.index.0 > 0) else {
-            return;
-        };
-        let mut frame = |server: NodeId, color| {
-            let Some(cell) = slots.cell(rows, server, index) else { return };
-            let area = cell.grown(drawing.pick(3, 2));
-            let frame = Token::block(area.width, area.height).color(color).style(Style::Outline);
-            drawing.put(frame.key(format!("probe of {} at {server}", self.follower)), cell.center());
-        };
+    fn latest(&self) -> Probe {
+        self.probes[self.probes.len() - 1]
+    }
 
-        frame(self.follower, verdict.color());
-        if let Some(leader) = cluster.leader().filter(|_| verdict != Verdict::Match) {
-            frame(leader.id, Color::Ink);
+    /// The probes that have a badge. After a match, the earlier mismatches are no longer true.
+    pub(super) fn badges(&self) -> &[Probe] {
+        let is_done = self.latest().verdict == Verdict::Match;
+        &self.probes[if is_done { self.probes.len() - 1 } else { 0 }..]
+    }
+
+    /// Frames the latest probed entry in both logs. The match of a lone search frames all that it proves equal.
+    /// With several searches, a match is framed only in the follower's log.
+    fn draw_frames(&self, drawing: &mut Drawing, table: Table<'_>, is_alone: bool) {
+        let Probe { index, verdict } = self.latest();
+        let first = if verdict == Verdict::Match && is_alone { LogIndex(1) } else { index };
+        let shows_leader = is_alone || verdict != Verdict::Match;
+        for server in [Some(self.follower), shows_leader.then_some(table.leader)].into_iter().flatten() {
+            let Some(last) = table.slots.cell(table.rows, server, index).filter(|_| index.0 > 0) else {
+                return;
+            };
+            let cells = table.slots.cell(table.rows, server, first).map_or(last, |first| first.union(last));
+            let area = table.slots.with_term(table.rows, cells).grown(drawing.pick(3, 2));
+            let color = if is_alone || server == self.follower { verdict.color() } else { Color::Ink };
+            let frame = Token::block(area.width, area.height).color(color).style(Style::Outline);
+            drawing.put(frame.key(format!("probe of {} at {server}", self.follower)), area.center());
         }
     }
+
+    /// Draws a badge for each probe, and an arrow to the next. If the follower's row is right below the leader's, a line
+    /// joins the compared entries, and arrows show the copied ones.
+    fn draw_trail(&self, drawing: &mut Drawing, cluster: &Cluster<'_>, table: Table<'_>, has_deleted: bool) {
+        let Table { rows, slots, leader } = table;
+        let id = self.follower;
+        let is_tall = Rows::are_tall(cluster);
+        let y = rows.probe_y(id);
+        let x = |index| Some(slots.cell(rows, id, index)?.center().x);
+        let scale = if is_tall { drawing.pick(110, 85) } else { drawing.pick(67, 60) };
+        let clearance = drawing.size_of(&Verdict::Match.badge().scaled(scale)).0 / 2 + 2;
+
+        for probe in self.badges() {
+            let Some(x) = x(probe.index) else { continue };
+            drawing
+                .put(probe.verdict.badge().scaled(scale).key(format!("probe {id} {}", probe.index)), (x, y));
+        }
+
+        let latest = self.latest();
+        let is_done = latest.verdict == Verdict::Match;
+        let is_below_leader = is_tall && leader.0 + 1 == id.0;
+        // The deleted or the copied entries need the lane once the search is over.
+        if !is_done || !(is_below_leader || has_deleted && !is_tall) {
+            for pair in self.probes.windows(2) {
+                if let Some((from, to)) = x(pair[0].index).zip(x(pair[1].index))
+                    && from - to > 2 * clearance
+                {
+                    let start = if is_done { from } else { from - clearance };
+                    drawing.line(Line::new((start, y), (to + clearance, y)).color(Color::Ink).arrow());
+                }
+            }
+        }
+        if !is_below_leader {
+            return;
+        }
+
+        let last = if is_done {
+            cluster.server(id).map_or(latest.index, |it| it.log().last_index())
+        } else {
+            latest.index
+        };
+        for index in (latest.index.0.max(1)..=last.0).map(LogIndex) {
+            let Some((upper, lower)) = slots.cell(rows, leader, index).zip(slots.cell(rows, id, index))
+            else {
+                continue;
+            };
+            let x = upper.center().x;
+            let line = Line::new((x, upper.bottom() + 4), (x, slots.with_term(rows, lower).y - 4));
+            drawing.line(if index == latest.index {
+                line.color(latest.verdict.color())
+            } else {
+                line.arrow()
+            });
+        }
+    }
+}
+
+/// The table that the probes are drawn in.
+#[derive(Clone, Copy)]
+struct Table<'a> {
+    rows: Rows,
+    slots: &'a Slots<'a>,
+    leader: NodeId,
 }
 
 impl Repair {
@@ -145,8 +224,18 @@ impl Repair {
         Self { walks, deletions }
     }
 
+    /// Whether a leader's first probe of some log has failed, or will.
+    pub(super) fn is_searching(&self, cluster: &Cluster<'_>) -> bool {
+        self.walks.iter().any(|walk| match walk.probes[0] {
+            Probe { index, verdict: Verdict::Pending } => {
+                cluster.leader().is_some_and(|leader| !cluster.holders(leader, index).has(walk.follower))
+            }
+            Probe { verdict, .. } => verdict == Verdict::Mismatch,
+        })
+    }
+
     /// Whether a deleted entry was committed, which only a disabled safety rule or a wiped disk allows.
-    pub(super) fn has_lost_commit(&self, cluster: &Cluster<'_>) -> bool {
+    fn has_lost_commit(&self, cluster: &Cluster<'_>) -> bool {
         self.deletions.iter().any(|deletion| cluster.is_committed(deletion.index, &deletion.entry))
     }
 
@@ -169,61 +258,61 @@ impl Repair {
 
     /// Draws the probes and the deleted entries. Call it before the logs are drawn, because a probe's frame is behind its entry.
     pub(super) fn draw(&self, drawing: &mut Drawing, cluster: &Cluster<'_>, rows: Rows, slots: &Slots<'_>) {
-        for walk in &self.walks {
-            walk.draw_frames(drawing, cluster, rows, slots);
+        if let Some(leader) = cluster.leader() {
+            let table = Table { rows, slots, leader: leader.id };
+            for walk in &self.walks {
+                walk.draw_frames(drawing, table, self.walks.len() == 1);
+            }
+            for walk in &self.walks {
+                let has_deleted = self.deletions.iter().any(|deletion| deletion.server == walk.follower);
+                walk.draw_trail(drawing, cluster, table, has_deleted);
+            }
         }
-        for walk in &self.walks {
-            self.draw_trail(drawing, rows, slots, walk);
-        }
-
-        for Deletion { server, index, entry } in &self.deletions {
-            let Some(cell) = slots.cell(rows, *server, *index) else { continue };
-            let (command, term) = (label(entry), entry.term.to_string());
-            let texts = match slots.content {
-                Content::Term => [&term, "…"],
-                _ => [&command, command.strip_prefix("x=").unwrap_or("…")],
-            };
-            let is_lost = cluster.is_committed(*index, entry);
-            let color = if is_lost { Color::Red } else { tokens::term_color(cluster, entry.term) };
-            let text = Token::note(tokens::fitting(drawing, &texts, cell.width)).bold().color(color);
-
-            let at = (cell.center().x, rows.lane_y(*server));
-            let area = drawing.hold(*server, text.durable().key(format!("deleted {index}")), at);
-            let slash = Line::new((area.x - 2, at.1 + 5), (area.right() + 2, at.1 - 5));
-            // A full stroke would hide a single digit.
-            drawing.line(if area.width > area.height { slash } else { slash.faint() }.color(Color::Red));
+        for deletion in &self.deletions {
+            deletion.draw(drawing, cluster, rows, slots);
         }
     }
 
-    /// Draws a badge below each probed entry, and an arrow to the next. A deleted entry takes the place of a badge, and
-    /// interrupts an arrow.
-    fn draw_trail(&self, drawing: &mut Drawing, rows: Rows, slots: &Slots<'_>, walk: &Walk) {
-        let id = walk.follower;
-        let y = rows.lane_y(id);
-        let clearance = drawing.pick(10, 7);
-
-        // The stops of the arrows: the position of each badge or deleted entry, and whether it was probed.
-        let mut stops: Vec<(i64, bool)> = Vec::new();
-        let (first, last) = (walk.probes[0].index, walk.probes[walk.probes.len() - 1].index);
-        for index in (last.0..=first.0).rev().map(LogIndex) {
-            let Some(cell) = slots.cell(rows, id, index) else { continue };
-            let probe = walk.probes.iter().find(|probe| probe.index == index);
-            let is_deleted = self.deletions.iter().any(|it| (it.server, it.index) == (id, index));
-            if is_deleted || probe.is_some() {
-                stops.push((cell.center().x, probe.is_some()));
-            }
-            if let Some(probe) = probe.filter(|_| !is_deleted) {
-                let badge = probe.verdict.badge().scaled(drawing.pick(67, 60));
-                drawing.put(badge.key(format!("probe {id} {index}")), (cell.center().x, y));
+    /// Writes `deleted` after each server's deleted entries, where that fits.
+    pub(super) fn label_deletions(&self, drawing: &mut Drawing, rows: Rows, slots: &Slots<'_>) {
+        let label = Token::note("deleted").bold().color(Color::Red).align(Align::Start);
+        for server in set(self.deletions.iter().map(|deletion| deletion.server)).iter() {
+            let last = self.deletions.iter().filter(|it| it.server == server).map(|it| it.index).max();
+            if let Some(cell) = last.and_then(|index| slots.cell(rows, server, index))
+                && cell.right() + drawing.size_of(&label).0 + 6 <= slots.right()
+            {
+                drawing.put(label.clone(), (cell.right() + 6, rows.lane_y(server)));
             }
         }
+    }
+}
 
-        for pair in stops.windows(2) {
-            let [(from, _), (to, is_probed)] = *pair else { continue };
-            if from - to > 2 * clearance {
-                let line = Line::new((from - clearance, y), (to + clearance, y));
-                drawing.line(if is_probed { line.arrow() } else { line });
-            }
+impl Deletion {
+    /// Draws the entry below the cell that it had: in a box if the lane has room, and otherwise crossed out. It is red if it was committed.
+    fn draw(&self, drawing: &mut Drawing, cluster: &Cluster<'_>, rows: Rows, slots: &Slots<'_>) {
+        let Self { server, index, ref entry } = *self;
+        let Some(cell) = slots.cell(rows, server, index) else { return };
+        let (command, term) = (label(entry), entry.term.to_string());
+        let texts = match slots.content {
+            Content::Term => [&term, "…"],
+            _ => [&command, command.strip_prefix("x=").unwrap_or("…")],
+        };
+        let is_lost = cluster.is_committed(index, entry);
+        let color = if is_lost { Color::Red } else { tokens::term_color(cluster, entry.term) };
+        let at = Point { x: cell.center().x, y: rows.lane_y(server) };
+        let key = format!("deleted {index}");
+
+        if rows.lane_height() >= BOX_LANE_MIN {
+            let chip = tokens::cell(drawing, &texts, Rect::around(at, cell.width - 6, BOX_LANE_MIN - 6));
+            let chip = chip.color(color).style(if is_lost { Style::Solid } else { Style::Dashed });
+            drawing.hold(server, chip.durable().key(key), at.offset(0, 1));
+            return;
         }
+
+        let text = Token::note(tokens::fitting(drawing, &texts, cell.width)).bold().color(color);
+        let area = drawing.hold(server, text.durable().key(key), at);
+        let slash = Line::new((area.x - 2, at.y + 5), (area.right() + 2, at.y - 5)).color(Color::Red);
+        // A full stroke would hide a single digit.
+        drawing.line(if area.width > area.height { slash } else { slash.faint() });
     }
 }

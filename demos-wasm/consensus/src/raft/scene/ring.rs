@@ -1,5 +1,6 @@
 //! The servers, the clients, and the wires between them.
 
+use super::table::Story;
 use super::tally::Tally;
 use super::view::{operation_label, outcome_label, role};
 use super::{Cluster, Event, Focus, members, tokens, units};
@@ -20,7 +21,7 @@ use demos_engine::sim::world::place_of;
 const WIRES_MAX: usize = 15;
 
 /// Places all nodes on a ring, so that no link passes through a third node.
-pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect) {
+pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, area: Rect) {
     let diameter = match cluster.world.nodes().len() {
         ..=5 => drawing.pick(64, 46),
         6 => drawing.pick(62, 38),
@@ -30,16 +31,16 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect) {
 
     let actor = |id| match cluster.server(id) {
         Some(server) => server_actor(drawing, cluster, server, diameter).into(),
-        // Figure 7 has a client only for the reader's requests, so its lesson leaves that place empty.
-        None if cluster.focus == Focus::Terms && cluster.is_guided && !cluster.log.is_involved(id) => {
-            Part::space()
-        }
+        // A lesson about conflicting logs has clients only for the reader's requests, and leaves their places empty.
+        None if story.is_about_logs && cluster.is_guided && !cluster.log.is_involved(id) => Part::space(),
         None => client_actor(drawing, cluster, id, diameter * 4 / 5).into(),
     };
 
     // The margin is for the captions, and keeps a wide drawing's ring round.
     let margin = drawing.pick(((area.height - area.width) / 2).clamp(28, 48), 8);
-    let ring = Part::ring(cluster.world.ids().map(actor), 0).padding(drawing.pick(4, 22), 0).fill();
+    let has_room_at_sides = cluster.world.nodes().len() <= 5 && cluster.focus != Focus::Membership;
+    let padding = drawing.pick(4, if has_room_at_sides { 42 } else { 22 });
+    let ring = Part::ring(cluster.world.ids().map(actor), 0).padding(padding, 0).fill();
     drawing.arrange_in(Rect::new(area.x, area.y + margin, area.width, area.height - 2 * margin), ring);
 }
 
@@ -51,6 +52,7 @@ pub(super) fn narrow_height(cluster: &Cluster<'_>) -> i64 {
         Focus::Membership if node_count > 5 => 290,
         _ if clients > 2 || node_count > 8 => 310,
         _ if clients > 1 => 250,
+        _ if node_count <= 4 && cluster.focus != Focus::Membership => 180,
         _ => 208,
     }
 }
@@ -85,7 +87,8 @@ pub(super) fn role_color(cluster: &Cluster<'_>, server: &Server) -> Color {
     match server.role {
         _ if !cluster.world.is_up(server.id) => Color::Gray,
         Role::Leader(_) if has_rival(cluster, server) => Color::Red,
-        Role::Leader(_) if cluster.is_deposed(server) => Color::Gray,
+        // An old leader is as active as ever, in its own term.
+        Role::Leader(_) if cluster.is_deposed(server) => tokens::term_color(cluster, server.term()),
         Role::Leader(_) => Color::Teal,
         Role::Candidate { .. } => tokens::candidate_color(cluster, server),
         Role::Follower { .. } | Role::PreCandidate { .. } => Color::Ink,
@@ -151,13 +154,21 @@ fn server_actor(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server, diame
 /// A server's caption. An ordinary follower needs nothing.
 fn status(drawing: &Drawing, cluster: &Cluster<'_>, server: &Server) -> Option<Token> {
     let word = |text: &str| Token::text(text).bold();
-    let mut since_election =
-        cluster.recent().take_while(|logged| !matches!(logged.event, Event::Elected(..)));
+    // An election or a search through a log takes the reader's attention from a step down.
+    let mut latest = cluster.recent().take_while(|logged| {
+        !matches!(logged.event, Event::Elected(..) | Event::Checked { matches: false, .. })
+    });
     let mut has_stepped_down =
-        || since_election.any(|logged| *logged.event == Event::SteppedDown && logged.node == server.id);
+        || latest.any(|logged| *logged.event == Event::SteppedDown && logged.node == server.id);
 
     match role_name(cluster, server) {
-        "follower" if has_stepped_down() => Some(word("stepped down").color(Color::Ink)),
+        "follower" if has_stepped_down() => {
+            let led = cluster.ghost.leaders().iter().rfind(|elected| elected.id == server.id);
+            let has_seen_later_term = led.is_some_and(|elected| elected.term < server.term());
+            let cause =
+                if has_seen_later_term { format!("saw term {},\n", server.term()) } else { String::new() };
+            Some(word(&format!("{cause}stepped down")).color(Color::Ink))
+        }
         "follower" if members::is_deciding(cluster, server) => Some(word("one vote")),
         "follower" if cluster.focus == Focus::Membership => configuration(cluster, server).map(word),
         "follower" if honors_lease(cluster, server) => Some(Token::note("won’t vote yet")),

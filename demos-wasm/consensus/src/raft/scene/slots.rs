@@ -47,6 +47,8 @@ pub(super) struct Slots<'a> {
     right: i64,
     /// The width of the labels after the logs, which name their last terms.
     labels_width: i64,
+    /// Whether each entry has its term above it, which replaces the labels after the logs.
+    has_captions: bool,
     /// The space between two cells.
     gap: i64,
     /// The width of a cell that shows only a term or a symbol.
@@ -59,7 +61,7 @@ fn is_conflict(cluster: &Cluster<'_>, index: u32) -> bool {
     terms.next().is_some_and(|first| terms.any(|term| term != first))
 }
 
-fn first_conflict(cluster: &Cluster<'_>) -> Option<u32> {
+pub(super) fn first_conflict(cluster: &Cluster<'_>) -> Option<u32> {
     (1..=cluster.last_index().0).find(|index| is_conflict(cluster, *index))
 }
 
@@ -226,13 +228,18 @@ impl<'a> Slots<'a> {
     fn empty(drawing: &Drawing, cluster: &'a Cluster<'a>, content: Content, left: i64, width: i64) -> Self {
         // A cell has room for at least two digits.
         let digits = i64::from(greatest_number(cluster).max(10).ilog10() + 1);
+        let is_marked = terms::are_marked(cluster);
+        let has_snapshot = cluster.servers().any(|server| server.log().snapshot().is_some());
+        let has_captions =
+            is_marked && Rows::are_tall(cluster) && content == Content::Command && !has_snapshot;
         Self {
             cluster,
             content,
+            has_captions,
             columns: Vec::new(),
             left,
             right: left + width,
-            labels_width: if terms::are_marked(cluster) { drawing.pick(34, 26) } else { 0 },
+            labels_width: if is_marked && !has_captions { drawing.pick(34, 26) } else { 0 },
             gap: drawing.pick(6, 4),
             number_width: drawing.pick(digits * 10 + 6, digits * 8 + 3),
         }
@@ -315,11 +322,22 @@ impl<'a> Slots<'a> {
         let labels =
             cluster.servers().filter_map(|it| Some(command(cluster, it, index, it.log().get(index)?)));
         let longest = labels.max_by_key(String::len).filter(|label| label.len() > 3);
-        // Short labels get one width, so that `x=1` and `x=2` have equal cells.
+        // Short labels get one width, so that `x=1` and `x=2` have equal cells. In tall rows, `term 1` must fit too.
+        let short_width = if Rows::are_tall(cluster) { drawing.pick(42, 34) } else { drawing.pick(34, 24) };
         let text_width =
-            longest.map_or(drawing.pick(34, 24), |label| drawing.size_of(&Token::text(label).bold()).0);
+            longest.map_or(0, |label| drawing.size_of(&Token::text(label).bold()).0).max(short_width);
         text_width
             + if self.content == Content::Command { drawing.pick(12, 8) } else { self.number_width + 2 }
+    }
+
+    /// An area of cells, together with the terms above its first row.
+    pub(super) fn with_term(&self, rows: Rows, cells: Rect) -> Rect {
+        if self.has_captions { rows.with_caption(cells) } else { cells }
+    }
+
+    /// Whether only a line and a color distinguish the terms within a log.
+    pub(super) fn needs_term_colors(&self) -> bool {
+        self.labels_width > 0
     }
 
     pub(super) fn right(&self) -> i64 {
@@ -346,8 +364,11 @@ impl<'a> Slots<'a> {
         for column in &self.columns {
             drawing.put(self.heading(drawing, column), (column.x + column.width / 2, rows.heading_y()));
         }
-        // A range of indexes leaves no room for this word before it.
-        if self.columns.len() > 1 && !is_folded(&self.columns[0].span) {
+        // A narrow column or a range of indexes leaves no room for this word before it.
+        if self.columns.len() > 1
+            && self.columns[0].width > drawing.pick(0, 20)
+            && !is_folded(&self.columns[0].span)
+        {
             drawing.put(
                 Token::note("index").align(Align::End),
                 (self.left + drawing.pick(2, 6), rows.heading_y()),
@@ -368,7 +389,7 @@ impl<'a> Slots<'a> {
 
             self.draw_snapshot(drawing, rows, server);
             for column in &self.columns {
-                self.draw_entry(drawing, rows.cell(server.id, column.x, column.width), server, &column.span);
+                self.draw_entry(drawing, rows, server, column);
             }
             if self.labels_width > 0
                 && let Some(label) = terms::label(cluster, server)
@@ -423,7 +444,8 @@ impl<'a> Slots<'a> {
     }
 
     /// Draws a server's entry, or one chip for its entries in a folded span, which is gray if they are from several terms.
-    fn draw_entry(&self, drawing: &mut Drawing, cell: Rect, server: &Server, span: &Span) {
+    fn draw_entry(&self, drawing: &mut Drawing, rows: Rows, server: &Server, column: &Column) {
+        let (cell, span) = (rows.cell(server.id, column.x, column.width), &column.span);
         let cluster = self.cluster;
         let log = server.log();
         let first = LogIndex(*span.start());
@@ -453,6 +475,18 @@ impl<'a> Slots<'a> {
                 Token::note(command(cluster, server, index, entry)).color(Color::Ink).align(Align::Start);
             let caption = caption.durable().key(format!("command {index} {}", entry.term));
             drawing.hold(server.id, caption, (area.right() + 3, cell.center().y));
+        }
+
+        if self.has_captions && has_one_term {
+            let term = entry.term;
+            let text = tokens::fitting(drawing, &[&format!("term {term}"), &format!("t{term}")], cell.width);
+            let caption =
+                Token::note(text).color(tokens::term_color(cluster, term)).key(format!("term at {first}"));
+            drawing.hold(
+                server.id,
+                caption.durable(),
+                (cell.center().x, (rows.with_caption(cell).y + cell.y) / 2),
+            );
         }
 
         // A line marks a change of term, for readers who can't tell the colors apart.

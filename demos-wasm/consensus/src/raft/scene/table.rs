@@ -7,23 +7,31 @@ use super::election::{self, Election, Stake};
 use super::headline::Headline;
 use super::minority::Minority;
 use super::repair::Repair;
-use super::slots::Slots;
+use super::slots::{self, Slots};
 use super::tally::{Kind, Tally};
-use super::{Cluster, Focus, legend, majorities, ring, units};
+use super::view::label;
+use super::{Cluster, Focus, legend, majorities, ring, set, units};
 use crate::raft::node::configuration::Servers;
 use crate::raft::node::log::LogIndex;
-use crate::raft::node::server::Role;
+use crate::raft::node::server::{Role, Server};
 use crate::raft::requests::X;
-use demos_engine::scene::drawing::{Color, Drawing, Rect, Style, Token};
+use demos_engine::scene::drawing::{Align, Color, Drawing, Rect, Style, Token};
 use demos_engine::sim::NodeId;
 
-/// The positions of the rows. A row has its cells at the top, and below them a lane for the marks of a repair.
+/// The number of servers up to which the rows are [tall](Rows::are_tall).
+const TALL_ROWS_MAX: i64 = 3;
+
+/// The positions of the rows. Below its cells, a row has a lane for the entries that the server has deleted.
 #[derive(Clone, Copy)]
 pub(super) struct Rows {
     top: i64,
     height: i64,
-    pub(super) cell_height: i64,
     count: i64,
+    /// The height of the lane for the leader's probes, above the cells. If it is 0, they share the lower lane.
+    upper_lane: i64,
+    /// The height of the terms that are written above the cells of a tall row.
+    caption_height: i64,
+    cell_height: i64,
     /// The distance from a cell to an outline around it.
     margin: i64,
     heading_height: i64,
@@ -49,52 +57,105 @@ pub(super) struct Story {
     pub(super) stake: Option<Stake>,
     pub(super) minority: Option<Minority>,
     pub(super) repair: Repair,
+    /// Whether conflicting logs matter more than past elections and idle clients.
+    pub(super) is_about_logs: bool,
 }
 
 impl Story {
     pub(super) fn of(cluster: &Cluster<'_>) -> Self {
-        let elections = Election::recent(cluster);
+        let mut elections = Election::recent(cluster);
         let mut repair = Repair::of(cluster);
-        let minority = Minority::of(cluster, &repair);
+        let minority = Minority::of(cluster, &repair).filter(|_| !repair.is_searching(cluster));
         let stake = elections.last().and_then(|latest| latest.stake(cluster)).filter(|_| minority.is_none());
         if stake.is_some() || minority.is_some() || cluster.focus == Focus::Membership {
             repair.walks.clear();
         }
-        Self { elections, stake, minority, repair }
+
+        let has_conflict = !repair.deletions.is_empty() || slots::first_conflict(cluster).is_some();
+        let is_about_logs = cluster.focus == Focus::Terms || cluster.focus == Focus::Clients && has_conflict;
+        if is_about_logs {
+            elections.retain(|election| election.is_current);
+        }
+        Self { elections, stake, minority, repair, is_about_logs }
     }
 
     /// Whether the consistency check is the subject of the headline.
-    pub(super) fn is_about_repair(&self, cluster: &Cluster<'_>) -> bool {
-        cluster.focus == Focus::Terms && !self.repair.walks.is_empty()
+    pub(super) fn is_about_repair(&self) -> bool {
+        self.is_about_logs && !self.repair.walks.is_empty()
     }
 }
 
 impl Rows {
     fn new(drawing: &Drawing, cluster: &Cluster<'_>) -> Self {
         let count = cluster.size();
+        let margin = drawing.pick(5, 3);
+        if Self::are_tall(cluster) {
+            let (height, upper_lane, caption_height, cell_height) =
+                drawing.pick((108, 28, 20, 32), (66, 16, 15, 20));
+            let top = drawing.pick(20, 16);
+            return Self {
+                top,
+                height,
+                count,
+                upper_lane,
+                caption_height,
+                cell_height,
+                margin,
+                heading_height: top,
+            };
+        }
+
         let height = drawing.pick((315 / count).min(62), if count > 5 { 30 } else { 32 });
         let cell_height = drawing.pick((height - 21).min(32), height - 13);
-        let heading_height = drawing.pick(30, 22);
-        Self { top: heading_height, height, cell_height, count, margin: drawing.pick(5, 3), heading_height }
+        let top = drawing.pick(30, 22);
+        Self {
+            top,
+            height,
+            count,
+            upper_lane: 0,
+            caption_height: 0,
+            cell_height,
+            margin,
+            heading_height: top,
+        }
+    }
+
+    /// Whether the rows have room above their cells for the entries' terms, and for the probes.
+    pub(super) fn are_tall(cluster: &Cluster<'_>) -> bool {
+        cluster.size() <= TALL_ROWS_MAX && cluster.focus != Focus::Terms
     }
 
     /// A server's cell in the column that starts at `x`.
     pub(super) fn cell(self, id: NodeId, x: i64, width: i64) -> Rect {
-        Rect::new(x, self.top + units(id.index()) * self.height, width, self.cell_height)
+        let y = self.top + units(id.index()) * self.height + self.upper_lane + self.caption_height;
+        Rect::new(x, y, width, self.cell_height)
+    }
+
+    /// A cell together with the room for its term.
+    pub(super) fn with_caption(self, cell: Rect) -> Rect {
+        Rect::new(cell.x, cell.y - self.caption_height, cell.width, cell.height + self.caption_height)
     }
 
     pub(super) fn heading_y(self) -> i64 {
-        self.top - self.heading_height * 3 / 5
+        self.top - self.heading_height * 3 / 5 + self.upper_lane / 2
     }
 
     /// The height of the lane below a server's cells.
     pub(super) fn lane_height(self) -> i64 {
-        (self.height - self.cell_height).min(22)
+        (self.height - self.upper_lane - self.caption_height - self.cell_height).min(28)
     }
 
     /// The middle of the lane below a server's cells.
     pub(super) fn lane_y(self, id: NodeId) -> i64 {
         self.cell(id, 0, 0).bottom() + self.lane_height() * 9 / 20 + 1
+    }
+
+    /// The middle of the lane for the probes of a server's log. In tall rows, it is midway to the row above.
+    pub(super) fn probe_y(self, id: NodeId) -> i64 {
+        if self.upper_lane == 0 {
+            return self.lane_y(id);
+        }
+        self.with_caption(self.cell(id, 0, 0)).y - self.upper_lane / 2 - self.margin
     }
 
     fn bottom(self) -> i64 {
@@ -107,13 +168,6 @@ impl Rows {
         let area =
             |run: &[NodeId]| self.cell(run[0], x, width).union(self.cell(run[run.len() - 1], x, width));
         ids.chunk_by(|one, next| one.0 + 1 == next.0).map(area).collect()
-    }
-
-    /// Outlines the cells of `servers` in the column of `cell`.
-    fn outline(self, drawing: &mut Drawing, servers: Servers, cell: Rect, color: Color) {
-        for run in self.runs(servers, cell.x, cell.width) {
-            drawing.region(run.grown(self.margin), color, Style::Outline);
-        }
     }
 }
 
@@ -163,21 +217,17 @@ impl<'a> Layout<'a> {
         let unfolded = |poll_count| Slots::unfolded(drawing, cluster, story, logs_x, logs_width(poll_count));
         let folded = |poll_count| Slots::folded(drawing, cluster, story, logs_x, logs_width(poll_count));
 
+        let has_pre_candidate =
+            cluster.running().any(|server| matches!(server.role, Role::PreCandidate { .. }));
+        let has_polls = has_pre_candidate || !story.elections.is_empty();
+        let fitted = |poll_count| (poll_count, unfolded(poll_count).unwrap_or_else(|| folded(poll_count)));
         let (poll_count, slots) = match cluster.focus {
-            Focus::Membership => (2, unfolded(2).unwrap_or_else(|| folded(2))),
-            // The earlier election gives its room to a log that needs it.
-            Focus::Elections => match unfolded(2) {
-                Some(slots) => (2, slots),
-                None => (1, unfolded(1).unwrap_or_else(|| folded(1))),
-            },
-            // Most of the time, there is no election to show.
-            Focus::Clients => {
-                let has_pre_candidate =
-                    cluster.running().any(|it| matches!(it.role, Role::PreCandidate { .. }));
-                let count = usize::from(has_pre_candidate || !story.elections.is_empty());
-                (count, unfolded(count).unwrap_or_else(|| folded(count)))
-            }
+            Focus::Membership => fitted(2),
             Focus::Terms => (1, folded(1)),
+            _ if !has_polls => fitted(0),
+            // The earlier election gives its room to a log that needs it.
+            Focus::Elections => unfolded(2).map_or_else(|| fitted(1), |slots| (2, slots)),
+            Focus::Clients => fitted(1),
         };
         Self { area, rows, slots, polls_x: polls_x(poll_count), poll_width, poll_count }
     }
@@ -192,7 +242,13 @@ impl<'a> Layout<'a> {
     /// Outlines the copies that `servers` have of the entry at `index`.
     fn outline_copies(&self, drawing: &mut Drawing, servers: Servers, index: LogIndex, color: Color) {
         if let Some(cell) = self.slots.cell(self.rows, NodeId(0), index) {
-            self.rows.outline(drawing, servers, cell, color);
+            for run in self.rows.runs(servers, cell.x, cell.width) {
+                drawing.region(
+                    self.slots.with_term(self.rows, run).grown(self.rows.margin),
+                    color,
+                    Style::Outline,
+                );
+            }
         }
     }
 
@@ -201,22 +257,23 @@ impl<'a> Layout<'a> {
         let margin = self.rows.margin + 2;
         let grown =
             |run: Rect| Rect::new(run.x, run.y - margin, run.width, run.height + margin + depth.max(margin));
-        self.rows.runs(servers, self.area.x + 1, self.area.width - 2).into_iter().map(grown).collect()
+        let runs = self.rows.runs(servers, self.area.x + 1, self.area.width - 2);
+        runs.into_iter().map(|run| grown(self.slots.with_term(self.rows, run))).collect()
     }
 
     /// Writes the first of `labels` that fits in the empty end of these servers' logs.
-    fn label_rows(&self, drawing: &mut Drawing, servers: Servers, labels: &[&str]) {
+    fn label_rows(&self, drawing: &mut Drawing, servers: Servers, labels: &[&str], color: Color) {
         let Some(run) = self.rows.runs(servers, 0, 0).into_iter().max_by_key(|run| run.height) else {
             return;
         };
         let (left, right) = self.slots.unused();
-        // The middle of an even number of rows is a lane, which the labels after the logs leave free.
+        // The middle of an even number of rows is a lane, which is free to the table's end.
         let is_in_lane = run.height / self.rows.height % 2 == 1;
-        let right = if is_in_lane { self.slots.right() } else { right };
+        let right = if is_in_lane { self.area.right() - 4 } else { right };
 
-        let mut labels = labels.iter().map(|label| Token::text(*label).bold());
-        if let Some(label) = labels.find(|label| drawing.size_of(label).0 + 4 <= right - left) {
-            drawing.put(label, ((left + right) / 2 - 1, run.center().y));
+        let mut labels = labels.iter().map(|label| Token::text(*label).bold().color(color));
+        if let Some(label) = labels.find(|label| drawing.size_of(label).0 + 5 <= right - left) {
+            drawing.put(label.align(Align::Start), (left + 4, run.center().y));
         }
     }
 }
@@ -226,7 +283,8 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, 
     let Layout { rows, ref slots, .. } = layout;
 
     // The highlight is a token, because only a token can be this bright. It comes first, so that it is behind the others.
-    for band in layout.bands(story.stake.map_or(Servers::NONE, |stake| stake.overlap), 0) {
+    for band in layout.bands(story.stake.map_or(Servers::NONE, |stake| stake.overlap.or(stake.objectors)), 0)
+    {
         drawing.put(Token::block(band.width, band.height).color(Color::Gold).faded(true), band.center());
     }
     draw_servers(drawing, cluster, &layout);
@@ -282,7 +340,9 @@ fn draw_poll(drawing: &mut Drawing, layout: &Layout<'_>, cell: Rect, poll: Poll)
         drawing.hold(id, token.durable(), rows.cell(id, cell.x, cell.width).center());
     }
     for servers in poll.outlines {
-        rows.outline(drawing, servers, cell, poll.color);
+        for run in rows.runs(servers, cell.x, cell.width) {
+            drawing.region(run.grown(rows.margin), poll.color, Style::Outline);
+        }
     }
 
     let (count_y, verdict_y) = drawing.pick((13, 35), (9, 25));
@@ -292,28 +352,65 @@ fn draw_poll(drawing: &mut Drawing, layout: &Layout<'_>, cell: Rect, poll: Poll)
         .put(Token::text(poll.verdict).bold().color(poll.color).scaled(94), (x, rows.bottom() + verdict_y));
 }
 
+/// Outlines the majority that stored a committed entry, and says what part each other row plays in the election.
+fn draw_stake(drawing: &mut Drawing, cluster: &Cluster<'_>, layout: &Layout<'_>, stake: Stake) {
+    layout.outline_copies(drawing, stake.holders, stake.index, Color::Green);
+    drawing.require(format!("index {}", stake.index));
+    layout.label_rows(drawing, stake.overlap, &["in both majorities", "in both"], Color::Ink);
+    layout.label_rows(drawing, stake.objectors, &["block a majority"], Color::Ink);
+
+    let Some(entry) = stake.entry(cluster) else { return };
+    let has_entry = |server: &Server| server.log().get(stake.index) == Some(entry);
+    let later = set(cluster.servers().filter(|server| has_entry(server)).map(|server| server.id))
+        .except(stake.holders);
+    layout.label_rows(drawing, later, &["copied afterward", "copied"], Color::Gray);
+
+    // The other half of a refusal is the gap in the candidate's log.
+    let Some(candidate) = cluster.server(stake.candidate).filter(|server| !has_entry(server)) else { return };
+    layout.label_rows(
+        drawing,
+        Servers::only(candidate.id),
+        &[&format!("lacks {}", label(entry))],
+        Color::Red,
+    );
+    if candidate.log().last_index() < stake.index
+        && let Some(cell) = layout.slots.cell(layout.rows, candidate.id, stake.index)
+    {
+        drawing
+            .put(Token::block(cell.width, cell.height).color(Color::Red).style(Style::Dashed), cell.center());
+    }
+}
+
 /// Draws the outlines and bands that give the reason for the headline.
 fn emphasize(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, layout: &Layout<'_>) {
     for (id, index) in cluster.violations() {
         layout.outline_copies(drawing, Servers::only(id), index, Color::Red);
     }
     let is_safe = cluster.ghost.violations().is_empty();
+    if story.stake.is_none() && story.minority.is_none() {
+        story.repair.label_deletions(drawing, layout.rows, &layout.slots);
+    }
 
     if let Some(stake) = story.stake {
-        layout.label_rows(drawing, stake.overlap, &["in both majorities", "in both"]);
-        layout.outline_copies(drawing, stake.holders, stake.index, Color::Green);
-        return drawing.require(format!("index {}", stake.index));
+        return draw_stake(drawing, cluster, layout, stake);
     }
 
     if let Some(minority) = &story.minority {
         let count = format!("{} of {}", minority.servers.count(), cluster.size());
-        let labels = [&format!("minority: {count}"), "minority", &count];
+        let labels = if !story.repair.deletions.is_empty() {
+            [format!("deleted: only {count} had it"), format!("only {count} had it"), count]
+        } else if minority.is_healed {
+            [format!("was a minority: {count}"), format!("was {count}"), count]
+        } else {
+            let needs = format!("{count}, needs {}", cluster.size() / 2 + 1);
+            [format!("minority: {needs}"), needs, count]
+        };
         // The band includes the deleted entries in the lane of its last row.
         let depth = if story.repair.deletions.is_empty() { 0 } else { layout.rows.lane_height() - 2 };
         for band in layout.bands(minority.servers, depth) {
             drawing.region(band, Color::Gray, Style::Dashed);
         }
-        layout.label_rows(drawing, minority.servers, &labels);
+        layout.label_rows(drawing, minority.servers, &labels.each_ref().map(String::as_str), Color::Ink);
         // An outline around the new entries would compete with the ones that they replaced.
         if depth > 0 {
             return;
@@ -325,7 +422,7 @@ fn emphasize(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, layout
         && matches!(tally.kind, Kind::Acknowledgments | Kind::Copies)
         && is_safe
         && cluster.focus != Focus::Membership
-        && !story.is_about_repair(cluster)
+        && !story.is_about_repair()
     {
         let index = tally.server.log().last_index();
         let color = if tally.has_succeeded { Color::Green } else { Color::Gray };

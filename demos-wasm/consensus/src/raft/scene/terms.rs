@@ -2,7 +2,7 @@
 //!
 //! A line divides a log wherever its term changes, and a label after the log names the term of its last entry. Logs
 //! that conflict always end in different terms, by the Log Matching property. With manual elections, every entry shows
-//! its own term instead, as in the figures of the Raft paper.
+//! its own term instead, as in the figures of the Raft paper. So does every entry of a table with tall rows.
 
 use super::{Cluster, Focus, tokens};
 use crate::raft::node::log::Term;

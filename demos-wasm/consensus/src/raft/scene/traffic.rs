@@ -5,6 +5,7 @@ use super::view::operation_label;
 use super::{Cluster, Focus, ring, tokens};
 use crate::raft::node::log::count;
 use crate::raft::node::message::{Agreement, Entries, Message};
+use crate::raft::node::server::Role;
 use demos_engine::check::linearizability::Outcome;
 use demos_engine::scene::drawing::{Color, Drawing, Fate, Icon, MessageStyle, Style, Token, Transit};
 use demos_engine::sim::{EventKind, NodeId};
@@ -22,10 +23,17 @@ pub(super) fn draw<'a>(
     let is_narrow = !drawing.is_wide();
     drawing.messages(messages, 0, |transit| {
         let style = style(cluster, transit, is_narrow);
-        // A crash explains itself, so a lesson omits the servers' messages to a crashed node.
-        let is_futile = !cluster.world.is_up(transit.to) && !transit.from.is_client();
-        if is_futile { style.in_focus(false) } else { style }
+        if is_futile(cluster, transit) { style.in_focus(false) } else { style }
     });
+}
+
+/// Whether a lesson omits a server's message, because a crash or a wall already says that it is lost. A leader or
+/// a candidate without a majority keeps its losses, which explain why it is stuck.
+fn is_futile(cluster: &Cluster<'_>, transit: &Sent<'_>) -> bool {
+    let Some(sender) = cluster.server(transit.from) else { return false };
+    let is_walled_off = !transit.to.is_client() && !cluster.log.is_connected(transit.from, transit.to);
+    let needs_majority = !matches!(sender.role, Role::Follower { .. }) && !cluster.is_healthy_leader(sender);
+    !cluster.world.is_up(transit.to) || (is_walled_off && !needs_majority)
 }
 
 /// How a message is drawn. Heartbeats, most retransmissions, and their acknowledgments are routine dots. Other messages

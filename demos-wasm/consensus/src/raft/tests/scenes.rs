@@ -78,7 +78,10 @@ fn the_last_frame_of_an_election_keeps_its_cause() {
         &[
             ("leader-crash;seed=7", "leader; term 2 votes; 4 of 5|S5 wins"),
             ("split-vote", "term 4 votes|for S1|for S2|for S3|for S4|for S5|1 of 5|split vote"),
-            ("partition", "S3, S4 deleted x=2; stepped down; 5 of 5|store the entry|x=3 committed"),
+            (
+                "partition",
+                "S3, S4 deleted x=2; saw term 2,|stepped down; 5 of 5|store the entry|x=3 committed",
+            ),
             ("figure-8", "S2, S3 deleted x=2; term 3"),
             ("figure-8;commit-rule=false", "commit missing"),
         ],
@@ -190,12 +193,34 @@ fn the_election_restriction_ends_with_both_majorities_and_their_overlap() {
     for part in [
         "|term 2 votes|no: has x=1|no: has x=1|for S5|for S5|2 of 5|S5 lost|",
         "|term 3 votes|for S2|for S2|for S2|for S2|4 of 5|S2 wins|",
-        "|in both majorities|3 of 5|stored x=1|",
+        "|in both majorities|copied afterward|3 of 5|stored x=1|",
     ] {
         assert!(text.contains(part), "no {part} in {text}");
     }
     assert_eq!(outlines(&run), ["purple", "green"]);
     assert!(run.describe().contains("In both majorities: S2, S3"), "{}", run.describe());
+}
+
+#[test]
+fn a_refusal_shows_both_the_voters_entry_and_the_candidates_gap() {
+    let text = labels(&pause("raft-election", "old-log;seed=2", "refuse"));
+    assert!(text.contains("|block a majority|lacks x=1|") && text.contains("|no: has x=1|"), "{text}");
+}
+
+#[test]
+fn each_pause_of_a_search_shows_its_question_and_its_answer() {
+    for (words, headline) in [
+        ("partition heals", "term 2 at index 4?|S1 asks S2"),
+        ("no entry at index 4", "term 2 at index 4?|No, S2 has nothing there: step back"),
+        ("back to index 3", "term 2 at index 3?|No, S2 has term 1: step back"),
+        ("back to index 2", "term 1 at index 2?|S1 asks S2"),
+        ("", "term 1 at index 2?|Yes, so S2 copies the rest"),
+    ] {
+        for seed in 1..4 {
+            let text = labels(&pause("raft-log", &format!("conflict;seed={seed}"), words));
+            assert!(text.contains(headline) && !text.contains("Ann") && !text.contains("votes"), "{text}");
+        }
+    }
 }
 
 #[test]
@@ -206,14 +231,12 @@ fn an_election_has_no_overlap_to_show_if_every_log_has_the_write() {
 }
 
 #[test]
-fn a_deleted_entry_is_red_only_if_it_was_committed() {
-    let deleted = |settings, entry: &str| {
-        let picture = svg(&pause("raft-election", settings, ""), 0);
-        let texts = picture.split("<text class=\"").skip(1);
-        texts.filter(|text| text.starts_with("c-red") && text.contains(&format!(">{entry}<"))).count()
-    };
-    assert_eq!(deleted("old-log;seed=2;up-to-date=false", "x=1"), 2);
-    assert_eq!(deleted("partition;seed=21", "x=2"), 0);
+fn a_deleted_entry_is_dashed_only_if_it_was_never_committed() {
+    let boxes = |settings, class: &str| svg(&pause("raft-election", settings, ""), 0).matches(class).count();
+    let lost = "old-log;seed=2;up-to-date=false";
+    assert_eq!(boxes(lost, "<rect class=\"solid c-red"), 2);
+    assert_eq!(boxes(lost, "<rect class=\"hollow dashed c-blue"), 0);
+    assert_eq!(boxes("partition;seed=21", "<rect class=\"hollow dashed c-blue"), 2);
 
     let lost = labels(&pause("raft-election", "old-log;seed=2;up-to-date=false", ""));
     assert!(lost.contains("|S2, S3 deleted x=1 (committed)|"), "{lost}");
@@ -223,7 +246,7 @@ fn a_deleted_entry_is_red_only_if_it_was_committed() {
 fn the_partitioned_leader_ends_with_the_wall_and_the_minority() {
     let run = pause("raft-election", "partition;seed=21", "");
     let text = labels(&run);
-    assert!(text.contains("|minority: 2 of 5|") && text.contains("|healed|partition|"), "{text}");
+    assert!(text.contains("|deleted: only 2 of 5 had it|") && text.contains("|healed|partition|"), "{text}");
     assert!(run.describe().contains("The minority of the partition was S1, S2"), "{}", run.describe());
 }
 
