@@ -70,6 +70,9 @@ pub(super) const TRUTHS: &[Truth] = &[
             all(run, "log").into_iter().map(|log| log.replace("not known to be committed", "committed"));
         Choice::Answer(if logs.collect::<BTreeSet<_>>().len() == 1 { 1 } else { 2 })
     }),
+    ("raft", "conflicting-entry", |run| {
+        Choice::Answer(if cell(run, "S2", "log").contains("x=3") { 2 } else { 1 })
+    }),
     ("raft", "old-leader-read", |run| {
         let healed = run.records().iter().rposition(|record| record.happening == EventKind::Network);
         let mut responses = arrived(run, "client-answer").filter(|response| response.to == NodeId::client(1));

@@ -1,7 +1,7 @@
 //! Describes the drawing for screen readers.
 
 use super::repair::Verdict;
-use super::table::Story;
+use super::story::Story;
 use super::tally::Tally;
 use super::{Cluster, Focus, members, ring, tokens};
 use crate::raft::ghost::invariants::describe_violation;

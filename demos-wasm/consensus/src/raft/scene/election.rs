@@ -109,7 +109,8 @@ impl Election {
                 Event::Elected(term, _) if term == wanted => {
                     winners.push(node);
                     // Where elections aren't the subject, a victory is news only for a moment.
-                    is_news = cluster.focus == Focus::Elections || cluster.is_fresh(logged);
+                    let still_leads = cluster.running().any(|server| server.id == node && server.is_leader());
+                    is_news = still_leads && (cluster.focus == Focus::Elections || cluster.is_fresh(logged));
                 }
                 Event::Appended => is_news = false,
                 _ => {}

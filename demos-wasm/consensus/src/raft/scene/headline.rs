@@ -2,7 +2,7 @@
 
 use super::election::Stake;
 use super::repair::{Probe, Verdict, Walk};
-use super::table::Story;
+use super::story::Story;
 use super::tally::{Kind, Tally};
 use super::view::label;
 use super::{Cluster, Focus, logs, members, tokens, units};

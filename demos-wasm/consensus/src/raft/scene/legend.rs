@@ -3,7 +3,7 @@
 use super::election::Election;
 use super::repair::{Verdict, Walk};
 use super::slots::{self, Slots};
-use super::table::Story;
+use super::story::Story;
 use super::{Cluster, Focus, logs, ring, tokens};
 use crate::raft::node::log::{LogIndex, Term};
 use demos_engine::order::in_order;

@@ -30,8 +30,10 @@ pub(super) mod members;
 mod minority;
 mod repair;
 mod ring;
+mod rows;
 pub(super) mod showcase;
 mod slots;
+mod story;
 mod table;
 pub(super) mod tally;
 mod terms;
@@ -51,7 +53,7 @@ use demos_engine::scene::{EventLog, Logged, Scene};
 use demos_engine::sim::{EventKind, MessageId, NodeId, Tick, World};
 use events::Event;
 use members::Group;
-use table::Story;
+use story::Story;
 
 pub(super) use events::facts;
 

@@ -1,10 +1,11 @@
 //! The consistency check (§5.3): the entries that a leader has probed in each follower's log, and those that the followers
 //! have deleted. Both remain until the next write.
 
+use super::rows::Rows;
 use super::slots::{Content, Slots};
-use super::table::Rows;
 use super::view::label;
 use super::{Cluster, Event, set, tokens};
+use crate::raft::node::configuration::Servers;
 use crate::raft::node::log::{Entry, LogIndex, count};
 use crate::raft::node::server::Server;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Rect, Style, Token};
@@ -115,10 +116,13 @@ impl Walk {
         self.probes[self.probes.len() - 1]
     }
 
+    pub(super) fn is_done(&self) -> bool {
+        self.latest().verdict == Verdict::Match
+    }
+
     /// The probes that have a badge. After a match, the earlier mismatches are no longer true.
     pub(super) fn badges(&self) -> &[Probe] {
-        let is_done = self.latest().verdict == Verdict::Match;
-        &self.probes[if is_done { self.probes.len() - 1 } else { 0 }..]
+        &self.probes[if self.is_done() { self.probes.len() - 1 } else { 0 }..]
     }
 
     /// Frames the latest probed entry in both logs. The match of a lone search frames all that it proves equal.
@@ -157,7 +161,7 @@ impl Walk {
         }
 
         let latest = self.latest();
-        let is_done = latest.verdict == Verdict::Match;
+        let is_done = self.is_done();
         let is_below_leader = is_tall && leader.0 + 1 == id.0;
         // The deleted or the copied entries need the lane once the search is over.
         if !is_done || !(is_below_leader || has_deleted && !is_tall) {
@@ -234,15 +238,20 @@ impl Repair {
         })
     }
 
+    /// The servers that have deleted entries.
+    pub(super) fn deleters(&self) -> Servers {
+        set(self.deletions.iter().map(|deletion| deletion.server))
+    }
+
     /// Whether a deleted entry was committed, which only a disabled safety rule or a wiped disk allows.
-    fn has_lost_commit(&self, cluster: &Cluster<'_>) -> bool {
+    pub(super) fn has_lost_commit(&self, cluster: &Cluster<'_>) -> bool {
         self.deletions.iter().any(|deletion| cluster.is_committed(deletion.index, &deletion.entry))
     }
 
     /// Says which servers have deleted what, such as `S2, S3 deleted x=2`.
     pub(super) fn summary(&self, cluster: &Cluster<'_>) -> Option<String> {
         let latest = self.deletions.first()?.entry;
-        let servers = set(self.deletions.iter().map(|deletion| deletion.server));
+        let servers = self.deleters();
 
         let what =
             if self.deletions.iter().all(|it| it.entry == latest && it.index == self.deletions[0].index) {
@@ -264,8 +273,7 @@ impl Repair {
                 walk.draw_frames(drawing, table, self.walks.len() == 1);
             }
             for walk in &self.walks {
-                let has_deleted = self.deletions.iter().any(|deletion| deletion.server == walk.follower);
-                walk.draw_trail(drawing, cluster, table, has_deleted);
+                walk.draw_trail(drawing, cluster, table, self.deleters().has(walk.follower));
             }
         }
         for deletion in &self.deletions {
@@ -276,7 +284,7 @@ impl Repair {
     /// Writes `deleted` after each server's deleted entries, where that fits.
     pub(super) fn label_deletions(&self, drawing: &mut Drawing, rows: Rows, slots: &Slots<'_>) {
         let label = Token::note("deleted").bold().color(Color::Red).align(Align::Start);
-        for server in set(self.deletions.iter().map(|deletion| deletion.server)).iter() {
+        for server in self.deleters().iter() {
             let last = self.deletions.iter().filter(|it| it.server == server).map(|it| it.index).max();
             if let Some(cell) = last.and_then(|index| slots.cell(rows, server, index))
                 && cell.right() + drawing.size_of(&label).0 + 6 <= slots.right()

@@ -1,6 +1,6 @@
 //! The servers, the clients, and the wires between them.
 
-use super::table::Story;
+use super::story::Story;
 use super::tally::Tally;
 use super::view::{operation_label, outcome_label, role};
 use super::{Cluster, Event, Focus, members, tokens, units};

@@ -2,7 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use super::table::{Rows, Story};
+use super::rows::Rows;
+use super::story::Story;
 use super::tally::Tally;
 use super::{Cluster, Focus, logs, terms, tokens};
 use crate::raft::node::log::{Entry, LogIndex, Payload};

@@ -1,13 +1,11 @@
 //! The table beside the ring. Each server has a row with its name, its log, and its votes.
-//!
-//! The table emphasizes one thing at a time: the overlap of two majorities, a minority whose entry can't commit, or the
-//! consistency check. Otherwise, it outlines the copies that the headline counts.
 
-use super::election::{self, Election, Stake};
+use super::election::{self, Stake};
 use super::headline::Headline;
 use super::minority::Minority;
-use super::repair::Repair;
-use super::slots::{self, Slots};
+use super::rows::Rows;
+use super::slots::Slots;
+use super::story::Story;
 use super::tally::{Kind, Tally};
 use super::view::label;
 use super::{Cluster, Focus, legend, majorities, ring, set, units};
@@ -17,25 +15,6 @@ use crate::raft::node::server::{Role, Server};
 use crate::raft::requests::X;
 use demos_engine::scene::drawing::{Align, Color, Drawing, Rect, Style, Token};
 use demos_engine::sim::NodeId;
-
-/// The number of servers up to which the rows are [tall](Rows::are_tall).
-const TALL_ROWS_MAX: i64 = 3;
-
-/// The positions of the rows. Below its cells, a row has a lane for the entries that the server has deleted.
-#[derive(Clone, Copy)]
-pub(super) struct Rows {
-    top: i64,
-    height: i64,
-    count: i64,
-    /// The height of the lane for the leader's probes, above the cells. If it is 0, they share the lower lane.
-    upper_lane: i64,
-    /// The height of the terms that are written above the cells of a tall row.
-    caption_height: i64,
-    cell_height: i64,
-    /// The distance from a cell to an outline around it.
-    margin: i64,
-    heading_height: i64,
-}
 
 /// A column that counts servers toward a majority: an election, or the voters of a configuration.
 pub(super) struct Poll {
@@ -50,127 +29,6 @@ pub(super) struct Poll {
     pub(super) color: Color,
 }
 
-/// What the table shows besides the servers' current state.
-pub(super) struct Story {
-    /// The latest elections, in order of their terms.
-    pub(super) elections: Vec<Election>,
-    pub(super) stake: Option<Stake>,
-    pub(super) minority: Option<Minority>,
-    pub(super) repair: Repair,
-    /// Whether conflicting logs matter more than past elections and idle clients.
-    pub(super) is_about_logs: bool,
-}
-
-impl Story {
-    pub(super) fn of(cluster: &Cluster<'_>) -> Self {
-        let mut elections = Election::recent(cluster);
-        let mut repair = Repair::of(cluster);
-        let minority = Minority::of(cluster, &repair).filter(|_| !repair.is_searching(cluster));
-        let stake = elections.last().and_then(|latest| latest.stake(cluster)).filter(|_| minority.is_none());
-        if stake.is_some() || minority.is_some() || cluster.focus == Focus::Membership {
-            repair.walks.clear();
-        }
-
-        let has_conflict = !repair.deletions.is_empty() || slots::first_conflict(cluster).is_some();
-        let is_about_logs = cluster.focus == Focus::Terms || cluster.focus == Focus::Clients && has_conflict;
-        if is_about_logs {
-            elections.retain(|election| election.is_current);
-        }
-        Self { elections, stake, minority, repair, is_about_logs }
-    }
-
-    /// Whether the consistency check is the subject of the headline.
-    pub(super) fn is_about_repair(&self) -> bool {
-        self.is_about_logs && !self.repair.walks.is_empty()
-    }
-}
-
-impl Rows {
-    fn new(drawing: &Drawing, cluster: &Cluster<'_>) -> Self {
-        let count = cluster.size();
-        let margin = drawing.pick(5, 3);
-        if Self::are_tall(cluster) {
-            let (height, upper_lane, caption_height, cell_height) =
-                drawing.pick((108, 28, 20, 32), (66, 16, 15, 20));
-            let top = drawing.pick(20, 16);
-            return Self {
-                top,
-                height,
-                count,
-                upper_lane,
-                caption_height,
-                cell_height,
-                margin,
-                heading_height: top,
-            };
-        }
-
-        let height = drawing.pick((315 / count).min(62), if count > 5 { 30 } else { 32 });
-        let cell_height = drawing.pick((height - 21).min(32), height - 13);
-        let top = drawing.pick(30, 22);
-        Self {
-            top,
-            height,
-            count,
-            upper_lane: 0,
-            caption_height: 0,
-            cell_height,
-            margin,
-            heading_height: top,
-        }
-    }
-
-    /// Whether the rows have room above their cells for the entries' terms, and for the probes.
-    pub(super) fn are_tall(cluster: &Cluster<'_>) -> bool {
-        cluster.size() <= TALL_ROWS_MAX && cluster.focus != Focus::Terms
-    }
-
-    /// A server's cell in the column that starts at `x`.
-    pub(super) fn cell(self, id: NodeId, x: i64, width: i64) -> Rect {
-        let y = self.top + units(id.index()) * self.height + self.upper_lane + self.caption_height;
-        Rect::new(x, y, width, self.cell_height)
-    }
-
-    /// A cell together with the room for its term.
-    pub(super) fn with_caption(self, cell: Rect) -> Rect {
-        Rect::new(cell.x, cell.y - self.caption_height, cell.width, cell.height + self.caption_height)
-    }
-
-    pub(super) fn heading_y(self) -> i64 {
-        self.top - self.heading_height * 3 / 5 + self.upper_lane / 2
-    }
-
-    /// The height of the lane below a server's cells.
-    pub(super) fn lane_height(self) -> i64 {
-        (self.height - self.upper_lane - self.caption_height - self.cell_height).min(28)
-    }
-
-    /// The middle of the lane below a server's cells.
-    pub(super) fn lane_y(self, id: NodeId) -> i64 {
-        self.cell(id, 0, 0).bottom() + self.lane_height() * 9 / 20 + 1
-    }
-
-    /// The middle of the lane for the probes of a server's log. In tall rows, it is midway to the row above.
-    pub(super) fn probe_y(self, id: NodeId) -> i64 {
-        if self.upper_lane == 0 {
-            return self.lane_y(id);
-        }
-        self.with_caption(self.cell(id, 0, 0)).y - self.upper_lane / 2 - self.margin
-    }
-
-    fn bottom(self) -> i64 {
-        self.top + self.count * self.height
-    }
-
-    /// The areas of the cells of `servers` in a column. Adjacent rows share one.
-    fn runs(self, servers: Servers, x: i64, width: i64) -> Vec<Rect> {
-        let ids: Vec<NodeId> = servers.iter().collect();
-        let area =
-            |run: &[NodeId]| self.cell(run[0], x, width).union(self.cell(run[run.len() - 1], x, width));
-        ids.chunk_by(|one, next| one.0 + 1 == next.0).map(area).collect()
-    }
-}
-
 /// The heights of the counts and the headline, and of the legend below them.
 fn footer_heights(drawing: &Drawing) -> (i64, i64) {
     drawing.pick((46, 42), (34, 34))
@@ -181,11 +39,13 @@ pub(super) fn size(drawing: &Drawing, cluster: &Cluster<'_>) -> (i64, i64) {
     let wide_width = match cluster.focus {
         Focus::Terms => 516,
         Focus::Elections => 504,
-        Focus::Clients => 480,
-        Focus::Membership => 480,
+        Focus::Clients | Focus::Membership => 480,
     };
     let (counts, legend) = footer_heights(drawing);
-    (drawing.pick(wide_width, drawing.bounds().width), Rows::new(drawing, cluster).bottom() + counts + legend)
+    (
+        drawing.pick(wide_width, drawing.bounds().width),
+        Rows::new(drawing, cluster, 0).bottom() + counts + legend,
+    )
 }
 
 /// Where the table's parts are.
@@ -201,8 +61,7 @@ struct Layout<'a> {
 
 impl<'a> Layout<'a> {
     fn new(drawing: &Drawing, cluster: &'a Cluster<'a>, story: &Story, area: Rect) -> Self {
-        let rows = Rows::new(drawing, cluster);
-        let rows = Rows { top: area.y + rows.top, ..rows };
+        let rows = Rows::new(drawing, cluster, area.y);
         let logs_x = area.x + drawing.pick(38, 28);
         let state_width = if cluster.focus == Focus::Clients { drawing.pick(50, 38) } else { 0 };
         let poll_width = match cluster.focus {
@@ -381,48 +240,56 @@ fn draw_stake(drawing: &mut Drawing, cluster: &Cluster<'_>, layout: &Layout<'_>,
     }
 }
 
+/// Outlines the rows of a minority, and says why its entry can't commit or why `deleters` have deleted it.
+fn draw_minority(
+    drawing: &mut Drawing,
+    cluster: &Cluster<'_>,
+    layout: &Layout<'_>,
+    minority: &Minority,
+    deleters: Servers,
+) {
+    let count = format!("{} of {}", minority.servers.count(), cluster.size());
+    let labels = if deleters == minority.servers {
+        [format!("deleted: only {count} had it"), format!("only {count} had it"), count]
+    } else if minority.is_healed {
+        [format!("was a minority: {count}"), format!("was {count}"), count]
+    } else {
+        let needs = format!("{count}, needs {}", cluster.size() / 2 + 1);
+        [format!("minority: {needs}"), needs, count]
+    };
+
+    // The band includes the deleted entries in the lane of its last row.
+    let depth = if deleters.is_empty() { 0 } else { layout.rows.lane_height() - 2 };
+    for band in layout.bands(minority.servers, depth) {
+        drawing.region(band, Color::Gray, Style::Dashed);
+    }
+    layout.label_rows(drawing, minority.servers, &labels.each_ref().map(String::as_str), Color::Ink);
+}
+
 /// Draws the outlines and bands that give the reason for the headline.
 fn emphasize(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, layout: &Layout<'_>) {
     for (id, index) in cluster.violations() {
         layout.outline_copies(drawing, Servers::only(id), index, Color::Red);
     }
-    let is_safe = cluster.ghost.violations().is_empty();
-    if story.stake.is_none() && story.minority.is_none() {
-        story.repair.label_deletions(drawing, layout.rows, &layout.slots);
-    }
-
     if let Some(stake) = story.stake {
         return draw_stake(drawing, cluster, layout, stake);
     }
 
-    if let Some(minority) = &story.minority {
-        let count = format!("{} of {}", minority.servers.count(), cluster.size());
-        let labels = if !story.repair.deletions.is_empty() {
-            [format!("deleted: only {count} had it"), format!("only {count} had it"), count]
-        } else if minority.is_healed {
-            [format!("was a minority: {count}"), format!("was {count}"), count]
-        } else {
-            let needs = format!("{count}, needs {}", cluster.size() / 2 + 1);
-            [format!("minority: {needs}"), needs, count]
-        };
-        // The band includes the deleted entries in the lane of its last row.
-        let depth = if story.repair.deletions.is_empty() { 0 } else { layout.rows.lane_height() - 2 };
-        for band in layout.bands(minority.servers, depth) {
-            drawing.region(band, Color::Gray, Style::Dashed);
-        }
-        layout.label_rows(drawing, minority.servers, &labels.each_ref().map(String::as_str), Color::Ink);
-        // An outline around the new entries would compete with the ones that they replaced.
-        if depth > 0 {
-            return;
-        }
+    let deleters = story.repair.deleters();
+    match &story.minority {
+        Some(minority) => draw_minority(drawing, cluster, layout, minority, deleters),
+        None => story.repair.label_deletions(drawing, layout.rows, &layout.slots),
     }
+    // An outline around the new entries would compete with the reason for the deletions, or with a violation.
+    let has_other_subject = story.is_about_repair()
+        || (story.minority.is_some() && !deleters.is_empty())
+        || !cluster.ghost.violations().is_empty();
 
     // The columns of a membership scene count the copies.
     if let Some(tally) = Tally::headline(cluster)
         && matches!(tally.kind, Kind::Acknowledgments | Kind::Copies)
-        && is_safe
         && cluster.focus != Focus::Membership
-        && !story.is_about_repair()
+        && !has_other_subject
     {
         let index = tally.server.log().last_index();
         let color = if tally.has_succeeded { Color::Green } else { Color::Gray };

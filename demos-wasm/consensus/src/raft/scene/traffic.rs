@@ -1,6 +1,7 @@
 //! The appearance of each message.
 
 use super::repair::Verdict;
+use super::tally::Tally;
 use super::view::operation_label;
 use super::{Cluster, Focus, ring, tokens};
 use crate::raft::node::log::count;
@@ -21,9 +22,16 @@ pub(super) fn draw<'a>(
     messages: impl Iterator<Item = Sent<'a>>,
 ) {
     let is_narrow = !drawing.is_wide();
+    let focal = Tally::focal(cluster).filter(Tally::is_election).map(|tally| tally.server.id);
     drawing.messages(messages, 0, |transit| {
         let style = style(cluster, transit, is_narrow);
-        if is_futile(cluster, transit) { style.in_focus(false) } else { style }
+        if is_futile(cluster, transit)
+            || focal.is_some_and(|focal| is_between_rivals(cluster, transit, focal))
+        {
+            style.in_focus(false)
+        } else {
+            style
+        }
     });
 }
 
@@ -31,9 +39,29 @@ pub(super) fn draw<'a>(
 /// a candidate without a majority keeps its losses, which explain why it is stuck.
 fn is_futile(cluster: &Cluster<'_>, transit: &Sent<'_>) -> bool {
     let Some(sender) = cluster.server(transit.from) else { return false };
-    let is_walled_off = !transit.to.is_client() && !cluster.log.is_connected(transit.from, transit.to);
+    let links = cluster.log.scheduler().links();
+    let is_walled_off = transit.fate == Fate::Lost
+        && !transit.to.is_client()
+        && !links.get(transit.from, transit.to).up
+        && !links.get(transit.to, transit.from).up;
     let needs_majority = !matches!(sender.role, Role::Follower { .. }) && !cluster.is_healthy_leader(sender);
     !cluster.world.is_up(transit.to) || (is_walled_off && !needs_majority)
+}
+
+/// Whether a lesson omits a request or a denial between two candidates, because it follows the requests of `focal`. A
+/// split vote would otherwise have twenty in flight.
+fn is_between_rivals(cluster: &Cluster<'_>, transit: &Sent<'_>, focal: NodeId) -> bool {
+    let requester = match transit.message {
+        Message::RequestVote { .. } => transit.from,
+        Message::Vote { granted: false, .. } => transit.to,
+        _ => return false,
+    };
+    let is_candidate = |id| {
+        cluster.server(id).is_some_and(|it| {
+            matches!(it.role, Role::Candidate { .. }) && it.term() == transit.message.term()
+        })
+    };
+    requester != focal && is_candidate(transit.from) && is_candidate(transit.to)
 }
 
 /// How a message is drawn. Heartbeats, most retransmissions, and their acknowledgments are routine dots. Other messages

@@ -160,6 +160,12 @@ fn a_write_commits_without_the_slow_and_the_crashed_server() {
 }
 
 #[test]
+fn a_split_vote_follows_the_requests_of_one_candidate() {
+    let picture = svg(&pause("raft-election", "split-vote", "follows one candidate"), 0);
+    assert_eq!(picture.matches("<g class=\"message\"").count(), 4);
+}
+
+#[test]
 fn each_vote_names_its_candidate() {
     let traveling = labels(&pause("raft-election", "election", "S5 timed out"));
     assert!(traveling.contains("|for S3|for S3|for S3|for S3|for S5|2 of 5|S3 needs 3|"), "{traveling}");

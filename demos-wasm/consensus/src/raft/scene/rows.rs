@@ -1,0 +1,107 @@
+//! The vertical positions in the table.
+
+use super::{Cluster, Focus, units};
+use crate::raft::node::configuration::Servers;
+use demos_engine::scene::drawing::{Drawing, Rect};
+use demos_engine::sim::NodeId;
+
+/// The number of servers up to which the rows are [tall](Rows::are_tall).
+const TALL_ROWS_MAX: i64 = 3;
+
+/// The positions of the rows. Below its cells, a row has a lane for the entries that the server has deleted.
+#[derive(Clone, Copy)]
+pub(super) struct Rows {
+    /// The top of the first row.
+    top: i64,
+    pub(super) height: i64,
+    count: i64,
+    /// The height of the lane for the leader's probes, above the cells. If it is 0, they share the lower lane.
+    upper_lane: i64,
+    /// The height of the terms that are written above the cells of a tall row.
+    caption_height: i64,
+    cell_height: i64,
+    /// The distance from a cell to an outline around it.
+    pub(super) margin: i64,
+    heading_y: i64,
+}
+
+impl Rows {
+    /// The rows of a table whose headings start at `y`.
+    pub(super) fn new(drawing: &Drawing, cluster: &Cluster<'_>, y: i64) -> Self {
+        let count = cluster.size();
+        let height = drawing.pick((315 / count).min(62), if count > 5 { 30 } else { 32 });
+        let rows = Self {
+            top: y + drawing.pick(30, 22),
+            height,
+            count,
+            upper_lane: 0,
+            caption_height: 0,
+            cell_height: drawing.pick((height - 21).min(32), height - 13),
+            margin: drawing.pick(5, 3),
+            heading_y: y + drawing.pick(12, 9),
+        };
+        if !Self::are_tall(cluster) {
+            return rows;
+        }
+
+        Self {
+            top: y + drawing.pick(20, 16),
+            height: drawing.pick(108, 66),
+            upper_lane: drawing.pick(28, 16),
+            caption_height: drawing.pick(20, 15),
+            cell_height: drawing.pick(32, 20),
+            heading_y: y + drawing.pick(10, 8),
+            ..rows
+        }
+    }
+
+    /// Whether the rows have room above their cells for the entries' terms, and for the probes.
+    pub(super) fn are_tall(cluster: &Cluster<'_>) -> bool {
+        cluster.size() <= TALL_ROWS_MAX && cluster.focus != Focus::Terms
+    }
+
+    /// A server's cell in the column that starts at `x`.
+    pub(super) fn cell(self, id: NodeId, x: i64, width: i64) -> Rect {
+        let y = self.top + units(id.index()) * self.height + self.upper_lane + self.caption_height;
+        Rect::new(x, y, width, self.cell_height)
+    }
+
+    /// A cell together with the room for its term.
+    pub(super) fn with_caption(self, cell: Rect) -> Rect {
+        Rect::new(cell.x, cell.y - self.caption_height, cell.width, cell.height + self.caption_height)
+    }
+
+    pub(super) fn heading_y(self) -> i64 {
+        self.heading_y
+    }
+
+    /// The height of the lane below a server's cells.
+    pub(super) fn lane_height(self) -> i64 {
+        (self.height - self.upper_lane - self.caption_height - self.cell_height).min(28)
+    }
+
+    /// The middle of the lane below a server's cells.
+    pub(super) fn lane_y(self, id: NodeId) -> i64 {
+        self.cell(id, 0, 0).bottom() + self.lane_height() * 9 / 20 + 1
+    }
+
+    /// The middle of the lane for the probes of a server's log. In tall rows, it is midway to the row above.
+    pub(super) fn probe_y(self, id: NodeId) -> i64 {
+        if self.upper_lane == 0 {
+            return self.lane_y(id);
+        }
+        self.with_caption(self.cell(id, 0, 0)).y - self.upper_lane / 2 - self.margin
+    }
+
+    pub(super) fn bottom(self) -> i64 {
+        self.top + self.count * self.height
+    }
+
+    /// The areas of the cells of `servers` in a column. Adjacent rows share one.
+    pub(super) fn runs(self, servers: Servers, x: i64, width: i64) -> Vec<Rect> {
+        let ids: Vec<NodeId> = servers.iter().collect();
+        let area =
+            |run: &[NodeId]| self.cell(run[0], x, width).union(self.cell(run[run.len() - 1], x, width));
+        ids.chunk_by(|one, next| one.0 + 1 == next.0).map(area).collect()
+    }
+}
