@@ -89,10 +89,12 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
         diagnostics.extend(renamed_static_files(&site, &project, &file));
     }
 
+    let text = site.root.file_at(&options.config).map(|file| file.text.as_str().into()).unwrap_or_default();
+    let origin = (file, text);
     let withhold = config
         .withhold
         .iter()
-        .map(|(name, patterns)| Exclusion::of_site(file.clone(), name, patterns.clone()));
+        .map(|(name, patterns)| Exclusion::of_site(origin.clone(), name, patterns.clone()));
 
     // Look for nested projects, unless the site has a declared content folder other than its root, or a generator other
     // than Jekyll.
@@ -100,7 +102,7 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
         && generators.iter().all(|generator| generator.name == jekyll::NAME);
     let nested =
         is_repository.then(|| Nested { root: site.root.path.clone(), content: site.content.clone() });
-    let rules = Rules { generators, withhold: withhold.collect(), nested };
+    let rules = Rules { generators, withhold: withhold.collect(), nested, root: site.root.path.clone() };
     Discovery { project, rules, content: site.content, diagnostics, files: files.requested() }
 }
 

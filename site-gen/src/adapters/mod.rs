@@ -17,6 +17,7 @@ mod shared;
 mod site_folder;
 mod starlight;
 mod theme_files;
+mod unread_configs;
 mod vitepress;
 
 use std::path::{Path, PathBuf};

@@ -93,8 +93,9 @@ impl Nested {
     fn verdicts(&self, found: &Discovery, outer: &mut Context<'_>) -> Option<BTreeMap<PathBuf, Verdict>> {
         let has_errors =
             |problems: &[Diagnostic]| problems.iter().any(|problem| problem.severity == Severity::Error);
-        let mut tree =
-            SourceTree::read(&found.content, &[]).ok().filter(|_| !has_errors(&found.diagnostics))?;
+        let mut tree = SourceTree::read(&found.content, &[])
+            .ok()
+            .filter(|_| !has_errors(&found.diagnostics) && !found.rules.has_undecided_code())?;
         tree.apply_layout(&found.content, &self.root, &found.project).ok()?;
         let sources = found.rules.sources(&tree, &found.content, &found.project.layout);
         let mut context = Context::new(outer.drafts, outer.clock);

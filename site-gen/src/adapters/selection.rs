@@ -13,6 +13,7 @@ use super::nested::Nested;
 use super::shared::exclusions::Exclusion;
 use super::shared::publisher::{Context, Generator, Location, Source, Verdicts};
 use super::theme_files::{self, ThemeFiles};
+use super::unread_configs;
 use crate::base::execution::{guard, parallel};
 use crate::base::files::path::{SourcePath, is_backup, is_hidden, normal};
 use crate::base::formats::date::Clock;
@@ -22,8 +23,9 @@ use crate::base::web::url::is_address;
 use crate::markdown::{front_matter_values, has_noindex_tag};
 use crate::site::config::Config;
 use crate::site::config::project::{Layout, Mount};
+use crate::site::publication::host_files::is_never_withheld;
 use crate::site::publication::static_files::StaticFile;
-use crate::site::publication::{Selection, Verdict, Visibility};
+use crate::site::publication::{DRAFT, Selection, Verdict, Visibility};
 use crate::site::source::SourceTree;
 use crate::{Diagnostic, Severity};
 
@@ -38,6 +40,8 @@ pub(crate) struct Rules {
     pub(super) withhold: Vec<Exclusion>,
     /// The repository to search for nested projects of other generators, or `None` if the content can't contain any.
     pub(super) nested: Option<Nested>,
+    /// The project's root.
+    pub(super) root: PathBuf,
 }
 
 /// The result of [`Rules::select`].
@@ -54,13 +58,18 @@ pub(crate) struct Selected {
 }
 
 impl Rules {
-    /// Decides whether to publish each file in `tree`, and reads the files in the static folders. `theme_static` is
-    /// the project's `static/`, if that is part of the theme.
+    /// Whether the project has code that probably hides something, which the owner has not settled.
+    pub(crate) fn has_undecided_code(&self) -> bool {
+        self.generators.iter().any(|generator| !generator.undecided.is_empty())
+    }
+
+    /// Decides whether to publish each file in `tree`, and reads the files in the static folders. `theme_statics` has
+    /// the `static/` folders that are part of the theme.
     pub(crate) fn select(
         &self,
         tree: &SourceTree,
         content: &Path,
-        theme_static: Option<&Path>,
+        theme_statics: &[PathBuf],
         config: &Config,
         clock: &Clock,
     ) -> Selected {
@@ -68,7 +77,7 @@ impl Rules {
         let mut context = Context::new(config.drafts, clock);
         // Jekyll is the only generator whose own rules cover that folder.
         let is_jekyll = matches!(&self.generators[..], [only] if only.name == jekyll::NAME);
-        let theme = theme_static.map(|folder| ThemeFiles::read(folder, content)).unwrap_or_default();
+        let theme = ThemeFiles::read(theme_statics, content);
         let mut sources = self.sources(tree, content, layout);
         let content_count = sources.len();
         sources.extend(theme.sources());
@@ -78,8 +87,7 @@ impl Rules {
         let in_theme = sources.split_off(content_count);
         let mut withheld = Vec::new();
         for source in &in_theme {
-            let verdict = verdicts.remove(&source.path).or_else(|| self.own_verdict(source));
-            withheld.extend(theme_files::withheld(source, verdict, config.drafts));
+            withheld.extend(self.withheld_from_theme(source, verdicts.remove(&source.path), config));
             context.diagnostics.retain(|problem| problem.file != source.name());
         }
         let withheld_from_theme = withheld.iter().map(|file| file.source.clone()).collect();
@@ -88,21 +96,39 @@ impl Rules {
             nested.withhold(&sources, config, &mut verdicts, &mut context);
         }
 
-        let statics: Vec<_> = layout.copied.iter().flat_map(static_sources).collect();
-        let static_files = statics.iter().map(|source| self.static_file(source)).chain(withheld).collect();
+        context.diagnostics.extend(withhold_flagged_files(&sources, &mut verdicts, config));
 
-        let all: Vec<_> = sources.iter().chain(&statics).chain(&in_theme).collect();
+        let statics: Vec<_> = layout.copied.iter().flat_map(static_sources).collect();
+        let static_files: Vec<_> =
+            statics.iter().map(|source| self.static_file(source, config)).chain(withheld).collect();
+
+        let aliases = Vec::from_iter(in_theme.iter().flat_map(theme_files::aliases));
+        let all: Vec<_> = sources.iter().chain(&statics).chain(&aliases).collect();
+        let refused = BTreeSet::from_iter(
+            static_files.iter().filter(|file| file.bytes.is_err()).map(|file| &file.source),
+        );
+        let is_candidate = |source: &Source<'_>| {
+            !refused.contains(&source.location.typed)
+                && !is_never_withheld(source.path.as_str())
+                && verdicts.get(&source.path).and_then(Verdict::refusal).is_none()
+        };
         let exclusions =
             self.generators.iter().flat_map(|generator| &generator.exclusions).chain(&self.withhold);
-        let Context { mut diagnostics, folder_urls, requested, .. } = context;
-        diagnostics.extend(exclusions.flat_map(|exclusion| exclusion.unmatched(&all)));
+        let content_path = layout.content_path.as_deref().unwrap_or_default();
+        let Context { mut diagnostics, mut unmatched_patterns, folder_urls, mut requested, .. } = context;
+        unmatched_patterns.extend(exclusions.flat_map(|it| it.unmatched(&all, is_candidate, content_path)));
+
+        let mut undecided =
+            Vec::from_iter(self.generators.iter().flat_map(|generator| generator.undecided.clone()));
+        undecided.extend(unread_configs::find(&self.root, content, &sources, config, &mut requested));
         diagnostics.extend(self.lost_sitemap(config));
         diagnostics.extend(self.unsupported_keys(&sources, &verdicts));
         if diagnostics.iter().any(|problem| problem.severity == Severity::Error) {
             return Selected { diagnostics, requested, ..Selected::default() };
         }
 
-        let selection = Selection { verdicts, folder_urls, ..Selection::default() };
+        let selection =
+            Selection { verdicts, folder_urls, unmatched_patterns, undecided, ..Selection::default() };
         Selected { selection, static_files, withheld_from_theme, diagnostics, requested }
     }
 
@@ -203,8 +229,15 @@ impl Rules {
             }
         }
 
-        let own: Vec<_> =
-            sources.iter().filter_map(|source| Some((source, self.own_verdict(source)?))).collect();
+        // A host's file may be in a static folder among the pages.
+        let is_for_host = |source: &&Source<'_>| {
+            ["static/", "public/"]
+                .iter()
+                .filter_map(|it| source.path.as_str().strip_prefix(it))
+                .any(is_never_withheld)
+        };
+        let others = sources.iter().filter(|source| !is_for_host(source));
+        let own: Vec<_> = others.filter_map(|source| Some((source, self.own_verdict(source)?))).collect();
         // Drop the diagnostics for backups and files in `[withhold]`, because those files are withheld whatever the
         // generator decides.
         let names: BTreeSet<_> = own.iter().map(|(source, _)| source.name()).collect();
@@ -219,14 +252,36 @@ impl Rules {
         if is_backup(source.path.as_str()) {
             return Some(Verdict::withheld(BACKUP));
         }
-        if theme_files::is_outside(source) {
+        if is_never_withheld(source.path.as_str()) {
             return None;
         }
         self.withhold.iter().find_map(|exclusion| exclusion.verdict(source, false))
     }
 
+    /// Returns a file of the theme if it is withheld. `verdict` is what its generator decides, if it has rules for it.
+    fn withheld_from_theme(
+        &self,
+        source: &Source<'_>,
+        verdict: Option<Verdict>,
+        config: &Config,
+    ) -> Option<StaticFile> {
+        let aliases = theme_files::aliases(source);
+        let is_for_host = is_never_withheld(aliases[0].path.as_str());
+        let by_pattern = || aliases.iter().find_map(|alias| self.own_verdict(alias)).filter(|_| !is_for_host);
+        let by_flag = || config.withholding_flag(&source.path, source.bytes).map(|_| Verdict::Draft);
+        // A generator's naming defaults don't apply, because a theme may have `_fonts/` or `_headers`.
+        let explicit = verdict.filter(|verdict| matches!(verdict, Verdict::Draft | Verdict::Withheld(_)));
+
+        let reason = explicit.or_else(by_pattern).or_else(by_flag)?.refusal()?.to_owned();
+        Some(StaticFile {
+            source: source.location.typed.clone(),
+            url: source.path.to_string(),
+            bytes: Err(reason),
+        })
+    }
+
     /// Reads a static file, or records why it isn't published.
-    fn static_file(&self, source: &Source<'_>) -> StaticFile {
+    fn static_file(&self, source: &Source<'_>, config: &Config) -> StaticFile {
         let mut exclusions = self.generators.iter().flat_map(|generator| &generator.static_exclusions);
         let verdict =
             self.own_verdict(source).or_else(|| exclusions.find_map(|rule| rule.verdict(source, false)));
@@ -237,8 +292,32 @@ impl Rules {
             None if file.is_symlink() => Err("it is a symbolic link".to_owned()),
             None => fs::read(&file).map_err(|error| format!("it cannot be read: {error}")),
         };
+        let is_draft =
+            bytes.as_ref().is_ok_and(|bytes| config.withholding_flag(&source.path, bytes).is_some());
+        let bytes = if is_draft { Err(DRAFT.to_owned()) } else { bytes };
         StaticFile { source: file, url: source.path.to_string(), bytes }
     }
+}
+
+/// Makes a draft of each file other than a page that has a flag. Returns a note for each.
+fn withhold_flagged_files(
+    sources: &[Source<'_>],
+    verdicts: &mut Verdicts,
+    config: &Config,
+) -> Vec<Diagnostic> {
+    let mut notes = Vec::new();
+    for source in sources {
+        if let Some(verdict @ (Verdict::File | Verdict::IfLinked)) = verdicts.get_mut(&source.path)
+            && let Some(flag) = config.withholding_flag(&source.path, source.bytes)
+        {
+            *verdict = Verdict::Draft;
+            let message =
+                format!("this file is not published because its `{}` key makes it a draft", flag.key);
+            let note = Diagnostic::warning("ignored-setting", source.name(), &message).one_of(message).note();
+            notes.push(note.hint("to publish the file, remove the key"));
+        }
+    }
+    notes
 }
 
 /// Whether a page has a `robots` tag with `noindex`, in its text or in the `head` of its front matter.

@@ -9,8 +9,8 @@ use crate::Diagnostic;
 use crate::base::diagnostic::{alternatives, nearest};
 use crate::base::execution::parallel;
 use crate::base::formats::values;
-use crate::markdown::keys::{Key, Kind, Needs, SYNONYMS, is_privacy_flag};
-use crate::markdown::{Document, Wanted, front_matter_values};
+use crate::markdown::keys::{Key, Kind, Needs, SYNONYMS};
+use crate::markdown::{Document, Wanted, flags, front_matter_values};
 use crate::site::Site;
 use crate::site::branding::frame::PageLayout;
 use crate::site::config::Config;
@@ -88,7 +88,11 @@ pub(crate) fn check(site: &Site, config: &Config, in_templates: &BTreeSet<String
 
         let in_text = std::cell::LazyCell::new(|| keys_in_page(&document.text[document.start..]));
         let commit_key = format!("{}_commit", config.language);
-        for (name, value) in all.as_object()?.iter().filter(|(name, value)| !is_privacy_flag(name, value)) {
+        for (name, value) in all.as_object()? {
+            if values::scalar(value).is_some_and(|value| flags::privacy(name, &value).is_some()) {
+                continue;
+            }
+
             let earlier_count = checker.found.len();
             checker.check_key("", name, value, 1);
             // A key that is read elsewhere has an effect, so its diagnostics are withdrawn.
@@ -174,9 +178,6 @@ impl<'a> Checker<'a> {
 
         let hint = match parent {
             _ if name.contains('.') => "write a nested key inside its table, without a dot".to_owned(),
-            "" if VISIBILITY_KEYS.contains(&name) => {
-                "the page is published; remove the key only if it should be".to_owned()
-            }
             "" => "remove it, or read it from `page.extra` in a template".to_owned(),
             _ => format!("use {}", alternatives(known)),
         };

@@ -5,7 +5,8 @@ use std::ops::Range;
 
 use serde_json::Value;
 
-use super::keys::{HIDDEN, LABEL, LANGUAGE, ORDER, is_privacy_flag, unparsed_flag};
+use super::flags;
+use super::keys::{HIDDEN, LABEL, LANGUAGE, ORDER};
 use crate::Diagnostic;
 use crate::base::files::path::SourcePath;
 use crate::base::formats::values::colon_hint;
@@ -195,39 +196,6 @@ pub(crate) fn values(text: &str) -> Option<BTreeMap<String, Value>> {
     if mark == "---" { yaml(&text[range]) } else { toml(&text[range]) }.ok()
 }
 
-/// The delimiters of the comments that may precede misplaced front matter.
-const COMMENTS: [(&str, &str); 5] =
-    [("<!--", "-->"), ("{/*", "*/}"), ("%%", "%%"), ("[//]:", "\n"), ("[comment]:", "\n")];
-
-/// Returns the keys that would withhold a page, if comments didn't precede its front matter.
-pub(crate) fn flags_below_comments(text: &str) -> Vec<String> {
-    let rests = std::iter::successors(after_comment(text), |rest| after_comment(rest));
-    let Some(rest) = rests.last().filter(|rest| rest.starts_with("---") || rest.starts_with("+++")) else {
-        return Vec::new();
-    };
-
-    // If the front matter is also malformed, assume that it ends at the first blank line.
-    let entries =
-        crate::base::execution::guard::catch_panic(|| values(rest)).flatten().unwrap_or_else(|| {
-            let lines = rest.lines().take_while(|line| !line.trim().is_empty());
-            let pairs = lines.filter_map(|line| line.split_once([':', '=']));
-            pairs.map(|(key, value)| (key.trim_end().to_owned(), unparsed_flag(value))).collect()
-        });
-
-    let flags = entries.into_iter().filter(|(key, value)| {
-        key.eq_ignore_ascii_case("draft") && !is_off(value) || is_privacy_flag(key, value)
-    });
-    flags.map(|(key, _)| key).collect()
-}
-
-/// Returns the rest of a text that starts with a comment.
-fn after_comment(text: &str) -> Option<&str> {
-    COMMENTS.iter().find_map(|(start, end)| {
-        let (_, rest) = text.trim_start().strip_prefix(start)?.split_once(end)?;
-        Some(rest.trim_start())
-    })
-}
-
 fn is_off(flag: &Value) -> bool {
     let text = crate::base::formats::values::scalar(flag).unwrap_or_default().to_lowercase();
     ["", "0", "false", "no", "off"].contains(&text.as_str())
@@ -295,7 +263,7 @@ fn json_length(text: &str) -> Option<usize> {
 fn is_withholding_flag(line: &str) -> bool {
     let (key, value) = line.split_once([':', '=']).unwrap_or_default();
     let key = key.trim_end();
-    key == "draft" || is_privacy_flag(key, &unparsed_flag(value))
+    key == "draft" || flags::privacy(key, value).is_some()
 }
 
 /// Reports unclosed front matter: an opening delimiter, followed directly by a key. After blank lines, the delimiter is

@@ -11,7 +11,7 @@ use crate::demos::jobs::Jobs;
 use crate::demos::packs::{Loader, Purpose};
 use crate::site::cache::Cache;
 use crate::site::source::PageTexts;
-use crate::{BuildOptions, Error, Output, Progress};
+use crate::{BuildOptions, Error, Output, Progress, Severity};
 
 /// Generates the site in memory and writes nothing.
 ///
@@ -33,6 +33,9 @@ pub struct Builder {
     pub(crate) files: Memory,
     /// The settings of the last build.
     pub(crate) settings: BuildSettings,
+    /// Whether the last build may show what the project's own code would hide, and so must not be written.
+    pub(crate) is_undecided: bool,
+    is_for_server: bool,
     cache_misses: CacheMisses,
     packs: Loader,
     /// The cached page texts. Only the development server has this cache, because it relies on the server's file
@@ -46,7 +49,7 @@ impl Builder {
     pub(crate) fn for_server(jobs: Jobs) -> Self {
         let mut packs = Loader::new(Purpose::Serve);
         packs.jobs = jobs;
-        Self { packs, texts: Some(PageTexts::default()), ..Self::default() }
+        Self { packs, is_for_server: true, texts: Some(PageTexts::default()), ..Self::default() }
     }
 
     /// Like [`generate`]. The output doesn't depend on earlier builds.
@@ -90,8 +93,13 @@ impl Builder {
         let inputs = stages::load_cached(found, self.texts.as_ref(), &mut self.packs, options, progress)?;
         content_read(&inputs.requested);
         let is_compiling_packs = inputs.context.demos.catalog.is_incomplete;
-        let (checked, Findings { problems, times }) = prepare(inputs, options, progress, &self.cache)?;
+        let (mut checked, Findings { problems, times }) = prepare(inputs, options, progress, &self.cache)?;
         self.settings = checked.settings(options, &self.packs);
+        // The owner needs a preview to decide what to withhold.
+        self.is_undecided = checked.undecided.is_some();
+        if let Some(problem) = checked.undecided.as_mut().filter(|_| self.is_for_server) {
+            problem.severity = Severity::Warning;
+        }
 
         let finish_pages = |report: &mut BuildReport, printable_urls| {
             // A link may lead to a demo that isn't compiled yet. The build that the compiler's end triggers checks it.

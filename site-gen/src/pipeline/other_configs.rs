@@ -255,7 +255,7 @@ impl Search<'_> {
     /// Returns the decisions of the `other` site, or `None` if its configuration cannot be evaluated.
     fn select(&self, other: &OtherSite<'_>) -> Option<Selected> {
         let DiscoveredProject { config, folders, rules, is_incomplete, .. } = &other.project;
-        if *is_incomplete {
+        if *is_incomplete || rules.has_undecided_code() {
             return None;
         }
 
@@ -268,8 +268,8 @@ impl Search<'_> {
         let mut tree = SourceTree::read(&other.content, &skipped).ok()?;
         tree.apply_layout(&folders.content, &other.root, &config.project).ok()?;
         // `static_paths` takes the theme's static folder as a whole, so it needs no decisions about its files.
-        let theme_static = None;
-        let selected = rules.select(&tree, &folders.content, theme_static, config, self.clock);
+        let theme_statics = &[];
+        let selected = rules.select(&tree, &folders.content, theme_statics, config, self.clock);
         let is_valid = selected.diagnostics.iter().all(|problem| problem.severity != Severity::Error);
         is_valid.then_some(selected)
     }

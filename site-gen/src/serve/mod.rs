@@ -320,6 +320,14 @@ impl Session<'_> {
     /// Writes the last build to the output folder, unless that would spoil a site that is ready to be uploaded.
     fn write(&mut self) -> Result<(), Error> {
         let Some(out) = &self.out else { return Ok(()) };
+        if self.builder.is_undecided {
+            const REASON: &str = "this preview may show private text";
+            if self.blocking_setting.replace(REASON) != Some(REASON) {
+                self.progress.note(&format!("not updating `{}`, because {REASON}", displayed(out)));
+            }
+            return Ok(());
+        }
+
         self.progress.stage("writing");
         let preview = self.options.out.is_none().then_some(&self.builder.settings);
         let written = self.builder.files.write(out, preview)?;

@@ -21,7 +21,7 @@ use crate::base::files::path::SourcePath;
 use crate::markdown::Document;
 
 /// The formats that other generators convert to pages.
-const UNCONVERTED_EXTENSIONS: [&str; 3] = [".rst", ".adoc", ".ipynb"];
+const UNCONVERTED_EXTENSIONS: [&str; 5] = [".rst", ".adoc", ".ipynb", ".qmd", ".Rmd"];
 
 /// Converts the `widget` and `exercise` code blocks, which the parser leaves alone because they depend on `site.toml`.
 fn with_widgets_and_exercises(
@@ -360,7 +360,7 @@ impl Site {
         self.links.absent.extend(missing_targets::absent(self, &config.project));
     }
 
-    /// Warns about reStructuredText, AsciiDoc and Jupyter files, which are not converted to pages. A file that a page
+    /// Warns about reStructuredText, AsciiDoc, Jupyter and Quarto files, which are not converted to pages. A file that a page
     /// links to is treated as a download, and is not reported.
     fn unread_pages(&self) -> Vec<Diagnostic> {
         let linked = linked_files(self.pages.iter().chain(&self.not_found));

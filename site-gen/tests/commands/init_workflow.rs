@@ -39,8 +39,9 @@ fn the_workflow_of_a_subfolder_is_at_the_root_of_the_repository() {
     assert!(!repository.join("web/docs/.github").exists());
 
     repository.write("web/docs/static/_headers", "/*\n  Basic-Auth: ann:quince\n");
-    let report = stdout(run_in(&repository.join("web/docs"), "check --format json"));
-    assert_contains(&report, &["deploys to GitHub Pages"]);
+    let check = run_in(&repository.join("web/docs"), "check --format json");
+    assert_eq!(check.status.code(), Some(1));
+    assert_contains(&String::from_utf8_lossy(&check.stdout), &["deploys to GitHub Pages"]);
 
     assert_contains(&stdout(run_in(repository.path(), "init other")), &["does not build this site"]);
     assert_eq!(repository.read(WORKFLOW), workflow);

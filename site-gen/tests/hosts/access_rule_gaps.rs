@@ -47,13 +47,12 @@ fn a_rule_that_misses_a_url_of_its_pages_is_reported_with_a_fix_that_works() {
     ] {
         let site = build(&NATIVE, &[(file, &text)]);
         site.assert_reports(&[
-            "warning[access-rule]",
+            "error[access-rule]",
             file,
             &format!("`{url}`"),
             &format!("`{new}`"),
             "signed out",
         ]);
-        assert_confined(&site, "staff/");
         let fixed = if file == "netlify.toml" { format!("{old}\n{new}") } else { new.to_owned() };
         assert_confined(&build_strictly(&NATIVE, &[(file, &text.replace(old, &fixed))]), "staff/");
     }
@@ -76,7 +75,7 @@ fn a_url_that_the_host_redirects_or_another_rule_covers_is_not_reported() {
 fn a_weaker_rule_for_the_whole_site_does_not_cover_a_missed_url() {
     let routes = r#"{ "routes": [{ "route": "/staff/*", "allowedRoles": ["staff"] },
         { "route": "/*", "allowedRoles": ["authenticated"] }] }"#;
-    build(&NATIVE, &[(AZURE, routes)]).assert_reports(&["warning[access-rule]", "`/staff`"]);
+    build(&NATIVE, &[(AZURE, routes)]).assert_reports(&["error[access-rule]", "`/staff`"]);
 }
 
 #[test]
@@ -105,19 +104,60 @@ fn a_password_in_a_folder_without_pages_is_reported() {
     let site = build(&NATIVE, &[("static/teachers/.htaccess", "AuthType Basic\nRequire valid-user")]);
     site.assert_reports(&["[access-rule] static/teachers/.htaccess", "matches no page"]);
     let site = build(&NATIVE, &[("static/stuff/.htaccess", "Require group staff")]);
-    site.assert_reports(&["warning[access-rule]", "matches no page", "name `staff`"]);
+    site.assert_reports(&["error[access-rule]", "matches no page", "name `staff`"]);
 }
 
 #[test]
-fn a_password_that_github_pages_would_publish_is_reported() {
-    let site = build(&NATIVE, &[PASSWORD, WORKFLOW]);
-    site.assert_reports(&["warning[access-rule] static/_headers", "GitHub Pages", "password", WORKFLOW.0]);
-    assert!(!site.reports(&["zzword"]));
-    for files in [
-        &[PASSWORD, WORKFLOW, ("netlify.toml", "")][..],
-        &[WORKFLOW, ("static/staff/.htaccess", "Require user ann")],
+fn a_rule_that_the_only_host_ignores_stops_the_build() {
+    let apache = ("static/staff/.htaccess", "Require user ann");
+    for (rule, deployment, host) in [
+        (PASSWORD, WORKFLOW, "GitHub Pages"),
+        (apache, WORKFLOW, "GitHub Pages"),
+        (
+            ("static/_redirects", "/staff/* /login/ 401!"),
+            (WORKFLOW.0, "run: npx wrangler pages deploy"),
+            "Cloudflare",
+        ),
+        (PASSWORD, ("wrangler.toml", ""), "Cloudflare"),
+        (PASSWORD, ("vercel.json", "{}"), "Vercel"),
+        (PASSWORD, (".gitlab-ci.yml", "pages:\n  script: make"), "GitLab Pages"),
+        (apache, ("netlify.toml", ""), "Netlify"),
     ] {
-        build_strictly(&NATIVE, files).assert_reports(&["note[access-rule]", "GitHub Pages"]);
+        let site = build(&NATIVE, &[rule, deployment]);
+        site.assert_reports(&[
+            &format!("error[access-rule] {}:1", rule.0),
+            host,
+            &format!("remove `{}`", deployment.0),
+        ]);
+        assert!(
+            site.files.is_empty() && !site.reports(&["zzword"]) && !site.reports(&["ignore_access_rules"])
+        );
     }
+
+    build_strictly(&NATIVE, &[PASSWORD, WORKFLOW, ("netlify.toml", "")])
+        .assert_reports(&["note[access-rule]", "GitHub Pages"]);
     build_strictly(&NATIVE, &[PASSWORD, (WORKFLOW.0, "steps:\n  - uses: actions/checkout@v4\n")]);
+    build_strictly(&NATIVE, &[WORKFLOW, ("static/_redirects", "/api/* /login/ 401!")]);
+}
+
+#[test]
+fn a_misspelled_or_misplaced_password_stops_the_build() {
+    for (file, text) in [
+        ("static/_headers", "/staff/*\n  Basic-Aut: ann:zzword"),
+        ("static/_headers", "/staff/*\n  Basic Auth: ann:zzword"),
+        ("static/_headers", "/staff/*\n  BasicAuth: ann:zzword"),
+        ("static/_headers", "/staff/*\n  Basic-Auth ann:zzword"),
+        ("static/_headers", "/staf/*\n  Basic-Auth: ann:zzword"),
+        ("static/_headers.txt", PASSWORD.1),
+        ("content/staff/_headers", PASSWORD.1),
+    ] {
+        let site = build(&NATIVE, &[(file, text)]);
+        site.assert_reports(&["error[", &format!("{file}:1")]);
+        assert!(site.files.is_empty() && !site.reports(&["zzword"]), "{text}");
+    }
+
+    for rule in [("staff/_headers", PASSWORD.1), ("staff/.htaccess", "Require valid-user")] {
+        build(&[("README.md", "# Home"), ("staff/pay.md", "# Pay")], &[rule])
+            .assert_reports(&["error[", rule.0]);
+    }
 }

@@ -184,7 +184,7 @@ fn a_track_does_not_repeat_a_protected_module() {
 #[test]
 fn code_that_may_protect_pages_is_named() {
     let site = build_strictly(&NATIVE, &[("functions/_middleware.js", "")]);
-    site.assert_reports(&["note[access-rule] functions/_middleware.js", "not evaluated"]);
+    site.assert_reports(&["note[access-rule] functions/_middleware.js", "not run"]);
 }
 
 #[test]
@@ -229,9 +229,9 @@ fn a_redirect_to_one_page_is_an_access_rule_only_if_it_is_forced() {
 fn a_password_that_matches_no_page_is_reported() {
     for (path, severity) in [
         ("/admin/*", "note"),
-        ("/stuff/*", "warning"),
-        ("/:version/staff/*", "warning"),
-        ("/2.0/staff/*", "note"),
+        ("/stuff/*", "error"),
+        ("/:version/staff/*", "error"),
+        ("/2.0/staff/*", "error"),
     ] {
         let site = build(&NATIVE, &[("static/_headers", &format!("{path}\n  Basic-Auth: a:b\n"))]);
         site.assert_reports(&[&format!("{severity}[access-rule]"), path, "matches no page"]);
@@ -246,21 +246,6 @@ fn the_error_for_a_version_names_its_url_and_a_rule_that_works() {
     let site = |path| build(&NATIVE, &[config, ("static/_headers", &format!("{path}\n  Basic-Auth: a:b\n"))]);
     site("/staff/*").assert_reports(&["error[access-rule]", "`/2.0/staff/`", "`/:version/staff/`"]);
     assert_confined(&site("/:version/staff/*"), "staff/");
-}
-
-#[test]
-#[cfg_attr(not(slow_tests), ignore = "slow")]
-fn a_password_that_the_host_does_not_read_is_reported() {
-    for file in [
-        ("static/_headers", "/staff/*\n  BasicAuth: ann:zzword"),
-        ("static/_headers", "/staff/*\n  Basic-Auth ann:zzword"),
-        ("static/_headers.txt", "/staff/*\n  Basic-Auth: ann:zzword"),
-        ("content/staff/_headers", "/staff/*\n  Basic-Auth: ann:zzword"),
-    ] {
-        let site = build(&NATIVE, &[file]);
-        site.assert_reports(&["warning[access-rule]", file.0, "password"]);
-        assert!(!site.reports(&["zzword"]), "{:#?}", site.report);
-    }
 }
 
 #[test]

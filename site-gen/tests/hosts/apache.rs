@@ -115,8 +115,9 @@ fn an_unpublished_password_beside_the_configuration_stops_the_build_until_it_is_
 #[test]
 fn a_password_that_may_be_an_applications_gets_a_note() {
     let site =
-        Project::of(&[("README.md", "# Orchard\n"), ("staff/a.md", "# A\n"), ("staff/.htaccess", PASSWORD)]);
-    assert_contains(&build_cached_strictly(&site), &["staff/.htaccess", "asks for a password"]);
+        Project::of(&[("README.md", "# Orchard\n"), ("staff/a.md", "# A\n"), ("public/.htaccess", PASSWORD)]);
+    assert_contains(&build_cached_strictly(&site), &["public/.htaccess", "asks for a password"]);
+    std::fs::remove_file(site.join("public/.htaccess")).unwrap();
     site.write("staff/.htaccess", "# AuthType Basic\nRequire all denied\n");
     assert_lacks(&build_cached_strictly(&site), &["htaccess"]);
 }

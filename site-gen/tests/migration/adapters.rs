@@ -74,8 +74,17 @@ fn snapshot(root: &Path) -> String {
 fn every_adapter_builds_its_fixture_project() {
     let modules = visible_entries(&package().join("src/adapters"));
     let names = modules.iter().map(|path| path.file_stem().unwrap().to_str().unwrap().to_owned());
-    let common =
-        ["content_folder", "discovery", "mod", "nested", "selection", "shared", "site_folder", "theme_files"];
+    let common = [
+        "content_folder",
+        "discovery",
+        "mod",
+        "nested",
+        "selection",
+        "shared",
+        "site_folder",
+        "theme_files",
+        "unread_configs",
+    ];
     for name in names.filter(|name| !common.contains(&name.as_str())) {
         let root = package().join("tests/adapters").join(&name);
         assert!(root.is_dir(), "add a fixture project in {}", root.display());

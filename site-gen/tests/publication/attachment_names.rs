@@ -28,7 +28,7 @@ fn reference(random: &mut TestRng, from: &str, folder: &str, name: &str) -> Stri
         1 => format!("[File]({}#top)", encoded.replace('(', r"\(").replace(')', r"\)")),
         2 => format!("<a href=\"{}\">File</a>", encoded.replace('&', "&amp;")),
         3 => format!("[File][{label}]\n\n[{label}]: {encoded}"),
-        _ => format!("Open `/{folder}{name}`."),
+        _ => format!("[File](<{path}> 'Title')"),
     }
 }
 
@@ -78,8 +78,8 @@ fn a_bare_mention_publishes_only_by_the_whole_name_and_outside_other_sites_urls(
         ("content/app.js", "fetch(folder + 'lab key.txt')", true),
         ("static/own.css", "a { background: url(../data/lab%20key.txt) }", true),
         ("content/index.md", "[Key](https://own.example/a/data/lab%20key.txt)", true),
-        ("content/list.csv", "Exam,https://other.example/,exam.tex", true),
-        ("content/index.md", "Compile `exam.tex`.", true),
+        ("content/list.csv", "Exam,https://other.example/,exam.tex", false),
+        ("content/index.md", "Compile `exam.tex`.", false),
         ("content/app.js", "fetch('key.txt'); fetch('matlab key.txt')", false),
         ("content/index.md", "[lab key.txt](quiz.txt) ![lab key.txt](quiz.png)", false),
         ("content/app.js", "fetch('https://other.example/Lab_(2020)/lab%20key.txt')", false),

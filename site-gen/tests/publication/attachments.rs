@@ -66,18 +66,11 @@ fn a_file_inside_the_rule_or_with_a_public_use_is_not_reported() {
 #[test]
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn a_file_that_may_be_public_on_purpose_gets_only_a_note() {
-    let (image, snippet) = (("content/plan.svg", "<svg/>"), ("content/plan.md", "Plan"));
+    let snippet = ("content/plan.md", "Plan");
     for (text, files) in [
-        ("![Plan](../plan.svg)", &[image, ("content/index.md", "# Home\n\nFetch `plan.svg`.")][..]),
-        ("![Plan](../plan.svg)", &[image, ("static/own.css", "a { background: url(../plan.svg) }")]),
-        (
-            "![Plan](../plan.svg)",
-            &[image, ("content/index.md", "{{#include a.md}}"), ("a.md", "`plan.svg`\n\n[^a]: Old")],
-        ),
-        ("[Plan](../plan)", &[("content/plan", ""), ("content/index.md", "`curl https://a.org/plan`")]),
         (
             "{{#include ../plan.md}}",
-            &[snippet, ("site.toml", "announcement = { text = 'New', url = '/plan/' }")],
+            &[snippet, ("site.toml", "announcement = { text = 'New', url = '/plan/' }")][..],
         ),
         ("{{#include ../plan.md}}", &[("content/plan.md", "# Plan")]),
         ("{{#include ../plan.md}}", &[snippet, ("content/index.md", "# Home\n\n[Plan](plan.md)")]),
@@ -111,14 +104,35 @@ fn a_snippet_that_only_unpublished_pages_include_is_withheld() {
 }
 
 #[test]
-fn a_page_that_a_draft_includes_stays_published() {
+fn the_owner_decides_on_a_page_that_only_a_draft_includes() {
     let draft = format!("{DRAFT}{{{{#include plan.md}}}}");
-    let site = build_strictly(
-        &[("site.toml", "layout = 'reference'"), ("content/index.md", "# Home")],
-        &[("content/next.md", &draft), ("content/plan.md", "# Plan")],
-    );
-    assert!(site.has("plan"));
-    site.assert_reports(&["note[access-rule]", "plan.md", "`next.md`"]);
+    let files =
+        [("site.toml", "layout = 'reference'"), ("content/index.md", "# Home"), ("content/next.md", &draft)];
+    build(&files, &[("content/plan.md", "# Plan")])
+        .assert_reports(&["error[access-rule] content/plan.md:1", "`next.md`"]);
+
+    for is_draft in [true, false] {
+        let site =
+            build_strictly(&files, &[("content/plan.md", &format!("---\ndraft: {is_draft}\n---\n# Plan"))]);
+        assert_eq!(site.has("plan"), !is_draft);
+    }
+}
+
+#[test]
+fn a_style_sheet_makes_a_protected_pages_image_public_but_a_sentence_does_not() {
+    let with_use = |file| protected("![Plan](../plan.svg)", &[("content/plan.svg", "<svg/>"), file]);
+    assert!(with_use(("static/own.css", "a { background: url(../plan.svg) }")).succeeded);
+    with_use(("content/index.md", "# Home\n\nFetch `plan.svg`."))
+        .assert_reports(&["error[access-rule]", "`/plan.svg`"]);
+}
+
+#[test]
+fn a_bare_name_does_not_find_an_image_that_a_hidden_body_names_in_another_case() {
+    for path in ["answers/Key.png", "Answers/key.png"] {
+        let home = format!("# Home\n\n![A door key](key.png)\n\n::: staff\n![Answers]({path})\n:::\n");
+        let files = [("site.toml", "wiki_links = true"), STAFF, ("content/answers/key.png", "zzhidden")];
+        assert_shows_only(&build(&files, &[("content/index.md", &home)]), &["Home"]);
+    }
 }
 
 #[test]
@@ -207,7 +221,7 @@ fn a_file_that_only_a_drafts_svg_uses_is_withheld() {
         ("# Home", false),
         ("![Desk](desk.png)", true),
         ("![A](img/floor.svg)", true),
-        ("`img/plan.svg`", true),
+        ("`img/plan.svg`", false),
         ("`plan.svg`", false),
     ] {
         let site = build(&files, &[("content/index.md", text)]);
@@ -217,24 +231,23 @@ fn a_file_that_only_a_drafts_svg_uses_is_withheld() {
 }
 
 #[test]
-fn prose_never_publishes_a_drafts_attachment_silently() {
+fn prose_never_publishes_a_drafts_attachment() {
     let draft = format!("{DRAFT}[Key](key.py)");
     let files = [
         ("site.toml", "base_url = 'https://own.example/'"),
         ("content/two/next.md", &draft),
         ("content/two/key.py", ""),
     ];
-    for (page, text, is_published, has_note) in [
-        ("content/one/a.md", "Hand in `key.py`.", false, false),
-        ("content/one/a.md", "`curl https://other.example/two/key.py`", false, false),
-        ("content/one/a.md", "Run `two/key.py`.", true, true),
-        ("content/two/a.md", "Hand in `key.py`.", true, true),
-        ("content/two/a.md", "Run [this](key.py): `two/key.py`", true, false),
-        ("content/one/a.md", "[Key](https://own.example/two/key.py)", true, false),
+    for (page, text, is_published) in [
+        ("content/one/a.md", "`curl https://other.example/two/key.py`", false),
+        ("content/one/a.md", "Run `two/key.py`.", false),
+        ("content/two/a.md", "Hand in `key.py`.", false),
+        ("content/two/a.txt", "Hand in key.py.", false),
+        ("content/two/a.md", "Run [this](key.py): `two/key.py`", true),
+        ("content/one/a.md", "[Key](https://own.example/two/key.py)", true),
     ] {
         let site = build_strictly(&files, &[(page, text)]);
         assert_eq!(site.has("two/key.py"), is_published, "{text}");
-        assert_eq!(site.reports(&["note[", "a.md` mentions", "[\"/two/key.py\"]"]), has_note, "{text}");
     }
 }
 
@@ -293,8 +306,8 @@ fn an_unpublished_link_in_the_wrong_case_withholds_its_file() {
 
 #[test]
 fn a_file_that_only_unpublished_text_mentions_is_withheld() {
-    let home = "# Home\n\n![A](both.svg)\n\n<!-- ![A](comment.svg) -->\n\n::: staff\n![A](body.svg)\n:::\n\nRun `setup.sh`.\n";
-    let draft = "---\ndraft: true\n---\n![A](both.svg) ![A](price%20list.svg) [A](setup.sh)";
+    let home = "# Home\n\n![A](both.svg)\n\n<!-- ![A](comment.svg) setup.sh -->\n\n::: staff\n![A](body.svg)\n:::\n\nRun `setup.sh`.\n";
+    let draft = "---\ndraft: true\n---\n![A](both.svg) ![A](price%20list.svg)";
     let hidden =
         ["comment.svg", "body.svg", "price list.svg", "deals.csv"].map(|name| format!("content/{name}"));
     let mut files =

@@ -53,7 +53,7 @@ fn a_render_hook_is_named() {
             ("layouts/_default/_markup/render-link.html", "<a>{{ .Text }}</a>"),
         ],
     );
-    site.assert_reports(&["warning[ignored-setting] layouts/_markup/render-codeblock-memo.html"]);
+    site.assert_reports(&["error[config] layouts/_markup/render-codeblock-memo.html"]);
     site.assert_reports(&["note[ignored-setting] layouts/_default/_markup/render-link.html"]);
 }
 

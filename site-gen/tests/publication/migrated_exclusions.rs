@@ -480,7 +480,9 @@ fn a_setting_that_cannot_be_evaluated_stops_the_build_until_site_toml_settles_it
         let output = project.try_build(&[]);
         assert!(output.status.code() == Some(1) && !project.has("index.html"), "{config:?}: {output:?}");
         assert_reported(&report(&output), &["error[config]", &format!("`withhold.{key} = ")]);
-        assert_eq!(project.command(&["files"]).output().unwrap().status.code(), Some(1));
+        // Only code leaves the list of files known.
+        let is_code = ["file-filter", "private", "staff"].contains(&key);
+        assert_eq!(project.command(&["files"]).output().unwrap().status.success(), is_code, "{key}");
 
         project.write("site.toml", format!("withhold.{key} = ['a.md']"));
         project.build(&[]);
@@ -535,11 +537,11 @@ fn a_page_whose_layout_omits_its_text_is_withheld() {
 }
 
 #[test]
-fn what_may_be_published_by_mistake_gets_a_note() {
-    let config = ("mkdocs.yml", "plugins: [search, sparkle]\nexclude_docs: |\n  /interal/\n  *.tmp\n");
+fn an_unknown_plugin_and_an_unused_pattern_get_a_note() {
+    let config = ("mkdocs.yml", "plugins: [search, sparkle]\nexclude_docs: |\n  /staff/\n  *.tmp\n");
     let report = Project::of(&[config, ("docs/internal/a.md", ""), ("docs/b.tmp", "")]).build(&["--strict"]);
     assert_eq!(report.len(), 2, "{report:#?}");
-    assert_reported(&report, &["note", "`/interal/`", "matches no file"]);
+    assert_reported(&report, &["note", "`/staff/`", "matches no file"]);
     assert_reported(&report, &["note", "`sparkle`"]);
 }
 

@@ -13,5 +13,6 @@ mod page_selection;
 mod privacy_flags;
 mod static_files;
 mod theme_files;
+mod undecided;
 mod unlisted_pages;
 mod withhold;

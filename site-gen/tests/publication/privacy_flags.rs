@@ -1,7 +1,7 @@
-//! Tests `private: true`, `publish: false` and `published: false`.
+//! Tests the flags other than a well-formed `draft: true`, such as `private: true` and `public: false`.
 
 use crate::support::Project;
-use crate::support::migrated::{assert_reported, check_withheld};
+use crate::support::migrated::{HUGO, MKDOCS, assert_reported, check_withheld};
 use crate::support::program::{run, suggested};
 use crate::support::site_in_memory::{assert_contains, assert_lacks, native};
 use crate::support::site_on_disk::{Written, build, build_strictly};
@@ -18,7 +18,7 @@ fn build_with_flag(flag: &str, other: (&str, &str)) -> Written {
 
 #[test]
 fn a_flag_withholds_a_page_and_its_attachments() {
-    for flag in ["private: true", "publish: false", "published: 'false'", "Private: yes\ndraft: false"] {
+    for flag in ["private: true", "public: false", "published: 'false'", "Private: yes\ndraft: false"] {
         let site = build_with_flag(flag, ("site.toml", "wiki_links = true"));
         assert_eq!(site.files_with("zzdiary"), [""; 0], "{flag}");
         site.assert_reports(&["note[ignored-setting] content/diary.md:2", "makes it a draft"]);
@@ -33,29 +33,60 @@ fn a_flagged_page_is_built_with_the_drafts() {
 }
 
 #[test]
-fn other_values_and_other_generators_are_unaffected() {
+fn other_values_are_not_flags() {
     for flag in ["private: false", "publish: true", "published: 2020-05-01", "published:"] {
         assert!(build_with_flag(flag, ("site.toml", "")).has("diary"), "{flag}");
     }
-    assert!(build_with_flag("private: true", ("mkdocs.yml", "site_name: T\ndocs_dir: content")).has("diary"));
 }
 
 #[test]
-fn a_key_that_a_template_reads_keeps_its_meaning() {
-    let template =
-        ("templates/head.html", "{% if page and page.extra.private %}<meta name=\"api\">{% endif %}");
-    let site = build_with_flag("private: true", template);
-    assert!(site.has("diary"));
-    site.assert_reports(&["note[ignored-setting] content/diary.md:2", "is published despite"]);
-
-    assert!(!build_with_flag("private: true\npublish: false", template).has("diary"));
-}
-
-#[test]
-fn a_templates_comments_and_plain_text_read_no_key() {
-    for text in ["{# {{ page.extra.private }} #}", "<meta data-key=\"private\">"] {
-        assert!(!build_with_flag("private: true", ("templates/head.html", text)).has("diary"), "{text}");
+fn a_flag_withholds_its_page_whatever_a_template_or_another_generator_does_with_it() {
+    for other in [
+        ("templates/head.html", "{% if page and page.extra.private %}<meta name=\"api\">{% endif %}"),
+        ("mkdocs.yml", "site_name: T\ndocs_dir: content"),
+        ("hugo.toml", "title = 'T'\nbuildDrafts = true"),
+    ] {
+        let text = diary("private: true");
+        let pages = [("content/diary.md", text.as_str()), ("content/scan.txt", "zzdiary")];
+        let site = build_strictly(&[("content/a.md", "# A"), other], &pages);
+        assert_eq!(site.files_with("zzdiary"), [""; 0], "{other:?}");
+        site.assert_reports(&["note[ignored-setting] content/diary.md:2", "`private` key makes it a draft"]);
     }
+}
+
+#[test]
+fn a_misplaced_or_malformed_flag_withholds_its_page_in_any_project() {
+    let withheld = [
+        "content/a.md||<!-- License -->\n---\ntitle: A\ndraft: true\n---",
+        "content/b.md||----\ndraft: true\n----",
+        "content/c.md||private: true",
+        "content/d.md||# Exam\n\n---\npublic: false\n---",
+    ];
+    for config in [("site.toml", ""), HUGO, ("mkdocs.yml", "site_name: T\ndocs_dir: content")] {
+        let report = check_withheld(&[config], &withheld, &["content/e.md"]);
+        assert_reported(&report, &["warning[front-matter] content/b.md", "`draft` key"]);
+    }
+}
+
+#[test]
+fn a_flag_withholds_a_file_that_would_be_copied() {
+    let draft = ("content/plan.qmd", "---\ndraft: true\n---\n[Scan](scan.txt)");
+    let withheld = ["content/scan.txt", "content/a.Rmd|private: true", "static/b.txt|draft: true"];
+    let published = ["content/c.md", "content/d.yml|private: true"];
+    for config in [("site.toml", ""), HUGO] {
+        assert_reported(
+            &check_withheld(&[config, draft], &withheld, &published),
+            &["plan.qmd", "`draft` key"],
+        );
+    }
+}
+
+#[test]
+fn a_password_is_a_flag_that_is_never_quoted() {
+    let site = Project::of(&[("README.md", "# Home"), ("a.md", "---\npassword: zzword\n---\n# A")]);
+    let printed = run(&site, "check", 0);
+    assert_contains(&printed, &["`password` key makes it a draft"]);
+    assert_lacks(&printed, &["zzword"]);
 }
 
 #[test]
@@ -69,12 +100,6 @@ fn a_flag_applies_in_malformed_front_matter() {
         let site = build(&[HOME], &[("content/diary.md", &format!("{head}\n\n# Diary"))]);
         assert!(site.succeeded && site.has("diary") == is_published, "{head}: {:#?}", site.report);
     }
-}
-
-#[test]
-fn a_note_says_that_another_generator_publishes_a_flagged_page() {
-    let site = build_with_flag("private: true", ("mkdocs.yml", "site_name: T\ndocs_dir: content"));
-    site.assert_reports(&["note[ignored-setting] content/diary.md:2", "is published despite"]);
 }
 
 #[test]
@@ -100,10 +125,7 @@ fn a_flag_below_comments_withholds_the_page_with_a_warning() {
 }
 
 #[test]
-fn a_flag_below_a_comment_respects_other_generators_and_readers_progress() {
-    let pages = [("docs/index.md", "<!-- A -->\n---\ndraft: true\n---\n# Diary"), ("docs/b.md", "# B")];
-    assert!(build(&pages, &[("mkdocs.yml", "site_name: T")]).text("index.html").contains("Diary"));
-
+fn a_flag_below_a_comment_respects_readers_progress() {
     let pages = [("content/a.md", "<!-- A -->\n+++\ndraft = true\n+++\n# Diary"), ("content/b.md", "# B")];
     build(&pages, &[("site.toml", "")]).assert_reports(&["`progress_key = \"Diary\"`"]);
 }
@@ -117,15 +139,6 @@ fn a_wiki_link_to_an_unpublished_page_has_the_severity_of_a_markdown_link() {
 }
 
 #[test]
-fn another_tools_key_for_visibility_is_pointed_to_draft() {
-    for (key, value) in [("public", false), ("visible", false), ("unpublished", true)] {
-        let site = native("", "", &[("content/exam.md", &format!("---\n{key}: {value}\n---\n# Exam\n"))]);
-        assert!(site.has_file("exam"), "{key}");
-        assert_contains(&site.problem(&format!("`{key}`")).message, &["`draft: true`"]);
-    }
-}
-
-#[test]
 fn unclosed_front_matter_after_blank_lines_is_reported_if_it_is_private() {
     let with_line = |line: &str| native("", "", &[("content/wages.md", &format!("\n\n---\n{line}\n\nText"))]);
     let site = with_line("private: true");
@@ -134,19 +147,37 @@ fn unclosed_front_matter_after_blank_lines_is_reported_if_it_is_private() {
 }
 
 #[test]
-fn a_note_names_the_page_that_includes_a_private_file() {
-    for (written, file) in [("wages.md", "content/wages.md"), ("../../wages.md", "../wages.md")] {
-        let page = format!("{{{{#include {written}}}}}");
-        let site = native("include_root = '..'", &page, &[(file, "---\nprivate: true\n---\nText")]);
-        assert_contains(&site.problem("`index.md` includes it").message, &[written]);
+fn including_a_private_file_stops_the_build_until_it_is_only_a_draft() {
+    for (config, written, file, head) in [
+        (("site.toml", ""), "wages.md", "content/wages.md", "---\nprivate: true\n---"),
+        (("site.toml", ""), "../wages.txt", "wages.txt", "---\nprivate: true\n---"),
+        (HUGO, "wages.md", "content/wages.md", "<!-- License -->\n---\nprivate: true\n---"),
+    ] {
+        let home = format!("# Home\n\n{{{{#include {written}}}}}");
+        let with_head = |head: &str| {
+            build(&[config, ("content/index.md", &home)], &[(file, &format!("{head}\nzzwages"))])
+        };
+
+        let site = with_head(head);
+        assert!(!site.succeeded && site.files.is_empty(), "{file}: {:#?}", site.report);
+        site.assert_reports(&["error[", "content/index.md:3", written, "`draft: true`"]);
+        assert!(with_head(&head.replace("private", "draft")).text("index.html").contains("zzwages"));
     }
 }
 
 #[test]
-fn a_note_names_the_page_that_includes_a_file_with_a_flag_below_a_comment() {
-    let file = ("content/wages.md", "<!-- License -->\n---\nprivate: true\n---\nText");
-    let site = native("", "{{#include wages.md}}", &[file]);
-    assert_contains(&site.problem("`index.md` includes it").message, &["`wages.md`", "`private`"]);
+fn a_drafts_attachment_is_withheld_in_another_generators_project() {
+    let draft = "---\ndraft: true\n---\n[A](key.txt) [B](/files/key.csv) [C](/files/map.csv)";
+    check_withheld(
+        &[MKDOCS, ("docs/exam.md", draft)],
+        &["docs/key.txt"],
+        &["docs/index.md", "docs/other.txt"],
+    );
+
+    let pages = [HUGO, ("content/exam.md", draft), ("content/_index.md", "[Map](/files/map.csv)")];
+    let report =
+        check_withheld(&pages, &["static/files/key.csv"], &["static/files/map.csv", "static/other.csv"]);
+    assert_reported(&report, &["static/files/key.csv", "only unpublished text"]);
 }
 
 #[test]
@@ -175,12 +206,6 @@ fn the_note_about_a_private_index_names_every_page_that_its_hint_withholds() {
         ("keys/spelt.md", "# Spelt"),
     ]);
     assert_contains(&run(&site, "check --strict", 0), &["`keys/rye.md`", "`keys/spelt.md`"]);
-}
-
-#[test]
-fn a_published_page_with_an_unknown_visibility_key_gets_a_note() {
-    let site = Project::of(&[("README.md", "---\nvisible: false\n---\n# Exam\n")]);
-    assert_contains(&run(&site, "check --strict", 0), &["`draft: true`", "the page is published"]);
 }
 
 #[test]

@@ -34,11 +34,18 @@ fn what_jekyll_excludes_stays_unpublished_once_the_site_has_a_configuration() {
 }
 
 #[test]
-fn withhold_covers_the_theme_only_inside_the_content_folder() {
-    for (content, home, is_published) in [(".", "README.md", false), ("content", "content/README.md", true)] {
-        let config = format!("content = '{content}'\nwithhold.notes = ['*.txt']");
-        let site = built(&[("site.toml", &config), (home, "# Garden"), ("static/answers.txt", "")]);
-        assert_eq!(site.has_file("answers"), is_published, "{content}");
+fn withhold_covers_every_static_folder_by_any_of_its_paths() {
+    for (settings, pattern, file) in [
+        ("content = '.'", "*.txt", "static/answers.txt"),
+        ("", "/answers.txt", "static/answers.txt"),
+        ("", "static/answers.txt", "static/answers.txt"),
+        ("", "../static/answers.txt", "static/answers.txt"),
+        ("theme = 'look'", "*.txt", "look/static/answers.txt"),
+    ] {
+        let config = format!("{settings}\nwithhold.notes = ['{pattern}']");
+        let site = built(&[("site.toml", &config), ("content/README.md", "# Garden"), (file, "")]);
+        assert!(site.has_file("index.html") && !site.has_file("answers"), "{config}");
+        assert!(site.problems().iter().all(|it| !it.message.contains("matches no file")), "{config}");
     }
 }
 

@@ -1,9 +1,10 @@
 //! Tests the `withhold` setting, and the backup files that are always withheld.
 
 use crate::support::Project;
-use crate::support::migrated::{HUGO, assert_reported, check_withheld, report};
+use crate::support::migrated::{HUGO, MKDOCS, assert_reported, check_withheld, report};
 use crate::support::program::run;
 use crate::support::site_in_memory::assert_contains;
+use crate::support::site_on_disk::{Written, build, build_strictly};
 
 #[test]
 fn only_a_mistake_in_withhold_prevents_listing_the_files() {
@@ -22,7 +23,7 @@ fn only_a_mistake_in_withhold_prevents_listing_the_files() {
 fn a_pattern_that_starts_with_the_content_folder_stops_the_build() {
     let site = Project::of(&[("pages/README.md", "# Bread\n"), ("pages/exam.pdf", "")]);
     site.write("site.toml", "content = 'pages'\nwithhold.private = ['pages/exam.*']");
-    assert_contains(&run(&site, "check", 1), &["pages/exam.pdf", "write `/exam.*`"]);
+    assert_contains(&run(&site, "check", 1), &["`exam.pdf`", "write `/exam.*`"]);
     site.write("site.toml", "content = 'pages'\nwithhold.private = ['/exam.*']");
     run(&site, "check --strict", 0);
 }
@@ -64,4 +65,94 @@ fn an_invalid_withhold_key_cannot_be_turned_off() {
         ("content/a.md", ""),
     ]);
     assert_reported(&report(&project.try_build(&[])), &["error[config]", "must be a list"]);
+}
+
+#[test]
+fn a_pattern_ignores_a_leading_dot_case_and_unicode_form() {
+    check_withheld(
+        &[("site.toml", "withhold.private = ['./exams/', '*.PSD', 'Lo\u{308}sung.md']")],
+        &["content/Exams/a.md", "content/b.psd", "content/lösung.md"],
+        &["content/c.md", "content/old/exams/d.md"],
+    );
+}
+
+#[test]
+fn a_pattern_covers_a_linked_file_outside_the_content_folder() {
+    let home = ("content/index.md", "![A](../art/a.png) ![B](../art/b.png) [C](/c.csv)");
+    let config = ("site.toml", "withhold.private = ['art/a.png', '/c.csv']");
+    check_withheld(&[HUGO, config, home], &["art/a.png", "static/c.csv"], &["art/b.png"]);
+}
+
+#[test]
+fn a_pattern_never_removes_a_hosts_file() {
+    for file in ["content/_headers", "static/_headers"] {
+        let rule = (file, "/staff/*\n  Basic-Auth: ann:word");
+        let site =
+            build(&[("site.toml", "withhold.private = ['_*']"), ("content/index.md", "# Home")], &[rule]);
+        assert!(site.has("_headers"), "{file}: {:#?}", site.report);
+    }
+}
+
+#[test]
+fn a_pattern_that_nearly_matches_a_published_file_stops_the_build_with_a_hint_that_works() {
+    for pattern in [
+        "exam/",
+        "/exmas/",
+        "exams/fianl.md",
+        "exams/final",
+        "/exams/final/",
+        "exams/final.html",
+        "https://example.org/exams/final/",
+        "/last-test/",
+        "{exams,keys}/",
+        "exams/, keys/",
+        r"exams\final.md",
+        "content/exams/",
+    ] {
+        let project = Project::of(&[
+            ("content/index.md", "# Home"),
+            ("content/exams/final.md", "---\nslug: /last-test\n---\nzzexam"),
+        ]);
+        let with_pattern = |pattern: &str| {
+            project.write("site.toml", format!("title = 'T'\nwithhold.private = ['{pattern}']"));
+            Written::of(&project, &[])
+        };
+
+        let site = with_pattern(pattern);
+        assert!(!site.succeeded && site.files.is_empty(), "{pattern}: {:#?}", site.report);
+        site.assert_reports(&["error[config] site.toml:2", "nearly matches `exams/final.md`"]);
+
+        let hint = site.report.iter().find_map(|line| line.split_once("; write `")).unwrap().1;
+        let site = with_pattern(hint.split('`').next().unwrap());
+        assert!(site.succeeded && site.files_with("zzexam").is_empty(), "{pattern}: {:#?}", site.report);
+    }
+}
+
+#[test]
+fn a_generators_pattern_that_nearly_matches_stops_the_build() {
+    let config = format!("{}exclude_docs: Exams/", MKDOCS.1);
+    let site = build(&[(MKDOCS.0, &config), ("docs/index.md", "# Home")], &[("docs/exams/a.md", "# A")]);
+    site.assert_reports(&["error[config] mkdocs.yml:2", "write `/exams/`"]);
+}
+
+#[test]
+fn a_pattern_that_is_far_from_every_published_file_is_a_note() {
+    let pages =
+        ["index.md", "nodes.md", "exam2.md", "guide/notes/a.md", "keys.md"].map(|it| format!("content/{it}"));
+    let config = "withhold.private = ['/notes/', 'exam1.md', '*.html', '/keys/', '!/keys.md']";
+    let site =
+        build_strictly(&pages.each_ref().map(|path| (path.as_str(), "Text")), &[("site.toml", config)]);
+    site.assert_reports(&["note[ignored-setting] site.toml:1", "`/notes/`", "matches no file"]);
+}
+
+#[test]
+fn a_page_that_git_ignores_needs_a_link_where_the_content_is_the_project() {
+    let ignored =
+        [(".gitignore", "/notes/\n*.local.md\n/api.md"), ("docs/.gitignore", "todo.md\n!b.local.md")];
+    let withheld = ["notes/pay.md", "docs/todo.md", "docs/a.local.md"];
+    let published = ["README.md||[API](api.md)", "api.md", "todo.md", "docs/b.local.md"];
+    assert_reported(&check_withheld(&ignored, &withheld, &published), &["`.gitignore`", "`notes/pay.md`"]);
+
+    check_withheld(&[(".gitignore", "*")], &[], &["a.md", "b.md"]);
+    check_withheld(&[(".gitignore", "api.md"), ("site.toml", "")], &[], &["content/a.md", "content/api.md"]);
 }

@@ -21,12 +21,13 @@ use super::shared::folders::{
     content_outside, copy_folders, file_routes, has_home_page, other_routes, scripted_front_page,
     use_static_folder,
 };
+use super::shared::plugins::Plugins;
 use super::shared::publisher::{Generator, lost_urls};
 
 use super::shared::script_values::Js;
 use super::shared::scripts::{Script, Scripts, literal};
 use super::shared::sidebar::{BarItem, Context, Format, Reader};
-use super::shared::{base_path, components, generated, plugins};
+use super::shared::{base_path, components, generated};
 use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 use crate::base::files::path::SourcePath;
@@ -187,11 +188,10 @@ fn generator(
             && !name.starts_with("@docusaurus/")
             && !KNOWN_PLUGINS.iter().any(|known| name.contains(known))
     };
-    diagnostics.extend(plugins::report(
-        site,
-        &main.file,
-        names.iter().map(String::as_str).filter(is_unknown).collect(),
-    ));
+    let mut plugins = Plugins::new(site);
+    let unknown = names.iter().map(String::as_str).filter(is_unknown);
+    diagnostics.extend(plugins.add_listed(&main.file, unknown.map(|name| (name, name))));
+    config.evaluator.files.iter().for_each(|file| plugins.add_configured(file));
 
     let sets_visibility =
         |file: &&ConfigFile| ["draft", "unlisted"].iter().any(|key| file.text.contains(key));
@@ -226,7 +226,7 @@ fn generator(
     }
 
     let publisher = DocusaurusPublisher::read(site, &config, &project.layout, diagnostics);
-    Some(Generator::new("Docusaurus", Vec::new(), publisher))
+    Some(Generator { undecided: plugins.undecided, ..Generator::new("Docusaurus", Vec::new(), publisher) })
 }
 
 /// Returns the Markdown home page in `src/pages`, unless the content has one of its own or the pages plugin has options,

@@ -210,7 +210,7 @@ impl Publisher for DocusaurusPublisher {
         let verdicts = each(sources, |source| self.verdict(source, &originals));
 
         let exclusions = self.instances.iter().flat_map(|instance| &instance.exclusions);
-        context.diagnostics.extend(exclusions.flat_map(|exclusion| exclusion.unmatched(sources)));
+        context.note_unmatched(exclusions, sources);
 
         for source in
             sources.iter().filter(|source| source.path.stem() == "_category_" && !source.is_translation)

@@ -5,7 +5,9 @@ use std::path::Path;
 
 use super::inner;
 use crate::Diagnostic;
+use crate::adapters::shared::files::ProjectPaths;
 use crate::adapters::shared::layouts::DEPTH_MAX;
+use crate::adapters::shared::plugins::Plugins;
 use crate::markdown::BodyVisibility;
 
 /// The code with which a template outputs a page's text, or passes the page to a template that is not examined.
@@ -60,17 +62,35 @@ impl Layouts {
         })
     }
 
-    /// Returns a diagnostic for each render hook, because hooks are not run. `folder` is the folder of the templates.
-    pub(super) fn unused_hooks(&self, folder: &Path) -> impl Iterator<Item = Diagnostic> {
-        let hooks = self.0.iter().filter(|(name, _)| name.contains("_markup/render-"));
-        hooks.map(move |(name, text)| {
-            let file = folder.join(format!("{name}.html")).display().to_string();
-            let message = "this render hook is not run, so any text that it would hide is published";
-            let problem = Diagnostic::warning("ignored-setting", file, message);
-            let problem = problem.hint("remove such text from the pages, or put it in HTML comments");
-            let hides = inner::visibility(text, &|_| None) == BodyVisibility::PreviewOnly;
-            if hides { problem } else { problem.note() }
-        })
+    /// Records the render hooks that may hide text, and returns a note for each other one. `folder` is the folder of the
+    /// templates.
+    pub(super) fn unused_hooks(
+        &self,
+        site: &ProjectPaths<'_>,
+        folder: &Path,
+        plugins: &mut Plugins<'_>,
+    ) -> Vec<Diagnostic> {
+        let mut notes = Vec::new();
+        for (path, text) in self.0.iter().filter(|(path, _)| path.contains("_markup/render-")) {
+            let Some(file) = site.root.file_at(&folder.join(format!("{path}.html"))) else { continue };
+            let name = path.rsplit('/').next().unwrap_or(path);
+            // The other hooks get only a label or a title.
+            let has_body = ["blockquote", "codeblock", "passthrough"].iter().any(|kind| name.contains(kind));
+
+            if has_body
+                && inner::visibility(&text.replace(".Text", ".Inner"), &|_| None) != BodyVisibility::Always
+            {
+                plugins.add_hiding(name, &file, "{{", "it does not always output its text");
+            } else if !plugins.add_script(name, &file) {
+                let note = Diagnostic::warning(
+                    "ignored-setting",
+                    file.path.display().to_string(),
+                    "this render hook is not run",
+                );
+                notes.push(note.hint("if it hides a passage, put that passage in an HTML comment").note());
+            }
+        }
+        notes
     }
 
     fn may_output(&self, template: &str, depth: usize) -> bool {

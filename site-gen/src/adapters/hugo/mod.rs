@@ -25,6 +25,7 @@ use self::publisher::HugoPublisher;
 use super::shared::audit::Audit;
 use super::shared::files::{ConfigFile, Folder, ProjectPaths};
 use super::shared::folders::use_static_folder;
+use super::shared::plugins::Plugins;
 use super::shared::publisher::Generator;
 use super::shared::settings::{Settings, strings};
 use super::shared::{base_path, generated, locales};
@@ -69,7 +70,8 @@ impl Adapter for Hugo {
         let own = default_language(&settings);
         let layout_folder = site.folder.join(&layout_folders(&settings)[0]);
         let layouts = Layouts(super::shared::layouts::read(site, &layout_folder));
-        diagnostics.extend(layouts.unused_hooks(&layout_folder));
+        let mut plugins = Plugins::new(site);
+        diagnostics.extend(layouts.unused_hooks(site, &layout_folder, &mut plugins));
         let mut project = Project::for_tool(Syntax {
             shows_description: layouts.show_description(),
             short_table_headers: true,
@@ -120,7 +122,7 @@ impl Adapter for Hugo {
         project.branding = branding::read(site, &settings, &menu_files);
         use_static_folder(site, &mut project);
         let generator = generator(site, &settings, layouts, &mut project, diagnostics);
-        Some((project, generator))
+        Some((project, Generator { undecided: plugins.undecided, ..generator }))
     }
 }
 

@@ -111,7 +111,7 @@ impl Publisher for HugoPublisher {
             }
         }
         let filters = self.mounts.iter().flat_map(|mount| &mount.filters);
-        context.diagnostics.extend(filters.flat_map(|filter| filter.unmatched(sources)));
+        context.note_unmatched(filters, sources);
 
         let tree = self.tree(&entries);
         // Records whether each bundle publishes its resources in at least one language.

@@ -15,9 +15,10 @@ use self::layouts::Layouts;
 use self::publisher::JekyllPublisher;
 use super::shared::audit::Audit;
 use super::shared::files::{ConfigFile, Folder, ProjectPaths};
+use super::shared::generated;
+use super::shared::plugins::Plugins;
 use super::shared::publisher::Generator;
 use super::shared::settings::{Settings, strings};
-use super::shared::{generated, plugins};
 use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 use crate::markdown::{Concealment, Syntax, TemplateLanguage, UNKNOWN};
@@ -68,8 +69,9 @@ impl Adapter for Jekyll {
         project.pages.layouts_name_templates = true;
 
         let mut audit = Audit::default();
+        let mut plugins = Plugins::new(site);
         if publisher.reads_content() {
-            diagnostics.extend(report_plugins(site, &settings, file));
+            diagnostics.extend(report_plugins(site, &settings, file, &mut plugins));
             theme::read(site, &settings, &mut project);
             project.includes.variables.push(variables(&settings, &others));
             project.links.routes.extend(settings.text(&["baseurl"]));
@@ -87,7 +89,10 @@ impl Adapter for Jekyll {
         project.links.absent = generated(&["sitemap.xml"]);
         project.links.accepts_withheld_targets = true;
 
-        Some((project, Generator { audit, ..Generator::new(NAME, Vec::new(), publisher) }))
+        Some((
+            project,
+            Generator { audit, undecided: plugins.undecided, ..Generator::new(NAME, Vec::new(), publisher) },
+        ))
     }
 }
 
@@ -119,21 +124,27 @@ fn files_in(folder: &Folder<'_>, subfolder: &str, is_wanted: impl Fn(&str) -> bo
     paths.filter_map(|path| folder.file(path.trim_start_matches("./"))).collect()
 }
 
-/// Reports the plugins that may hide pages: unknown gems, and Ruby files that remove items from a list.
-fn report_plugins(site: &ProjectPaths<'_>, settings: &Settings, file: &ConfigFile) -> Vec<Diagnostic> {
+/// Records the gems and Ruby files that may hide content, and returns a note for the other unknown gems.
+fn report_plugins(
+    site: &ProjectPaths<'_>,
+    settings: &Settings,
+    file: &ConfigFile,
+    plugins: &mut Plugins<'_>,
+) -> Option<Diagnostic> {
     const REMOVING: [&str; 6] = [".delete(", "delete_if", "keep_if", "published", "reject!", "select!"];
     let is_known = |name: &str| KNOWN_PLUGINS.split(' ').any(|it| it == name.trim_start_matches("jekyll-"));
     let gems = strings(settings.get("plugins")).chain(strings(settings.get("gems")));
-    let mut found = plugins::report(site, file, gems.filter(|name| !is_known(name)).collect());
+    let note = plugins.add_listed(file, gems.filter(|name| !is_known(name)).map(|name| (name, "")));
     let folder = settings.text(&["plugins_dir"]).unwrap_or_else(|| "_plugins".to_owned());
     let folder = format!("{}/{folder}", settings.text(&["source"]).as_deref().unwrap_or("."));
     for script in files_in(&site.folder, &folder, |name| name.ends_with(".rb")) {
-        if REMOVING.iter().any(|word| script.text.contains(word)) {
-            let name = script.path.file_stem().unwrap_or_default().to_string_lossy();
-            found.extend(plugins::hiding_plugin(site, &script, &name));
+        let name = script.path.file_stem().unwrap_or_default().to_string_lossy();
+        if let Some(word) = REMOVING.iter().find(|word| script.text.contains(**word)) {
+            plugins.add_hiding(&name, &script, word, &format!("its code mentions `{word}`"));
         }
+        plugins.add_script(&name, &script);
     }
-    found
+    note
 }
 
 /// Returns the settings that pages can output, as in `{{ site.title }}`. A setting that another configuration file may

@@ -257,7 +257,7 @@ impl Publisher for JekyllPublisher {
         }
 
         let exclusions = self.filter.iter().flat_map(|filter| &filter.exclusions);
-        context.diagnostics.extend(exclusions.flat_map(|exclusion| exclusion.unmatched(sources)));
+        context.note_unmatched(exclusions, sources);
         verdicts
     }
 }

@@ -11,9 +11,10 @@ use super::shared::audit::Audit;
 use super::shared::branding::Collector;
 use super::shared::files::{ConfigFile, Folder, ProjectPaths};
 use super::shared::frame::{ALL_LEVELS, content_path, unused_templates};
+use super::shared::plugins::Plugins;
 use super::shared::publisher::{Context, Generator, Publisher, Source, Verdicts, each, lost_urls, page};
 use super::shared::settings::{Settings, strings};
-use super::shared::{base_path, generated, plugins};
+use super::shared::{base_path, generated};
 use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 use crate::base::files::path::{SourcePath, linked_path, normal};
@@ -50,7 +51,8 @@ impl Adapter for MdBook {
             !site.has_other_tool && site.content == site.folder.join("src") && !site.is_declared;
         let summary = site.folder.file("src/SUMMARY.md").filter(|_| is_plain_book);
         let file = settings.main().or(summary.as_deref())?;
-        diagnostics.extend(settings.errors().chain(preprocessors(site, &settings, file)));
+        let mut unrun = Plugins::new(site);
+        diagnostics.extend(settings.errors().chain(preprocessors(&mut unrun, &settings, file)));
         let mut project = Project::for_tool(Syntax {
             tab_and_term_ids: true,
             preprocessor_directives: true,
@@ -94,7 +96,7 @@ impl Adapter for MdBook {
             .extend(site.folder.subfolder(&theme(&settings)).and_then(|it| unused_templates(&it, &["hbs"])));
         let audit = Audit::new(&settings.files, &settings.values, &keys::SETTINGS, &keys::FRONT_MATTER);
         let generator = Generator::new("mdBook", Vec::new(), MdBookPublisher::of(&settings, summary));
-        Some((project, Generator { audit, ..generator }))
+        Some((project, Generator { audit, undecided: unrun.undecided, ..generator }))
     }
 }
 
@@ -148,19 +150,18 @@ impl Publisher for MdBookPublisher {
     }
 }
 
-/// Reports the preprocessors that may hide content.
-fn preprocessors(site: &ProjectPaths<'_>, settings: &Settings, file: &ConfigFile) -> Vec<Diagnostic> {
-    let (mut found, mut unknown) = (Vec::new(), Vec::new());
+/// Records the preprocessors that may hide content, and returns a note for the other unknown ones.
+fn preprocessors(plugins: &mut Plugins<'_>, settings: &Settings, file: &ConfigFile) -> Option<Diagnostic> {
+    let mut unknown = Vec::new();
     for (name, options) in settings.entries("preprocessor") {
         match name.as_str() {
             "private" if options["remove"] != true => {}
-            "hide" if options["hide"] != false => found.extend(plugins::hiding_plugin(site, file, name)),
+            "hide" if options["hide"] != false => plugins.add_hiding(name, file, name, "of its name"),
             _ if KNOWN_PREPROCESSORS.contains(&name.as_str()) => {}
-            _ => unknown.push(name.as_str()),
+            _ => unknown.push((name.as_str(), options["command"].as_str().unwrap_or_default())),
         }
     }
-    found.extend(plugins::report(site, file, unknown));
-    found
+    plugins.add_listed(file, unknown)
 }
 
 /// Reads the settings for folding the sidebar and for edit links.

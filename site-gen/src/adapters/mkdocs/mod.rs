@@ -14,6 +14,7 @@ use serde_json::Value;
 use self::publisher::MkDocsPublisher;
 use super::shared::audit::Audit;
 use super::shared::files::{ConfigFile, Folder, ProjectPaths};
+use super::shared::plugins::Plugins;
 use super::shared::publisher::Generator;
 use super::shared::settings::{COMPUTED, Settings, Table, strings, with_marks};
 use super::shared::{base_path, generated, locales};
@@ -109,6 +110,14 @@ impl Adapter for MkDocs {
         let publisher = MkDocsPublisher::read(site, &marked, has_file_urls, diagnostics);
         project.pages.publishes_drafts = publisher.blogs.iter().any(|blog| blog.options["draft"] == true);
         let generator = Generator::new("MkDocs", exclusions::read(site, &marked, diagnostics), publisher);
+        let mut unrun = Plugins::new(site);
+        let unknown = plugins(&marked)
+            .into_iter()
+            .map(|(name, _)| (name, ""))
+            .filter(|(name, _)| !publisher::is_known(name));
+        let hooks = strings(marked.get("hooks")).map(|path| (path, path));
+        diagnostics.extend(unrun.add_listed(file, unknown.chain(hooks)));
+
         let sitemap = settings.get("site_url").map(|_| file.path.display().to_string());
         let audit = Audit::new(
             &settings.files,
@@ -116,7 +125,15 @@ impl Adapter for MkDocs {
             &keys::SETTINGS,
             &keys::FRONT_MATTER,
         );
-        Some((project, Generator { sitemap, audit: audit.with_variables(&["extra."]), ..generator }))
+        Some((
+            project,
+            Generator {
+                sitemap,
+                audit: audit.with_variables(&["extra."]),
+                undecided: unrun.undecided,
+                ..generator
+            },
+        ))
     }
 }
 

@@ -9,11 +9,11 @@ use super::blog::Blog;
 use crate::Diagnostic;
 use crate::adapters::shared::exclusions::undecided;
 use crate::adapters::shared::files::ProjectPaths;
+use crate::adapters::shared::layouts;
 use crate::adapters::shared::publisher::{
     Context, Publisher, Source, Verdicts, each, folder_url, lost_urls, page, without_extension,
 };
 use crate::adapters::shared::settings::{self, COMPUTED, Settings, strings};
-use crate::adapters::shared::{layouts, plugins};
 use crate::base::files::glob::{PatternSyntax, Patterns};
 use crate::base::files::path::{SourcePath, normal};
 use crate::base::formats::{text, values};
@@ -62,13 +62,6 @@ impl MkDocsPublisher {
             .map(|(_, options)| Blog { options: (*options).clone() });
 
         if let Some(file) = settings.main() {
-            let unknown = plugins.keys().map(String::as_str).filter(|name| !is_known(name));
-            diagnostics.extend(plugins::report(
-                site,
-                file,
-                unknown.chain(strings(settings.get("hooks"))).collect(),
-            ));
-
             let option =
                 |path: &str| path.split_once('.').and_then(|(plugin, key)| plugins.get(plugin)?.get(key));
             let builds = option("i18n.languages")

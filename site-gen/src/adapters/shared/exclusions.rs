@@ -1,5 +1,6 @@
 //! Reads the patterns that hide files. A setting that cannot be evaluated is an error, because it might hide any page.
 
+use std::cell::LazyCell;
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -10,7 +11,8 @@ use super::script_values::Js;
 use super::settings::{COMPUTED, Settings};
 use crate::base::files::glob::{PatternError, PatternSyntax, Patterns};
 use crate::base::formats::values;
-use crate::site::publication::Verdict;
+use crate::site::publication::withhold::UnmatchedPattern;
+use crate::site::publication::{Verdict, undecided};
 use crate::{Diagnostic, Severity};
 
 /// The maximum number of patterns in one setting that are checked for whether they match any file.
@@ -48,18 +50,11 @@ pub(in crate::adapters) enum Scope {
 }
 
 impl Exclusion {
-    /// Creates an exclusion from the entry `name` in the `[withhold]` table. `file` is the path of `site.toml`, for use
-    /// in diagnostics.
-    pub(in crate::adapters) fn of_site(file: String, name: &str, patterns: Patterns) -> Self {
+    /// Creates an exclusion from the entry `name` in the `[withhold]` table. `origin` is the path and text of `site.toml`,
+    /// for use in diagnostics.
+    pub(in crate::adapters) fn of_site(origin: (String, Arc<str>), name: &str, patterns: Patterns) -> Self {
         let key = format!("withhold.{name}");
-        Self {
-            key,
-            origin: (file, Arc::default()),
-            patterns,
-            scope: Scope::Files,
-            starts_with_default: false,
-            relative_to: None,
-        }
+        Self { key, origin, patterns, scope: Scope::Files, starts_with_default: false, relative_to: None }
     }
 
     /// Restricts the exclusion to the files in `folder`, and makes its patterns relative to that folder.
@@ -115,27 +110,41 @@ impl Exclusion {
         }
     }
 
-    /// Returns a note for each pattern that matches none of `sources`, because a misspelled pattern could expose a
-    /// private page.
-    pub(in crate::adapters) fn unmatched(&self, sources: &[&Source<'_>]) -> Vec<Diagnostic> {
+    /// Returns the patterns that match none of `sources`, because a misspelled pattern could expose a private page.
+    /// `is_candidate` says whether a source may be published, and `content` is the path of the content folder.
+    pub(in crate::adapters) fn unmatched(
+        &self,
+        sources: &[&Source<'_>],
+        is_candidate: impl Fn(&Source<'_>) -> bool,
+        content: &str,
+    ) -> Vec<UnmatchedPattern> {
         if matches!(self.scope, Scope::OtherFiles | Scope::OtherPages) {
             return Vec::new();
         }
         let own = sources.iter().filter(|source| source.is_translation).map(|source| source.path.to_string());
         let subjects: Vec<_> = sources.iter().filter_map(|source| self.subject(source)).chain(own).collect();
+        let candidates = LazyCell::new(|| {
+            let in_scope = |source: &Source<'_>| self.scope != Scope::Pages || source.path.is_markdown();
+            let files = sources.iter().filter(|source| is_candidate(source) && in_scope(source));
+            Vec::from_iter(files.filter_map(|source| Some((source.path.clone(), self.subject(source)?))))
+        });
+
         let (file, text) = &self.origin;
         let checked = self.patterns.each().take(CHECKED_MAX).filter(|(pattern, _)| !is_precaution(pattern));
         let unmatched = checked.filter(|(_, alone)| !subjects.iter().any(|subject| alone.covers(subject)));
-        let notes = unmatched.map(|(pattern, _)| {
+        let reports = unmatched.map(|(pattern, _)| {
             let message = format!("the pattern `{pattern}` in `{}` matches no file", self.key);
             let note = Diagnostic::warning("ignored-setting", file, message).note();
             let note = note.hint("check its spelling; run `site-gen files` to see what is published");
-            match text.find(pattern) {
-                Some(start) => note.at(text, start..start + pattern.len()),
-                None => note,
-            }
+            // The pattern may also occur in another setting, or in a comment.
+            let key = values::locate(text, &self.key).1.end;
+            let written = [pattern.to_owned(), pattern.replace('\\', r"\\")];
+            let span =
+                written.iter().find_map(|it| text[key..].find(it).map(|at| key + at..key + at + it.len()));
+            let note = note.at(text, span.unwrap_or(key..key));
+            UnmatchedPattern::new(note, pattern, &self.patterns, &candidates, content)
         });
-        notes.collect()
+        reports.collect()
     }
 }
 
@@ -261,10 +270,9 @@ pub(in crate::adapters) fn undecided(
     key: &str,
     message: String,
 ) -> Option<Diagnostic> {
-    let is_bare = key.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-'));
-    let name = if is_bare { key.to_owned() } else { format!("{key:?}") };
     let hint = format!(
-        "list all files that `{key}` hides at the top of `site.toml`, as in `withhold.{name} = [\"private/\"]`, or use `[]` if it hides none"
+        "list all files that `{key}` hides at the top of `site.toml`, as in `{}`, or use `[]` if it hides none",
+        undecided::setting(key, vec!["private/".to_owned()])
     );
     (!site.config.withhold.contains_key(key)).then(|| file.error_at(key, message).hint(hint))
 }

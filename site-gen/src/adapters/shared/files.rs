@@ -160,6 +160,17 @@ impl Folder<'_> {
         self.file_at(path).filter(|file| file.unreadable.is_none())
     }
 
+    /// Reads the script that `file` imports by the relative `path`.
+    pub(in crate::adapters) fn import(&self, file: &ConfigFile, path: &str) -> Option<Rc<ConfigFile>> {
+        let base = file.path.with_file_name("").join(path).components().collect::<PathBuf>();
+        // Try other extensions as well, because TypeScript code imports `a.ts` as `a.js`.
+        let stems = [base.clone(), base.with_extension(""), base.join("index")];
+        let names = stems.iter().flat_map(|stem| {
+            EXTENSIONS.map(|extension| PathBuf::from(format!("{}.{extension}", stem.display())))
+        });
+        [base.clone()].into_iter().chain(names).find_map(|path| self.module(&path))
+    }
+
     /// Reads a file at a path that an adapter has found. The file may be in a hidden folder.
     pub(in crate::adapters) fn file_at(&self, path: &Path) -> Option<Rc<ConfigFile>> {
         self.files.get(path, Metadata::is_file)

@@ -10,7 +10,7 @@ use super::settings::Settings;
 use crate::Diagnostic;
 use crate::base::files::path::displayed;
 use crate::site::config::project::{Project, Redirect};
-use crate::site::hosts::{AZURE, HostFile, PAGES_WORKFLOW};
+use crate::site::hosts::{AZURE, DEPLOYMENT, HOSTS, HostFile};
 
 /// Files that contain a `redirects` list, each with the keys for an entry's old and new URL.
 const TABLES: [(&str, [&str; 2]); 2] =
@@ -28,8 +28,8 @@ const MIDDLEWARE: [&str; 5] = [
     "netlify/edge-functions",
 ];
 
-/// The actions with which a workflow deploys to GitHub Pages.
-const PAGES_ACTIONS: [&str; 3] = ["/deploy-pages@", "/actions-gh-pages@", "/github-pages-deploy-action@"];
+/// The folder of GitHub's workflows.
+const WORKFLOWS: &str = ".github/workflows";
 
 /// Reads the hosts' files from the folder of the generator's configuration and from the project's root.
 pub(in crate::adapters) fn read(
@@ -40,30 +40,41 @@ pub(in crate::adapters) fn read(
     read_folder(&site.folder, project, diagnostics);
     if site.root.path != site.folder.path {
         read_folder(&site.root, project, diagnostics);
+        project.host_files.extend(deployments(&site.folder));
     }
-    project.host_files.extend(pages_workflow(&site.root).or_else(|| workflow_above(&site.root)));
+    project.host_files.extend(deployments(&site.root));
+    project.host_files.extend(deployments_above(&site.root));
 }
 
-/// Returns the first workflow that deploys to GitHub Pages.
-fn pages_workflow(root: &Folder<'_>) -> Option<HostFile> {
-    let entries = root.join(PAGES_WORKFLOW).read_dir().ok()?.flatten();
-    let names = BTreeSet::from_iter(entries.filter_map(|entry| entry.file_name().into_string().ok()));
-    let workflows = names.iter().filter(|name| name.ends_with(".yml") || name.ends_with(".yaml"));
-    let deploys = |line: &str| {
-        !line.trim_start().starts_with('#') && PAGES_ACTIONS.iter().any(|action| line.contains(action))
-    };
-    let mut files =
-        workflows.filter_map(|name| root.file_at(&root.join(&format!("{PAGES_WORKFLOW}/{name}"))));
-    files.find(|file| file.text.lines().any(deploys)).map(|file| host_file(&file, PAGES_WORKFLOW, true))
+/// Returns the CI files and configurations in `folder` that name a host.
+fn deployments(folder: &Folder<'_>) -> Vec<HostFile> {
+    let entries = folder.join(WORKFLOWS).read_dir().into_iter().flatten().flatten();
+    let mut names =
+        BTreeSet::from_iter(entries.map(|entry| format!("{WORKFLOWS}/{}", entry.file_name().display())));
+    names.retain(|name| name.ends_with(".yml") || name.ends_with(".yaml"));
+
+    let others =
+        HOSTS.iter().flat_map(|host| host.files).chain(&[".gitlab-ci.yml"]).filter(|name| folder.has(name));
+    let files = names
+        .iter()
+        .map(String::as_str)
+        .chain(others.copied())
+        .filter_map(|name| folder.file_at(&folder.join(name)));
+    let mut files = Vec::from_iter(files.map(|file| host_file(&file, DEPLOYMENT, true)));
+    files.retain(|file| HOSTS.iter().any(|host| host.is_named_by(file)));
+    files
 }
 
-/// Returns the workflow at the root of a repository that deploys the site in its subfolder `site`.
-fn workflow_above(site: &Folder<'_>) -> Option<HostFile> {
-    let path = site.path.canonicalize().ok()?;
-    let root = path.ancestors().find(|above| above.join(".git").exists()).filter(|root| *root != path)?;
-    let output = displayed(path.strip_prefix(root).ok()?.join("dist"));
-    pages_workflow(&Folder { path: root.to_owned(), files: site.files })
-        .filter(|file| file.text.contains(&output))
+/// Returns the files at the root of a repository that deploy the site in its subfolder `site`.
+fn deployments_above(site: &Folder<'_>) -> Vec<HostFile> {
+    let path = site.path.canonicalize().unwrap_or_default();
+    let root = path.ancestors().find(|above| above.join(".git").exists());
+    let Some(root) = root.filter(|root| *root != path) else { return Vec::new() };
+
+    let output = displayed(path.strip_prefix(root).unwrap_or(&path).join("dist"));
+    let mut files = deployments(&Folder { path: root.to_owned(), files: site.files });
+    files.retain(|file| file.text.contains(&output));
+    files
 }
 
 fn read_folder(folder: &Folder<'_>, project: &mut Project, diagnostics: &mut Vec<Diagnostic>) {
@@ -84,8 +95,7 @@ fn read_folder(folder: &Folder<'_>, project: &mut Project, diagnostics: &mut Vec
         project.host_files.extend(find("_headers").map(|file| host_file(&file, "_headers", false)));
     }
     diagnostics.extend(MIDDLEWARE.iter().filter(|name| folder.has(name)).map(|name| {
-        let message =
-            "this code is not evaluated, so any pages that it protects are in search and the `llms` files";
+        let message = "this code is not run, so its access rules are not checked";
         let note =
             Diagnostic::warning("access-rule", folder.join(name).display().to_string(), message).note();
         note.hint("if it protects only some pages, check their new URLs, and set `search: false` in each")

@@ -12,6 +12,8 @@ use crate::Diagnostic;
 use crate::base::files::path::SourcePath;
 use crate::base::formats::date::Clock;
 use crate::base::formats::values;
+use crate::site::publication::undecided::Undecided;
+use crate::site::publication::withhold::UnmatchedPattern;
 use crate::site::publication::{Publication, Verdict, Visibility};
 
 /// The publishing rules that another site generator applies to one project.
@@ -27,6 +29,8 @@ pub(in crate::adapters) struct Generator {
     pub(in crate::adapters) sitemap: Option<String>,
     /// The settings and front matter keys to report as unsupported.
     pub(in crate::adapters) audit: Audit,
+    /// The plugins and hooks that probably hide something.
+    pub(in crate::adapters) undecided: Vec<Undecided>,
     pub(in crate::adapters) publisher: Box<dyn Publisher>,
 }
 
@@ -42,6 +46,7 @@ impl Generator {
             static_exclusions: Vec::new(),
             sitemap: None,
             audit: Audit::default(),
+            undecided: Vec::new(),
             publisher: Box::new(publisher),
         }
     }
@@ -74,6 +79,7 @@ pub(in crate::adapters) struct Context<'a> {
     pub(in crate::adapters) clock: &'a Clock,
     /// The publisher's diagnostics. Any error stops the build.
     pub(in crate::adapters) diagnostics: Vec<Diagnostic>,
+    pub(in crate::adapters) unmatched_patterns: Vec<UnmatchedPattern>,
     /// The URLs at which the original generator published automatic index pages, each paired with the folder that the
     /// page lists.
     pub(in crate::adapters) folder_urls: Vec<(String, String)>,
@@ -83,7 +89,24 @@ pub(in crate::adapters) struct Context<'a> {
 
 impl<'a> Context<'a> {
     pub(in crate::adapters) fn new(drafts: bool, clock: &'a Clock) -> Self {
-        Self { drafts, clock, diagnostics: Vec::new(), folder_urls: Vec::new(), requested: Vec::new() }
+        Self {
+            drafts,
+            clock,
+            diagnostics: Vec::new(),
+            unmatched_patterns: Vec::new(),
+            folder_urls: Vec::new(),
+            requested: Vec::new(),
+        }
+    }
+
+    /// Records the patterns of a publisher's own `exclusions` that match none of `sources`.
+    pub(in crate::adapters) fn note_unmatched<'e>(
+        &mut self,
+        exclusions: impl Iterator<Item = &'e Exclusion>,
+        sources: &[&Source<'_>],
+    ) {
+        self.unmatched_patterns
+            .extend(exclusions.flat_map(|exclusion| exclusion.unmatched(sources, |_| true, "")));
     }
 
     /// Reports a page in a format that the original generator supports but `site-gen` does not.

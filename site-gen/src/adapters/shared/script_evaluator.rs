@@ -1,12 +1,11 @@
 //! Evaluates the literal parts of a configuration script, following variables, spreads, conditions and the project's
 //! own modules. No code is executed, so any other expression evaluates to [`Js::Unknown`].
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::rc::Rc;
 
 use super::files::{ConfigFile, Folder};
 use super::script_values::{JOINED_PATH, Js};
-use super::scripts::EXTENSIONS;
 use crate::adapters::NamedFolder;
 use crate::base::formats::javascript::{self, Node};
 
@@ -335,15 +334,10 @@ impl<'a> Evaluator<'a> {
 
     /// Evaluates the export `name` of the module at `path`. Returns `None` if `path` refers to a package.
     fn import(&mut self, file: &ConfigFile, path: &str, name: &str) -> Option<Js> {
-        let base = path
-            .starts_with('.')
-            .then(|| file.path.with_file_name("").join(path).components().collect::<PathBuf>())?;
-        // Try other extensions as well, because TypeScript code imports `a.ts` as `a.js`.
-        let stems = [base.clone(), base.with_extension(""), base.join("index")];
-        let names = stems.iter().flat_map(|stem| {
-            EXTENSIONS.map(|extension| PathBuf::from(format!("{}.{extension}", stem.display())))
-        });
-        let module = [base.clone()].into_iter().chain(names).find_map(|path| self.folder.module(&path));
+        if !path.starts_with('.') {
+            return None;
+        }
+        let module = self.folder.import(file, path);
         self.lacks_module |= module.is_none();
         self.depth += 1;
         let value =

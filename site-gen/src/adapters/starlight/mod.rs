@@ -10,12 +10,13 @@ use super::shared::audit::Audit;
 use super::shared::files::{Folder, ProjectPaths};
 use super::shared::folders::{copy_folders, file_routes, other_routes, scripted_front_page};
 use super::shared::frame::{ALL_LEVELS, content_path, edit_url, reference};
+use super::shared::plugins::Plugins;
 use super::shared::publisher::{Generator, lost_urls};
 use super::shared::script_evaluator::Evaluator;
 use super::shared::script_values::{Js, literal_text};
 use super::shared::scripts::{Script, Scripts};
 use super::shared::sidebar::{Context, Format, Reader};
-use super::shared::{base_path, components, generated, plugins};
+use super::shared::{base_path, components, generated};
 use super::{Adapter, Detection, NamedFolder};
 use crate::Diagnostic;
 use crate::base::files::path::normal;
@@ -90,11 +91,10 @@ impl Adapter for Starlight {
 
         let mut evaluator = Evaluator::new(&site.folder);
         let config = evaluator.export(&main.file, "default");
-        diagnostics.extend(plugins::report(
-            site,
-            &main.file,
-            unknown_plugins(&config).iter().map(String::as_str).collect(),
-        ));
+        let mut plugins = Plugins::new(site);
+        let unknown = unknown_plugins(&config);
+        diagnostics.extend(plugins.add_listed(&main.file, unknown.iter().map(|name| (name.as_str(), ""))));
+        evaluator.files.iter().for_each(|file| plugins.add_configured(file));
         let public = evaluator.mention("publicDir").map_or(Js::Undefined, |_| config.get("publicDir"));
         copy_folders(site, &site.folder, public.texts_or("public").unwrap_or_default(), &mut project);
         let is_missing = |name: &&String| *name != "root" && !site.content.join(name).is_dir();
@@ -105,7 +105,15 @@ impl Adapter for Starlight {
             )
         }));
         let generator = publisher::read(site, &config, &source, diagnostics);
-        Some((project, Generator { sitemap: scripts.file_with_key("site"), audit, ..generator }))
+        Some((
+            project,
+            Generator {
+                sitemap: scripts.file_with_key("site"),
+                audit,
+                undecided: plugins.undecided,
+                ..generator
+            },
+        ))
     }
 }
 

@@ -13,6 +13,7 @@ use walkdir::WalkDir;
 use super::shared::audit::Audit;
 use super::shared::files::{Folder, ProjectPaths};
 use super::shared::frame::{ALL_LEVELS, reference};
+use super::shared::plugins::Plugins;
 use super::shared::publisher::Generator;
 use super::shared::script_evaluator::Evaluator;
 use super::shared::script_values::literal_text;
@@ -97,7 +98,17 @@ impl Adapter for VitePress {
         project.links.rejects_dead_links = !scripts.is_true("ignoreDeadLinks");
         project.links.rewrites = scripts.0.iter().any(|script| script.has_key("rewrites"));
         let generator = publisher::read(site, &own.with_file_name(""), &scripts, &mut project, diagnostics);
-        Some((project, Generator { sitemap: scripts.file_with_key("sitemap"), audit, ..generator }))
+        let mut plugins = Plugins::new(site);
+        scripts.main().for_each(|script| plugins.add_configured(&script.file));
+        Some((
+            project,
+            Generator {
+                sitemap: scripts.file_with_key("sitemap"),
+                audit,
+                undecided: plugins.undecided,
+                ..generator
+            },
+        ))
     }
 }
 

@@ -1,11 +1,14 @@
 //! Path patterns, in the syntaxes that other tools use to exclude files.
 
+use std::borrow::Cow;
 use std::fmt;
 
 use globset::GlobBuilder;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use regex_automata::meta::Regex;
 use regex_automata::util::syntax;
+
+use super::path::case_folded;
 
 /// The maximum number of patterns in a list.
 const PATTERNS_MAX: usize = 2_000;
@@ -15,11 +18,16 @@ const BYTES_MAX: usize = 1_024;
 /// A placeholder for `**` inside a name, used while `globset` translates the rest of the pattern.
 const ANYTHING: &str = "\u{1}";
 
+/// A placeholder for `../`.
+const PARENT: &str = "\u{2}/";
+
 /// The syntax in which patterns are written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum PatternSyntax {
     /// The lines of a `.gitignore`, with `!` to include a file again.
     Gitignore,
+    /// Like `Gitignore`, but regardless of case and Unicode form, and with `./` for the root.
+    LenientGitignore,
     /// A glob in which `*` doesn't match `/`, `**` does, and `{a,b}` matches either alternative.
     Glob,
     /// Like `Glob`, but case-insensitive.
@@ -28,6 +36,23 @@ pub(crate) enum PatternSyntax {
     Fnmatch,
     /// A regular expression that may match anywhere in the path.
     Regex,
+}
+
+impl PatternSyntax {
+    pub(crate) fn is_gitignore(self) -> bool {
+        matches!(self, Self::Gitignore | Self::LenientGitignore)
+    }
+
+    /// Removes the differences that this syntax ignores from a pattern or a path.
+    fn comparable(self, text: &str) -> Cow<'_, str> {
+        if self != Self::LenientGitignore {
+            return text.into();
+        }
+        let (negation, path) = text.split_at(usize::from(text.starts_with('!')));
+        let path = path.strip_prefix('.').filter(|rest| rest.starts_with('/')).unwrap_or(path);
+        // A pattern for hidden files, `.*`, must not match the parent folder.
+        format!("{negation}{}", case_folded(path).replace("../", PARENT)).into()
+    }
 }
 
 /// A pattern that cannot be evaluated.
@@ -67,11 +92,11 @@ impl Patterns {
         }
 
         let nth = |index: usize| patterns.get(index).map_or("", String::as_str);
-        let matcher = if syntax == PatternSyntax::Gitignore {
+        let matcher = if syntax.is_gitignore() {
             let mut builder = GitignoreBuilder::new(".");
             for pattern in &patterns {
                 builder
-                    .add_line(None, &literal_braces(pattern))
+                    .add_line(None, &literal_braces(&syntax.comparable(pattern)))
                     .map_err(|reason| error(pattern, reason.to_string()))?;
             }
             Matcher::Gitignore(builder.build().map_err(|reason| error(nth(0), reason.to_string()))?)
@@ -99,7 +124,7 @@ impl Patterns {
     pub(crate) fn each(&self) -> impl Iterator<Item = (&str, Self)> {
         let (syntax, patterns) = &self.source;
         let is_skipped = move |pattern: &str| {
-            pattern.is_empty() || *syntax == PatternSyntax::Gitignore && pattern.starts_with(['!', '#'])
+            pattern.is_empty() || syntax.is_gitignore() && pattern.starts_with(['!', '#'])
         };
         let patterns = patterns.iter().filter(move |pattern| !is_skipped(pattern));
         patterns.filter_map(move |pattern| {
@@ -111,10 +136,24 @@ impl Patterns {
     pub(crate) fn matches(&self, path: &str) -> bool {
         match &self.matcher {
             Matcher::Gitignore(rules) => {
-                rules.matched_path_or_any_parents(path.trim_start_matches('/'), false).is_ignore()
+                rules.matched_path_or_any_parents(&*self.subject(path), false).is_ignore()
             }
             Matcher::Regex(regex) => regex.is_match(path) || regex.is_match(&format!("/{path}")),
         }
+    }
+
+    /// Whether a negated pattern, such as `!a.md`, has the last word on this relative path.
+    pub(crate) fn exempts(&self, path: &str) -> bool {
+        matches!(&self.matcher, Matcher::Gitignore(rules)
+            if rules.matched_path_or_any_parents(&*self.subject(path), false).is_whitelist())
+    }
+
+    pub(crate) fn syntax(&self) -> PatternSyntax {
+        self.source.0
+    }
+
+    fn subject<'a>(&self, path: &'a str) -> Cow<'a, str> {
+        self.syntax().comparable(path.trim_start_matches('/'))
     }
 
     /// Whether a pattern matches a file or one of the folders that contain it.
@@ -146,7 +185,9 @@ fn literal_braces(pattern: &str) -> String {
 fn to_regex(syntax: PatternSyntax, pattern: &str) -> Result<String, String> {
     let glob = match syntax {
         PatternSyntax::Regex => return Ok(pattern.to_owned()),
-        PatternSyntax::Gitignore | PatternSyntax::Fnmatch => literal_braces(pattern),
+        PatternSyntax::Gitignore | PatternSyntax::LenientGitignore | PatternSyntax::Fnmatch => {
+            literal_braces(pattern)
+        }
         PatternSyntax::Glob | PatternSyntax::CaselessGlob => {
             let is_extended =
                 ["!(", "@(", "+(", "*(", "?(", "|"].iter().any(|operator| pattern.contains(operator));

@@ -2,7 +2,6 @@
 
 use serde_json::Value;
 
-use crate::base::formats::values::scalar;
 use crate::base::web::url::is_address;
 
 /// The keys that set a page's position among its siblings. The first that a page has applies, as in the next two lists.
@@ -26,22 +25,6 @@ pub(crate) const HIDDEN: &[&str] = &[
 ];
 /// The lists of keys that exclude each other.
 pub(crate) const SYNONYMS: [&[&str]; 4] = [ORDER, LABEL, LANGUAGE, &["cards", "features"]];
-
-/// Whether a key and its value ask, in the words of another tool, not to publish a page.
-pub(crate) fn is_privacy_flag(key: &str, value: &Value) -> bool {
-    let spellings = match key.to_ascii_lowercase().as_str() {
-        "private" => ["true", "yes", "on", "1"],
-        "publish" | "published" => ["false", "no", "off", "0"],
-        _ => return false,
-    };
-    scalar(value).is_some_and(|text| spellings.contains(&text.to_lowercase().as_str()))
-}
-
-/// Guesses a flag's value from the rest of its line, in front matter that has not been parsed.
-pub(crate) fn unparsed_flag(text: &str) -> Value {
-    let word = text.split('#').next().unwrap_or_default().trim().trim_matches(['"', '\'']);
-    word.parse().map_or_else(|_| Value::from(word), Value::Bool)
-}
 
 /// The values that a key accepts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

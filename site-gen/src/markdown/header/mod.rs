@@ -2,6 +2,7 @@
 
 pub(super) mod description;
 pub(super) mod duration;
+pub(crate) mod flags;
 pub(super) mod hero;
 pub(crate) mod keys;
 pub(super) mod metadata;

@@ -7,6 +7,7 @@ use foldhash::HashSet;
 use super::scanner::{Scanner, State};
 use super::{Marker, Prepared};
 use crate::markdown::copy::Inclusion;
+use crate::markdown::flags::PRIVATE_INCLUDE;
 use crate::markdown::include::{
     Include, LIST_DELIMITERS, PartError, by_shortcode, import, include, includes, listed, tagged,
 };
@@ -95,6 +96,9 @@ impl Refusal {
             Self::Part(PartError::Missing) => (format!("cannot find the requested section in `{file}`"), "specify a section that exists in the file"),
             Self::Missing => (format!("cannot include `{file}`: it was not found"), "check the path, or generate the file before building"),
             Self::NestedInOtherFormat => (format!("cannot include `{file}`: only Markdown files can include other files"), "give the file that includes it the extension `.md`, or include both from the page"),
+            Self::Unreadable(IncludeFailure { cause, hint }) if cause == PRIVATE_INCLUDE.cause => {
+                return Problem::broken_marker(place, format!("cannot include `{file}`: {cause}"), hint);
+            }
             Self::Unreadable(IncludeFailure { cause, hint }) => (format!("cannot include `{file}`: {cause}"), hint),
         };
         Problem::warning("unsupported", place, message).one_of("failed includes").hint(hint)

@@ -35,6 +35,8 @@ pub(crate) struct Checked {
     /// Whether the same inputs will always produce this site. False if the Git history lacks a commit that may be
     /// fetched later.
     pub(super) is_final: bool,
+    /// The error for the code and settings that probably hide something, until the owner settles them.
+    pub(in crate::pipeline) undecided: Option<Diagnostic>,
 }
 
 /// What a build has found to report, up to and including the check stage.
@@ -143,7 +145,9 @@ pub(in crate::pipeline) fn check(
     problems.outside_content.extend(site.misplaced_passwords(&folders.content, &theme));
 
     let withheld = inventory.iter().filter(|file| file.status == FileStatus::Withheld).count();
-    let checked = Checked { context, config, theme, site, live, lacks_interpreter, withheld, is_final };
+    let undecided = site.undecided();
+    let checked =
+        Checked { context, config, theme, site, live, lacks_interpreter, withheld, is_final, undecided };
     Ok((checked, Findings { problems, times }))
 }
 

@@ -54,7 +54,7 @@ impl Checked {
         cache: &Cache,
     ) -> Option<(PageIndex, Arc<Document>)> {
         let config = &self.config;
-        let Context { components, demos, template_keys, page_inputs, definitions, .. } = &self.context;
+        let Context { components, demos, page_inputs, definitions, .. } = &self.context;
         // The targets of wiki links depend on all pages, so `page_inputs` doesn't have them.
         if config.wiki_links {
             return None;
@@ -86,7 +86,7 @@ impl Checked {
         let parse = |text| {
             guard::catch_panic(|| cache.document_for_site(&path, text, options, inputs, &demos.catalog))
         };
-        let new = config.apply_privacy_flags(parse(&text)?, template_keys);
+        let new = config.apply_privacy_flags(parse(&text)?);
 
         if new.problems.iter().any(|problem| problem.is(RuleId::HiddenText)) {
             return None;

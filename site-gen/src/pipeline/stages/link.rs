@@ -15,7 +15,7 @@ use crate::site::links::Repository;
 use crate::site::publication::inventory::FileEntry;
 use crate::site::publication::other_config::OtherConfig;
 use crate::site::publication::static_files::StaticFile;
-use crate::site::publication::{active_content, lfs, withhold};
+use crate::site::publication::{active_content, lfs};
 use crate::site::source::{SourceTree, Theme};
 use crate::site::{self, HiddenText, Site};
 use crate::{Diagnostic, Progress, Severity, lints};
@@ -60,7 +60,7 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
         mut tree,
         mut selection,
         dates,
-        static_files,
+        mut static_files,
         mut problems,
         is_incomplete,
         ..
@@ -79,16 +79,17 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     // Earlier versions published the files of nested sites, so those still count for the progress key.
     let progress_key_pages = pages_for_progress_key(&documents, &parsed.progress_key_documents);
     selection.skip_nested_files(&mut documents, &config);
+    problems.content.extend(selection.skip_ignored_by_git(&mut documents, &config));
     let inferred = infer_config(config, &documents, progress_key_pages);
     let config = &inferred.config;
-    let Context { components, template_keys, .. } = &context;
+    let Context { components, .. } = &context;
     let linker = Linker { context: &context, config, theme: &theme };
 
     // A file that another page includes may not be a page itself, or may be as private as the pages that include it.
     omissions.non_pages.extend(site::remove_partials(&mut documents, &tree.brought, config));
     omissions.non_pages.extend(selection.withhold_snippets(&documents, config));
     problems.add_pages(&documents, &selection, config);
-    problems.content.extend(documents.iter().filter_map(|page| config.privacy_note(page, template_keys)));
+    problems.content.extend(documents.iter().filter_map(|page| config.privacy_note(page)));
     problems.content.extend(lints::malformed_entry::check(&documents, config));
 
     // The hidden text includes the drafts, so it is collected before the site drops them.
@@ -99,7 +100,13 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     (site, omissions.assembly) = Site::of_selection(documents, tree.files, selection, &hidden, config);
     site.page_data.dates = dates;
     linker.apply_theme_and_settings(&mut site, is_incomplete, &mut problems);
-    problems.content.extend(linker.withhold_files(&mut site, &hidden, &other_configs, &mut omissions));
+    problems.content.extend(linker.withhold_files(
+        &mut site,
+        &mut static_files,
+        &hidden,
+        &other_configs,
+        &mut omissions,
+    ));
 
     // The inventory lists every omission, so it comes before they are filtered.
     let inventory = linker.take_inventory(&site, &omissions, &problems);
@@ -203,6 +210,7 @@ impl Linker<'_> {
     fn withhold_files(
         &self,
         site: &mut Site,
+        static_files: &mut [StaticFile],
         hidden: &[HiddenText],
         other_configs: &[OtherConfig],
         omissions: &mut Omissions,
@@ -216,7 +224,7 @@ impl Linker<'_> {
             // Authors often expect PDFs and slides to be published without a link.
             notes.extend(site.unlinked_handouts_note(hidden, other_configs, config));
         }
-        notes.extend(site.withhold_private_files(hidden, config, theme));
+        notes.extend(site.withhold_private_files(hidden, static_files, config, theme));
         notes.extend(site.nested_file_notes(needs_links));
         notes.extend(site.draft_index_notes());
 
@@ -265,7 +273,7 @@ impl Linker<'_> {
     /// Checks the site against `withhold`, and against the other configurations that cover its pages.
     fn check_withholding(&self, site: &Site, other_configs: &[OtherConfig]) -> Vec<Diagnostic> {
         let mut reports = Vec::from_iter(other_configs.iter().filter_map(|other| other.report(site)));
-        reports.extend(withhold::check(site, self.config, &self.context.config_file));
+        reports.extend(site.unmatched_patterns(self.config));
         reports
     }
 }
@@ -302,9 +310,11 @@ impl Linked {
         files.sort_by(|left, right| left.file.cmp(&right.file));
 
         let is_config_note = |it: &&Diagnostic| it.is(RuleId::Config) && it.severity == Severity::Note;
+        // The owner needs this list to decide what to withhold.
+        let undecided = site.undecided().map(|error| Diagnostic { severity: Severity::Warning, ..error });
         FileList {
             files,
-            notes: problems.outside_content.iter().filter(is_config_note).cloned().collect(),
+            notes: problems.outside_content.iter().filter(is_config_note).cloned().chain(undecided).collect(),
             // Other problems are for `check` to report, because they don't affect the list.
             diagnostics: if is_incomplete { problems.outside_content } else { Vec::new() },
             progress_key: config.progress_key.unwrap_or_default(),

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use super::Context;
 use crate::adapters::Selected;
-use crate::base::files::path::{SourcePath, displayed};
+use crate::base::files::path::{SourcePath, real_path};
 use crate::base::formats::date::Clock;
 use crate::demos::packs::{Loader, SiteDemos};
 use crate::lints::policy::Problems;
@@ -79,7 +79,7 @@ pub(in crate::pipeline) fn load_cached(
     }
 
     let demos = packs.load(&inputs.config.packs, options, progress, &mut inputs.diagnostics)?;
-    Ok(inputs.finish(demos, options))
+    Ok(inputs.finish(demos))
 }
 
 /// Reads the content, and keeps only what the project publishes.
@@ -99,7 +99,9 @@ fn select(
     }
 
     let clock = Clock::new(found.date);
-    let mut selected = rules.select(&tree, &folders.content, folders.statics.as_deref(), config, &clock);
+    let in_theme = folders.theme.iter().map(|theme| theme.join("static"));
+    let theme_statics = Vec::from_iter(folders.statics.iter().cloned().chain(in_theme));
+    let mut selected = rules.select(&tree, &folders.content, &theme_statics, config, &clock);
     selected.requested.extend(symlinks);
 
     // A configuration in a parent folder or a subfolder may withhold some of these files.
@@ -112,11 +114,12 @@ fn select(
     selected.selection.outside_nested_content =
         other_configs::outside_nested_content(found, &selected.selection, options);
 
-    // Another generator decides by itself which snippets and attachments it publishes.
-    if !config.project.is_migrated() {
-        selected.selection.note_withheld_references(&tree);
-        selected.selection.note_withheld_includes(&tree);
+    if real_path(&folders.content) == real_path(options.root()) {
+        selected.requested.extend(selected.selection.note_ignored_by_git(&folders.content));
     }
+
+    selected.selection.note_withheld_references(&tree);
+    selected.selection.note_withheld_includes(&tree);
     tree.apply_selection(&selected.selection, config);
     Ok((tree, selected))
 }
@@ -238,7 +241,7 @@ impl PartialInputs {
     }
 
     /// Separates what never changes from what later stages complete or consume.
-    fn finish(mut self, demos: SiteDemos, options: &BuildOptions) -> Inputs {
+    fn finish(mut self, demos: SiteDemos) -> Inputs {
         let problems =
             Problems { content: std::mem::take(&mut self.tree.problems), outside_content: self.diagnostics };
         let mut texts_with_allow = lints::pages_with_allow_comments(&self.tree.pages);
@@ -246,7 +249,6 @@ impl PartialInputs {
         texts_with_allow.extend(lints::pages_with_allow_comments(&self.components.originals()));
 
         let context = Context {
-            config_file: displayed(&options.config),
             folders: self.folders,
             components: self.components,
             demos,

@@ -35,8 +35,6 @@ use crate::{BuildOptions, Error, Progress, lints, render};
 /// The configuration and the theme are not here, because the link stage returns a completed configuration, and the check
 /// stage a theme without the files that it has published itself.
 pub(super) struct Context {
-    /// The path of `site.toml`, for diagnostics.
-    config_file: String,
     pub(super) folders: Folders,
     pub(super) components: SiteComponents,
     pub(super) demos: SiteDemos,
@@ -80,6 +78,8 @@ pub(super) fn render(
         components.relocate(&mut problems.content);
         components.suggest(&mut problems.content, config);
         report.diagnostics = problems.into_report(&folders.content, config, texts_with_allow);
+        // `[rules]` does not apply to this error.
+        report.diagnostics.extend(checked.undecided.clone());
         pages_ready(&mut report, printable_urls);
     });
 

@@ -20,8 +20,7 @@ pub(in crate::pipeline) struct Parsed {
     /// The pages whose wiki links read differently by the rules of version 0.7, parsed by those rules. Readers' progress
     /// may be stored under a title that contains such a link, so the inferred progress key must keep that reading.
     pub(super) progress_key_documents: BTreeMap<SourcePath, Arc<Document>>,
-    /// The parser's crashes, and the notes about private includes, which no document holds. Their file names
-    /// are relative to the content folder.
+    /// The parser's crashes, which no document holds. Their file names are relative to the content folder.
     pub(super) problems: Vec<Diagnostic>,
 }
 
@@ -33,10 +32,6 @@ pub(in crate::pipeline) fn parse(inputs: &Inputs, progress: &dyn Progress, cache
     let mut pages = parallel::map(&tree.pages, |(path, text)| parser.parse(path, text, parser.inputs(path)));
 
     let mut parsed = Parsed::default();
-    for ParsedPage { document, .. } in &pages {
-        let notes = config.private_include_notes(document, parser.inputs(&document.path), selection);
-        parsed.problems.extend(notes);
-    }
 
     // A wiki link's target and label depend on the drafts and languages, which are known only now.
     if config.wiki_links {
@@ -75,12 +70,12 @@ impl Parser<'_> {
 
     /// Parses a page, and marks it as a draft if it has a flag such as `private: true`.
     fn parse(&self, path: &SourcePath, text: &Arc<str>, inputs: &PageInputs) -> ParsedPage {
-        let Context { demos, template_keys, .. } = self.context;
+        let Context { demos, .. } = self.context;
         let options = parse_options(self.config);
         let parse = || self.cache.document_for_site(path, text, options, inputs, &demos.catalog);
 
         let (document, crash) = match guard::guarded(path.as_str(), parse) {
-            Ok(document) => (self.config.apply_privacy_flags(document, template_keys), None),
+            Ok(document) => (self.config.apply_privacy_flags(document), None),
             // Substitute an empty page, so that links to the failed page are not also reported.
             Err(crash) => {
                 (self.cache.document(path, &Arc::default(), options, &Included::new()), Some(*crash))

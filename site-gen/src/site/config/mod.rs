@@ -415,7 +415,7 @@ impl Reader<'_> {
                     .collect::<Option<Vec<_>>>()
             });
 
-            match texts.map(|texts| Patterns::new(PatternSyntax::Gitignore, texts)) {
+            match texts.map(|texts| Patterns::new(PatternSyntax::LenientGitignore, texts)) {
                 Some(Ok(patterns)) => drop(config.withhold.insert(name.to_owned(), patterns)),
                 Some(Err(PatternError { pattern, reason })) => {
                     self.problem(

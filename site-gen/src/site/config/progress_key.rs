@@ -14,6 +14,7 @@ use crate::base::files::path::SourcePath;
 use crate::markdown::{Document, title_of_name};
 use crate::site::pages::not_found::is_not_found;
 use crate::site::pages::titles::is_generic;
+use crate::site::publication::unpublished::is_flagged_draft;
 use crate::site::{Contents, is_draft};
 
 /// Roughly how many characters of a site's name fit into the header on a phone.
@@ -34,7 +35,7 @@ impl Config {
         remaining: &[Arc<Document>],
     ) -> Option<Diagnostic> {
         let current = self.inferred_progress_key.as_deref()?;
-        all.retain(|page| !is_draft(page, self) || self.is_flagged_draft(page));
+        all.retain(|page| !is_draft(page, self) || is_flagged_draft(page));
         let first = first_page(&all, &summary_of(&all), self)?;
         let project = self.project.metadata.progress_name.as_deref();
         let former = Some(site_name(Some(first), project)).filter(|former| *former != current)?;

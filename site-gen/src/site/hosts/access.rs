@@ -7,10 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::attachments::declares_public;
 use super::rules::{DENIED, HostRules, ListKey, as_folder, request_paths};
+use crate::Diagnostic;
 use crate::site::config::Config;
 use crate::site::source::{Theme, is_built_in};
 use crate::site::{Page, SEARCH_INDEX, Site, join};
-use crate::{Diagnostic, Severity};
 
 pub(super) const RULE: &str = "access-rule";
 
@@ -171,7 +171,7 @@ impl Site {
 
         problems.extend(omitted.into_iter().map(|(position, urls)| omission(rules, position, &urls)));
         problems.extend(self.missed_urls(&access, config));
-        problems.extend(super::github_pages::ignored_rules(&access, &config.project.host_files));
+        problems.extend(super::deployments::ignored_rules(&access, &needs, &config.project.host_files));
         problems.extend(self.exposed_attachments(&access, &needs, config, theme));
         problems.extend(self.unprotected_former_urls(&access, &needs));
         problems.extend(super::oversights::unprotected_aliases(rules));
@@ -225,8 +225,7 @@ fn exposure(rules: &HostRules<'_>, position: usize, source: &str, path: &str) ->
         "{remedy}; or list the source in `[withhold]`; or, if it may be public, add `ignore_access_rules = [{name:?}]` \
          to `site.toml`"
     );
-    let problem = rule.warning(RULE, message).hint(hint).one_of(format!("files that `{name}` is meant for"));
-    Diagnostic { severity: Severity::Error, ..problem }
+    rule.error(RULE, message).hint(hint).one_of(format!("files that `{name}` is meant for"))
 }
 
 /// Returns the note for the pages at `urls`. It names a URL to try, because only the host can show that a rule works.

@@ -48,8 +48,7 @@ impl Site {
         let mentioned = LazyCell::new(|| {
             let index = self.file_index(config);
             let uses = self.public_uses(&index, |page| !self.is_restricted(page), is_public, config, theme);
-            // The host may be another name for this site, and that doubt must not stop the build.
-            BTreeSet::from_iter(uses.into_possible_files().map(|path| self.file_url(path)))
+            BTreeSet::from_iter(uses.files.into_iter().map(|path| self.file_url(path)))
         });
 
         let everywhere = access.needed("index.html");
@@ -66,7 +65,10 @@ impl Site {
             // If the whole site is protected, the owner has exempted this file.
             let is_exempt = rule.audience.as_deref().is_some_and(|audience| everywhere.contains_key(audience));
             let is_mentioned = || is_host_file(file) || mentioned.contains(file);
-            let is_private = !is_exempt && is_snippet.unwrap_or_else(|| !is_mentioned());
+            if is_snippet.is_none() && is_mentioned() {
+                return None;
+            }
+            let is_private = !is_exempt && is_snippet != Some(false);
 
             let (root, path) = (access.rules.version_folder(rule.list).map_or("/", String::as_str), path_of(file));
             let message = format!(

@@ -5,14 +5,14 @@
 //! 1. [`rules`] and `pattern` describe the rules in a form that is the same for every host.
 //! 2. `netlify`, `vercel`, `azure` and `apache` each parse one host's files. The other modules don't know their syntax.
 //! 3. `access` keeps protected text inside its access rules.
-//! 4. `attachments`, `reach`, `oversights` and `github_pages` find what those rules leave unprotected.
+//! 4. `attachments`, `reach`, `oversights` and `deployments` find what those rules leave unprotected.
 //! 5. `redirects` and `headers` find the rules that conflict with the site's pages and features.
 
 mod access;
 mod apache;
 mod attachments;
 mod azure;
-mod github_pages;
+mod deployments;
 mod headers;
 mod netlify;
 mod oversights;
@@ -27,6 +27,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 pub(super) use self::access::Restrictions;
+pub(crate) use self::deployments::HOSTS;
 use self::rules::{HostRules, Rule};
 use super::Site;
 use super::config::Config;
@@ -39,8 +40,8 @@ const RULE: &str = "host-file";
 /// The name of the configuration file of Azure Static Web Apps.
 pub(crate) const AZURE: &str = "staticwebapp.config.json";
 
-/// The [`HostFile::url`] of a workflow that deploys to GitHub Pages. It has no rules.
-pub(crate) const PAGES_WORKFLOW: &str = ".github/workflows";
+/// The [`HostFile::url`] of a file that only shows which host the project deploys to, such as a workflow.
+pub(crate) const DEPLOYMENT: &str = "";
 
 /// A file with rules for the host.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -96,8 +97,7 @@ pub(super) fn redirected_by_host(config: &Config) -> BTreeSet<String> {
 impl Site {
     /// Keeps protected text inside its access rules, and reports the host's rules that conflict with the site.
     pub(crate) fn apply_host_rules(&mut self, config: &Config, theme: &Theme) -> Vec<Diagnostic> {
-        let files =
-            Vec::from_iter(config.project.host_files.iter().filter(|file| file.url != PAGES_WORKFLOW));
+        let files = Vec::from_iter(config.project.host_files.iter().filter(|file| file.url != DEPLOYMENT));
         let rules = HostRules::new(&files, config);
         if files.is_empty() {
             return config.ignore_access_rules.values().cloned().collect();

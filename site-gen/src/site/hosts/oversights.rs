@@ -3,10 +3,12 @@
 use std::path::Path;
 
 use super::access::{AccessRules, Audiences, RULE, SITE_WIDE};
+use super::netlify;
 use super::rules::{HostRules, Rule, request_paths, without_origin};
 use crate::Diagnostic;
+use crate::base::files::path::SourcePath;
 use crate::site::source::Theme;
-use crate::site::{Page, Site};
+use crate::site::{Page, Site, linked_files};
 
 impl Site {
     /// Returns a note for each former URL of a protected page that its rule doesn't cover, in a site with versions. The
@@ -63,38 +65,66 @@ impl Site {
 
     /// Reports each file such as `staff/_headers` or `_headers.txt` that has a password, but that the host doesn't read.
     pub(crate) fn misplaced_passwords(&self, content: &Path, theme: &Theme) -> Vec<Diagnostic> {
-        let is_misplaced = |url: &str, bytes: &[u8]| {
-            url != "_headers"
-                && url.rsplit('/').next().is_some_and(|name| name.starts_with("_headers"))
-                && String::from_utf8_lossy(bytes).to_lowercase().contains("basic-auth:")
+        let is_misplaced = |url: &str| {
+            url != "_headers" && url.rsplit('/').next().is_some_and(|name| name.starts_with("_headers"))
         };
-        let files = self.files.iter().map(|(url, bytes)| (content, url.as_str(), &bytes[..]));
-        let statics =
-            theme.statics.iter().map(|(name, bytes)| (Path::new("static"), name.as_str(), &bytes[..]));
-        let misplaced = files.chain(statics).filter(|(_, url, bytes)| is_misplaced(url, bytes));
-        let problems = misplaced.map(|(folder, url, _)| {
-            let message =
-                "the host does not read this file, so its password protects nothing and is published";
-            let problem = Diagnostic::warning(RULE, folder.join(url).display().to_string(), message);
-            let problem = problem.hint("move its rules to `static/_headers`, next to `site.toml`");
-            // Beside a working file, this one may be an example for readers.
-            if self.files.contains_key("_headers") { problem.note() } else { problem }
+        let has_password = |text: &str| text.to_lowercase().contains("basic-auth:");
+        let selection = &self.publication.selection;
+        // A file that a page offers or shows is an example for readers.
+        let is_example = |url: &str| {
+            linked_files(self.pages.iter()).contains(url)
+                || selection.includers.contains_key(&SourcePath::new(url))
+        };
+
+        let mut files = Vec::new();
+        for (url, bytes) in self.files.iter().filter(|(url, _)| is_misplaced(url) && !is_example(url)) {
+            files.push((content.join(url), bytes.to_vec()));
+        }
+        // Where files need a link, this one is not copied, but the pages beside it are.
+        for path in
+            selection.verdicts.keys().filter(|path| is_misplaced(path.as_str()) && selection.allows(path))
+        {
+            let is_beside_pages =
+                self.pages.iter().any(|page| page.document.is_some() && page.folder == path.folder());
+            if is_beside_pages && !self.files.contains_key(path.as_str()) && !is_example(path.as_str()) {
+                let file = content.join(path.as_str());
+                files.extend(std::fs::read(&file).map(|bytes| (file, bytes)));
+            }
+        }
+        for (name, bytes) in theme.statics.iter().filter(|(name, _)| is_misplaced(name)) {
+            files.push((Path::new("static").join(name), bytes.clone()));
+        }
+
+        let problems = files.into_iter().filter_map(|(file, bytes)| {
+            let text = Some(String::from_utf8_lossy(&bytes)).filter(|text| has_password(text))?;
+            let message = "the host does not read this file, so its password would protect nothing";
+            let problem = Diagnostic::error(RULE, file.display().to_string(), message)
+                .hint("move its rules to `static/_headers`, next to `site.toml`, and delete this file");
+            // A line with a password must not be quoted.
+            let line = netlify::lines(&text).find(|(_, line)| !has_password(line));
+            Some(line.map_or(problem.clone(), |(start, line)| problem.at(&text, start..start + line.len())))
         });
         problems.collect()
     }
 }
 
-/// Returns a warning for each header whose name is a misspelling of `Basic-Auth`. The name is not quoted, because it may
+/// Returns an error for each header whose name is a misspelling of `Basic-Auth`. The name is not quoted, because it may
 /// contain an account.
 pub(super) fn misspelled_passwords(rules: &HostRules<'_>) -> Vec<Diagnostic> {
-    let is_misspelled =
-        |name: &str| strsim::osa_distance(name.split(' ').next().unwrap_or(name), "basic-auth") <= 1;
+    let is_misspelled = |name: &str| {
+        let letters = name.replace(|c: char| !c.is_alphabetic(), "");
+        letters.starts_with("basicauth")
+            || letters == "authbasic"
+            || strsim::osa_distance(name.split(' ').next().unwrap_or(name), "basic-auth") <= 2
+    };
     let misspelled =
         rules.all.iter().filter(|rule| rule.header.as_ref().is_some_and(|(name, _)| is_misspelled(name)));
     let problems = misspelled.map(|rule| {
-        let message =
-            format!("the host does not recognize the password for `{}`, so the pages are public", rule.name);
-        rule.warning(RULE, message).hint("in `_headers`, write `Basic-Auth: name:password`")
+        let message = format!(
+            "the host does not recognize the password for `{}`, so it would protect nothing",
+            rule.name
+        );
+        rule.error(RULE, message).hint("in `_headers`, write `Basic-Auth: name:password`")
     });
     problems.collect()
 }
@@ -115,23 +145,29 @@ pub(super) fn unprotected_aliases(rules: &HostRules<'_>) -> Vec<Diagnostic> {
     notes.collect()
 }
 
-/// Reports a rule that matches no page. It is a warning only if the rule is evidently meant for one of the `public` pages.
+/// Reports a rule that matches no page. It is an error only if the rule is evidently meant for one of the `public` pages.
 /// Any other rule may belong to another application or version on the same host.
 fn unmatched(rule: &Rule<'_>, public: &[&Page], has_versions: bool) -> Diagnostic {
     let message = format!("the access rule for `{}` matches no page, so it protects no text", rule.name);
-    let exposing = |page: &Page| rule.warning(RULE, format!("{message}, and `{}` is public", page.file()));
+    let exposing =
+        |page: &Page| rule.error(RULE, format!("{message}, and `{}` would be public", page.file()));
     let exception = "or list the rule in `ignore_access_rules`";
     let folder = without_origin(&rule.name).split('/').nth(1).unwrap_or_default();
     if let Some(page) = public.iter().find(|page| matches_in_folder(rule, page, folder)) {
-        let problem = exposing(page).hint(format!(
-            "for a site with versions, set `versions = true` and start the rule with `/:version/`; otherwise, correct the \
-             path, {exception}"
+        return exposing(page).hint(format!(
+            "for a site with versions, set `versions = true` and start the rule with `/:version/`; for a site in a folder, \
+             set `base_url`; otherwise, correct the path, {exception}"
         ));
-        return if folder.starts_with([':', '*']) { problem } else { problem.note() };
     }
     // Short names and numbered ones often differ by one character on purpose.
-    let words = rule.name.split('/').filter(|word| word.len() >= 5 && word.chars().all(char::is_alphabetic));
-    let is_meant = |name: &&str| words.clone().any(|word| strsim::osa_distance(word, name) == 1);
+    let words = rule.name.split('/').filter(|word| word.len() >= 4 && word.chars().all(char::is_alphabetic));
+    let is_meant = |name: &&str| {
+        words.clone().any(|word| {
+            word.len().max(name.len()) >= 5
+                && strsim::osa_distance(&word.to_lowercase(), &name.to_lowercase()) <= 1
+                && word != *name
+        })
+    };
     match public.iter().find_map(|page| Some((page, page.url.split('/').find(is_meant)?))) {
         Some((page, name)) => exposing(page).hint(format!("change the path to name `{name}`, {exception}")),
         None if has_versions => {

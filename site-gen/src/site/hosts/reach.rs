@@ -122,8 +122,8 @@ impl Site {
 
 fn report(rule: &Rule<'_>, url: &str) -> Option<Diagnostic> {
     let name = &rule.name;
-    let warning = |message: String, remedy: String| {
-        rule.warning(RULE, message)
+    let error = |message: String, remedy: String| {
+        rule.error(RULE, message)
             .hint(format!("{remedy}; then check that `{url}` is refused while you are signed out"))
     };
 
@@ -138,15 +138,15 @@ fn report(rule: &Rule<'_>, url: &str) -> Option<Diagnostic> {
                 Some(response) => format!("write the status as `{}!`", response.status),
                 None => "add `!` to the rule's status, as in `200!`".to_owned(),
             };
-            if *may_be_applied { warning(message, remedy).note() } else { warning(message, remedy) }
+            if *may_be_applied { error(message, remedy).note() } else { error(message, remedy) }
         }
-        Reach::Urls { pattern: None, suggestion, .. } => warning(
+        Reach::Urls { pattern: None, suggestion, .. } => error(
             format!("the host does not support the pattern `{name}`, so it would not restrict `{url}`"),
             format!("write `{suggestion}`"),
         ),
-        Reach::Urls { suggestion, .. } => warning(
+        Reach::Urls { suggestion, .. } => error(
             format!(
-                "the access rule for `{name}` does not match `{url}`, so the host may serve that URL to everyone"
+                "the access rule for `{name}` does not match `{url}`, so the host would serve that URL to everyone"
             ),
             format!("write `{suggestion}`"),
         ),

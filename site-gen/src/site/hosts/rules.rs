@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use super::HostFile;
 use super::pattern::Pattern;
 use super::reach::Reach;
-use crate::Diagnostic;
 use crate::base::web::url::{decoded, is_address};
 use crate::site::config::Config;
+use crate::{Diagnostic, Severity};
 
 /// The audience of a URL that the host refuses to serve.
 pub(super) const NOBODY: &str = "nobody";
@@ -166,6 +166,11 @@ impl<'a> Rule<'a> {
     /// Returns the response, if it is a redirect.
     pub(super) fn redirect(&self) -> Option<&Response> {
         self.response.as_ref().filter(|response| response.is_redirect())
+    }
+
+    /// Like [`Rule::warning`], for a rule that is known to leave its pages open.
+    pub(super) fn error(&self, id: &'static str, message: String) -> Diagnostic {
+        Diagnostic { severity: Severity::Error, ..self.warning(id, message) }
     }
 
     /// Creates a warning at the rule's line. It doesn't quote a line that may contain a password.

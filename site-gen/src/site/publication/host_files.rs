@@ -39,6 +39,11 @@ pub(crate) fn is_host_file(url: &str) -> bool {
         || url.split_once('/').is_some_and(|(first, _)| first == WELL_KNOWN)
 }
 
+/// Whether `[withhold]` leaves the file at `url` alone. Removing a file with rules could remove a password.
+pub(crate) fn is_never_withheld(url: &str) -> bool {
+    is_host_file(url) && !url.starts_with(WELL_KNOWN)
+}
+
 /// Whether `url` names an `.htaccess` file, which may be in any folder.
 fn is_htaccess(url: &str) -> bool {
     url.rsplit('/').next() == Some(HTACCESS)
@@ -116,9 +121,16 @@ impl HostFolders<'_> {
         let known = Vec::from_iter(candidates.iter().chain(&unpublished).map(|(_, file)| file.clone()));
         let beside_config = self.root.join(HTACCESS);
         for file in self.other_passwords(config, tree, &known) {
-            // This file is the site's only protection, so its rules count. Any other may belong to an application.
+            // The rules count if they are the only protection of the site or of some pages. Any other file may belong to
+            // an application.
             if file == beside_config && !sources.contains_key(HTACCESS) {
                 unpublished.push((HTACCESS.to_owned(), file.clone()));
+            } else if let Ok(url) = file.strip_prefix(self.content).map(displayed)
+                && url != HTACCESS
+                && tree.pages.keys().any(|page| page.as_str().starts_with(url.trim_end_matches(HTACCESS)))
+            {
+                unpublished.push((url, file));
+                continue;
             }
             let message = "this file asks for a password, but it is not published; if it is meant for the site, put it \
                            in `static/` next to `site.toml`, under the path that it protects";

@@ -7,7 +7,7 @@
 //!    unpublished text uses.
 //! 3. `static_files`, `public_folder` and `host_files` add files to the root of the site.
 //! 4. `active_content` detects the files that could run scripts, and `lfs` those whose content is missing.
-//! 5. `withhold` and `other_config` report patterns and configurations that have no effect.
+//! 5. `withhold`, `undecided` and `other_config` report the patterns, code and configurations that have no effect.
 //! 6. `inventory` lists the resulting status of each file, and `notes` reports the results that authors may not expect.
 
 pub(crate) mod active_content;
@@ -21,6 +21,7 @@ pub(super) mod private_files;
 mod public_folder;
 pub(super) mod snippets;
 pub(crate) mod static_files;
+pub(crate) mod undecided;
 pub(super) mod unpublished;
 pub(crate) mod withhold;
 
@@ -28,6 +29,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use self::other_config::OtherConfig;
+use self::undecided::Undecided;
+use self::withhold::UnmatchedPattern;
 use super::Includers;
 use crate::base::files::path::SourcePath;
 
@@ -127,6 +130,10 @@ pub(crate) struct Selection {
     pub(crate) withheld_texts: BTreeMap<SourcePath, Arc<str>>,
     /// The files that sites in subfolders keep outside their content folders. Empty if the build has a configuration.
     pub(crate) outside_nested_content: BTreeSet<SourcePath>,
+    /// The files that the project's `.gitignore` files exclude. Empty unless the content is the project's root.
+    pub(crate) ignored_by_git: BTreeSet<SourcePath>,
+    pub(crate) unmatched_patterns: Vec<UnmatchedPattern>,
+    pub(crate) undecided: Vec<Undecided>,
     pub(crate) includers: Includers,
     /// The URLs of the files that are left out because they could run scripts, or are Git LFS pointers.
     pub(crate) refused: BTreeSet<String>,

@@ -5,7 +5,7 @@ use bytes::Bytes;
 use crate::site::Site;
 use crate::site::urls::redirects::TakenUrls;
 
-const PUBLIC: &str = "public/";
+pub(super) const PUBLIC: &str = "public/";
 
 impl Site {
     /// Adds the files in `public/` at the site's root, so that links can find them. Files named `index.html` are added

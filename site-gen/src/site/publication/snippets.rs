@@ -18,7 +18,10 @@ pub(crate) type Includers = BTreeMap<SourcePath, BTreeSet<SourcePath>>;
 impl Selection {
     /// Records the pages that withheld pages include, before the withheld ones are discarded.
     pub(crate) fn note_withheld_includes(&mut self, tree: &SourceTree) {
-        let withheld = Vec::from_iter(tree.pages.iter().filter(|(path, _)| !self.allows(path)));
+        let withheld = Vec::from_iter(tree.pages.iter().filter(|(path, _)| {
+            // A file that a naming convention ignores is usually a part of published pages.
+            matches!(self.verdicts.get(path), Some(Verdict::Draft | Verdict::Withheld(_)))
+        }));
         for (path, text) in withheld {
             let commented = commented_includes(text, false);
             let written = includes(text).chain(active_directives(text, false));
@@ -51,7 +54,7 @@ impl Selection {
     }
 
     /// Finds the snippets among `documents`, and withholds those that only unpublished pages include. Returns a note
-    /// for each, and for each other page that only they include.
+    /// for each, and an error for each other file that only they include, unless it is evidently public.
     pub(crate) fn withhold_snippets(
         &mut self,
         documents: &[Arc<Document>],
@@ -77,24 +80,25 @@ impl Selection {
             .collect();
 
         let mut notes = Vec::new();
-        for Document { path, text, .. } in included.into_iter().map(Arc::as_ref) {
+        for document @ Document { path, text, .. } in included.into_iter().map(Arc::as_ref) {
             let pages = self.including_pages(path);
             let is_private = pages.iter().all(|page| drafts.contains(page) || !self.allows(page));
             let Some(example) = pages.first().filter(|_| is_private) else { continue };
 
             let reason = format!("only unpublished pages such as `{}` include it", example.as_str());
-            notes.push(if self.snippets.contains(path) {
+            if self.snippets.contains(path) {
                 let message = format!("this file is withheld because {reason}");
                 self.verdicts.insert(path.clone(), Verdict::Withheld(reason));
                 self.withheld_texts.insert(path.clone(), Arc::clone(text));
                 let note =
                     Diagnostic::warning("ignored-setting", path.as_str(), message).one_of("such snippets");
-                note.hint("to publish it, link to it from a published page").note()
-            } else {
-                let message = format!("this file is a public page, although {reason}");
-                let note = Diagnostic::warning("access-rule", path.as_str(), message);
-                note.hint("to keep it private, move it out of the content folder").note()
-            });
+                notes.push(note.hint("to publish it, link to it from a published page").note());
+            } else if !roles.is_evidently_public(document) {
+                let message = format!("this file would become a page, although {reason}");
+                let hint = "to keep it private, add `draft: true` to its front matter; to publish it, add `draft: false`";
+                notes
+                    .push(Diagnostic::error("access-rule", path.as_str(), message).at(text, 0..0).hint(hint));
+            }
         }
         notes
     }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use super::active_content::could_run_script;
 use super::host_files::is_host_file;
 use super::inventory::FileEntry;
-use super::lfs;
+use super::{lfs, private_files};
 use crate::Diagnostic;
 use crate::base::files::path::displayed;
 use crate::site::Site;
@@ -48,7 +48,12 @@ impl Site {
                 _ if is_host_file(&url) => {
                     return FileEntry::withheld(file, "this file for the host is refused");
                 }
-                Err(reason) => return FileEntry::withheld(file, &reason),
+                Err(reason) => {
+                    problems.extend(
+                        (reason == private_files::REASON).then(|| private_files::withheld_note(file.clone())),
+                    );
+                    return FileEntry::withheld(file, &reason);
+                }
                 Ok(bytes) if lfs::is_pointer(&bytes) => {
                     problems.push(lfs::omitted(&file).one_of(lfs::CAUSE).note());
                     return FileEntry::withheld(file, "it is a Git LFS pointer");

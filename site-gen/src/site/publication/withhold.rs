@@ -1,48 +1,258 @@
-//! Suggests `[withhold]` patterns, and detects those that are relative to `site.toml` instead of the content folder.
+//! Applies and suggests `[withhold]` patterns, and reports the patterns that miss the file that they were meant for.
+
+use std::collections::BTreeSet;
 
 use crate::Diagnostic;
-use crate::base::files::path::normal;
-use crate::site::Site;
+use crate::base::files::glob::{PatternSyntax, Patterns};
+use crate::base::files::path::{SourcePath, case_folded};
+use crate::base::web::url::{decoded, is_address};
 use crate::site::config::Config;
+use crate::site::{Page, Site};
 
-/// Returns an error for each pattern that withholds nothing, but names a published file from the site's folder.
-pub(crate) fn check(site: &Site, config: &Config, config_file: &str) -> Vec<Diagnostic> {
-    let folder = match &config.project.layout.content_path {
-        Some(folder) if !config.project.is_migrated() => folder,
-        _ => return Vec::new(),
-    };
+/// The length below which two names often differ by one character on purpose.
+const TYPO_LENGTH_MIN: usize = 4;
 
-    // With `include_root`, the path starts above the site's folder.
-    let tails = folder.match_indices('/').map(|(slash, _)| &folder[slash + 1..]);
-    let folders = Vec::from_iter(std::iter::once(folder.as_str()).chain(tails));
+/// The maximum number of ways in which a pattern is read.
+const READINGS_MAX: usize = 64;
 
-    let patterns = config.withhold.values().flat_map(|group| group.each());
-    let errors = patterns.filter_map(|(pattern, alone)| {
-        let (folder, rest) = folders.iter().find_map(|&folder| {
-            Some((folder, pattern.trim_start_matches('/').strip_prefix(folder)?.strip_prefix('/')?))
-        })?;
-        if site.publication.selection.verdicts.keys().any(|path| alone.covers(path.as_str())) {
-            return None;
+/// A pattern of `[withhold]`, or of a generator's exclusions, that matches no file.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct UnmatchedPattern {
+    /// The diagnostic that says so.
+    note: Diagnostic,
+    pattern: String,
+    /// All patterns of its setting.
+    list: Patterns,
+    near: Vec<NearMatch>,
+}
+
+/// A file that a pattern was probably meant for.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct NearMatch {
+    file: SourcePath,
+    /// The file's path, in the form that the pattern's setting uses.
+    path: String,
+    /// A pattern that matches the file.
+    correction: String,
+}
+
+impl UnmatchedPattern {
+    /// Finds the `files` that a pattern would match without a typo, or another common mistake. `content` is the path of
+    /// the content folder in its project.
+    pub(crate) fn new(
+        note: Diagnostic,
+        pattern: &str,
+        list: &Patterns,
+        files: &[(SourcePath, String)],
+        content: &str,
+    ) -> Self {
+        let mut readings = readings(pattern, list.syntax(), content);
+        let paths = Vec::from_iter(files.iter().map(|(_, path)| case_folded(path)));
+        let names = BTreeSet::from_iter(paths.iter().flat_map(|path| path.split_inclusive('/')));
+        let corrected = Vec::from_iter(readings.iter().flat_map(|reading| corrections(reading, &names)));
+        readings.extend(corrected);
+        readings.truncate(READINGS_MAX);
+
+        let meant = Patterns::new(PatternSyntax::LenientGitignore, readings).ok();
+        let is_near =
+            |path: &str| meant.as_ref().is_some_and(|meant| meant.covers(path)) && !list.exempts(path);
+        let (near, others): (Vec<_>, Vec<_>) = files.iter().partition(|(_, path)| is_near(path));
+
+        let shared_folders = BTreeSet::from_iter(others.into_iter().flat_map(|(_, path)| folders_of(path)));
+        let names_file =
+            pattern.trim_end_matches('/').rsplit('/').next().is_some_and(|name| name.contains('.'));
+        let each = meant
+            .iter()
+            .filter(|_| list.syntax() == PatternSyntax::LenientGitignore)
+            .flat_map(Patterns::each);
+        let wildcards = Vec::from_iter(each.filter(|(reading, _)| reading.contains('*') && !near.is_empty()));
+        let near = near.into_iter().map(|(file, path)| {
+            let folder = folders_of(path).find(|folder| !names_file && !shared_folders.contains(folder));
+            // Keep a wildcard, so that the corrected pattern also covers future files.
+            let wildcard = wildcards
+                .iter()
+                .find(|(_, alone)| alone.covers(path))
+                .map(|(reading, _)| (*reading).to_owned());
+            let correction = wildcard.unwrap_or_else(|| literal_in(list, folder.unwrap_or(path)));
+            NearMatch { file: file.clone(), path: path.clone(), correction }
+        });
+        let near = near.collect();
+        Self { note, pattern: pattern.to_owned(), list: list.clone(), near }
+    }
+
+    /// Returns an error if the pattern nearly matches a published file or a page's URL. Otherwise, it is only a note,
+    /// because another copy of the project may have the file.
+    fn report(&self, site: &Site, config: &Config) -> Diagnostic {
+        // A static file has no verdict.
+        let is_published = |file: &SourcePath| {
+            site.publishes_source(file) || !site.publication.selection.verdicts.contains_key(file)
+        };
+        let published = self.near.iter().filter(|near| is_published(&near.file));
+        let mut missed = Vec::from_iter(published.map(|near| (near.path.as_str(), near.correction.clone())));
+        if missed.is_empty() {
+            missed = self
+                .pages_by_url(site, config)
+                .into_iter()
+                .map(|file| (file, literal_in(&self.list, file)))
+                .collect();
         }
+        let Some((path, _)) = missed.first() else { return self.note.clone() };
 
-        let mut published =
-            site.publication.selection.verdicts.keys().filter(|path| site.publishes_source(path));
-        let path = published.find(|path| alone.covers(&normal(folder, path.as_str())))?;
-        let message = format!("the pattern `{pattern}` does not withhold `{folder}/{path}`");
-        let hint = format!("patterns are relative to the content folder; write `/{rest}`");
-        Some(Diagnostic::error("config", config_file, message).hint(hint))
-    });
-    errors.collect()
+        let corrected = BTreeSet::from_iter(missed.iter().map(|(_, correction)| format!("`{correction}`")));
+        let meant = Vec::from_iter(corrected).join(" and ");
+        let otherwise = if self.list.syntax().is_gitignore() {
+            "list its path after a `!`"
+        } else {
+            "remove the pattern"
+        };
+
+        let message = format!("{}, but it nearly matches `{path}`", self.note.message);
+        let error = Diagnostic::error("config", &self.note.file, message);
+        Diagnostic {
+            place: self.note.place.clone(),
+            ..error.hint(format!("write {meant} instead; to publish such a file, {otherwise}"))
+        }
+    }
+
+    /// Returns the files of the pages whose URLs the pattern matches, as it can if they have slugs.
+    fn pages_by_url<'a>(&self, site: &'a Site, config: &Config) -> Vec<&'a str> {
+        let base = config.base_path().unwrap_or_default().trim_matches('/');
+        let readings = readings(&self.pattern, self.list.syntax(), base);
+        // A pattern such as `*.html` is about files, and not about the URLs of pages.
+        let literal = readings.into_iter().filter(|reading| !reading.contains('*')).collect();
+        let Ok(meant) = Patterns::new(PatternSyntax::LenientGitignore, literal) else { return Vec::new() };
+
+        // Every page's URL ends in `index.html`.
+        let url = |page: &Page| page.url.replace("index.html", "-");
+        let pages = site.pages.iter().filter(|page| page.document.is_some() && meant.covers(&url(page)));
+        pages.map(Page::file).filter(|file| !self.list.exempts(file)).collect()
+    }
+}
+
+/// Returns the lowercase `.gitignore` patterns that a pattern may stand for, if it was written as a URL, as a Windows
+/// path, with braces, or with the path `root` or its end.
+fn readings(pattern: &str, syntax: PatternSyntax, root: &str) -> Vec<String> {
+    let mut path = case_folded(&decoded(pattern.trim())).replace('\\', "/");
+    if is_address(&path) {
+        path = path.splitn(4, '/').nth(3).map(|rest| format!("/{rest}")).unwrap_or_default();
+    }
+    match syntax {
+        PatternSyntax::Regex => return Vec::new(),
+        PatternSyntax::Gitignore | PatternSyntax::LenientGitignore => {}
+        // These patterns start at the root even without a slash.
+        PatternSyntax::Glob | PatternSyntax::CaselessGlob | PatternSyntax::Fnmatch => path.insert(0, '/'),
+    }
+    let path = path.replace("//", "/").replace("/./", "/");
+
+    let root = case_folded(root);
+    let inside = path.trim_start_matches(['.', '/']);
+    let tails =
+        [root.as_str()].into_iter().chain(root.match_indices('/').map(|(slash, _)| &root[slash + 1..]));
+    let below_root = tails.filter_map(|tail| inside.strip_prefix(tail)).filter(|rest| rest.starts_with('/'));
+
+    let mut readings = Vec::from_iter([path.as_str()].into_iter().chain(below_root).flat_map(alternatives));
+    readings.retain(|reading| !reading.trim_matches('/').is_empty());
+    readings
+}
+
+/// Expands `a/{b,c}`, and splits the list `b, c`.
+fn alternatives(pattern: &str) -> Vec<String> {
+    let braces = pattern.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)));
+    let (before, (list, after)) = braces.unwrap_or(("", (pattern, "")));
+    list.split(',').map(|item| format!("{before}{}{after}", item.trim())).collect()
+}
+
+/// Returns `pattern` with one of its segments replaced by a similar one of `names`, in each possible way. The name of a
+/// folder ends in a slash.
+fn corrections(pattern: &str, names: &BTreeSet<&str>) -> Vec<String> {
+    let mut corrected = Vec::new();
+    let mut start = 0;
+    for segment in pattern.split_inclusive('/') {
+        let (before, after) = (&pattern[..start], &pattern[start + segment.len()..]);
+        for name in names {
+            if is_typo(segment, name) || after.is_empty() && names_page(segment, name) {
+                corrected.push(format!("{before}{name}{after}"));
+            }
+        }
+        start += segment.len();
+    }
+    corrected
+}
+
+/// Whether `written` is one edit away from `name`. Numbered names such as `exam1.md` and `exam2.md` differ on purpose.
+fn is_typo(written: &str, name: &str) -> bool {
+    // Without a slash, a pattern also matches a folder.
+    let name = if written.ends_with('/') { name } else { name.trim_end_matches('/') };
+    let digits = |text: &str| text.replace(|c: char| !c.is_ascii_digit(), "");
+    let stem = |text: &str| text.split(['.', '/']).next().unwrap_or_default().len();
+
+    written.len().abs_diff(name.len()) <= 2
+        && stem(written).max(stem(name)) >= TYPO_LENGTH_MIN
+        && written.ends_with('/') == name.ends_with('/')
+        && !written.contains('*')
+        && strsim::osa_distance(written, name) == 1
+        && digits(written) == digits(name)
+}
+
+/// Whether `written` is the file `name` without its extension, or with that of another kind of page.
+fn names_page(written: &str, name: &str) -> bool {
+    let Some((stem, _)) = name.rsplit_once('.').filter(|_| !name.ends_with('/')) else { return false };
+    match written.strip_prefix(stem) {
+        Some("") => true,
+        Some("/" | ".html" | ".md" | ".mdx" | ".markdown") => SourcePath::new(name).is_markdown(),
+        _ => false,
+    }
+}
+
+impl Site {
+    /// Reports each pattern that matches no file.
+    pub(crate) fn unmatched_patterns(&self, config: &Config) -> Vec<Diagnostic> {
+        self.publication.selection.unmatched_patterns.iter().map(|it| it.report(self, config)).collect()
+    }
+}
+
+impl Config {
+    /// Whether `[withhold]` covers a file. `path` is relative to the content folder, and may lead outside it. Such a
+    /// file is also matched by the rest of its path, which is usually relative to the project.
+    pub(crate) fn withholds(&self, path: &str) -> bool {
+        let paths = [path, path.trim_start_matches("../")];
+        self.withhold.values().any(|patterns| paths.iter().any(|path| patterns.covers(path)))
+    }
 }
 
 /// Returns the pattern that matches only `path`.
-pub(super) fn literal_pattern(path: &str) -> String {
+fn literal_pattern(path: &str) -> String {
     let mut pattern = String::from("/");
     for character in path.chars() {
         pattern.extend(r"\*?[]{}".contains(character).then_some('\\'));
         pattern.push(character);
     }
     pattern
+}
+
+/// Like [`literal_pattern`], in the syntax of `list`.
+fn literal_in(list: &Patterns, path: &str) -> String {
+    let pattern = literal_pattern(path);
+    if list.syntax().is_gitignore() { pattern } else { pattern.trim_matches('/').to_owned() }
+}
+
+/// Returns the patterns that match `files` among `all` files. A folder that has no other files gets one pattern.
+pub(super) fn patterns_for<'a>(
+    files: &BTreeSet<&'a SourcePath>,
+    all: impl Iterator<Item = &'a SourcePath>,
+) -> Vec<String> {
+    let others = all.filter(|path| !files.contains(path));
+    let shared_folders = BTreeSet::from_iter(others.flat_map(|path| folders_of(path.as_str())));
+
+    let paths = files.iter().map(|path| {
+        folders_of(path.as_str()).find(|folder| !shared_folders.contains(folder)).unwrap_or(path.as_str())
+    });
+    BTreeSet::from_iter(paths).into_iter().map(literal_pattern).collect()
+}
+
+/// Returns the folders that contain a file, outermost first, with their trailing slashes.
+fn folders_of(path: &str) -> impl Iterator<Item = &str> {
+    path.match_indices('/').map(|(slash, _)| &path[..=slash])
 }
 
 /// Describes the setting that withholds a file or folder.

@@ -4,8 +4,9 @@ use serde_json::{Map, Value};
 
 use super::SourceTree;
 use crate::Diagnostic;
+use crate::markdown::flags;
 
-/// The keys that affect how a page is published. The others are dropped.
+/// The keys that affect how a page is published, besides the privacy flags. The others are dropped.
 const KEYS: [&str; 4] = ["title", "description", "draft", "password"];
 
 impl SourceTree {
@@ -16,8 +17,9 @@ impl SourceTree {
             if entries.is_empty() {
                 continue;
             }
-            let (known, others): (Vec<_>, Vec<_>) =
-                entries.into_iter().partition(|(key, _)| KEYS.contains(&key.as_str()));
+            let (known, others): (Vec<_>, Vec<_>) = entries.into_iter().partition(|(key, value)| {
+                KEYS.contains(&key.as_str()) || flags::privacy(key, value).is_some()
+            });
             self.problems.extend(others.first().map(|(key, _)| {
                 let message =
                     format!("the `{key}:` line at the top of this page is metadata, so it is not published");

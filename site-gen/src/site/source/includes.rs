@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use super::Sandbox;
 use crate::base::files::images;
 use crate::base::files::path::SourcePath;
+use crate::markdown::flags::{self, PRIVATE_INCLUDE, Privacy};
 use crate::markdown::{
     IncludeFailure, IncludedFile, PageInputs, Passes, REQUIRED_INCLUDE, Source, active_directives,
     commented_includes, includes, shortcode_includes,
@@ -30,12 +31,13 @@ const OVER_LIMIT: IncludeFailure = IncludeFailure {
 
 impl Sandbox<'_> {
     /// Adds a page's includes to `inputs`, recursively. Returns the path of each file, and whether it is included
-    /// outside a comment.
+    /// outside a comment. A private file can be included only if the build `shows_drafts`.
     pub(super) fn read_includes(
         &self,
         page: &SourcePath,
         text: &str,
         passes: Passes<'_>,
+        shows_drafts: bool,
         inputs: &mut PageInputs,
     ) -> Vec<(SourcePath, bool)> {
         let has_directives = self.project.dialect.syntax().preprocessor_directives;
@@ -69,6 +71,12 @@ impl Sandbox<'_> {
                 };
 
                 let path = self.path_of(&file);
+                let flag = flags::of_file(&path, text.as_bytes());
+                if !shows_drafts && flag.is_some_and(|flag| flag.privacy == Privacy::Private) {
+                    inputs.failures.insert(name, PRIVATE_INCLUDE);
+                    continue;
+                }
+
                 let is_template = templates.contains(written);
                 let source = Source::page(&path, &text, self.project.dialect);
                 let rewritten = passes.run_on_load(Source { included_by: Some(page), is_template, ..source });

@@ -15,10 +15,10 @@ use crate::markdown::{
     PageInputs, ParseOptions, SiteSettings, Source, Wanted, includes, inline_directives, parse,
     shortcode_includes,
 };
-use crate::site::Includers;
 use crate::site::config::Config;
 use crate::site::config::project::Project;
 use crate::site::pages::cascade::{Cascades, is_section};
+use crate::site::{Includers, published_at};
 
 /// The maximum length of a variable's value, in bytes. The limit is low because a page may use the value thousands of
 /// times.
@@ -56,10 +56,19 @@ impl SourceTree {
                 ..PageInputs::default()
             };
             let searched = if without_references.contains_key(&text.as_ptr().addr()) { "" } else { &**text };
-            let included =
-                sandbox.read_includes(path, searched, components.passes(path, config), &mut inputs);
+            let included = sandbox.read_includes(
+                path,
+                searched,
+                components.passes(path, config),
+                config.drafts,
+                &mut inputs,
+            );
             let mut assets = sandbox.page_assets(path, searched, &inputs, &self.files);
-            assets.retain(|(_, file)| !is_withheld(&sandbox.path_of(file), config));
+            // A link can leave the content folder and enter it again, as the links in a repository's README do.
+            assets.retain(|(url, file)| {
+                !config.withholds(sandbox.path_of(file).as_str())
+                    && !config.withholds(published_at(url.as_str()))
+            });
             add_values(&mut inputs, text, project, |name| cascades.parameter(path, name));
 
             let texts = Vec::from_iter(inputs.texts().chain([&**text]));
@@ -86,16 +95,17 @@ impl SourceTree {
                     includers.entry(file).or_default().insert(path.clone());
                 }
             }
-            self.add_assets(assets);
+            self.add_assets(assets, config);
             page_inputs.insert(path, inputs);
         }
         (page_inputs, definitions)
     }
 
-    fn add_assets(&mut self, assets: Vec<(SourcePath, PathBuf)>) {
+    fn add_assets(&mut self, assets: Vec<(SourcePath, PathBuf)>, config: &Config) {
         for (url, file) in assets {
             if let Entry::Vacant(free) = self.files.entry(url)
                 && let Ok(bytes) = fs::read(file)
+                && config.withholding_flag(free.key(), &bytes).is_none()
             {
                 free.insert(bytes);
             }
@@ -177,13 +187,6 @@ fn add_values(
             values.insert(name.to_owned(), Vec::from_iter(value.split_whitespace()).join(" "));
         }
     }
-}
-
-/// Whether `[withhold]` covers a file. A link can leave the content folder and enter it again, as the links in a
-/// repository's README do.
-fn is_withheld(path: &SourcePath, config: &Config) -> bool {
-    !path.as_str().starts_with("../")
-        && config.withhold.values().any(|patterns| patterns.covers(path.as_str()))
 }
 
 /// Returns whether `text` may refer to an include, image or download, so that [`Sandbox::read_includes`] or

@@ -2,8 +2,9 @@
 //!
 //! In a plain repository, that means third-party packages, page templates, test data and instructions for programs. In
 //! another generator's project, it means partials of other pages. Read this file before `nested_sites`, which handles
-//! sites in subfolders.
+//! sites in subfolders, and `ignored_by_git`.
 
+mod ignored_by_git;
 mod nested_sites;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -129,6 +130,21 @@ impl Roles {
             || path.name() == "SUMMARY.md"
             || path.is_index() && (!self.is_book || path.folder().is_empty())
             || !self.is_book && (front_matter.title.is_some() || self.named.contains(&name_in(path.name())))
+    }
+
+    /// Whether a navigation, a link, or a key other than the title shows that a file is meant for readers.
+    pub(in crate::site) fn is_evidently_public(
+        &self,
+        Document { path, front_matter, .. }: &Document,
+    ) -> bool {
+        let name = name_in(path.name());
+        self.navigations.main.place(path.as_str()).is_some()
+            || path.is_index()
+            || ["404", "summary"].contains(&name.as_str())
+            || self.named.contains(&name)
+            || self.in_menus.contains(&name)
+            || has_page_keys(front_matter)
+            || front_matter.says_draft
     }
 
     /// Whether an included file is evidently not meant to be a page. If the navigation is automatic, a file with a

@@ -1,7 +1,6 @@
 //! In a build without a configuration, skips the files that a site in a subfolder keeps outside its content folder,
 //! unless a published page links to them.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::{is_non_documentation, take_unlinked};
@@ -9,7 +8,7 @@ use crate::Diagnostic;
 use crate::base::files::path::SourcePath;
 use crate::markdown::Document;
 use crate::site::config::Config;
-use crate::site::publication::withhold::literal_pattern;
+use crate::site::publication::withhold::patterns_for;
 use crate::site::publication::{Selection, Verdict};
 use crate::site::{Site, is_draft};
 
@@ -60,18 +59,6 @@ impl Site {
 
     /// Returns the `[withhold]` patterns for the skipped files. A folder that has no other files gets one pattern.
     pub(crate) fn nested_file_patterns(&self) -> Vec<String> {
-        let skipped = BTreeSet::from_iter(self.skipped_nested_files());
-        let others = self.publication.selection.verdicts.keys().filter(|path| !skipped.contains(path));
-        let shared_folders = BTreeSet::from_iter(others.flat_map(folders_of));
-
-        let paths = skipped.iter().map(|path| {
-            folders_of(path).find(|folder| !shared_folders.contains(folder)).unwrap_or(path.as_str())
-        });
-        BTreeSet::from_iter(paths).into_iter().map(literal_pattern).collect()
+        patterns_for(&self.skipped_nested_files().collect(), self.publication.selection.verdicts.keys())
     }
-}
-
-/// Returns the folders that contain a file, outermost first, with their trailing slashes.
-fn folders_of(path: &SourcePath) -> impl Iterator<Item = &str> {
-    path.as_str().match_indices('/').map(|(slash, _)| &path.as_str()[..=slash])
 }

@@ -81,16 +81,15 @@ impl<'a> FileIndex<'a> {
         find(path).or_else(|| self.fallbacks.paths(folder, written).find_map(find))
     }
 
-    /// Returns the files whose names differ only in case from that of a destination that leads nowhere.
-    pub(super) fn in_another_case(&self, folder: &str, destination: &str) -> Files<'a> {
+    /// Returns the files that have the name of a destination that leads nowhere, regardless of case.
+    pub(super) fn namesakes(&self, folder: &str, destination: &str) -> Files<'a> {
         let path = decoded(destination);
         let name = path.rsplit('/').next().unwrap_or_default();
         if !name.contains('.') || split_url(&path).is_some() || self.resolve(folder, &path).is_some() {
             return Files::new();
         }
 
-        let namesakes = self.by_folded_name.get(&case_folded(name)).into_iter().flatten();
-        namesakes.copied().filter(|file| !file.ends_with(name)).collect()
+        self.by_folded_name.get(&case_folded(name)).into_iter().flatten().copied().collect()
     }
 
     /// Returns the rest of a URL that starts with the site's base URL.

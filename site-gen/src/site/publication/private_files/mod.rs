@@ -5,6 +5,7 @@
 
 mod mentions;
 
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
@@ -13,7 +14,9 @@ use pulldown_cmark::Event;
 
 use self::mentions::{FileIndex, Files, Scan};
 use super::host_files::is_host_file;
-use super::{Selection, Verdict, withhold};
+use super::public_folder::PUBLIC;
+use super::static_files::StaticFile;
+use super::{Selection, Verdict};
 use crate::Diagnostic;
 use crate::base::files::path::SourcePath;
 use crate::base::web::url::{decoded, is_address};
@@ -21,9 +24,12 @@ use crate::markdown::{Document, Link, Piece};
 use crate::site::config::Config;
 use crate::site::links::missing_targets::DEPTH_MAX;
 use crate::site::source::{SourceTree, Theme, is_built_in};
-use crate::site::{Page, Site, is_draft, linked_files};
+use crate::site::{Page, Site, is_draft, linked_files, published_at};
 
-const REASON: &str = "only unpublished text refers to it";
+pub(super) const REASON: &str = "only unpublished text refers to it";
+
+/// The extensions of the files that make a browser load the files that they name.
+const LOADING_FORMATS: [&str; 9] = ["cjs", "css", "htm", "html", "js", "json", "mjs", "svg", "webmanifest"];
 
 /// An unpublished page, or the unpublished parts of a page.
 pub(crate) struct HiddenText {
@@ -106,7 +112,9 @@ impl HiddenText {
             let mentions = index.scan(self.page.folder(), text).mentions;
             Files::from_iter(mentions.iter().filter_map(|mention| mention.resolved))
         };
-        let dropped_paths = &by_path(&self.text) - &by_path(&expanded.text);
+        let paths = destinations(&self.text).filter(|path| path.contains('/'));
+        let misspelled = Files::from_iter(paths.flat_map(|path| index.namesakes(self.page.folder(), path)));
+        let dropped_paths = &(&by_path(&self.text) | &misspelled) - &by_path(&expanded.text);
         let kept = &Self::whole_page(expanded).files(index) - &dropped_paths;
         &files - &kept
     }
@@ -120,21 +128,14 @@ impl HiddenText {
             match index.resolve(link.folder.as_deref().unwrap_or(folder), &decoded(path_of(link))) {
                 Some(file) => files.extend([file]),
                 None => {
-                    files.extend(index.in_another_case(folder, path_of(link)));
+                    files.extend(index.namesakes(folder, path_of(link)));
                     text.extend(["\n](", &link.destination]);
                 }
             }
         }
 
         // Withheld pages and comments have no parsed links.
-        let openers = ["](", "]: ", "=\"", "='", "[["];
-        for rest in openers.into_iter().flat_map(|start| self.text.split(start).skip(1)) {
-            let written = rest.split([')', '>', '"', ']', '|', '#', '?', '\n']).next().unwrap_or_default();
-            // An apostrophe is either part of the name or a quote after it.
-            for path in [written, written.split('\'').next().unwrap_or_default()] {
-                files.extend(index.in_another_case(folder, path.trim_start_matches('<').trim()));
-            }
-        }
+        files.extend(destinations(&self.text).flat_map(|path| index.namesakes(folder, path)));
 
         let Scan { mentions, remote_paths } = index.scan(folder, &text);
         for (position, mention) in mentions.iter().enumerate() {
@@ -162,6 +163,17 @@ impl HiddenText {
     }
 }
 
+/// Returns what may be the destinations of the links in a text.
+fn destinations(text: &str) -> impl Iterator<Item = &str> {
+    let openers = ["](", "]: ", "=\"", "='", "[["];
+    openers.into_iter().flat_map(|start| text.split(start).skip(1)).flat_map(|rest| {
+        let written = rest.split([')', '>', '"', ']', '|', '#', '?', '\n']).next().unwrap_or_default();
+        // An apostrophe is either part of the name or a quote after it.
+        [written, written.split('\'').next().unwrap_or_default()]
+            .map(|path| path.trim_start_matches('<').trim())
+    })
+}
+
 /// Returns the files that the paths in an SVG image lead to. Plain words don't count, and neither do the paths in
 /// other attachments, which may only cite a public file.
 fn dependencies<'a>(index: &FileIndex<'a>, path: &str, bytes: &[u8]) -> Files<'a> {
@@ -175,14 +187,9 @@ fn dependencies<'a>(index: &FileIndex<'a>, path: &str, bytes: &[u8]) -> Files<'a
     paths.filter_map(|mention| mention.resolved).collect()
 }
 
-/// Returns the files that a public text mentions, each with whether a folder precedes its name. The meaning of the names
-/// in `known` is settled, unless they are part of a path.
-fn mentioned_files<'a>(
-    index: &FileIndex<'a>,
-    folder: &str,
-    text: &str,
-    known: &str,
-) -> BTreeSet<(&'a str, bool)> {
+/// Returns the files that a public text mentions. The meaning of the names in `known`
+/// is settled, unless they are part of a path.
+fn mentioned_files<'a>(index: &FileIndex<'a>, folder: &str, text: &str, known: &str) -> Files<'a> {
     let known = BTreeSet::from_iter(index.scan("", known).mentions.iter().map(|mention| mention.name));
     let mut found = BTreeSet::new();
     for mention in index.scan(folder, text).mentions {
@@ -190,7 +197,7 @@ fn mentioned_files<'a>(
         let is_specific =
             mention.has_folder() && (mention.resolved.is_some() || files.len() < mention.namesakes.len());
         if is_specific || !known.contains(mention.name) {
-            found.extend(files.into_iter().map(|file| (file, mention.has_folder())));
+            found.extend(files);
         }
     }
     found
@@ -199,45 +206,37 @@ fn mentioned_files<'a>(
 /// The files that public text refers to.
 #[derive(Default)]
 pub(in crate::site) struct PublicUses<'a> {
-    /// The files that links, settings, the theme and other files use.
-    files: Files<'a>,
-    /// The files that a page's text names by a path, or from the same folder. Each has one such page.
-    in_prose: BTreeMap<&'a str, &'a SourcePath>,
-    /// Like `in_prose`, but the page may mean another file. It has only the name of a file in another folder, or has the
-    /// path directly after an unknown host, as in a `curl` command.
-    uncertain: BTreeMap<&'a str, &'a SourcePath>,
+    /// The files that links, settings, the theme, scripts and style sheets use.
+    pub(in crate::site) files: Files<'a>,
+    /// The files that a sentence, a code block, or the text of a download names.
+    in_prose: Files<'a>,
 }
 
 impl<'a> PublicUses<'a> {
-    /// Returns every file that may be meant.
-    pub(in crate::site) fn into_possible_files(self) -> impl Iterator<Item = &'a str> {
-        self.files.into_iter().chain(self.in_prose.into_keys()).chain(self.uncertain.into_keys())
-    }
-
     fn add_text(&mut self, index: &FileIndex<'a>, folder: &str, text: &str, known: &str) {
-        self.files.extend(mentioned_files(index, folder, text, known).into_iter().map(|(file, _)| file));
+        self.files.extend(mentioned_files(index, folder, text, known));
     }
 
     fn add_file(&mut self, index: &FileIndex<'a>, path: &str, bytes: &[u8]) {
         if let Ok(text) = std::str::from_utf8(bytes) {
             // Drawing programs store a file's name in the file.
             let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
-            let was_used = self.files.contains(path);
-            self.add_text(index, folder, text, name);
-            if !was_used {
-                self.files.remove(path);
+            let mut mentioned = mentioned_files(index, folder, text, name);
+            mentioned.remove(path);
+
+            let extension = name.rsplit('.').next().unwrap_or_default().to_ascii_lowercase();
+            if LOADING_FORMATS.contains(&extension.as_str()) {
+                self.files.extend(mentioned);
+            } else {
+                self.in_prose.extend(mentioned);
             }
         }
     }
 
     /// Adds the mentions in a page's visible text. Its links are left out, because their targets are known.
-    fn add_page(&mut self, index: &FileIndex<'a>, document: &'a Document) {
-        let page = &document.path;
-        let (links, to_own_url): (Vec<_>, Vec<_>) =
-            document.links.iter().partition(|link| index.own_path(&link.destination).is_none());
-        let own_paths = to_own_url.into_iter().filter_map(|link| index.own_path(path_of(link)));
-        self.files.extend(own_paths.filter_map(|path| index.resolve("", &decoded(path))));
-
+    fn add_prose(&mut self, index: &FileIndex<'a>, document: &Document) {
+        let links =
+            Vec::from_iter(document.links.iter().filter(|link| index.own_path(&link.destination).is_none()));
         let mut source = document.text.as_bytes().to_vec();
         let written = links.iter().filter(|link| link.folder.is_none()).map(|link| &link.span);
         for range in hidden_ranges(document).chain(written) {
@@ -254,19 +253,19 @@ impl<'a> PublicUses<'a> {
             .iter()
             .filter(|line| line.contains("://"))
             .flat_map(|line| index.scan("", line).remote_paths);
-        self.uncertain.extend(remote.filter_map(|path| Some((index.resolve("", &path)?, page))));
+        self.in_prose.extend(remote.filter_map(|path| index.resolve("", &path)));
 
         // A link's label describes its target, even if it is another file's name.
         let names = Vec::from_iter(document.links.iter().filter_map(|link| path_of(link).rsplit('/').next()));
         let known = names.join("\n") + &labels(document);
-        for (file, has_folder) in mentioned_files(index, page.folder(), &text, &known) {
-            if has_folder || SourcePath::new(file).folder() == page.folder() {
-                self.in_prose.insert(file, page);
-            } else {
-                self.uncertain.insert(file, page);
-            }
-        }
+        self.in_prose.extend(mentioned_files(index, document.path.folder(), &text, &known));
     }
+}
+
+/// Returns the longest part of a file's name that every way of writing the name contains.
+fn longest_word(file: &str) -> &str {
+    let name = file.rsplit('/').next().unwrap_or(file);
+    name.split(|c: char| !c.is_ascii_alphanumeric()).max_by_key(|word| word.len()).unwrap_or_default()
 }
 
 /// Returns the alternative texts of a page's images, and the labels of its links to other files, each on a new line.
@@ -288,13 +287,11 @@ fn labels(document: &Document) -> String {
     labels
 }
 
-/// Returns a note that `attachment` is published because `page` mentions it, or a file that uses it.
-fn published_by_prose(attachment: &str, page: &SourcePath, mentioned: &str) -> Diagnostic {
-    let message = format!(
-        "this attachment of an unpublished page is published because `{page}` mentions `{mentioned}`"
-    );
-    let hint = format!("if it is public, link to it; otherwise, {}", withhold::remedy(attachment));
-    Diagnostic::warning("ignored-setting", attachment, message).hint(hint).note()
+/// Returns the note for a file that is withheld for [`REASON`].
+pub(super) fn withheld_note(file: String) -> Diagnostic {
+    let note =
+        Diagnostic::warning("ignored-setting", file, format!("this file is withheld because {REASON}"));
+    note.hint("to publish it, link to it from a published page").one_of("such files").note()
 }
 
 impl Selection {
@@ -302,31 +299,55 @@ impl Selection {
     pub(crate) fn note_withheld_references(&mut self, tree: &SourceTree) {
         let withheld = tree.pages.iter().filter(|(path, _)| !self.allows(path));
         self.withheld_texts = withheld.map(|(path, text)| (path.clone(), Arc::clone(text))).collect();
+
+        // A draft in another format has attachments too.
+        for (path, bytes) in &tree.files {
+            if self.verdicts.get(path) == Some(&Verdict::Draft)
+                && let Ok(text) = std::str::from_utf8(bytes)
+            {
+                self.withheld_texts.insert(path.clone(), text.into());
+            }
+        }
     }
 }
 
 impl Site {
     /// Removes each file that `hidden` or a withheld page refers to, unless a published page or file does too.
-    /// Another generator's project is left alone, because that generator decides which files are copied.
+    /// That includes `static_files`, which the site doesn't have yet.
     pub(crate) fn withhold_private_files(
         &mut self,
         hidden: &[HiddenText],
+        static_files: &mut [StaticFile],
         config: &Config,
         theme: &Theme,
     ) -> Vec<Diagnostic> {
         let withheld = Vec::from_iter(unparsed(self.publication.selection.withheld_texts.clone()));
         let hidden = Vec::from_iter(hidden.iter().chain(&withheld));
-        if self.settings.is_migrated || hidden.is_empty() {
+        if hidden.is_empty() {
             return Vec::new();
         }
 
+        // The site borrows the static files while they are judged.
+        let mut borrowed = Vec::new();
+        for file in static_files {
+            if let (Ok(bytes), Entry::Vacant(free)) = (&mut file.bytes, self.files.entry(file.url.clone())) {
+                free.insert(std::mem::take(bytes).into());
+                borrowed.push(file);
+            }
+        }
+        let mut private = self.private_files(&hidden, config, theme);
+        for file in borrowed {
+            let bytes = self.files.remove(&file.url).unwrap_or_default();
+            file.bytes = if private.remove(&file.url) { Err(REASON.to_owned()) } else { Ok(bytes.into()) };
+        }
+
         let mut notes = Vec::new();
-        for path in self.private_files(&hidden, config, theme, &mut notes) {
-            self.files.remove(&path);
+        for url in private {
+            self.files.remove(&url);
+            let path =
+                if self.publication.public_files.contains(&url) { format!("{PUBLIC}{url}") } else { url };
             self.publication.selection.verdicts.insert(SourcePath::new(&path), Verdict::withheld(REASON));
-            let message = format!("this file is withheld because {REASON}");
-            let note = Diagnostic::warning("ignored-setting", path, message).note();
-            notes.push(note.hint("to publish it, link to it from a published page").one_of("such files"));
+            notes.push(withheld_note(path));
         }
         notes
     }
@@ -363,19 +384,15 @@ impl Site {
         mentioned.filter(|file| !linked.contains(file)).map(str::to_owned).collect()
     }
 
-    /// Returns the files to withhold. Adds a note for each attachment that only a page's prose publishes.
-    fn private_files(
-        &self,
-        hidden: &[&HiddenText],
-        config: &Config,
-        theme: &Theme,
-        notes: &mut Vec<Diagnostic>,
-    ) -> Vec<String> {
-        let linked = linked_files(self.pages.iter().chain(&self.not_found));
+    /// Returns the files to withhold.
+    fn private_files(&self, hidden: &[&HiddenText], config: &Config, theme: &Theme) -> BTreeSet<String> {
+        // A link to a static file leads to a copy of it.
+        let mut linked = linked_files(self.pages.iter().chain(&self.not_found));
+        linked.extend(linked.clone().into_iter().map(published_at));
         let mut unlinked = Files::from_iter(self.files.keys().map(String::as_str));
         unlinked.retain(|file| !linked.contains(file) && !is_host_file(file));
         if unlinked.is_empty() {
-            return Vec::new();
+            return BTreeSet::new();
         }
 
         let index = self.file_index(config);
@@ -383,25 +400,29 @@ impl Site {
         let attachments = self.referenced_files(&index, &pages, &unlinked);
         let mut private = &attachments | &self.referenced_files(&index, &passages, &unlinked);
         if private.is_empty() {
-            return Vec::new();
+            return BTreeSet::new();
         }
 
         // The mentions in one of these files count only once that file proves to be public.
-        let uses = self.public_uses(&index, |_| true, |file| !private.contains(file), config, theme);
-        self.take_public(&index, uses.files, &mut private);
+        let mut uses = self.public_uses(&index, |_| true, |file| !private.contains(file), config, theme);
+        self.take_public(&index, &mut uses, &mut private);
 
-        for (path, page) in uses.in_prose {
-            for file in self.take_public(&index, Files::from([path]), &mut private) {
-                if attachments.contains(self.file_url(file)) {
-                    notes.push(published_by_prose(file, page, path));
-                }
-            }
-        }
-
-        // An uncertain mention outweighs a hidden passage, but not an unpublished page.
+        // A sentence outweighs a hidden passage, but not an unpublished page.
         let withheld = &private & &attachments;
         let mut others = &private - &attachments;
-        self.take_public(&index, uses.uncertain.into_keys().collect(), &mut others);
+        // Reading a page's prose is slow, so skip the pages that can't name one of those files.
+        let words = Vec::from_iter(others.iter().map(|file| longest_word(file)));
+        for document in self.pages.iter().chain(&self.not_found).filter_map(|page| page.document.as_deref()) {
+            if words.iter().any(|word| document.text.contains(word))
+                || !words.is_empty() && !document.inclusions.is_empty()
+            {
+                uses.add_prose(&index, document);
+            }
+        }
+        while !uses.in_prose.is_empty() {
+            uses.files = std::mem::take(&mut uses.in_prose);
+            self.take_public(&index, &mut uses, &mut others);
+        }
         withheld.union(&others).map(|file| (*file).to_owned()).collect()
     }
 
@@ -423,23 +444,14 @@ impl Site {
         found
     }
 
-    /// Removes `files` from `private`, along with the files that they mention. Returns the removed files.
-    fn take_public<'a>(
-        &'a self,
-        index: &FileIndex<'a>,
-        files: Files<'a>,
-        private: &mut Files<'a>,
-    ) -> Files<'a> {
-        let mut uses = PublicUses { files, ..PublicUses::default() };
-        let mut removed = Files::new();
+    /// Removes the files that `uses` has from `private`, along with the files that those use in turn.
+    fn take_public<'a>(&'a self, index: &FileIndex<'a>, uses: &mut PublicUses<'a>, private: &mut Files<'a>) {
         while let Some(path) = uses.files.pop_first() {
             let file = self.file_url(path);
             if private.remove(file) {
-                removed.insert(path);
                 uses.add_file(index, path, &self.files[file]);
             }
         }
-        removed
     }
 
     /// Indexes the site's files. Unpublished ones count, so that a path to one is not taken for a namesake.
@@ -463,8 +475,9 @@ impl Site {
         let pages = self.pages.iter().chain(&self.not_found).filter(|page| is_public(page));
         let mut uses = PublicUses { files: linked_files(pages.clone()), ..PublicUses::default() };
         uses.files.extend(self.menus.files());
-        for document in pages.filter_map(|page| page.document.as_deref()) {
-            uses.add_page(index, document);
+        for link in pages.filter_map(|page| page.document.as_deref()).flat_map(|document| &document.links) {
+            uses.files
+                .extend(index.own_path(path_of(link)).and_then(|path| index.resolve("", &decoded(path))));
         }
         for (path, bytes) in self.files.iter().filter(|(path, _)| is_public_file(path)) {
             uses.add_file(index, path, bytes);

@@ -7,12 +7,13 @@ mod privacy_flags;
 
 use std::sync::Arc;
 
+pub(in crate::site) use self::privacy_flags::is_flagged_draft;
 use super::host_files::is_host_file;
 use super::notes::file_list;
 use super::{Publication, Verdict, Visibility};
 use crate::base::diagnostic::rules::RuleId;
 use crate::base::files::path::{SourcePath, normal};
-use crate::markdown::Document;
+use crate::markdown::{Document, flags};
 use crate::site::config::Config;
 use crate::site::pages::cascade::name_and_language;
 use crate::site::{Contents, Page, Site};
@@ -25,10 +26,11 @@ pub(crate) fn is_draft(document: &Document, config: &Config) -> bool {
 
 /// Whether a page is a draft that only `--drafts` publishes.
 pub(crate) fn is_marked_as_draft(document: &Document, config: &Config) -> bool {
-    !config.project.pages.publishes_drafts
-        && (document.front_matter.draft
-            || may_be_draft(document)
-            || misspelled_key(document, config).is_some())
+    if config.project.pages.publishes_drafts {
+        return document.front_matter.draft
+            && flags::of_page(&document.text).is_some_and(|flag| config.honors(&flag));
+    }
+    document.front_matter.draft || may_be_draft(document) || misspelled_key(document, config).is_some()
 }
 
 /// Returns a note if a page has a key such as `Draft`, which is probably meant to hide it.
@@ -91,7 +93,7 @@ impl Site {
             }
         }
 
-        let private = drafts.iter().filter(|draft| config.is_flagged_draft(draft));
+        let private = drafts.iter().filter(|draft| is_flagged_draft(draft));
         self.publication.selection.tolerated.extend(private.map(|draft| draft.path.clone()));
 
         let unflagged = drafts.iter().filter(|draft| !draft.front_matter.draft);

@@ -1,48 +1,32 @@
-//! The front matter with which other tools keep a page private: `private: true`, `publish: false` and
-//! `published: false`. It makes the page a draft, unless the site's templates read the key. In another generator's
-//! project, the adapter decides what these keys mean.
-//!
-//! In front matter that is misplaced below comments, `draft` counts as such a flag too.
+//! Makes a page a draft if it has any of the [`flags`] with which authors keep a file private, in every kind of project.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::{is_marked_as_draft, unparsed_entries};
+use super::is_marked_as_draft;
 use crate::Diagnostic;
-use crate::base::formats::values;
-use crate::markdown::keys::{is_privacy_flag, unparsed_flag};
-use crate::markdown::{Document, PageInputs, flags_below_comments, front_matter_values};
+use crate::base::diagnostic::rules::RuleId;
+use crate::base::files::path::SourcePath;
+use crate::markdown::Document;
+use crate::markdown::flags::{self, Flag, Privacy};
 use crate::site::config::Config;
-use crate::site::publication::Selection;
-
-/// Returns the keys of a page's flags, even if its front matter is malformed or misplaced.
-fn flags(document: &Document) -> impl Iterator<Item = String> {
-    let parsed = document.front_matter.extra.iter().filter(|(key, value)| is_privacy_flag(key, value));
-    let unparsed =
-        unparsed_entries(document).filter(|(key, value)| is_privacy_flag(key, &unparsed_flag(value)));
-    let keys = parsed.map(|(key, _)| key.clone()).chain(unparsed.map(|(key, _)| key.to_owned()));
-    keys.chain(flags_below_comments(&document.text))
-}
-
-/// Returns a warning if a draft's flag is in front matter that follows a comment.
-fn misplaced_flag(draft: &Document) -> Option<Diagnostic> {
-    let key = flags_below_comments(&draft.text).pop()?;
-    let message =
-        format!("this page is a draft because of its `{key}` key, but its front matter is not at the top");
-    let (_, span) = values::locate(&draft.text, &key);
-    Some(draft.warning("front-matter", span, message).hint("move the comments below the front matter"))
-}
 
 impl Config {
-    /// Makes a page a draft if it has a flag that is not one of `template_keys`.
-    pub(crate) fn apply_privacy_flags(
-        &self,
-        mut document: Arc<Document>,
-        template_keys: &BTreeSet<String>,
-    ) -> Arc<Document> {
-        let is_private = !self.project.is_migrated()
-            && flags(&document).any(|key| key == "draft" || !template_keys.contains(&key));
-        if is_private && !is_marked_as_draft(&document, self) {
+    /// Whether a flag keeps its file off a site that is built without `--drafts`. Another generator's configuration can
+    /// publish drafts, but not private files.
+    pub(super) fn honors(&self, flag: &Flag) -> bool {
+        flag.privacy == Privacy::Private || !self.project.pages.publishes_drafts
+    }
+
+    /// Returns the flag that withholds a file that would be copied.
+    pub(crate) fn withholding_flag(&self, path: &SourcePath, bytes: &[u8]) -> Option<Flag> {
+        flags::of_file(path, bytes).filter(|flag| !self.drafts && self.honors(flag))
+    }
+
+    /// Makes a page a draft if it has a flag.
+    pub(crate) fn apply_privacy_flags(&self, mut document: Arc<Document>) -> Arc<Document> {
+        if !is_marked_as_draft(&document, self)
+            && flags::of_page(&document.text).is_some_and(|flag| self.honors(&flag))
+        {
             let front_matter = &mut Arc::make_mut(&mut document).front_matter;
             front_matter.draft = true;
             front_matter.says_draft = false;
@@ -50,81 +34,34 @@ impl Config {
         document
     }
 
-    /// Whether a page is a draft only because of a flag.
-    pub(in crate::site) fn is_flagged_draft(&self, document: &Document) -> bool {
-        document.front_matter.draft
-            && !document.front_matter.says_draft
-            && !self.project.is_migrated()
-            && flags(document).next().is_some()
-    }
-
-    /// Returns a note for each file with a flag whose text `page` publishes by including it.
-    pub(crate) fn private_include_notes(
-        &self,
-        page: &Document,
-        inputs: &PageInputs,
-        selection: &Selection,
-    ) -> Vec<Diagnostic> {
-        if inputs.files.is_empty() || self.drafts || is_marked_as_draft(page, self) {
-            return Vec::new();
-        }
-
-        let notes = inputs.files.iter().filter_map(|(written, file)| {
-            let values = front_matter_values(&file.text).unwrap_or_default();
-            let flag = values.into_iter().find(|(key, value)| is_privacy_flag(key, value));
-            let key = flag.map(|(key, _)| key).or_else(|| flags_below_comments(&file.text).pop())?;
-
-            // An include in a comment is read, but has no includer.
-            let (source, _) = selection.includers.iter().find(|(source, pages)| {
-                pages.contains(&page.path)
-                    && file.folder.as_deref() == Some(source.folder())
-                    && written.contains(source.name())
-            })?;
-
-            let message = format!(
-                "the text of `{source}` is published despite its `{key}` key, because `{}` includes it",
-                page.path
-            );
-            let note = Diagnostic::warning("ignored-setting", page.path.as_str(), message.clone());
-            Some(note.hint("to keep the text private, remove the include").one_of(message).note())
-        });
-        notes.collect()
-    }
-
-    /// Returns a diagnostic that says whether a page with a flag is published.
-    pub(crate) fn privacy_note(
-        &self,
-        document: &Document,
-        template_keys: &BTreeSet<String>,
-    ) -> Option<Diagnostic> {
-        let key = flags(document).min_by_key(|key| template_keys.contains(key))?;
-        let is_published = !is_marked_as_draft(document, self);
-        if !is_published && let Some(warning) = misplaced_flag(document) {
-            return Some(warning);
-        }
-
-        let (message, hint) = if is_published && self.project.is_migrated() && !self.drafts {
-            (
-                format!(
-                    "this page is published despite its `{key}` key, because another generator's rules apply"
-                ),
-                "to withhold the page, list it under `[withhold]` in `site.toml`",
-            )
-        } else if is_published && !self.project.is_migrated() {
-            (
-                format!("this page is published despite its `{key}` key, because a template reads that key"),
-                "to withhold the page, write `draft: true`",
-            )
-        } else if self.is_flagged_draft(document) && !self.drafts {
-            (
-                format!("this page is not published because its `{key}` key makes it a draft"),
-                "to publish the page, remove the key",
-            )
-        } else {
+    /// Returns a diagnostic that names the flag of a page for which [`is_flagged_draft`] holds.
+    pub(crate) fn privacy_note(&self, document: &Document) -> Option<Diagnostic> {
+        if !is_flagged_draft(document) {
             return None;
+        }
+
+        let Flag { key, span, is_in_front_matter, .. } = flags::of_page(&document.text)?;
+        let warning = |rule, message: String| match span.clone() {
+            Some(span) => document.warning(rule, span, message),
+            None => Diagnostic::warning(rule, document.path.as_str(), message),
         };
 
-        let (_, span) = values::locate(&document.text[..document.start], &key);
-        Some(document.warning("ignored-setting", span, message.clone()).hint(hint).one_of(message).note())
+        let is_reported = document.problems.iter().any(|problem| problem.is(RuleId::FrontMatter));
+        if !is_in_front_matter && !is_reported {
+            let message = format!(
+                "this page is a draft because of its `{key}` key, which is not in valid front matter"
+            );
+            let hint = "put the key at the very top of the file, between two lines of `---`; to publish the page, remove it";
+            return Some(warning("front-matter", message).hint(hint));
+        }
+
+        let message = format!("this page is not published because its `{key}` key makes it a draft");
+        let note = warning("ignored-setting", message.clone()).one_of(message).note();
+        (!self.drafts).then(|| note.hint("to publish the page, remove the key"))
     }
+}
+
+/// Whether a page is a draft only because of a flag other than a well-formed `draft: true`.
+pub(in crate::site) fn is_flagged_draft(document: &Document) -> bool {
+    document.front_matter.draft && !document.front_matter.says_draft
 }

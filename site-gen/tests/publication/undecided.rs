@@ -1,0 +1,133 @@
+//! Tests the code and settings that probably hide something, but that `site-gen` doesn't run.
+
+use crate::support::Project;
+use crate::support::migrated::{DOCUSAURUS, HUGO, VITEPRESS, docusaurus};
+use crate::support::program::run;
+use crate::support::server::Served;
+use crate::support::site_in_memory::{assert_contains, assert_lacks};
+use crate::support::site_on_disk::{Written, build};
+
+const PAGES: [(&str, &str); 2] = [("docs/index.md", "# Home"), ("docs/staff/pay.md", "# Pay\n\nzzpay")];
+
+const HOOKS: (&str, &str) = ("mkdocs.yml", "site_name: T\nhooks:\n  - a.py\n  - b.py");
+
+const ON_FILES: (&str, &str) = ("a.py", "import os\n\ndef on_files(files, config):\n    return files");
+
+/// Checks that one error at `place` stops the build, and that its hint clears it. Returns the site that then builds.
+#[track_caller]
+fn settled(files: &[(&str, &str)], place: &str) -> Written {
+    let project = Project::of(&[&PAGES, files].concat());
+    let site = Written::of(&project, &[]);
+    let errors = Vec::from_iter(site.report.iter().filter(|line| line.starts_with("error")));
+    assert!(errors.len() == 1 && errors[0].contains(place) && site.files.is_empty(), "{:#?}", site.report);
+
+    let lines = Vec::from_iter(errors[0].split('`').filter(|code| code.starts_with("withhold.")));
+    project.write("site.toml", lines.join("\n"));
+    let site = Written::of(&project, &[]);
+    assert!(site.succeeded, "{lines:?}: {:#?}", site.report);
+    site
+}
+
+#[test]
+fn one_error_names_every_hook_that_may_hide_something() {
+    let strips = ("b.py", "def on_page_markdown(text):\n    return SOLUTION.sub('', text)");
+    settled(&[HOOKS, ON_FILES, strips], "a.py:3:1: cannot run `a.py`");
+}
+
+#[test]
+fn the_code_of_every_generator_can_stop_the_build() {
+    let remark = |start: &str, plugin: &str| {
+        format!("{start}\n{}", docusaurus(&format!("{{ remarkPlugins: [{plugin}] }}"), ""))
+    };
+    for (config, place) in [
+        (remark("import strip from './strip.js'", "[strip, { a: 1 }]"), ":1:"),
+        (remark("const strip = require('./strip')", "strip"), ":1:"),
+        (remark("function strip() { return tree => {} }", "strip"), ":1:"),
+        (remark("import strip from 'remark-drafts'", "strip"), ":1:"),
+        (remark("", "() => tree => {}"), ":2:"),
+    ] {
+        settled(&[(DOCUSAURUS, &config)], &format!("{DOCUSAURUS}{place}"));
+    }
+
+    let book = "[book]\nsrc = 'docs'\n[preprocessor.tidy]\ncommand = 'python3 tools/tidy.py'";
+    settled(&[("book.toml", book), ("tools/tidy.py", "remove_drafts(book)")], "tools/tidy.py:1");
+    settled(
+        &[("_config.yml", "title: T"), ("_plugins/tidy.rb", "\ntext.gsub(/<teacher>.*/, '')")],
+        "tidy.rb:2",
+    );
+    settled(
+        &[(VITEPRESS, "export default { markdown: { config(md) { md.use(hideSolutions) } } }")],
+        "config.ts:1",
+    );
+
+    let astro = "export default { markdown: { rehypePlugins: ['./a.mjs'] }, integrations: [starlight({ title: 'T' })] }";
+    settled(&[("astro.config.mjs", astro), ("src/content/docs/index.md", "# Home")], "astro.config.mjs:1");
+
+    let hook =
+        ("layouts/_markup/render-blockquote.html", "{{ if ne .AlertType \"staff\" }}{{ .Text }}{{ end }}");
+    settled(&[HUGO, ("content/_index.md", "# Home"), hook], "render-blockquote.html:1");
+}
+
+#[test]
+fn ordinary_code_does_not_stop_the_build() {
+    let math = format!(
+        "import math from 'remark-math'\n{}",
+        docusaurus("{ remarkPlugins: [[math, { a: () => 1 }]] }", "")
+    );
+    let quote = "{{ if eq .Type \"alert\" }}<aside>{{ .Text }}</aside>{{ else }}{{ .Text }}{{ end }}";
+    for files in [
+        &[HOOKS, ("a.py", "# A draft\nresolution = 1  # private\nprivately = drafted")][..],
+        &[(DOCUSAURUS, &math)],
+        &[("_config.yml", "title: T"), ("_plugins/a.rb", "class A\n  private\n  def b; end\nend")],
+        &[HUGO, ("content/_index.md", "# Home"), ("layouts/_markup/render-blockquote.html", quote)],
+        &[
+            ("docs/conf.py", "exclude_patterns = ['_build', 'README.md']  # 'staff'"),
+            ("docs/README.md", "# A"),
+        ],
+    ] {
+        let site = build(&PAGES, files);
+        assert!(site.succeeded, "{files:?}: {:#?}", site.report);
+    }
+}
+
+#[test]
+fn an_exclusion_that_no_adapter_reads_stops_the_build_with_the_line_that_applies_it() {
+    for (file, text) in [
+        ("docs/conf.py", "exclude_patterns = [\n    '_build',\n    'staff',\n]"),
+        ("conf.py", "if public:\n    exclude_patterns.append(\"docs/staff/**\")"),
+        ("_quarto.yml", "project:\n  render: ['*.md', '!docs/staff/']"),
+        ("myst.yml", "project:\n  exclude: [docs/staff/pay.md]"),
+        (".eleventyignore", "staff/"),
+        ("middleware.js", "if (path.startsWith('/docs/staff/')) return respond(401)"),
+    ] {
+        assert_eq!(settled(&[(file, text)], file).files_with("zzpay"), [""; 0], "{file}");
+    }
+}
+
+#[test]
+fn the_owner_can_inspect_the_site_but_only_withhold_settles_it() {
+    let project = Project::of(&[&PAGES[..], &[HOOKS, ON_FILES]].concat());
+    run(&project, "init", 0);
+    assert_lacks(&project.read("site.toml"), &["a.py"]);
+
+    project.write("site.toml", "rules.config = 'off'");
+    run(&project, "check", 1);
+    assert_contains(&run(&project, "files", 0), &["docs/staff/pay.md", "withhold.\"a.py\""]);
+
+    let mut served = Served::start(project.path());
+    assert_eq!(served.get("/staff/pay/").status, 200);
+    assert!(!project.join("dist").exists());
+
+    project.write("site.toml", "withhold.'a.py' = ['/staff/']");
+    served.wait_for("again");
+    assert!(project.join("dist/index.html").exists() && !project.join("dist/staff").exists());
+}
+
+#[test]
+fn the_pages_of_a_quarto_project_are_reported_as_not_converted() {
+    build(&PAGES, &[("_quarto.yml", "project:\n  type: book"), ("water.qmd", "# Water")]).assert_reports(&[
+        "[unsupported]",
+        "water.qmd",
+        "not converted",
+    ]);
+}
