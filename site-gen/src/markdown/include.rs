@@ -399,7 +399,8 @@ impl Include<'_> {
         let mut open: Vec<(String, usize)> = Vec::new();
 
         for (index, line) in lines.iter().enumerate().filter(|(index, _)| index + 1 != first) {
-            let is_stray = if let Some(name) = name_after(line, end) {
+            let bare = (letters(line) == letters(end)).then(String::new);
+            let is_stray = if let Some(name) = name_after(line, end).or(bare) {
                 let closed = open.iter().rposition(|(other, _)| name.is_empty() || *other == name);
                 let closed = closed.map(|position| open.remove(position));
                 if name.is_empty()
@@ -414,7 +415,9 @@ impl Include<'_> {
                 false
             } else {
                 // The name is right, but the keyword before it is misspelled, or is that of a start.
-                let is_keyword = |word: &str| word == letters(start) || is_misspelling(word, &letters(end));
+                let is_keyword = |word: &str| {
+                    word.trim_start_matches("end") == letters(start) || is_misspelling(word, &letters(end))
+                };
                 letters(line).strip_suffix(&part).is_some_and(is_keyword)
             };
             if is_stray && index >= first {

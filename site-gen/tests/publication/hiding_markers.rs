@@ -107,6 +107,8 @@ fn a_broken_call_of_a_hiding_component_stops_the_build() {
             (0, "<Answer>\n42\n<Answer>"),
             (0, "{{< answer >}}42\n\n{{< answer >}}43{{< /answer >}}"),
             (0, "!!! solution\n\n    42"),
+            (0, "{{ solution }}42{{ /solution }}"),
+            (0, "{{< solution >}42{{< /solution >}"),
             (0, "{{< comment >}}42"),
         ],
     );
@@ -121,6 +123,7 @@ fn text_that_resembles_a_call_is_ordinary() {
             "{{< solution />}} {{< banner >}} {{< badge text=\"zzshown\" >}} {{< badge >}} zzshown",
             "Replace <badge name> or <Solutoin>, zzshown.",
             "```md\n<Solution>zzshown</Solution>\n```",
+            "<Resolution>zzshown</Resolution>",
             "<svg><image href=\"a.png\"/></svg> zzshown",
         ],
     );
@@ -130,7 +133,7 @@ fn text_that_resembles_a_call_is_ordinary() {
 fn a_broken_tag_of_another_generator_stops_the_build() {
     let hugo = ["{{< internal >}}42", "42{{< /internal >}}", "{{< intrenal >}}42{{< /intrenal >}}"];
     assert_refused(HUGO, &hugo.map(|passage| (0, passage)));
-    assert_honored(HUGO, &["{{< logo >}} {{< internal />}} zzshown"]);
+    assert_honored(HUGO, &["{{< logo >}} {{< internal />}} {{/* zzhidden */}} zzshown"]);
 
     let jekyll = [
         "{% comment %}42",
@@ -156,6 +159,9 @@ fn an_invisible_element_is_omitted_in_every_project() {
         "a <b hidden>zzhidden</b> <img hidden alt=\"zzhidden\" src=\"a.png\"> <a id=\"top\" hidden></a> zzshown",
         "<template id=\"a\">\n\nzzhidden\n\n</template>",
         "<p class=\"hidden md:block\">zzshown</p> <p aria-hidden=\"true\">zzshown</p>\n\n`<p hidden>zzshown</p>`",
+        "<ul><li hidden>zzhidden<ul><li>zzhidden</ul><li>zzshown<li hidden>zzhidden</ul>",
+        "<p class=\"hidden hover:underline\">zzhidden</p> <p style=“display: none”>zzhidden</p>",
+        "<span hidden></b>zzhidden</span> <span style=\"opacity: 0; animation: a 1s\">zzshown</span>",
         "Open <some hidden file>, zzshown.",
     ];
     for files in [NATIVE, MKDOCS, &[]] {
@@ -177,7 +183,13 @@ fn an_invisible_element_that_cannot_be_omitted_stops_the_build() {
     let files = [NATIVE[0], ("part.html", "<div style=\"display: none\">42</div>")];
     assert_refused(
         &files,
-        &[(0, "<div hidden>\n\n42\n\n<div>"), (0, "{{#include ../part.html}}"), (1, "42\n{: .hidden}")],
+        &[
+            (0, "<div hidden>\n\n42\n\n<div>"),
+            (0, "{{#include ../part.html}}"),
+            (0, "<div hidden\n\n42\n\n</div>"),
+            (0, "<p style=\"display: none>42</p>"),
+            (1, "42\n{: .hidden}"),
+        ],
     );
 }
 
@@ -194,6 +206,9 @@ fn a_block_that_its_attributes_hide_is_omitted() {
             "zzshown [a [b] zzhidden]{.content-hidden} `[zzshown]{.hidden}` {hidden}",
             "```{python}\n#| include: false\nzzhidden\n```\n\n```python\n#| include: false\nzzshown\n```",
             "```{code-cell} python\n:tags: [remove-cell]\nzzhidden\n```",
+            "```{r a, include = F}\nzzhidden\n```\n\n```{r}\n#| fig-cap: With echo: false\nzzshown\n```",
+            "```{code-cell}\n---\ntags:\n  - remove-cell\n---\nzzhidden\n```",
+            ":::hidden\nzzhidden\n:::\n\n::: {.content-hiden}\nzzhidden\n:::",
             ":::{only} teacher\nzzhidden\n:::",
         ],
     );
@@ -227,13 +242,15 @@ fn a_comment_whose_end_is_in_doubt_stops_the_build() {
     assert_refused(
         NATIVE,
         &[
-            (7, "<!--\n```mermaid\ngraph TD\nA --> B\n```\n\n42\n-->"),
-            (3, "<!-- a\n<!-- b -->\n\n42 --> c"),
+            (3, "<!--\n```mermaid\ngraph TD\nA --> B\n```\n\n42\n-->"),
+            (1, "<!-- a\n<!-- b -->\n\n42 --> c"),
             (0, "a <!-- A --> B is 42 --> c"),
             (0, "a <!-- 42"),
             (0, "- <!-- a\n- 42"),
             (0, "a <!-- 42 ->\n\nb <!-- c -->"),
             (0, "<!— 42 —>"),
+            (0, "<!-- A --> B\n42 --> c"),
+            (0, "{% coment %}42{% endcomment %}"),
             (3, "```\ncode\n\n<!-- 42 -->"),
             (1, "a\n[//]: # (b\n42)"),
         ],
@@ -281,6 +298,7 @@ fn an_include_stops_the_build_if_its_end_marker_is_broken() {
         ("ANCHOR: starter", "ANCHOR_END: startr"),
         ("ANCHOR: starter", "ANCHOR END starter"),
         ("ANCHOR: starter", "ANCHOR: starter"),
+        ("ANCHOR: starter", "END_ANCHOR: starter"),
         ("--8<-- [start:starter]", "--8<-- [end:start]"),
         ("#region starter", "#endregoin starter"),
     ] {
@@ -289,6 +307,7 @@ fn an_include_stops_the_build_if_its_end_marker_is_broken() {
 
     for file in [
         "# ANCHOR: other\n# ANCHOR: starter\na\n# ANCHOR_END: other\nzzend\n",
+        "# ANCHOR: starter\nzzend\n# ANCHOR_END\nzzhidden\n",
         "#region starter\n#region inner\n#endregion\nzzend\n#endregion\nzzhidden\n",
     ] {
         assert_contains(

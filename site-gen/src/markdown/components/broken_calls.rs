@@ -107,8 +107,7 @@ impl Expansion<'_> {
             let exact = templates.names.get(&written);
             // A typo may have split a container's name in two.
             let joined = (tag.form == Form::Container).then(|| key(&[tag.name, tag.arguments].concat()));
-            let resembles =
-                |known: &str| joined.iter().chain([&written]).any(|name| is_misspelling(name, known));
+            let resembles = |known: &str| joined.iter().chain([&written]).any(|name| is_typo(name, known));
             let mut similar = templates.names.iter().filter(|(known, _)| resembles(known));
             let hides = |template: &&String| self.hides_body(template, &Call::of(tag), parent);
             let Some(template) = exact.or_else(|| Some(similar.find(|(_, it)| hides(it))?.1)).filter(hides)
@@ -128,15 +127,15 @@ impl Expansion<'_> {
                 Form::Element => closing_tags.has_element(tag.name),
                 Form::Shortcode => closing_tags.has_shortcode(tag.name),
             };
-            let is_other = exact.is_none()
+            let names_other_component = exact.is_none()
                 && (LAYOUT_TERMS.contains(&written.as_str())
                     || admonitions::opening(&input.text[tag.range.clone()]).is_some()
                     || (self.is_original)(tag.name));
-            if has_body && !is_other {
+            if has_body && !names_other_component {
                 let message = format!("this tag does not call `{name}`, which would hide its body");
                 let hint = match (tag.form, exact) {
                     (Form::Container, Some(_)) => format!("put the body between `::: {name}` and `:::`"),
-                    _ => format!("did you mean `{name}`? If not: {}", definition_hint(tag.name)),
+                    _ => format!("did you mean `{name}`? Otherwise, {}", definition_hint(tag.name)),
                 };
                 self.refuse(span, message, &hint);
             }
@@ -191,6 +190,11 @@ impl Expansion<'_> {
         let problem = Problem::broken_marker(span, message, hint);
         self.problems.push(problem.diagnostic(self.path, |span| self.lines.place(self.source, span)));
     }
+}
+
+/// Whether a name is a misspelling, and not a longer word that ends like the known one, as `resolution` and `solution` do.
+fn is_typo(written: &str, known: &str) -> bool {
+    is_misspelling(written, known) && written.strip_suffix(known).is_none_or(|prefix| prefix.len() < 2)
 }
 
 /// Whether a range of code has whole lines, unlike a code span.

@@ -131,6 +131,7 @@ pub(super) fn find(
             None if is_in_code => {}
             None => {
                 unmatched.extend(loose_container(text, start));
+                unmatched.extend(loose_closing_tag(text, start).filter(|tag| is_known(tag.name)));
                 malformed
                     .extend(name_before_argument(text, start).filter(|name| is_known(&text[name.clone()])));
                 at = at.max(start + opaque_length(text, start, nesting == Nesting::Everywhere));
@@ -160,6 +161,17 @@ fn loose_container(text: &str, start: usize) -> Option<Tag<'_>> {
         arguments,
         range: start..start + line.len(),
     })
+}
+
+/// Reads the `/name` at `start` as a shortcode's closing tag if a brace precedes it, as in `{{ /name }}`.
+fn loose_closing_tag(text: &str, start: usize) -> Option<Tag<'_>> {
+    let after = text[start..].strip_prefix('/')?;
+    let before = text[..start].trim_end_matches([' ', '<', '%']).strip_suffix('{')?;
+    let (name, rest) = split_name(after);
+    let is_tag = !before.trim_end_matches('{').ends_with('\\')
+        && rest.trim_start_matches(' ').starts_with(['>', '%', '}']);
+    let range = start..start + 1 + name.len();
+    is_tag.then_some(Tag { form: Form::Shortcode, kind: Kind::Closing, name, arguments: "", range })
 }
 
 /// Returns the range of the name in text such as `<Name key=` at `start`.

@@ -198,17 +198,19 @@ impl Expansion<'_> {
                 && (call.arguments.trim().is_empty() || is_html(call.name));
             let is_type_argument = may_be_text && text[..call.opening.start].ends_with(char::is_alphanumeric);
             let is_open = call.closing.is_none() && !call.closes_itself;
-            if is_open && !is_type_argument && self.leaves_body_exposed(call, text, &found, parent) {
-                self.report_unclosed(call, input.source_range(call.opening.clone()));
-                continue;
-            }
-            if may_be_text {
+            let is_exposed =
+                is_open && !is_type_argument && self.leaves_body_exposed(call, text, &found, parent);
+            if may_be_text && !is_exposed {
                 continue;
             }
 
             self.report_other_tags(input, &found, at..call.opening.start, parent);
             page.copy(input, at..call.opening.start);
             at = call.end();
+            if is_exposed {
+                self.report_unclosed(call, input.source_range(call.opening.clone()));
+                continue;
+            }
 
             let table = tables.get(tables.partition_point(|table| table.end <= call.opening.start));
             let is_in_row = table.is_some_and(|table| table.contains(&call.opening.start));

@@ -4,22 +4,14 @@
 use std::ops::Range;
 
 use super::{Page, Reason};
+use crate::markdown::components::is_misspelling;
 use crate::markdown::html::{self, Token};
 use crate::markdown::source::blocks::Delimiter;
 use crate::markdown::source::lines::prefix_length;
 use crate::markdown::source::tags::split_name;
 
-/// The options that keep a cell's code out of the page, in lowercase and without spaces.
-const HIDING_OPTIONS: [&str; 8] = [
-    "echo:false",
-    "echo=false",
-    "include:false",
-    "include=false",
-    "remove-cell",
-    "remove-input",
-    "remove_cell",
-    "remove_input",
-];
+/// The tags that keep a cell's code out of the page.
+const HIDING_TAGS: [&str; 4] = ["remove-cell", "remove-input", "remove_cell", "remove_input"];
 
 /// The number of bytes of a line that are searched for the class or directive that hides a block.
 const HEADER_MAX: usize = 1_024;
@@ -32,7 +24,7 @@ pub(super) fn may_occur_in(text: &str) -> bool {
         let rest = &text[at..text.floor_char_boundary(at + HEADER_MAX)];
         let header = rest.lines().next().unwrap_or_default();
         html::may_be_invisible(header)
-            || ["content-visible", "{only}", "{ifconfig}"].iter().any(|it| header.contains(it))
+            || ["content-", "{only}", "{ifconfig}"].iter().any(|it| header.contains(it))
     };
 
     let mut braces = memchr::memchr_iter(b'{', text.as_bytes());
@@ -59,7 +51,7 @@ impl Page<'_> {
             at = line_end;
 
             let fence = self.code.around(span.start).filter(|block| block.start == line_start).cloned();
-            let end = match (fence, Delimiter::of(content)) {
+            let found = match (fence, Delimiter::of(content)) {
                 (Some(block), Some(delimiter)) => {
                     let info = content[delimiter.length..].trim_start();
                     let reason = reason_for_fence(info, &text[line_end.min(block.end)..block.end]);
@@ -75,14 +67,14 @@ impl Page<'_> {
                     None
                 }
             };
-            if let Some((reason, end)) = end {
+            if let Some((reason, end)) = found {
                 hidden.push(span.start..end);
                 self.report(reason, span);
                 at = at.max(end);
             }
         }
         self.hidden.extend(hidden.iter().cloned());
-        self.skip(hidden);
+        self.treat_as_code(hidden);
     }
 
     /// Returns the end of the `:::` container that the line at `opening` opens.
@@ -124,8 +116,7 @@ impl Page<'_> {
                 self.report(reason, start..end);
             } else {
                 let message =
-                    "these attributes hide text, but only a `:::` block or a `[span]` can be hidden"
-                        .to_owned();
+                    "these attributes can hide only a `:::` block, or a `[span]` on one line".to_owned();
                 let hint = "put the text between `::: {.hidden}` and `:::` instead, or remove the attributes to publish it";
                 self.refuse(start..end, message, hint);
             }
@@ -149,16 +140,35 @@ fn opening_bracket(text: &str) -> Option<usize> {
 /// Returns the reason to hide a fenced block, given its info string and its lines.
 fn reason_for_fence(info: &str, code: &str) -> Option<Reason> {
     // Only a cell or a directive has options. In a block that is labeled `python`, they are a sample.
-    if info.starts_with('{') {
-        let is_option =
-            |line: &&str| ["#|", "//|", ":", "---", "tags:"].iter().any(|start| line.starts_with(start));
-        let options = code.lines().map(str::trim_start).take_while(is_option);
-        let options = String::from_iter(options.chain([info])).to_ascii_lowercase().replace(' ', "");
-        if HIDING_OPTIONS.iter().any(|option| options.contains(option)) {
+    if let Some(header) = info.strip_prefix('{') {
+        // knitr has its options in the info string, as in `{r name, echo = FALSE}`.
+        let header = header.replace(" =", "=").replace("= ", "=");
+        if header.split([',', ' ', '}']).chain(option_lines(code)).any(is_hiding_option) {
             return Some(Reason::Invisible);
         }
     }
     reason_for_container(&info[info.find('{')?..])
+}
+
+/// Returns the options at the start of a cell: its lines after `#|` or `:`, or those between two `---` lines.
+fn option_lines(code: &str) -> Vec<&str> {
+    let mut lines = code.lines().map(str::trim).peekable();
+    if lines.next_if_eq(&"---").is_some() {
+        return lines.take_while(|line| *line != "---").collect();
+    }
+    lines.map_while(|line| ["#|", "//|", ":"].iter().find_map(|start| line.strip_prefix(start))).collect()
+}
+
+/// Whether an option such as `echo: false`, `include=F` or `tags: [a]`, or an item of a list of tags, hides a cell's code.
+fn is_hiding_option(option: &str) -> bool {
+    let option = option.trim();
+    let has_hiding_tag = |tags: &str| HIDING_TAGS.iter().any(|tag| tags.contains(tag));
+    match option.split_once([':', '=']) {
+        Some(("echo" | "include", value)) => matches!(value.trim(), "false" | "False" | "FALSE" | "F"),
+        Some(("tags", tags)) => has_hiding_tag(tags),
+        Some(_) => false,
+        None => option.starts_with("- ") && has_hiding_tag(option),
+    }
 }
 
 /// Returns the reason to hide a block, given the text after its colons: a class, a directive, or an attribute list.
@@ -180,7 +190,8 @@ fn reason_for_attributes(list: &str) -> Option<Reason> {
     }
 
     let shows_if_true = tag.attribute(".content-visible").is_some();
-    if !shows_if_true && tag.attribute(".content-hidden").is_none() {
+    let hides_if_true = tag.attributes.iter().any(|(name, _)| is_misspelling(name, ".content-hidden"));
+    if !shows_if_true && !hides_if_true {
         return None;
     }
     // Quarto applies the class if all conditions hold. Only the output format is known here.

@@ -40,7 +40,7 @@ impl CommentSyntax {
         let has = |marker: &str| positions(text, marker).next().is_some();
         let is_unusual_mdx =
             |rest: &str| !rest.split_once("*/").is_some_and(|(_, rest)| rest.starts_with('}'));
-        ["comment %}", "]: # ", "]: <>"].into_iter().chain(REMARK_LABELS).any(has)
+        ["comment %}", "{{/*", "]: # ", "]: <>"].into_iter().chain(REMARK_LABELS).any(has)
             || self.percent_pairs && has("%%")
             || self.percent_lines && has("%")
             || has("{/*") && text.split("{/*").skip(1).any(is_unusual_mdx)
@@ -71,9 +71,9 @@ fn has_only_simple_comments(text: &str) -> bool {
         }
 
         let starts_block = start == 0 || follows_blank_line(&text[..start]);
-        let is_whole = starts_block || !inside.contains(['\n', '|']);
+        let is_read_whole = starts_block || !inside.contains(['\n', '|']);
         let may_follow_open_fence = starts_block && (is_in_fence || *has_tildes);
-        if !is_whole || may_follow_open_fence || after.contains(CLOSER) {
+        if !is_read_whole || may_follow_open_fence || after.contains(CLOSER) {
             return false;
         }
     }
@@ -108,7 +108,7 @@ impl Page<'_> {
         let mut comments = Vec::new();
         let mut previous: Option<Comment> = None;
         let mut at = self.start;
-        let mut checked_code = 0;
+        let mut checked_code_end = 0;
 
         while let Some(start) = text[at..].find(['<', '-', '%', '{', '[']).map(|found| at + found)
             && self.errors.len() < REPORTS_MAX
@@ -133,11 +133,12 @@ impl Page<'_> {
             let is_quoted =
                 before.ends_with('`') && rest.trim_start_matches(['<', '!', '-', '%']).starts_with('`');
             if is_quoted || self.code.contains(start) {
-                if let Some(block) = self.code.around(start).filter(|block| block.end > checked_code).cloned()
+                if let Some(block) =
+                    self.code.around(start).filter(|block| block.end > checked_code_end).cloned()
                     && rest.starts_with(OPENER)
                     && follows_blank_line(before)
                 {
-                    checked_code = block.end;
+                    checked_code_end = block.end;
                     self.report_unclosed_fence(start, block);
                 }
                 // The `-->` of a sample closes that sample.
@@ -156,9 +157,18 @@ impl Page<'_> {
                     previous.as_ref().map(|comment| comment.range.end)
                 }
                 [b'<', b'!', ..] => self.misspelled_opener(start),
-                [b'%', b'%', ..] if syntax.percent_pairs => self.delimited_comment(start, "%%", "%%"),
+                [b'%', b'%', ..] if syntax.percent_pairs && !ends_in_url(before) => {
+                    self.delimited_comment(start, "%%", "%%")
+                }
+                [b'{', b'{', b'/', b'*', ..] if self.dialect.has_shortcodes => {
+                    self.delimited_comment(start, "{{/*", "*/}}")
+                }
+                [b'{', b'%', ..] if rest.starts_with("{% endcomment %}") && !self.has_statements() => {
+                    self.never_opened(start..start + "{% endcomment %}".len(), "this `endcomment`");
+                    None
+                }
                 [b'{', b'/', b'*', ..] if is_mdx => self.mdx_comment(start),
-                // A project with a template language has lost its comments already, except those in `raw` blocks.
+                // An earlier pass has removed a template language's comments, except those in `raw` blocks.
                 [b'{', b'%', ..]
                     if rest.starts_with("{% comment %}")
                         && !before.ends_with('{')
@@ -176,7 +186,7 @@ impl Page<'_> {
                 at = end;
             }
         }
-        self.skip(comments);
+        self.treat_as_code(comments);
     }
 
     /// Reports the comment at `start` if it is only in a code `block` because a closing fence is missing.
@@ -213,7 +223,7 @@ impl Page<'_> {
         let written = &text[range.clone()];
 
         let starts_block = start == self.start || follows_blank_line(&text[..start]);
-        let is_whole = if starts_block {
+        let is_read_whole = if starts_block {
             true
         } else if last_line(&text[..start]).1.is_empty() {
             end.is_some() && !written.contains('\n') || is_parsed(range.clone())
@@ -221,14 +231,14 @@ impl Page<'_> {
             // Within a line, a comment ends with its table cell or its paragraph.
             end.is_some() && !written.contains(['\n', '|'])
         };
-        if is_whole {
+        if is_read_whole {
             return Some(range);
         }
 
         // The `-->` of another comment or of a diagram would take the paragraphs before it with it.
         let has_paragraphs = written.lines().any(|line| line.trim().is_empty());
-        let is_foreign = |end: usize| written[1..].contains(OPENER) || self.code.contains(end - 1);
-        if end.is_none_or(|end| has_paragraphs && is_foreign(end)) {
+        let closes_something_else = |end: usize| written[1..].contains(OPENER) || self.code.contains(end - 1);
+        if end.is_none_or(|end| has_paragraphs && closes_something_else(end)) {
             self.never_closed(start..start + OPENER.len(), "this comment", CLOSER);
             return None;
         }
@@ -247,17 +257,27 @@ impl Page<'_> {
         // An arrow, as in `A --> B`, has a target.
         let ends_line = rest_of_line(text, start + CLOSER.len()).is_empty();
         let is_prose = !self.code.contains(start);
-        let is_on_same_line = !text[comment.range.end..start].contains('\n');
-        if comment.may_end_early { ends_line || is_prose } else { is_prose && (ends_line || is_on_same_line) }
+        if comment.may_end_early {
+            // `<!-- a <!-- b --> c --> d`, or a diagram's arrow, after which code and prose have changed places.
+            return ends_line || is_prose;
+        }
+
+        // `<!-- a -->` with a later line `b -->`, or `<!-- a --> b --> c` within one paragraph.
+        let between = &text[comment.range.end..start];
+        let is_in_same_sentence = || {
+            !rest_of_line(text, comment.range.end).is_empty()
+                && !between.lines().any(|line| line.trim().is_empty())
+        };
+        is_prose && (ends_line || is_in_same_sentence())
     }
 
-    fn report_stray_closer(&mut self, start: usize, comment: &Comment) {
-        let line = 1 + self.text[..comment.range.end].matches('\n').count();
-        let message = format!(
-            "this `-->` closes nothing, because the comment before it ends at the `-->` in line {line}"
-        );
-        let hint = "write each `-->` that doesn't end a comment as `--&gt;`";
-        self.refuse(start..start + CLOSER.len(), message, hint);
+    /// Reports the `-->` that ends `comment`, rather than the one at `stray`, because escaping that one reveals the text.
+    fn report_stray_closer(&mut self, stray: usize, comment: &Comment) {
+        let line = 1 + self.text[..stray].matches('\n').count();
+        let message =
+            format!("this `-->` ends the comment, so the text up to the `-->` in line {line} is not hidden");
+        let hint = "write each arrow inside the comment as `--&gt;`; to publish that text instead, write the last arrow so";
+        self.refuse(comment.range.end - CLOSER.len()..comment.range.end, message, hint);
     }
 
     /// Reports an opener at `start` that has lost a dash, or whose dashes an editor has replaced.
@@ -347,6 +367,12 @@ impl Page<'_> {
         }
         Some(self.remove_comment(start..start + line.len()))
     }
+}
+
+fn ends_in_url(text: &str) -> bool {
+    text.rsplit(char::is_whitespace)
+        .next()
+        .is_some_and(|word| word.contains("://") && !word.ends_with([')', '>']))
 }
 
 /// Whether the next line starts a block at the top level.

@@ -137,8 +137,7 @@ impl<'a> Page<'a> {
             return;
         }
         if kind == Kind::Closing {
-            let message = format!("`<{name}>` may hide its body, but this closing tag has no opening tag");
-            self.refuse(range, message, "correct or add the opening tag, outside code");
+            self.never_opened(range, &format!("`<{name}>` may hide its body, but this closing tag"));
         } else if name.contains(char::is_lowercase) && !before.ends_with(char::is_alphanumeric) {
             self.never_closed(range, &format!("`<{name}>`, which may hide its body,"), &format!("</{name}>"));
         }

@@ -19,7 +19,10 @@ impl Markers {
             after_name.starts_with(char::is_whitespace) || rest.starts_with("template")
         };
         let mut starts = memchr::memchr_iter(b'<', text.as_bytes()).filter(is_candidate);
-        starts.any(|start| Tag::at(text, start).is_some_and(|tag| self.omits(&tag, text, dialect, language)))
+        starts.any(|start| match Tag::at(text, start) {
+            Some(tag) => self.omits(&tag, text, dialect, language),
+            None => is_incomplete_and_invisible(&text[start..]),
+        })
     }
 
     /// Whether a tag of `text` opens an element that is not published.
@@ -70,13 +73,16 @@ impl Page<'_> {
             }
 
             let is_empty = kind == Kind::SelfClosing
-                || Tag::at(text, range.end).is_some_and(|next| next.kind == Kind::Closing);
+                || Tag::at(text, range.end)
+                    .is_some_and(|next| next.kind == Kind::Closing && next.name.eq_ignore_ascii_case(name));
             if html::is_void(&lowercase) {
                 at = range.end;
             } else if is_empty {
                 // An empty element may be the target of a link.
                 continue;
-            } else if let Some(end) = self.element_end(name, range.end) {
+            } else if let Some(end) =
+                self.implied_end(&lowercase, range.end).or_else(|| self.element_end(name, range.end))
+            {
                 at = end;
             } else {
                 at = text.len();
@@ -89,5 +95,51 @@ impl Page<'_> {
             self.hidden.push(range.start..at);
             self.report(Reason::Invisible, range);
         }
+        self.report_incomplete_tags();
     }
+
+    /// Returns the offset at which a later tag ends an item or cell that has no end tag of its own.
+    fn implied_end(&self, name: &str, mut at: usize) -> Option<usize> {
+        if !html::end_is_optional(name) || name == "p" {
+            return None;
+        }
+        let mut depth = 0;
+        while let Some(tag) = self.next_tag(&mut at) {
+            let is_parent = matches!(tag.name, "dl" | "menu" | "ol" | "ruby" | "table" | "ul");
+            match tag.kind {
+                Kind::Opening if is_parent => depth += 1,
+                Kind::Closing if depth > 0 => depth -= usize::from(is_parent),
+                Kind::Closing if tag.name.eq_ignore_ascii_case(name) => return Some(tag.range.end),
+                Kind::Closing if is_parent => return Some(tag.range.start),
+                Kind::Opening if depth == 0 && html::ends(tag.name, name) => return Some(tag.range.start),
+                _ => {}
+            }
+        }
+        None
+    }
+
+    /// Reports the first start tag that would be invisible if it didn't lack a quote or its `>`.
+    fn report_incomplete_tags(&mut self) {
+        let text = self.text;
+        let mut at = self.start;
+        while let Some(start) = self.find("<", at) {
+            at = start + 1;
+            let is_escaped = text[..start].ends_with('\\');
+            if !is_escaped && is_incomplete_and_invisible(&text[start..]) && Tag::at(text, start).is_none() {
+                let message = "the tag of this invisible element is incomplete".to_owned();
+                return self.refuse(start..at, message, "add the missing quote or `>`");
+            }
+        }
+    }
+}
+
+/// Whether the malformed tag at the start of `text` is invisible, if it ends with its line and its quotes are ignored.
+fn is_incomplete_and_invisible(text: &str) -> bool {
+    let written = text[1..].split(['<', '>', '\n']).next().unwrap_or_default();
+    if !html::may_be_invisible(written) {
+        return false;
+    }
+    let repaired = format!("<{}>", written.replace(['"', '\''], "").replace(": ", ":"));
+    let first = html::tokens(&repaired).into_iter().next();
+    matches!(first, Some((Token::Open(tag), _)) if html::verdict(&tag.name) == Verdict::Keep && tag.invisibility().is_some())
 }

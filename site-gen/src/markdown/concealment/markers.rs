@@ -92,7 +92,7 @@ fn page_of(source: Source<'_>, language: Option<TemplateLanguage>) -> Page<'_> {
     let scope = Scope { language, project: &Value::Null, page: &Value::Null };
     let code = Code::in_dialect(text, start, nesting, dialect);
     let mut page = Page { start, dialect, code, ..Page::new(text, scope) };
-    page.skip(page.other_code());
+    page.treat_as_code(page.other_code());
     page
 }
 
@@ -124,8 +124,8 @@ impl Page<'_> {
         ranges
     }
 
-    /// Makes later searches skip `ranges`, as they skip code.
-    pub(super) fn skip(&mut self, ranges: Vec<Range<usize>>) {
+    /// Adds `ranges` to the page's code, so that later searches skip them.
+    pub(super) fn treat_as_code(&mut self, ranges: Vec<Range<usize>>) {
         let code = &mut self.code.ranges;
         code.extend(ranges);
         code.sort_by_key(|range| range.start);

@@ -221,6 +221,12 @@ impl<'a> Page<'a> {
         }
     }
 
+    /// Stops the build at a closing tag without a partner. `subject` describes it, as in "this `endif`".
+    fn never_opened(&mut self, span: Range<usize>, subject: &str) {
+        let hint = "correct or add the opening tag, or format this one as code to show it";
+        self.refuse(span, format!("{subject} has no opening tag"), hint);
+    }
+
     /// Stops the build at a marker that lacks its `closer`. `subject` describes it, as in "this comment".
     fn never_closed(&mut self, span: Range<usize>, subject: &str, closer: &str) {
         let hint = format!("close it with `{closer}` outside code, or format it as code to show it");
