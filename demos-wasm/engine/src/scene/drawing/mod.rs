@@ -284,6 +284,12 @@ impl Drawing {
         self.backdrops.push(Backdrop::Region(rect, color, style));
     }
 
+    /// Adds a tinted and outlined polygon with rounded corners, behind the actors and tokens. Not a stable interface.
+    #[doc(hidden)]
+    pub fn polygon(&mut self, corners: &[Point], color: Color) {
+        self.backdrops.push(Backdrop::Outline(elements::outline::rounded(corners), color));
+    }
+
     /// Declares that the contents of `area` are drawn relative to `origin`. When the origin changes, the page slides every
     /// token, line, and message that is wholly inside the area, as one piece.
     pub fn scroll_area(&mut self, area: Rect, origin: impl Into<Point>) {

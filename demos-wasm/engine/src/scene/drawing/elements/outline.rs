@@ -73,3 +73,15 @@ fn offset(hull: &[Point], radius: i64) -> String {
         .fold(String::new(), |data, [from, to]| format!("{data}{}L{} {}", arc(*from), to.x, to.y));
     format!("M{} {}{data}Z", last.x, last.y)
 }
+
+/// Returns the SVG path data of a polygon with rounded corners. It need not be convex.
+pub(crate) fn rounded(corners: &[Point]) -> String {
+    let mut data = String::new();
+    for (index, (before, corner)) in edges(corners).enumerate() {
+        let after = corners[(index + 2) % corners.len()];
+        let [from, to] = [before, after].map(|next| corner.step(next, (corner.distance(next) / 2).min(14)));
+        data.push(if index == 0 { 'M' } else { 'L' });
+        data.push_str(&format!("{} {}Q{} {} {} {}", from.x, from.y, corner.x, corner.y, to.x, to.y));
+    }
+    data + "Z"
+}

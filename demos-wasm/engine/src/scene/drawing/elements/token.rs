@@ -64,6 +64,7 @@ pub struct TokenData {
     pub(crate) badge: Option<(Icon, Color)>,
     pub(crate) is_bold: bool,
     pub(crate) is_compact: bool,
+    pub(crate) is_round: bool,
     pub(crate) is_struck: bool,
     pub(crate) is_highlighted: bool,
     pub(crate) is_faded: bool,
@@ -101,6 +102,7 @@ impl Token {
             badge: None,
             is_bold: false,
             is_compact: false,
+            is_round: false,
             is_struck: false,
             is_highlighted: false,
             is_faded: false,
@@ -239,6 +241,14 @@ impl Token {
     #[must_use]
     pub fn compact(mut self) -> Self {
         self.is_compact = true;
+        self
+    }
+
+    /// Makes a chip's ends round, so that one letter gives a disc. Not a stable interface.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn round(mut self) -> Self {
+        self.is_round = true;
         self
     }
 

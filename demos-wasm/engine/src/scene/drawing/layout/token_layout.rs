@@ -141,7 +141,8 @@ impl Painter<'_> {
             put!(self.html, "<g class=\"faded\">");
         }
         if token.is_highlighted && !outer.is_gray {
-            let is_round = matches!(token.shape, Shape::Icon(_) | Shape::Badge(_) | Shape::Gauge(..));
+            let is_round =
+                token.is_round || matches!(token.shape, Shape::Icon(_) | Shape::Badge(_) | Shape::Gauge(..));
             let glow = rect.grown(self.metrics.pick(5, 4));
             self.rect("glow", color, glow, if is_round { glow.height / 2 } else { 10 });
         }
@@ -172,7 +173,8 @@ impl Painter<'_> {
         match &token.shape {
             Shape::Text(text) => self.lines(token, text, rect, own),
             Shape::Chip(text) => {
-                self.styled_rect(token.style, color, rect, font / 3);
+                let radius = if token.is_round { rect.height / 2 } else { font / 3 };
+                self.styled_rect(token.style, color, rect, radius);
                 self.text(text, center, inscription);
             }
             Shape::Icon(icon) => self.icon(*icon, style_class(token.style), color, center, rect.height),
