@@ -1,7 +1,7 @@
 //! Draws the markers for events.
 
 use super::SIGN;
-use super::grid::{BELOW, Grid, ROW};
+use super::grid::{BELOW, Grid, RAISED, ROW};
 use super::labels::cells;
 use crate::clocks::causality::Relation;
 use crate::clocks::diagram::EventId;
@@ -131,9 +131,12 @@ impl ClockDocument {
     fn timestamps(&self, html: &mut Html, grid: &Grid, event: EventId, Point { x, y }: Point, class: &str) {
         put!(html, "<g class=\"stamps {}\" transform=\"translate({} {})\"", class, x, y);
         put!(html, " data-key=\"s{}\" data-do=\"pick:{}\" data-pull=\"e{}\">", event.0, event.0, event.0);
-        let first = BELOW + grid.tiers[event.index()].unwrap_or(0) * grid.tier_height;
+        let first = grid.baselines[event.index()];
+        let last = first + grid.tier_height - ROW;
         if first > BELOW {
             put!(html, "<path class=\"leader-line\" d=\"M0 {}V{}\"/>", SIGN, first - 11);
+        } else if last < -RAISED {
+            put!(html, "<path class=\"leader-line\" d=\"M0 {}V{}\"/>", 6 - RAISED, last + 4);
         }
         for (row, clock) in (0..).zip(self.labels()) {
             let y = first + ROW * row;

@@ -1,6 +1,6 @@
 //! The geometry of the diagram, which maps times and processes to coordinates.
 
-use crate::clocks::diagram::{EventId, LocalClock, Millis, Place, ProcessId};
+use crate::clocks::diagram::{Diagram, EventId, LocalClock, Millis, Place, ProcessId};
 use crate::clocks::sheet::ClockDocument;
 use crate::frame::{FIT_WIDTH, Frame, WIDE_WIDTH};
 use demos_engine::scene::Arrangement;
@@ -14,6 +14,8 @@ pub(super) const TOP: i64 = 26;
 /// timestamp below it.
 const ABOVE: i64 = 29;
 pub(super) const BELOW: i64 = 23;
+/// The distance from a line to the nearest timestamp above it, which leaves room for the event's name.
+pub(super) const RAISED: i64 = 33;
 /// The distance between rows of timestamps below an event.
 pub(super) const ROW: i64 = 19;
 /// The room at each end of a printed row for the names of the events that its messages come from and go to.
@@ -50,9 +52,9 @@ pub(in crate::clocks) struct Grid {
     step: i64,
     /// For each process, the y coordinate of its line and the extent of its lane; `None` if it is hidden.
     pub(super) rows: Vec<Option<(i64, std::ops::Range<i64>)>>,
-    /// For each event, the index of the tier that holds its timestamps. Timestamps that would overlap are stacked in
-    /// tiers below the line.
-    pub(super) tiers: Vec<Option<i64>>,
+    /// For each event, the distance from its line down to the baseline of its first timestamp. Timestamps that would
+    /// overlap are stacked in tiers.
+    pub(super) baselines: Vec<i64>,
     pub(super) tier_height: i64,
     /// The width of the column of process names at the left edge.
     pub(super) gutter: i64,
@@ -105,7 +107,7 @@ impl Grid {
             unit: if fits { fitted } else { room * density },
             step: if diagram.is_log() { 1 } else { 10 },
             rows: Vec::with_capacity(diagram.lines().len()),
-            tiers: vec![None; diagram.ids()],
+            baselines: vec![BELOW; diagram.ids()],
             tier_height: ROW * i64::try_from(drawing.labels().len().max(1)).unwrap_or(1),
             gutter,
             fits,
@@ -130,30 +132,81 @@ impl Grid {
 
             let skew_note = if line.clock == LocalClock::default() { 0 } else { ROW };
             let top = grid.height;
-            let y = top + ABOVE;
-            let timestamps = grid.stack_labels(drawing, line.events(), widest) * grid.tier_height;
+            let [below, above] =
+                grid.stack_labels(drawing, index, widest).map(|tiers| tiers * grid.tier_height);
+            let y = top + ABOVE + above;
+            let timestamps = below.max(if above == 0 { grid.tier_height } else { ROW / 2 });
             grid.height = y + BELOW + timestamps + skew_note - 11;
             grid.rows.push(Some((y, top..grid.height)));
         }
         grid
     }
 
-    /// Puts each event's timestamps in the first tier below its line that has room for them. Returns the number of tiers.
-    fn stack_labels(&mut self, drawing: &ClockDocument, events: &[EventId], widest: i64) -> i64 {
-        let mut free_from: Vec<i64> = Vec::new();
-        for &event in events {
+    /// The horizontal ranges that arrows take beside a line, on the side of the line with the index `neighbor`.
+    fn arrow_ranges(&self, diagram: &Diagram, line: i64, neighbor: i64) -> Vec<(i64, i64)> {
+        let mut ranges = Vec::new();
+        for message in diagram.messages() {
+            let (Some(from), Some(to)) = (diagram.place(message.send), diagram.place(message.receive)) else {
+                continue;
+            };
+            let [first, last] = [from, to].map(|place| i64::from(place.process.0));
+            let spanned = first.min(last)..=first.max(last);
+            if spanned.contains(&line) && spanned.contains(&neighbor) {
+                let x = |line| {
+                    self.x(from.at) + (self.x(to.at) - self.x(from.at)) * (line - first) / (last - first)
+                };
+                // Timestamps reach about two thirds of the way to the neighbor.
+                let (near, far) = (x(line), (x(line) + 2 * x(neighbor)) / 3);
+                ranges.push((near.min(far), near.max(far)));
+            }
+        }
+        ranges
+    }
+
+    /// For each event of a line, whether its timestamps go above the line, because they would cover an arrow below it.
+    /// They all go there if that side is free.
+    fn raised_labels(&self, drawing: &ClockDocument, index: usize) -> Vec<bool> {
+        let diagram = drawing.diagram();
+        let events = diagram.lines()[index].events();
+        // The search is quadratic, so a long log does without it.
+        if drawing.labels().is_empty() || diagram.len() > WHOLE_MAX {
+            return vec![false; events.len()];
+        }
+
+        let line = i64::from(ProcessId::at(index).0);
+        let [above, below] = [line - 1, line + 1].map(|neighbor| self.arrow_ranges(diagram, line, neighbor));
+        let covers = |ranges: &[(i64, i64)], event: EventId| {
+            let x = diagram.place(event).map_or(0, |place| self.x(place.at));
+            let half = drawing.label_width(event) / 2;
+            ranges.iter().any(|&(left, right)| left < x + half && x - half < right)
+        };
+        let raises_all = above.is_empty() && !below.is_empty();
+        events.iter().map(|&event| raises_all || (covers(&below, event) && !covers(&above, event))).collect()
+    }
+
+    /// Puts each event's timestamps in the first tier on its side of the line that has room for them. Returns the numbers
+    /// of tiers below and above the line.
+    fn stack_labels(&mut self, drawing: &ClockDocument, index: usize, widest: i64) -> [i64; 2] {
+        let events = drawing.diagram().lines()[index].events();
+        let mut sides: [Vec<i64>; 2] = Default::default();
+        for (&event, is_raised) in events.iter().zip(self.raised_labels(drawing, index)) {
             let Some(place) = drawing.diagram().place(event) else { continue };
             let width = if self.fits { drawing.label_width(event) } else { widest };
             let x = self.x(place.at);
+
+            let free_from = &mut sides[usize::from(is_raised)];
             let tier = free_from
                 .iter()
                 .position(|free| width == 0 || *free <= x - width / 2)
                 .unwrap_or(free_from.len());
             free_from.resize(free_from.len().max(tier + 1), 0);
             free_from[tier] = x + width / 2 + 4;
-            self.tiers[event.index()] = i64::try_from(tier).ok();
+
+            let shift = i64::try_from(tier).unwrap_or(0) * self.tier_height;
+            self.baselines[event.index()] =
+                if is_raised { -RAISED - shift - (self.tier_height - ROW) } else { BELOW + shift };
         }
-        i64::try_from(free_from.len().max(1)).unwrap_or(1)
+        sides.map(|tiers| i64::try_from(tiers.len()).unwrap_or(1))
     }
 
     /// The length of a process line, as an SVG value. In a scrolling diagram, the lines fill the container even if the

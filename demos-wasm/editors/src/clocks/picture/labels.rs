@@ -1,4 +1,4 @@
-//! The timestamp labels below events, and the descriptions of events for screen readers.
+//! The timestamp labels of events, and the descriptions of events for screen readers.
 
 use super::{ENTRIES_MAX, color};
 use crate::clocks::causality::Relation;

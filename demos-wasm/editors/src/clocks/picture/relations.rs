@@ -15,20 +15,28 @@ impl ClockDocument {
     /// Highlights the causal relation between the two compared events and, if the example has one, between a second
     /// pair shown for contrast.
     pub(super) fn trail(&self, html: &mut Html, grid: &Grid) {
-        let mut tags = None;
-        for (a, b) in self.compared().into_iter().chain(self.contrast()) {
-            let tags = tags.get_or_insert_with(|| Tags::new(self, grid));
+        let Some(compared) = self.compared() else { return };
+        let tags = &mut Tags::new(self, grid);
+        let in_time_order = |(a, b)| {
+            let is_later = self.point(grid, a).map(|at| at.x) > self.point(grid, b).map(|at| at.x);
+            if is_later { (b, a) } else { (a, b) }
+        };
+
+        // The past is shaded whatever the relation, so that readers see it grow when they add a message. A selected
+        // event has its own shading.
+        if self.first.is_none() {
+            self.causal_past(html, grid, tags, in_time_order(compared).1);
+        }
+
+        for (a, b) in std::iter::once(compared).chain(self.contrast()) {
             if relation(&self.stamps, a, b) != Relation::Concurrent {
                 self.causal_path(html, grid, tags, a, b);
                 continue;
             }
-            let is_later = self.point(grid, a).map(|at| at.x) > self.point(grid, b).map(|at| at.x);
-            let (earlier, later) = if is_later { (b, a) } else { (a, b) };
+            let (earlier, later) = in_time_order((a, b));
             // A selected event's causal past is already shaded, so highlight its causal future instead.
             if self.first.is_some() {
                 highlight(html, grid, self.reach(grid, a));
-            } else {
-                self.causal_past(html, grid, tags, later);
             }
             let Some(at) = self.point(grid, earlier) else { continue };
             let starts = |width| {

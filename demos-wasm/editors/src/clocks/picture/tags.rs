@@ -1,6 +1,6 @@
 //! Places the tags that state relations, such as “concurrent with h”, where they cover no event and no other label.
 
-use super::grid::{BELOW, Grid, ROW};
+use super::grid::{Grid, ROW};
 use super::labels::LETTER;
 use crate::clocks::diagram::LocalClock;
 use crate::clocks::sheet::ClockDocument;
@@ -43,7 +43,7 @@ impl Tags {
                     }
                     None => centered(-14, 24),
                 });
-                let first = BELOW + grid.tiers[event.index()].unwrap_or(0) * grid.tier_height;
+                let first = grid.baselines[event.index()];
                 let stamps = (0..).zip(drawing.labels());
                 occupied
                     .extend(stamps.map(|(row, _)| centered(first + ROW * row, drawing.label_width(event))));

@@ -12,8 +12,9 @@ impl ClockDocument {
         match self.first {
             Some(first) if first == event => (self.first, self.second) = (None, None),
             Some(_) if self.second == Some(event) => self.second = None,
-            Some(_) => self.second = Some(event),
-            None => self.first = Some(event),
+            Some(_) if self.second.is_none() => self.second = Some(event),
+            // A third event begins a new selection.
+            _ => (self.first, self.second) = (Some(event), None),
         }
     }
 

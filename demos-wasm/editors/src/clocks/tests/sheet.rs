@@ -788,3 +788,48 @@ fn a_tag_does_not_cover_the_caption_of_another_event() {
         |(left, baseline): (i64, i64)| (left - 15..left + 120).contains(&x) && (baseline - y).abs() < 12;
     assert!(!position(">concurrent with a<").is_some_and(covers));
 }
+
+#[test]
+fn a_third_event_begins_a_new_selection() {
+    let mut sheet = sheet("order");
+    act(&mut *sheet, &["pick:0", "pick:7", "pick:2", "pick:4"]);
+    says(&*sheet, "legend", "c and e");
+}
+
+#[test]
+fn the_shaded_past_grows_when_a_message_is_dragged_into_it() {
+    let mut sheet = sheet("order");
+    let shading = |sheet: &dyn Widget| {
+        let drawing = part(sheet, "drawing");
+        drawing.split_once("causal-past\" d=\"").expect("no shading").1.split('"').next().unwrap().to_owned()
+    };
+    act(&mut *sheet, &["choose:1"]);
+    let before = shading(&*sheet);
+
+    let (c, h) = (place(&*sheet, 2), place(&*sheet, 7));
+    act(&mut *sheet, &[&format!("drop:e2 {} {} {} {}", h.0, h.1, c.0, c.1)]);
+    assert_ne!(shading(&*sheet), before);
+}
+
+#[test]
+fn the_vectors_of_the_photo_story_cover_no_arrow() {
+    let mut sheet = sheet("order");
+    act(&mut *sheet, &["clock 2"]);
+    let drawing = part(&*sheet, "drawing");
+
+    for event in 0..8 {
+        let stamps = drawing.split_once(&format!("data-key=\"s{event}\"")).unwrap().1;
+        let cell = stamps.split_once("<rect").unwrap().1;
+        let number =
+            |name| cell.split_once(name).unwrap().1.split('"').next().unwrap().parse::<i64>().unwrap();
+        let (x, y) = place(&*sheet, event);
+        let (half_width, top) = (-number(" x=\""), y + number(" y=\""));
+
+        for [from, to] in [[1, 4], [5, 7]].map(|ends| ends.map(|end| place(&*sheet, end))) {
+            for step in 0..=20 {
+                let at = (from.0 + (to.0 - from.0) * step / 20, from.1 + (to.1 - from.1) * step / 20);
+                assert!((at.0 - x).abs() > half_width || !(top..=top + 16).contains(&at.1), "event {event}");
+            }
+        }
+    }
+}
