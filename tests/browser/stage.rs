@@ -221,7 +221,7 @@ fn a_drag_between_two_lanes_sends_a_message() {
         browser
             .drag(".picture [data-do='select:1'] > .halo", ".picture [data-do='select:3'] > .halo", false)
             .await;
-        browser.until("document.querySelector('.picture').textContent.includes('Cara receives')").await;
+        browser.until("document.querySelector('.picture').innerHTML.includes('Cara merged')").await;
     });
 }
 

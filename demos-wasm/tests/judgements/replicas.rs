@@ -43,6 +43,11 @@ pub(super) const TRUTHS: &[Truth] = &[
         "[2,3,2]" => Choice::Answer(2),
         _ => Choice::Answer(3),
     }),
+    ("vector-clocks", "what-cara-knows", |run| match &cell(run, "S3", "clock")[..2] {
+        "[0" => Choice::Answer(0),
+        "[2" => Choice::Answer(1),
+        _ => Choice::Answer(2),
+    }),
     ("vector-clocks", "which-came-first", |run| relation(run, NodeId(0), NodeId(1))),
     ("vector-clocks", "never-met", |run| relation(run, NodeId(0), NodeId(2))),
     ("version-vectors", "after-the-merge", |run| {

@@ -51,6 +51,8 @@ pub(crate) struct GhostState {
     pub(super) events: Vec<Event>,
     /// The comparison in progress. The next event clears it.
     pub(super) comparison: Option<Comparison>,
+    /// The event whose vector is displayed on its own, without the merge that produced it. The next event clears it.
+    pub(super) counted: Option<usize>,
     /// The first pair of events whose vector timestamps contradict the happened-before relation. The earlier event is
     /// listed first.
     pub(super) misordered: Option<[usize; 2]>,
@@ -73,6 +75,11 @@ impl GhostState {
             return;
         }
 
+        if change.command == Some(Command::Count) {
+            self.counted = self.latest(process);
+            return;
+        }
+
         // Only a step that produces a reply is an event.
         if change.replies.is_empty() {
             return;
@@ -90,6 +97,7 @@ impl GhostState {
         self.events.push(Event { process, kind, previous, before: before.disk.clock, timestamp });
 
         self.comparison = None;
+        self.counted = None;
         if self.misordered.is_none() {
             self.misordered = self.contradiction(self.events.len() - 1);
         }

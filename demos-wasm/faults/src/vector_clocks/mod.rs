@@ -5,7 +5,8 @@
 //! relation, and the invariant compares it with the order of the vectors after every event.
 //!
 //! Read `node/clock.rs` for the timestamps and their order, `node` for the protocol, and `ghost` for the invariant. `scene`
-//! is the picture, `beats` narrates free play, and `scenarios` has the guided runs and missions.
+//! is the picture, `beats` narrates free play, `photo` is the course's guided run, and `scenarios` has the other
+//! guided runs and the missions.
 //!
 //! The demo doesn't model compressed vectors or processes that join or leave. The `clocks` editor compares vector
 //! clocks with other kinds of clocks.
@@ -13,6 +14,7 @@
 mod beats;
 mod ghost;
 mod node;
+mod photo;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -56,6 +58,7 @@ options! {
 struct Ticked;
 
 const WORK: CommandId = CommandId::new("event");
+const COUNT: CommandId = CommandId::new("count");
 
 fn send(to: NodeId) -> CommandId {
     CommandId::new(&format!("send-{to}"))
@@ -119,8 +122,11 @@ impl Demo for VectorClocks {
     }
 
     fn command(&self, node: NodeId, request: CommandId, number: u32) -> Option<Command> {
-        if request == WORK {
+        if request == WORK || request == photo::SNAP {
             return Some(Command::Work);
+        }
+        if request == COUNT {
+            return Some(Command::Count);
         }
 
         others(node).find_map(|other| {

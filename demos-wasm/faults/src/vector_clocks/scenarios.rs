@@ -5,30 +5,30 @@ use std::cmp::Ordering;
 use super::ghost::{Event, Kind, name};
 use super::node::Message;
 use super::node::clock::{PROCESSES, Vector};
-use super::{ANN, BEN, CARA, EVERYONE, Options, VectorClocks, WORK, compare, send};
+use super::{ANN, BEN, CARA, EVERYONE, Options, VectorClocks, WORK, compare, photo, send};
 use demos_engine::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choice, Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use demos_engine::sim::Intervention::{self, Request};
 use demos_engine::sim::NodeId;
 
-type Now<'a> = NowOf<'a, VectorClocks>;
+pub(super) type Now<'a> = NowOf<'a, VectorClocks>;
 
-pub(super) const RUNS: &[ScenarioOf<VectorClocks>] = &[MERGE, CONCURRENT, CHAIN];
+pub(super) const RUNS: &[ScenarioOf<VectorClocks>] = &[MERGE, CONCURRENT, CHAIN, photo::RUN];
 
 pub(super) const FREE_PLAY: ScenarioOf<VectorClocks> =
     Scenario { opening: has_started, ..Scenario::new("free-play", "Free play") };
 
-fn clock(now: &Now<'_>, process: NodeId) -> Vector {
+pub(super) fn clock(now: &Now<'_>, process: NodeId) -> Vector {
     now.world.node(process).process.disk.clock
 }
 
-fn has_started(now: &Now<'_>) -> bool {
+pub(super) fn has_started(now: &Now<'_>) -> bool {
     now.world.ids().all(|id| now.world.node(id).timers().next().is_some())
 }
 
 /// Returns whether time has passed since the guided run's previous step and all application messages have left the
 /// network.
-fn has_arrived(now: &Now<'_>) -> bool {
+pub(super) fn has_arrived(now: &Now<'_>) -> bool {
     now.since_cue() > 0
         && !now.world.flights().iter().any(|flight| matches!(flight.message, Message::Data(..)))
 }
@@ -46,7 +46,7 @@ const fn pause(say: fn(&Now<'_>) -> String) -> CueOf<VectorClocks> {
 }
 
 /// Explains the latest event, if it is the receipt of a message.
-fn merge(now: &Now<'_>) -> String {
+pub(super) fn merge(now: &Now<'_>) -> String {
     let Some(event) = now.ghost.events.last() else { return String::new() };
     let Kind::Receive(send) = event.kind else { return String::new() };
 
@@ -181,7 +181,7 @@ fn judge_relation(now: &Now<'_>) -> Judgement {
 
 fn last_entry(now: &Now<'_>) -> String {
     let because = relation(now).map(|(_, because)| because).unwrap_or_default();
-    format!("{} {because} The arrows now show the messages.", entry(now, PROCESSES - 1))
+    format!("{} {because} The shading and the arrows show why.", entry(now, PROCESSES - 1))
 }
 
 fn is_comparing(now: &Now<'_>) -> bool {

@@ -3,12 +3,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::ghost::name;
 use super::node::clock::Vector;
-use super::scene::axis::{Axis, Spacing};
+use super::scene::axis::Axis;
 use super::{ANN, BEN, CARA, EVERYONE, VectorClocks, WORK, send};
 use demos_engine::conformance::cases;
 use demos_engine::conformance::free_play::Trial;
 use demos_engine::figure::{Entry, Figure};
-use demos_engine::player::{pace, parse_settings};
+use demos_engine::player::{Player, pace, parse_settings};
 use demos_engine::run::DemoRun;
 use demos_engine::sim::{Intervention, MessageId, Rng};
 
@@ -44,8 +44,9 @@ fn the_last_frames_show_the_vectors_that_the_questions_name() {
     for seed in 0..20 {
         for (scenario, expected) in [
             ("merge", &["Cara merged [1,3,0] into [2,0,1], which gave [2,3,2]"][..]),
-            ("compare", &["Event d has the vector [2,0,0], and event f has [1,3,0]", "Concurrent"]),
-            ("chain", &["Event a has the vector [1,0,0], and event e has [1,2,2]", "A before e"]),
+            ("compare", &["Event d has the vector [2,0,0], and event f has [1,3,0]", "concurrent"]),
+            ("chain", &["Event a has the vector [1,0,0], and event e has [1,2,2]", "a before e"]),
+            ("photo", &["Event h has the vector [2,3,2], and event c has [3,0,0]", "concurrent"]),
         ] {
             let run = guided(&format!("seed={seed};scenario={scenario}"));
             let scene = run.describe();
@@ -56,16 +57,15 @@ fn the_last_frames_show_the_vectors_that_the_questions_name() {
 }
 
 #[test]
-fn events_are_drawn_in_the_order_of_their_names() {
-    let run = guided("scenario=merge");
-    let mut html = demos_engine::view::Html::new();
-    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
-    let x = |name: char| -> i64 {
-        let before = html.as_str().rsplit_once(&format!(">{name}</text>")).unwrap().0;
-        before.rsplit_once("translate(").unwrap().1.split(['p', ' ', ',']).next().unwrap().parse().unwrap()
-    };
-    let positions: Vec<i64> = ('a'..='g').map(x).collect();
-    assert!(positions.is_sorted_by(|a, b| a < b), "{positions:?}");
+fn the_photo_story_has_the_letters_and_captions_of_the_first_figure() {
+    for seed in 0..20 {
+        let run = guided(&format!("seed={seed};scenario=photo"));
+        let mut html = demos_engine::view::Html::new();
+        run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
+        let texts = html.as_str().split("</text>").filter_map(|text| Some(text.rsplit_once('>')?.1));
+        let story = "a snaps b shares c deletes d logs in e views f forwards g logs in h likes";
+        assert!(Vec::from_iter(texts).join(" ").contains(story), "seed {seed}");
+    }
 }
 
 /// The position of each token that a process holds, by its key.
@@ -77,7 +77,7 @@ fn places(trial: &Trial) -> BTreeMap<String, (i64, i64)> {
         Some((rest.split('"').next()?.to_owned(), (x.parse().ok()?, y.parse().ok()?)))
     };
     let tags = html.split("class=\"token\" transform=\"translate(").skip(1);
-    tags.filter_map(place).filter(|(key, _)| !key.ends_with("clock")).collect()
+    tags.filter_map(place).filter(|(key, _)| !key.starts_with("caption")).collect()
 }
 
 #[test]
@@ -96,49 +96,67 @@ fn an_event_appears_in_its_slot_and_the_history_scrolls_as_one_piece() {
         trial.act("pass");
         assert_eq!(BTreeSet::from_iter(places(&trial).values()), BTreeSet::from_iter(sent.values()));
     }
-    assert!(shifts[..4] == [(0, 0); 4] && shifts.last() != Some(&(0, 0)), "{shifts:?}");
+    assert!(shifts[..3] == [(0, 0); 3] && shifts.last() != Some(&(0, 0)), "{shifts:?}");
 }
 
 #[test]
-fn arrows_go_forward_in_time_and_miss_the_cards_of_the_middle_lane() {
-    let mut axis = Axis::new(Spacing { margin: 8, step: 20, flight: 26, has_gaps: true }, [0, 100, 200]);
+fn events_keep_their_order_and_arrows_cross_the_middle_lane_between_columns() {
+    let mut axis = Axis::default();
     let mut random = Rng::new(0);
     let mut below = |limit: u64| usize::try_from(random.within(&(0..=limit - 1))).unwrap();
     for index in 0..400_usize {
         let process = EVERYONE[below(3)];
-        let send = index.checked_sub(1 + below(8)).filter(|it| axis.slots[*it].process != process);
-        axis.push(process, send, (76, 36));
+        axis.push(process, index.checked_sub(1 + below(8)).filter(|it| axis.slots[*it].process != process));
     }
-    let middle: Vec<_> = axis.slots.iter().filter(|slot| slot.process == BEN).collect();
+
+    assert!(axis.slots.is_sorted_by_key(|slot| slot.column));
+    assert_eq!(BTreeSet::from_iter(axis.slots.iter().map(|slot| (slot.process, slot.column))).len(), 400);
     for slot in &axis.slots {
-        for ends in axis.arrow(slot).windows(2) {
-            let (x, y) = ends[0];
-            let dx = ends[1].0 - ends[0].0;
-            let dy = ends[1].1 - ends[0].1;
-            assert!(dx >= 0, "{ends:?}");
-            for (x, y) in (0..=40).map(|step| (x + dx * step / 40, y + dy * step / 40)) {
-                assert!(
-                    (y - 100).abs() > 18 || middle.iter().all(|it| (x - it.center).abs() > 38),
-                    "{ends:?}"
-                );
-            }
-        }
+        let Some(source) = slot.send.map(|send| axis.slots[send]) else { continue };
+        let span = slot.column - source.column;
+        assert!(span > 0 && (span % 2 == 1 || slot.process == BEN || source.process == BEN));
     }
 }
 
+/// Whether `point` is inside the polygon with this SVG path data, by the even-odd rule.
+fn is_inside(path: &str, (x, y): (i64, i64)) -> bool {
+    let numbers = path.split(['M', 'L', 'Q', 'Z', ' ']).filter_map(|number| number.parse().ok());
+    let numbers: Vec<i64> = numbers.collect();
+    let corners: Vec<&[i64]> = numbers.chunks(2).collect();
+    let edges = corners.iter().zip(corners.iter().cycle().skip(1));
+    let crossings = edges
+        .filter(|(a, b)| (a[1] > y) != (b[1] > y) && x < a[0] + (b[0] - a[0]) * (y - a[1]) / (b[1] - a[1]));
+    crossings.count() % 2 == 1
+}
+
 #[test]
-fn the_panel_names_the_events_of_a_merge() {
-    let run = guided("scenario=merge");
-    let mut html = demos_engine::view::Html::new();
-    run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
-    let count = |name| html.as_str().matches(&format!(">{name}</text>")).count();
-    assert_eq!(['d', 'e', 'f', 'g'].map(count), [1, 2, 2, 2]);
+fn each_entry_counts_the_shaded_events_on_its_lane() {
+    let mut trial = Trial::new(DEMO, "", 0).unwrap();
+    let actions =
+        "request:3:event,request:2:event,request:1:send-S3,request:1:event,pass,request:3:send-S2,pass";
+    actions.split(',').for_each(|action| trial.act(action));
+
+    for event in 0..7 {
+        trial.act(&format!("inspect:{event}"));
+        let picture = trial.player.region("picture").into_string();
+        let path =
+            picture.split_once("<path class=\"group c-teal\" d=\"").unwrap().1.split('"').next().unwrap();
+        let places = places(&trial);
+        let count = |lane: &str| {
+            let shaded = places.iter().filter(|(key, at)| key.starts_with(lane) && is_inside(path, **at));
+            u32::try_from(shaded.count()).unwrap()
+        };
+
+        let label = picture.split_once(&format!("Event {} of", name(event))).unwrap().1;
+        let vector = vectors(label.split('"').next().unwrap()).remove(0);
+        assert_eq!(vector, ["1 ", "2 ", "3 "].map(count), "event {}", name(event));
+    }
 }
 
 #[test]
 fn a_comparison_opens_without_its_result() {
     let scene = DEMO.open(&parse_settings("scenario=compare")).unwrap().describe();
-    assert!(scene.contains("Event d has the vector") && !scene.contains("Concurrent"), "{scene}");
+    assert!(scene.contains("Event d has the vector") && !scene.contains("concurrent"), "{scene}");
 }
 
 #[test]
@@ -177,17 +195,31 @@ fn a_clock_survives_a_crash_but_not_the_loss_of_its_disk() {
     }
 }
 
-#[test]
-fn only_the_lanes_in_a_selected_events_past_and_future_are_shaded() {
-    let mut trial = Trial::new(DEMO, "", 0).unwrap();
-    "request:1:send-S2,pass,request:2:send-S3,pass".split(',').for_each(|action| trial.act(action));
+/// Each text of a player's picture, with the tags that position it.
+fn texts(player: &Player) -> BTreeSet<String> {
+    let html = player.region("picture").into_string();
+    let positioned = |text: &str| {
+        let (before, tag) = text.rsplit_once("<text")?;
+        let group = before.rsplit("<g").next()?.split_once("transform=\"").map_or("", |(_, rest)| rest);
+        Some(format!("{} {tag}", group.split('"').next()?))
+    };
+    html.split("</text>").filter_map(positioned).collect()
+}
 
-    for (event, lanes) in [(0, [0, 2]), (1, [1, 2]), (2, [2, 1]), (3, [2, 0])] {
-        trial.act(&format!("inspect:{event}"));
-        let picture = trial.player.region("picture").into_string();
-        let shaded =
-            |color| picture.split('<').filter(|tag| tag.contains("wash") && tag.contains(color)).count();
-        assert_eq!(["c-teal", "c-pink"].map(shaded), lanes, "event {event}");
+#[test]
+fn try_it_moves_nothing() {
+    for scenario in ["photo", "merge", "compare", "chain"] {
+        let mut player =
+            Player::new(DEMO, "f", parse_settings(&format!("scenario={scenario}")), None).unwrap();
+        while !player.region("bar").as_str().contains(">Replay<") {
+            player.handle("play", "");
+            player.advance(3_600_000_000);
+        }
+
+        let before = texts(&player);
+        player.handle("try-it", "");
+        assert!(player.region("picture").as_str().contains("request:1:event"), "{scenario}");
+        assert!(before.len() > 20 && before.is_subset(&texts(&player)), "{scenario}");
     }
 }
 

@@ -33,6 +33,8 @@ pub(crate) enum Command {
     /// Compares this process's latest timestamp with that of another process, up to the given number of entries. The
     /// comparison is only displayed and doesn't affect the protocol.
     Compare(NodeId, usize),
+    /// Displays what this process's latest timestamp counts. It doesn't affect the protocol either.
+    Count,
 }
 
 /// The state that survives a crash. A process that lost its clock would reuse timestamps.
@@ -155,6 +157,7 @@ impl Process for Node {
             Event::Command(Command::Compare(other, _)) => {
                 explain!(out, "has the clock {}, which is compared with that of {other}", self.disk.clock);
             }
+            Event::Command(Command::Count) => explain!(out, "has the clock {}", self.disk.clock),
 
             Event::Receive { from, message: Message::Data(number, timestamp) } => {
                 self.receive(from, number, timestamp, out);

@@ -2,16 +2,14 @@
 
 use std::cmp::Ordering;
 
-use super::worksheet::Sheet;
 use crate::vector_clocks::EVERYONE;
 use crate::vector_clocks::ghost::{GhostState, name};
-use demos_engine::scene::drawing::{Align, Color, Icon, Part, Style, Token, parts};
 
 /// The maximum number of events that a list names.
 const NAMES_MAX: usize = 6;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Relation {
+enum Relation {
     Past,
     Future,
     Concurrent,
@@ -21,7 +19,7 @@ impl Relation {
     const ALL: [Self; 3] = [Self::Past, Self::Future, Self::Concurrent];
 
     /// The relation of `event` to `selected`; `None` for that event itself.
-    pub(super) fn of(ghost: &GhostState, event: usize, selected: usize) -> Option<Self> {
+    fn of(ghost: &GhostState, event: usize, selected: usize) -> Option<Self> {
         let order = ghost.events[event].timestamp.partial_cmp(&ghost.events[selected].timestamp);
         if event == selected {
             return None;
@@ -32,37 +30,6 @@ impl Relation {
             Some(Ordering::Greater) => Self::Future,
             _ => Self::Concurrent,
         })
-    }
-
-    pub(super) fn word(self) -> &'static str {
-        match self {
-            Self::Past => "before",
-            Self::Future => "after",
-            Self::Concurrent => "concurrent",
-        }
-    }
-
-    /// Marks an event's card with a badge and a border.
-    pub(super) fn mark(self, card: Token) -> Token {
-        let style = if self == Self::Concurrent { Style::Dashed } else { Style::Soft };
-        card.style(style).with_badge(self.icon(), self.color())
-    }
-
-    /// The color of the badge and of the shading. No process has it.
-    pub(super) fn color(self) -> Color {
-        match self {
-            Self::Past => Color::Teal,
-            Self::Future => Color::Pink,
-            Self::Concurrent => Color::Ink,
-        }
-    }
-
-    fn icon(self) -> Icon {
-        match self {
-            Self::Past => Icon::stroked("before", "M17 5L7 12l10 7"),
-            Self::Future => Icon::stroked("after", "M7 5l10 7-10 7"),
-            Self::Concurrent => Icon::stroked("concurrent", "M10 5L6 19M18 5l-4 14"),
-        }
     }
 
     /// Names the events with this relation that are nearest to `selected`.
@@ -136,24 +103,4 @@ fn describe_lead(ghost: &GhostState, event: usize, other: usize) -> String {
         _ => "every entry".to_owned(),
     };
     format!("Event {} is ahead in {entries}", name(event))
-}
-
-/// The legend for the marks, with the rule behind each.
-pub(super) fn legend(sheet: Sheet, ghost: &GhostState, selected: usize) -> Part {
-    let title = Token::text(format!("Event {} {}", name(selected), ghost.events[selected].timestamp)).bold();
-    let rules = ["no entry is larger", "no entry is smaller", "some larger, some smaller"];
-
-    let row = |(relation, rule): (Relation, &str)| {
-        let word = Token::row([
-            Token::badge(relation.icon()).color(relation.color()).scaled(85),
-            Token::text(relation.word()).bold(),
-        ])
-        .gap(6);
-        let parts = parts![word, Token::note(rule)].map(|part| part.align(Align::Start, Align::Center));
-        sheet.along(parts).gap(sheet.pick(2, 10)).align(Align::Start, Align::Center)
-    };
-
-    let rows = Relation::ALL.into_iter().zip(rules).map(row);
-    let gap = if sheet == Sheet::Strip { 2 } else { sheet.pick(22, 8) };
-    Part::column([Part::from(title)].into_iter().chain(rows)).gap(gap)
 }

@@ -1,0 +1,117 @@
+//! The photo story as a guided run. It has the people and the letters of the `clocks` editor's first example.
+
+use super::ghost::Kind;
+use super::node::clock::PROCESSES;
+use super::scenarios::{clock, has_arrived, has_started, merge};
+use super::{ANN, BEN, CARA, COUNT, VectorClocks, WORK, compare, send};
+use demos_engine::figure::{Cue, Moment, Scenario, ScenarioOf};
+use demos_engine::lesson::{Choice, Choices, Judgement, Question};
+use demos_engine::sim::Intervention::Request;
+use demos_engine::sim::{CommandId, NodeId};
+
+/// The local event that begins the story.
+pub(super) const SNAP: CommandId = CommandId::new("snap");
+
+/// The story's events, from a to h. The numbers of messages are irrelevant.
+const STORY: [(NodeId, Kind, &str); 8] = [
+    (ANN, Kind::Local, "snaps"),
+    (ANN, Kind::Send(BEN, 0), "shares"),
+    (ANN, Kind::Local, "deletes"),
+    (BEN, Kind::Local, "logs in"),
+    (BEN, Kind::Receive(1), "views"),
+    (BEN, Kind::Send(CARA, 0), "forwards"),
+    (CARA, Kind::Local, "logs in"),
+    (CARA, Kind::Receive(5), "likes"),
+];
+
+/// The captions of the run's first events, for as long as they follow the story. A reader may take over at any point.
+pub(super) fn captions(moment: &Moment<'_, VectorClocks>) -> Vec<&'static str> {
+    let mut captions = Vec::new();
+    if moment.log.interventions().first().is_none_or(|action| action.what != Request(ANN, SNAP)) {
+        return captions;
+    }
+
+    for (event, (process, kind, caption)) in moment.ghost.events.iter().zip(STORY) {
+        let actual = if let Kind::Send(to, _) = event.kind { Kind::Send(to, 0) } else { event.kind };
+        if (event.process, actual) != (process, kind) {
+            break;
+        }
+        captions.push(caption);
+    }
+    captions
+}
+
+const ANSWERS: &[&str] = &["0", "2", "3"];
+
+pub(super) const RUN: ScenarioOf<VectorClocks> = Scenario {
+    questions: &[Question {
+        id: "what-cara-knows",
+        text: "S1 has shared a photo (b) and deleted it (c), so her entry is 3. S2 will forward the photo to S3. What will S1’s entry be in S3’s vector?",
+        choices: Choices::Answers(ANSWERS),
+        judge: |now, _, _| {
+            let known = clock(now, CARA).0[ANN.index()].to_string();
+            let because = format!(
+                "S2 passed on the {known} from S1’s message. No message left S1 after she deleted the photo."
+            );
+            Judgement {
+                right: ANSWERS.iter().position(|answer| *answer == known).map(Choice::Answer),
+                because,
+            }
+        },
+    }],
+    answer: "Each vector is larger somewhere, so neither past contains the other. The like and the deletion are concurrent.",
+    now_try: "Have S1 send S3 a message. Then select c and S3’s new event. Are they concurrent?",
+    opening: |now| now.ghost.counted.is_some(),
+    cues: &[
+        Cue {
+            when: has_started,
+            act: |_| {
+                let ann = [SNAP, send(BEN), WORK].map(|request| Request(ANN, request));
+                ann.into_iter().chain([Request(BEN, WORK), Request(ANN, COUNT)]).collect()
+            },
+            say: |_| String::new(),
+        },
+        Cue { when: has_arrived, act: |_| Vec::new(), say: merge },
+        Cue {
+            when: has_arrived,
+            act: |_| vec![Request(BEN, send(CARA))],
+            say: |now| {
+                format!(
+                    "S2 forwards the photo, and his message carries {}. Each entry counts the shaded events on one lane. The deletion isn’t shaded, because he hasn’t heard of it.",
+                    clock(now, BEN)
+                )
+            },
+        },
+        Cue { when: |_| true, act: |_| vec![Request(CARA, WORK)], say: |_| String::new() },
+        Cue {
+            when: has_arrived,
+            act: |_| vec![Request(CARA, COUNT)],
+            say: |now| {
+                format!(
+                    "S3 logs in, gets the photo, and likes it. Count the shaded events on each lane, and you have her vector: {}.",
+                    clock(now, CARA)
+                )
+            },
+        },
+        Cue {
+            when: has_arrived,
+            act: |_| vec![Request(CARA, compare(BEN, PROCESSES))],
+            say: |now| {
+                format!(
+                    "Compare the like with the forward, lane by lane. No entry of {} is larger than in {}, so f’s past fits inside h’s, and f happened before h.",
+                    clock(now, BEN),
+                    clock(now, CARA)
+                )
+            },
+        },
+        Cue {
+            when: has_arrived,
+            act: |_| vec![Request(CARA, compare(ANN, PROCESSES))],
+            say: |_| {
+                "Now compare the like with the deletion. Event c is ahead on S1’s lane, and h is ahead on the other two."
+                    .to_owned()
+            },
+        },
+    ],
+    ..Scenario::new("photo", "The photo story")
+};

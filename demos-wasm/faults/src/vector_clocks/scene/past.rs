@@ -1,0 +1,97 @@
+//! An event's causal past, which is shaded. Each entry of a correct vector counts its events on one lane.
+
+use super::layout::Layout;
+use crate::vector_clocks::EVERYONE;
+use crate::vector_clocks::ghost::{GhostState, name};
+use crate::vector_clocks::node::clock::{PROCESSES, Vector};
+use demos_engine::scene::drawing::{Align, Color, Drawing, Token};
+use demos_engine::sim::NodeId;
+
+/// The colors of the first and the second event in focus. No process has them.
+pub(super) const SHADES: [Color; 2] = [Color::Teal, Color::Pink];
+
+/// An event and everything that happened before it. It comes from the ghost state, and not from the vectors.
+pub(super) struct Past {
+    pub(super) event: usize,
+    pub(super) timestamp: Vector,
+    pub(super) color: Color,
+    /// The events on each lane, in order.
+    lanes: [Vec<usize>; PROCESSES],
+}
+
+/// How a past is shaded, so that the outlines and labels of two pasts stay apart.
+#[derive(Clone, Copy)]
+pub(super) struct Shading {
+    /// Whether the outline runs inside that of the other past, wherever they coincide.
+    pub(super) is_inner: bool,
+    /// Whether the label is on the side of Ann's lane, rather than that of Cara's.
+    pub(super) is_labeled_first: bool,
+}
+
+impl Past {
+    pub(super) fn of(ghost: &GhostState, event: usize, color: Color) -> Self {
+        let mut lanes = [const { Vec::new() }; PROCESSES];
+        for (index, is_in_past) in ghost.past(event).into_iter().enumerate() {
+            if is_in_past {
+                lanes[ghost.events[index].process.index()].push(index);
+            }
+        }
+        Self { event, timestamp: ghost.events[event].timestamp, color, lanes }
+    }
+
+    pub(super) fn on(&self, process: NodeId) -> &[usize] {
+        &self.lanes[process.index()]
+    }
+
+    pub(super) fn contains(&self, process: NodeId, event: usize) -> bool {
+        self.on(process).last().is_some_and(|last| event <= *last)
+    }
+
+    /// The vector that the event should have.
+    pub(super) fn counts(&self) -> Vector {
+        Vector(EVERYONE.map(|id| self.on(id).len() as u64))
+    }
+
+    /// Shades the past as one area. `along` gives an event's position on the time axis, which may be out of view.
+    pub(super) fn shade(&self, drawing: &mut Drawing, shading: Shading, along: &dyn Fn(usize) -> i64) {
+        let layout = Layout::of(drawing);
+        let inset = if shading.is_inner { drawing.pick(6, 3) } else { 0 };
+        let start = layout.start + inset;
+        // The outline has room for the captions, except where it turns toward a lane on which it reaches further.
+        let far = drawing.pick(50, 68) - inset;
+        let near = layout.radius + drawing.pick(12, 10) - inset;
+
+        // The position across the axis and the end of each lane's shading, from the first shaded lane to the last.
+        let is_shaded = |id: &NodeId| !self.on(*id).is_empty();
+        let first = EVERYONE.iter().position(is_shaded).unwrap_or(0);
+        let last = EVERYONE.iter().rposition(is_shaded).unwrap_or(0);
+        let edge = |id: &NodeId| {
+            let end = self.on(*id).last().map_or(0, |event| along(*event) + layout.pitch / 2 + 2);
+            (layout.lane(*id), end.clamp(layout.start + 10, layout.end() + 2) - inset)
+        };
+        let edges: Vec<(i64, i64)> = EVERYONE[first..=last].iter().map(edge).collect();
+
+        let (top, top_end) = (edges[0].0 - far, edges[0].1);
+        let (bottom, bottom_end) = (edges[last - first].0 + far, edges[last - first].1);
+        let mut corners = vec![(start, top), (top_end, top)];
+        for (&(lane, end), &(next_lane, next_end)) in edges.iter().zip(&edges[1..]) {
+            if end < next_end {
+                corners.extend([(end, lane + near), (next_end, next_lane - far)]);
+            } else if end > next_end {
+                corners.extend([(end, lane + far), (next_end, next_lane - near)]);
+            }
+        }
+        corners.extend([(bottom_end, bottom), (start, bottom)]);
+        drawing.polygon(&Vec::from_iter(corners.into_iter().map(|(x, y)| layout.point(x, y))), self.color);
+
+        // The label is outside the outline. A phone has room for it only between the people and the lanes.
+        let label = Token::text(format!("{}’s past", name(self.event))).bold().color(self.color);
+        if drawing.is_wide() {
+            let y = if shading.is_labeled_first { top - 11 - inset } else { bottom + 12 + inset };
+            drawing.put(label.align(Align::Start), (start + 4, y));
+        } else {
+            let x = if shading.is_labeled_first { top + 26 } else { bottom - 26 };
+            drawing.put(label, (x, layout.start - 10));
+        }
+    }
+}
