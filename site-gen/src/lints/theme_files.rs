@@ -50,21 +50,23 @@ pub(crate) fn check(theme: &Theme, config: &Config, folders: &[(PathBuf, PathBuf
 /// Reports each template that stores progress under the site's title. The title is inferred and translated, so readers
 /// would lose their progress without any change to the configuration.
 fn titles_as_progress_keys(theme: &Theme, folders: &[(PathBuf, PathBuf)]) -> Vec<Diagnostic> {
+    const ATTRIBUTE: &str = "data-book=";
+    const TITLE: &str = "site.title";
     let mut found = Vec::new();
     for (name, text) in &theme.templates {
-        let mut files = folders.iter().rev().map(|(templates, _)| templates.join(name));
-        if let Some(start) = text.find("data-book=")
-            && let Some((attribute, _)) = text[start..].split_once("}}")
-            && attribute.contains("site.title")
-            && let Some(file) = files.find(|file| file.is_file())
-        {
-            let message = "readers' progress cannot be stored under the site's title";
-            let error = Diagnostic::error("template", displayed(file), message);
-            found.push(
-                error
-                    .at(text, start..start + attribute.len())
-                    .hint("write `data-book=\"{{ site.progress_key }}\"`"),
-            );
+        for (start, _) in text.match_indices(ATTRIBUTE) {
+            let rest = text[start + ATTRIBUTE.len()..].trim_start_matches(['"', '\'']);
+            let value = rest.split(['"', '\'', '>']).next().unwrap_or_default();
+            let mut files = folders.iter().rev().map(|(templates, _)| templates.join(name));
+
+            if let Some(offset) = value.find(TITLE)
+                && let Some(file) = files.find(|file| file.is_file())
+            {
+                let title = text.len() - rest.len() + offset;
+                let message = "readers' progress cannot be stored under the site's title";
+                let error = Diagnostic::error("template", displayed(file), message);
+                found.push(error.at(text, title..title + TITLE.len()).hint("write `site.progress_key`"));
+            }
         }
     }
     found

@@ -159,3 +159,10 @@ fn a_template_cannot_store_progress_under_the_title_however_it_is_spelled() {
         assert_eq!(error.severity, Severity::Error, "{value}");
     }
 }
+
+#[test]
+fn a_fixed_progress_key_may_precede_the_title() {
+    let page = "<html data-book=\"course\"><title>{{ site.title }}</title>";
+    let site = with_parts("", &[("templates/404.html", page)]).built();
+    assert!(site.of_rule("template").iter().all(|it| it.severity != Severity::Error));
+}

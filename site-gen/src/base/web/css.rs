@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use cssparser::{CowRcStr, Token};
+use cssparser::{CowRcStr, ToCss, Token};
 
 use super::allow_list::Resource;
 use super::css_tokens::{ITEM_ENDS, split, tokens};
@@ -71,6 +71,11 @@ pub(crate) fn references(css: &str) -> Vec<Reference<'_>> {
     found
 }
 
+/// Writes `url("…")`, with the characters escaped that would end the string.
+pub(crate) fn url(url: &str) -> String {
+    format!("url({})", Token::QuotedString(url.into()).to_css_string())
+}
+
 /// A declaration and the selector list of its rule.
 #[derive(Debug)]
 pub(crate) struct Declaration {
@@ -124,6 +129,13 @@ mod tests {
             found,
             [("\"a\"", "a"), ("URL( 'd)' )", "d)"), (r"url(\68ttp://e)", "http://e"), ("\"g\"", "g")]
         );
+    }
+
+    #[test]
+    fn a_written_url_is_read_back_whole() {
+        let written = url(r##"a.svg#"),url("b"##);
+        let found: Vec<_> = references(&written).iter().map(|it| it.url.to_string()).collect();
+        assert_eq!(found, [r##"a.svg#"),url("b"##]);
     }
 
     #[test]

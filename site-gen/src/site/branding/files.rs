@@ -248,7 +248,7 @@ impl<'a> Files<'a> {
         };
 
         let fragment = suffix.find('#').map_or("", |start| &suffix[start..]);
-        name.map(|name| Some(format!("url(\"{}{fragment}\")", &name[FOLDER.len()..]))).map_err(|reason| {
+        name.map(|name| Some(css::url(&format!("{}{fragment}", &name[FOLDER.len()..])))).map_err(|reason| {
             let rule = if source.is_inherited { "ignored-setting" } else { "dead-link" };
             Box::new(Diagnostic::warning(rule, file, format!("`{url}` is not loaded: {reason}")))
         })
