@@ -26,7 +26,7 @@ pub(super) struct Layout {
 }
 
 const WIDE: Layout =
-    Layout { is_wide: true, lanes: [92, 202, 312], start: 96, pitch: 64, columns: 8, radius: 16 };
+    Layout { is_wide: true, lanes: [94, 210, 326], start: 96, pitch: 64, columns: 8, radius: 16 };
 const NARROW: Layout =
     Layout { is_wide: false, lanes: [88, 188, 288], start: 62, pitch: 32, columns: 6, radius: 12 };
 

@@ -184,7 +184,7 @@ impl Diagram<'_> {
             let shading = Shading {
                 // Only the earlier event's past can be inside the other.
                 is_inner: self.pasts.iter().any(|other| other.event > past.event),
-                is_labeled_first: self.pasts.iter().any(|other| rank(other) > rank(past)),
+                is_labeled_first: self.pasts.iter().all(|other| rank(other) >= rank(past)),
             };
             past.shade(&mut self.drawing, shading, &along);
         }
@@ -304,7 +304,7 @@ impl Diagram<'_> {
 
         let page = self.selection.page;
         let space = self.drawing.pick(" ", "\n");
-        let [first, last] = self.drawing.pick([(140, 11), (570, 11)], [(28, 24), (28, 272)]);
+        let [first, last] = self.drawing.pick([(140, 11), (570, 11)], [(28, 24), (33, 269)]);
         for (count, text, page, at) in [
             (earlier, format!("‹ {earlier}{space}earlier"), page + 1, first),
             (later, format!("{later} later ›"), page.saturating_sub(1), last),

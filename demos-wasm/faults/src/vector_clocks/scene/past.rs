@@ -59,7 +59,7 @@ impl Past {
         let start = layout.start + inset;
         // The outline has room for the captions, except where it turns toward a lane on which it reaches further.
         let far = drawing.pick(50, 68) - inset;
-        let near = layout.radius + drawing.pick(12, 10) - inset;
+        let near = layout.radius + drawing.pick(12, 8) + inset;
 
         // The position across the axis and the end of each lane's shading, from the first shaded lane to the last.
         let is_shaded = |id: &NodeId| !self.on(*id).is_empty();

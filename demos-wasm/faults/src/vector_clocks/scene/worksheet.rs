@@ -219,6 +219,6 @@ fn verdict(drawing: &mut Drawing, pasts: [&Past; 2]) {
 
 /// Writes a line below the worksheet with `write`.
 pub(super) fn footer(drawing: &mut Drawing, token: Token, write: fn(&mut Drawing, Token, Point) -> Rect) {
-    let at = drawing.pick((872, 386), (180, 380));
+    let at = drawing.pick((872, 391), (180, 380));
     write(drawing, token.align(drawing.pick(Align::End, Align::Center)), at.into());
 }
