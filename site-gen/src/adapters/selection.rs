@@ -20,7 +20,7 @@ use crate::base::formats::date::Clock;
 use crate::base::formats::values;
 use crate::base::output::MARKER;
 use crate::base::web::url::is_address;
-use crate::markdown::{front_matter_values, has_noindex_tag};
+use crate::markdown::{flags, front_matter_values, has_noindex_tag};
 use crate::site::config::Config;
 use crate::site::config::project::{Layout, Mount};
 use crate::site::publication::host_files::is_never_withheld;
@@ -136,7 +136,7 @@ impl Rules {
     fn unsupported_keys(&self, sources: &[Source<'_>], verdicts: &Verdicts) -> Vec<Diagnostic> {
         let is_published = |source: &&Source<'_>| {
             matches!(verdicts.get(&source.path), Some(Verdict::Page(_)))
-                && source.front_matter["draft"] != true
+                && flags::in_values(&source.front_matter).next().is_none()
         };
         let pages: Vec<_> = sources.iter().filter(is_published).collect();
 
@@ -311,8 +311,7 @@ fn withhold_flagged_files(
             && let Some(flag) = config.withholding_flag(&source.path, source.bytes)
         {
             *verdict = Verdict::Draft;
-            let message =
-                format!("this file is not published because its `{}` key makes it a draft", flag.key);
+            let message = format!("this file is not published because of its `{}` key", flag.key);
             let note = Diagnostic::warning("ignored-setting", source.name(), &message).one_of(message).note();
             notes.push(note.hint("to publish the file, remove the key"));
         }

@@ -96,7 +96,7 @@ impl Listing {
     fn undecided(self, file: &ConfigFile, base: &Location, sources: &[Source<'_>]) -> Option<Undecided> {
         let mut patterns = self.patterns(file);
         // A README is excluded because it is for contributors, and not because it is private.
-        patterns.retain(|pattern| !pattern.contains("README"));
+        patterns.retain(|pattern| !pattern.trim_start_matches(['*', '.', '/']).starts_with("README"));
         let hidden = |pattern: &String| {
             let syntax = if matches!(self, Self::Lines) {
                 PatternSyntax::LenientGitignore

@@ -21,7 +21,7 @@ fn a_flag_withholds_a_page_and_its_attachments() {
     for flag in ["private: true", "public: false", "published: 'false'", "Private: yes\ndraft: false"] {
         let site = build_with_flag(flag, ("site.toml", "wiki_links = true"));
         assert_eq!(site.files_with("zzdiary"), [""; 0], "{flag}");
-        site.assert_reports(&["note[ignored-setting] content/diary.md:2", "makes it a draft"]);
+        site.assert_reports(&["note[ignored-setting] content/diary.md:2", "because of its"]);
     }
 }
 
@@ -50,7 +50,7 @@ fn a_flag_withholds_its_page_whatever_a_template_or_another_generator_does_with_
         let pages = [("content/diary.md", text.as_str()), ("content/scan.txt", "zzdiary")];
         let site = build_strictly(&[("content/a.md", "# A"), other], &pages);
         assert_eq!(site.files_with("zzdiary"), [""; 0], "{other:?}");
-        site.assert_reports(&["note[ignored-setting] content/diary.md:2", "`private` key makes it a draft"]);
+        site.assert_reports(&["note[ignored-setting] content/diary.md:2", "`private` key"]);
     }
 }
 
@@ -85,7 +85,7 @@ fn a_flag_withholds_a_file_that_would_be_copied() {
 fn a_password_is_a_flag_that_is_never_quoted() {
     let site = Project::of(&[("README.md", "# Home"), ("a.md", "---\npassword: zzword\n---\n# A")]);
     let printed = run(&site, "check", 0);
-    assert_contains(&printed, &["`password` key makes it a draft"]);
+    assert_contains(&printed, &["`password` key"]);
     assert_lacks(&printed, &["zzword"]);
 }
 
@@ -104,8 +104,7 @@ fn a_flag_applies_in_malformed_front_matter() {
 
 #[test]
 fn a_note_does_not_respell_the_flag() {
-    build_with_flag("private: yes", ("site.toml", ""))
-        .assert_reports(&["its `private` key makes it a draft"]);
+    build_with_flag("private: yes", ("site.toml", "")).assert_reports(&["its `private` key"]);
 }
 
 #[test]
@@ -223,4 +222,14 @@ fn a_visibility_key_in_another_case_withholds_its_page() {
     assert_reported(&report, &["note[ignored-setting] content/a.md", "`Draft` probably means `draft`"]);
     assert_reported(&report, &["content/c.md", "`Unlisted` probably means `unlisted`"]);
     assert!(report.iter().all(|line| line.starts_with("note")), "{report:#?}");
+}
+
+#[test]
+fn an_inherited_flag_withholds_a_page_and_its_bundle() {
+    let jekyll = ("_config.yml", "defaults: [{ scope: { path: staff }, values: { private: true } }]");
+    check_withheld(&[jekyll], &["staff/a.md", "staff/b.txt"], &["c.md", "staff/d.md|private: false"]);
+
+    let section = ("content/staff/_index.md", "---\ncascade: { private: true }\n---");
+    let withheld = ["content/staff/a.md", "content/exam/index.md|private: true", "content/exam/key.txt"];
+    check_withheld(&[HUGO, section], &withheld, &["content/b.md"]);
 }

@@ -56,3 +56,16 @@ fn a_withheld_logo_in_the_theme_is_listed_as_published() {
     let project = Project::of(&[("site.toml", config), ("README.md", "# Garden"), ("static/logo.svg", logo)]);
     assert_contains(&run(&project, "files", 0), &["the site's branding uses it"]);
 }
+
+#[test]
+fn a_themes_file_that_only_a_draft_links_to_is_withheld() {
+    let draft = "---\ndraft: true\n---\n[Key](../static/key.pdf) ![Leaf](../static/leaf.png)";
+    let site = built(&[
+        ("content/README.md", "# Garden"),
+        ("content/exam.md", draft),
+        ("static/key.pdf", "zzprivate"),
+        ("static/leaf.png", ""),
+        ("static/extra.css", "a { background: url(leaf.png) }"),
+    ]);
+    assert!(site.has_file("assets/leaf") && files_with(&site.0, "zzprivate").is_empty());
+}

@@ -49,6 +49,8 @@ fn the_code_of_every_generator_can_stop_the_build() {
         settled(&[(DOCUSAURUS, &config)], &format!("{DOCUSAURUS}{place}"));
     }
 
+    settled(&[HOOKS, ("b.py", "glob('a/*.md')\ntext.split('SOLUTION')\nglob('**/b')")], "b.py:2");
+
     let book = "[book]\nsrc = 'docs'\n[preprocessor.tidy]\ncommand = 'python3 tools/tidy.py'";
     settled(&[("book.toml", book), ("tools/tidy.py", "remove_drafts(book)")], "tools/tidy.py:1");
     settled(
@@ -76,7 +78,13 @@ fn ordinary_code_does_not_stop_the_build() {
     );
     let quote = "{{ if eq .Type \"alert\" }}<aside>{{ .Text }}</aside>{{ else }}{{ .Text }}{{ end }}";
     for files in [
-        &[HOOKS, ("a.py", "# A draft\nresolution = 1  # private\nprivately = drafted")][..],
+        &[
+            HOOKS,
+            (
+                "a.py",
+                "\"\"\"See the answer.\"\"\"\n# A draft\nresolution = 1  # private\nprivately = drafted",
+            ),
+        ][..],
         &[(DOCUSAURUS, &math)],
         &[("_config.yml", "title: T"), ("_plugins/a.rb", "class A\n  private\n  def b; end\nend")],
         &[HUGO, ("content/_index.md", "# Home"), ("layouts/_markup/render-blockquote.html", quote)],

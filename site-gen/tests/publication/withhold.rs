@@ -70,8 +70,8 @@ fn an_invalid_withhold_key_cannot_be_turned_off() {
 #[test]
 fn a_pattern_ignores_a_leading_dot_case_and_unicode_form() {
     check_withheld(
-        &[("site.toml", "withhold.private = ['./exams/', '*.PSD', 'Lo\u{308}sung.md']")],
-        &["content/Exams/a.md", "content/b.psd", "content/lösung.md"],
+        &[("site.toml", "withhold.private = ['./exams/', '*.PSD', '#1.md', 'Lo\u{308}sung.md']")],
+        &["content/Exams/a.md", "content/b.psd", "content/#1.md", "content/lösung.md"],
         &["content/c.md", "content/old/exams/d.md"],
     );
 }
@@ -108,6 +108,9 @@ fn a_pattern_that_nearly_matches_a_published_file_stops_the_build_with_a_hint_th
         "exams/, keys/",
         r"exams\final.md",
         "content/exams/",
+        "/home/ann/course/content/exams/",
+        "ex/ams/",
+        "Exams/_final_",
     ] {
         let project = Project::of(&[
             ("content/index.md", "# Home"),
@@ -137,9 +140,9 @@ fn a_generators_pattern_that_nearly_matches_stops_the_build() {
 
 #[test]
 fn a_pattern_that_is_far_from_every_published_file_is_a_note() {
-    let pages =
-        ["index.md", "nodes.md", "exam2.md", "guide/notes/a.md", "keys.md"].map(|it| format!("content/{it}"));
-    let config = "withhold.private = ['/notes/', 'exam1.md', '*.html', '/keys/', '!/keys.md']";
+    let pages = ["index.md", "nodes.md", "exam2.md", "part-b.md", "guide/notes/a.md", "keys.md"]
+        .map(|it| format!("content/{it}"));
+    let config = "withhold.private = ['/notes/', 'exam1.md', 'part-a.md', '*.html', '/keys/', '!/keys.md']";
     let site =
         build_strictly(&pages.each_ref().map(|path| (path.as_str(), "Text")), &[("site.toml", config)]);
     site.assert_reports(&["note[ignored-setting] site.toml:1", "`/notes/`", "matches no file"]);
@@ -147,8 +150,11 @@ fn a_pattern_that_is_far_from_every_published_file_is_a_note() {
 
 #[test]
 fn a_page_that_git_ignores_needs_a_link_where_the_content_is_the_project() {
-    let ignored =
-        [(".gitignore", "/notes/\n*.local.md\n/api.md"), ("docs/.gitignore", "todo.md\n!b.local.md")];
+    let ignored = [
+        (".gitignore", "/notes/\n*.local.md\n/api.md"),
+        ("notes/.gitignore", "!pay.md"),
+        ("docs/.gitignore", "todo.md\n!b.local.md"),
+    ];
     let withheld = ["notes/pay.md", "docs/todo.md", "docs/a.local.md"];
     let published = ["README.md||[API](api.md)", "api.md", "todo.md", "docs/b.local.md"];
     assert_reported(&check_withheld(&ignored, &withheld, &published), &["`.gitignore`", "`notes/pay.md`"]);

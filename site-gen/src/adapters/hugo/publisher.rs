@@ -16,6 +16,7 @@ use crate::adapters::shared::publisher::{Context, Publisher, Source, Verdicts, l
 use crate::adapters::shared::settings::strings;
 use crate::base::files::path::{SourcePath, normal};
 use crate::base::formats::values::{self, member};
+use crate::markdown::flags::{self, Privacy};
 use crate::site::pages::cascade::{Rule, folders_above};
 use crate::site::publication::{Publication, Verdict, Visibility};
 
@@ -124,8 +125,15 @@ impl Publisher for HugoPublisher {
                 let (verdict, fields) = self.page(entry, &tree, context);
                 let is_built = matches!(verdict, Verdict::Page(_) | Verdict::File | Verdict::Unconverted);
                 if entry.is_bundle_index() {
-                    let publishes =
-                        is_built && fields.build_option("publishResources").is_none_or(|it| it != "false");
+                    // The page itself is withheld later, like a flagged page in any project.
+                    let flag = flags::of_page(entry.source.text()).filter(|_| !context.drafts);
+                    let is_flagged = flag.is_some_and(|flag| {
+                        flag.privacy == Privacy::Private
+                            || !self.settings_of(&entry.language).is_on("buildDrafts")
+                    });
+                    let publishes = is_built
+                        && !is_flagged
+                        && fields.build_option("publishResources").is_none_or(|it| it != "false");
                     *bundles.entry((entry.tree, entry.logical.folder())).or_default() |= publishes;
                 }
                 has_terms |= is_built && self.has_terms(entry, &fields);
@@ -256,6 +264,10 @@ impl HugoPublisher {
             Ok(dates) => dates,
             Err(verdict) => return (verdict, fields),
         };
+
+        if let Some(verdict) = context.inherited_flag(entry.source, &fields.0, Privacy::Private) {
+            return (verdict, fields);
+        }
 
         for (doubtful, unknown) in rules.iter().filter_map(|rule| Some((*rule, rule.unknown.as_ref()?))) {
             let applied =

@@ -24,6 +24,7 @@ use crate::base::files::images::has_image_extension;
 use crate::base::files::path::{SourcePath, normal};
 use crate::base::formats::date::{self, PageDate};
 use crate::base::formats::values;
+use crate::markdown::flags::Privacy;
 use crate::markdown::front_matter_values;
 use crate::site::publication::Verdict;
 
@@ -118,7 +119,8 @@ impl JekyllPublisher {
                 let defaults =
                     self.with_defaults(Map::new(), &entry, entry.collection.unwrap_or_default(), filter);
                 let refusal = || Verdict::withheld("`defaults` sets `published: false` for it");
-                return Ok(if defaults["published"] == false { refusal() } else { Verdict::File });
+                let verdict = if defaults["published"] == false { refusal() } else { Verdict::File };
+                return Ok(context.inherited_flag(source, &[&defaults], Privacy::Draft).unwrap_or(verdict));
             }
             _ => {}
         }
@@ -127,6 +129,10 @@ impl JekyllPublisher {
             self.with_defaults(own.unwrap_or_default(), &entry, entry.collection.unwrap_or("pages"), filter);
         if self.is_unpublished(&fields) && !context.drafts {
             return Err(Verdict::Draft);
+        }
+
+        if let Some(verdict) = context.inherited_flag(source, &[&fields], Privacy::Draft) {
+            return Err(verdict);
         }
 
         // Only a document in a collection can be scheduled.

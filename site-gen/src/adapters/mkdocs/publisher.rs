@@ -18,6 +18,7 @@ use crate::base::files::glob::{PatternSyntax, Patterns};
 use crate::base::files::path::{SourcePath, normal};
 use crate::base::formats::{text, values};
 use crate::base::locale::language;
+use crate::markdown::flags::Privacy;
 use crate::site::publication::Verdict;
 
 /// The plugins that are either supported or known not to hide pages.
@@ -148,6 +149,10 @@ impl MkDocsPublisher {
         if let Some(verdict) =
             blog.and_then(|blog| blog.refusal(&meta, context)).or(is_draft.then_some(Verdict::Draft))
         {
+            return verdict;
+        }
+
+        if let Some(verdict) = context.inherited_flag(source, &[&meta], Privacy::Private) {
             return verdict;
         }
 

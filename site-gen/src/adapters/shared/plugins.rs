@@ -82,7 +82,7 @@ impl<'a> Plugins<'a> {
         let found = if script.text.contains("def on_files") {
             Some(("def on_files", "it changes the list of files".to_owned()))
         } else {
-            let word = hiding_word(&without_comments(&script.text)).map(str::to_owned);
+            let word = hiding_word(&without_comments(script)).map(str::to_owned);
             let written = word.and_then(|word| script.text.matches(&word).next());
             written.map(|word| (word, format!("its code mentions `{word}`")))
         };
@@ -246,12 +246,21 @@ fn hiding_word(code: &str) -> Option<&str> {
 }
 
 /// Removes a script's comments, in which such words are common.
-fn without_comments(script: &str) -> String {
-    let mut parts = script.split("/*");
-    let first = parts.next().unwrap_or_default();
-    let code = String::from_iter(
-        [first].into_iter().chain(parts.map(|it| it.split_once("*/").map_or(it, |it| it.1))),
-    );
+fn without_comments(script: &ConfigFile) -> String {
+    // In Python and Ruby, `/*` is a part of a glob. A docstring starts its line, unlike a regular expression.
+    let has_docstrings = script.path.extension().is_some_and(|it| it == "py" || it == "rb");
+    let (start, end) = if has_docstrings { (r#"""""#, r#"""""#) } else { ("/*", "*/") };
+    let mut code = String::new();
+    let mut rest = script.text.as_str();
+    while let Some((before, opened)) = rest.split_once(start)
+        && let Some((inside, after)) = opened.split_once(end)
+    {
+        let is_string = has_docstrings && !before.rsplit('\n').next().unwrap_or_default().trim().is_empty();
+        code.extend([before, " ", if is_string { inside } else { "" }, " "]);
+        rest = after;
+    }
+    code += rest;
+
     let lines =
         code.lines().filter(|line| !["#", "//"].iter().any(|mark| line.trim_start().starts_with(mark)));
     let lines = lines

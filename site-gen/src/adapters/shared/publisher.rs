@@ -12,6 +12,7 @@ use crate::Diagnostic;
 use crate::base::files::path::SourcePath;
 use crate::base::formats::date::Clock;
 use crate::base::formats::values;
+use crate::markdown::flags::{self, Privacy};
 use crate::site::publication::undecided::Undecided;
 use crate::site::publication::withhold::UnmatchedPattern;
 use crate::site::publication::{Publication, Verdict, Visibility};
@@ -107,6 +108,27 @@ impl<'a> Context<'a> {
     ) {
         self.unmatched_patterns
             .extend(exclusions.flat_map(|exclusion| exclusion.unmatched(sources, |_| true, "")));
+    }
+
+    /// Withholds a file that inherits a flag of at least this `privacy` from one of `tables`, unless it sets that key itself.
+    pub(in crate::adapters) fn inherited_flag(
+        &mut self,
+        source: &Source<'_>,
+        tables: &[&Value],
+        privacy: Privacy,
+    ) -> Option<Verdict> {
+        let is_own = |key: &str| source.get(key).is_some() || source.get(&format!("params.{key}")).is_some();
+        let mut flags = tables.iter().flat_map(|table| flags::in_values(table));
+        // Each generator has its own rules for an inherited `published`.
+        let (key, _) = flags.find(|(key, own)| *own >= privacy && *key != "published" && !is_own(key))?;
+        if self.drafts {
+            return None;
+        }
+
+        let message = format!("this file is not published because of its inherited `{key}` key");
+        let note = Diagnostic::warning("ignored-setting", source.name(), &message).one_of(message).note();
+        self.diagnostics.push(note.hint("to publish it, override the key in its front matter"));
+        Some(Verdict::Draft)
     }
 
     /// Reports a page in a format that the original generator supports but `site-gen` does not.

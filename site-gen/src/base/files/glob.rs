@@ -26,7 +26,7 @@ const PARENT: &str = "\u{2}/";
 pub(crate) enum PatternSyntax {
     /// The lines of a `.gitignore`, with `!` to include a file again.
     Gitignore,
-    /// Like `Gitignore`, but regardless of case and Unicode form, and with `./` for the root.
+    /// Like `Gitignore`, but regardless of case and Unicode form, with `./` for the root, and without comments.
     LenientGitignore,
     /// A glob in which `*` doesn't match `/`, `**` does, and `{a,b}` matches either alternative.
     Glob,
@@ -95,8 +95,13 @@ impl Patterns {
         let matcher = if syntax.is_gitignore() {
             let mut builder = GitignoreBuilder::new(".");
             for pattern in &patterns {
+                let escape = if syntax == PatternSyntax::LenientGitignore && pattern.starts_with('#') {
+                    "\\"
+                } else {
+                    ""
+                };
                 builder
-                    .add_line(None, &literal_braces(&syntax.comparable(pattern)))
+                    .add_line(None, &format!("{escape}{}", literal_braces(&syntax.comparable(pattern))))
                     .map_err(|reason| error(pattern, reason.to_string()))?;
             }
             Matcher::Gitignore(builder.build().map_err(|reason| error(nth(0), reason.to_string()))?)

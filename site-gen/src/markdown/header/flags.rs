@@ -36,7 +36,7 @@ pub(crate) struct Flag {
 }
 
 /// The Boolean keys, each with the value that withholds a file.
-const SWITCHES: [(&str, bool, Privacy); 10] = [
+const BOOLEAN_FLAGS: [(&str, bool, Privacy); 10] = [
     ("draft", true, Privacy::Draft),
     ("private", true, Privacy::Private),
     ("confidential", true, Privacy::Private),
@@ -94,7 +94,12 @@ pub(crate) fn of_page(text: &str) -> Option<Flag> {
         if has_candidate { guard::catch_panic(|| front_matter::values(head)).flatten() } else { None };
 
     let flags = match parsed {
-        Some(entries) => [in_values(&Value::from_iter(entries), head), in_lines(text, end)].concat(),
+        Some(entries) => {
+            let entries = Value::from_iter(entries);
+            let located = in_values(&entries)
+                .map(|(key, privacy)| Flag::new(key, privacy, values::locate(head, key).1.start, true));
+            located.chain(in_lines(text, end)).collect()
+        }
         None => in_lines(text, 0),
     };
     flags.into_iter().max_by_key(|flag| flag.privacy)
@@ -126,28 +131,30 @@ fn first_cell(notebook: &str) -> Option<String> {
 
 /// Returns what an entry of front matter says about its file, if it is a flag.
 pub(crate) fn privacy(key: &str, value: &str) -> Option<Privacy> {
+    let is_private_key = key == "private";
     let key = plain_key(key);
-    let value = value.split(" #").next().unwrap_or_default().trim().trim_matches(['"', '\'', ',', ';']);
+    let value = value.split(" #").next().unwrap_or_default().trim().trim_matches(['"', '\'', ',', ';', '-']);
 
-    if key == PASSWORD {
+    if key == PASSWORD || is_private_key {
         return (!value.is_empty() && boolean(value) != Some(false)).then_some(Privacy::Private);
     }
     if STATES.contains(&key.as_str()) {
         // A capitalized `Draft` is a label for readers, as in a published proposal.
-        let is_private = ["private", "secret", "unpublished"].contains(&value.to_lowercase().as_str());
+        let is_private =
+            ["internal", "private", "secret", "unpublished"].contains(&value.to_lowercase().as_str());
         return if value == "draft" { Some(Privacy::Draft) } else { is_private.then_some(Privacy::Private) };
     }
 
     let value = boolean(value)?;
-    let mut switches = SWITCHES.into_iter().filter(|(name, ..)| is_spelling_of(&key, name));
-    switches.find(|(_, withholding, _)| *withholding == value).map(|(.., privacy)| privacy)
+    let mut known = BOOLEAN_FLAGS.into_iter().filter(|(name, ..)| is_spelling_of(&key, name));
+    known.find(|(_, withholding, _)| *withholding == value).map(|(.., privacy)| privacy)
 }
 
 fn is_flag_key(key: &str) -> bool {
     let key = plain_key(key);
     key == PASSWORD
         || STATES.contains(&key.as_str())
-        || SWITCHES.iter().any(|(name, ..)| is_spelling_of(&key, name))
+        || BOOLEAN_FLAGS.iter().any(|(name, ..)| is_spelling_of(&key, name))
 }
 
 /// Returns a key in lowercase, without the prefix of `isDraft`, `is_private` or Obsidian's `dg-publish`.
@@ -172,16 +179,11 @@ fn boolean(value: &str) -> Option<bool> {
     }
 }
 
-/// Returns the flags in `entries`, which is the parsed form of `front_matter`.
-fn in_values(entries: &Value, front_matter: &str) -> Vec<Flag> {
+/// Returns the keys of the flags in parsed front matter.
+pub(crate) fn in_values(entries: &Value) -> impl Iterator<Item = (&str, Privacy)> {
     let tables = [entries].into_iter().chain(TABLES.map(|name| &entries[name]));
-    let mut flags = Vec::new();
-    for (key, value) in tables.filter_map(Value::as_object).flatten() {
-        if let Some(privacy) = values::scalar(value).and_then(|value| privacy(key, &value)) {
-            flags.push(Flag::new(key, privacy, values::locate(front_matter, key).1.start, true));
-        }
-    }
-    flags
+    let all = tables.filter_map(Value::as_object).flatten();
+    all.filter_map(|(key, value)| Some((key.as_str(), privacy(key, &values::scalar(value)?)?)))
 }
 
 /// Returns the flags in the lines from the offset `start` to the first paragraph or code block.
@@ -189,11 +191,16 @@ fn in_lines(text: &str, start: usize) -> Vec<Flag> {
     let mut flags = Vec::new();
     let mut rest = &text[start..];
     let mut starts_block = true;
-    // Below a title, a line such as `Private: yes` may be text for readers.
-    let mut is_below_title = start > 0;
+    let mut has_title = start > 0;
+    let mut has_delimiter = false;
+    // Without a parser, a key counts as nested if it is indented further than the first.
+    let mut first_indent = None;
 
     while let Some(line) = rest.split_inclusive('\n').next() {
-        if let Some(after) = after_preamble(rest).filter(|_| starts_block) {
+        let is_flag_in_comment = line.starts_with("<!--")
+            && entry(line)
+                .is_some_and(|(key, value)| boolean(value.trim()).and(privacy(key, value)).is_some());
+        if let Some(after) = after_preamble(rest).filter(|_| starts_block && !is_flag_in_comment) {
             rest = after;
             continue;
         }
@@ -201,11 +208,11 @@ fn in_lines(text: &str, start: usize) -> Vec<Flag> {
         rest = &rest[line.len()..];
 
         let content = line.trim();
-        let is_indented = line.starts_with([' ', '\t']);
+        let indent = line.len() - line.trim_start().len();
         let is_heading = content.starts_with("# ") || content.starts_with("= ");
         let entry = entry(content);
         if content.is_empty() || is_heading {
-            is_below_title |= is_heading;
+            has_title |= is_heading;
             starts_block = true;
             continue;
         }
@@ -214,16 +221,18 @@ fn in_lines(text: &str, start: usize) -> Vec<Flag> {
         }
 
         if is_delimiter(content) {
-            is_below_title = false;
-        } else if starts_block && (entry.is_none() || is_indented && offset > 0) {
+            has_delimiter = true;
+        } else if starts_block && (entry.is_none() || indent > 0 && offset > 0 && !has_delimiter) {
             break;
         }
         starts_block = false;
 
-        // Without a parser, an indented key can't be told from a nested one, except in an indented block.
-        if let Some((key, value)) = entry
-            && (!is_indented || text.starts_with([' ', '\t']))
-            && !(is_below_title && key.starts_with(char::is_uppercase))
+        let Some((key, value)) = entry else { continue };
+        // Below a title, `Private: yes` or `password: postgres` may be text for readers, so it takes two signs of a flag.
+        let signs = [has_delimiter, key.starts_with(char::is_lowercase), boolean(value.trim()).is_some()];
+        let is_metadata = !has_title || signs.into_iter().filter(|sign| *sign).count() >= 2;
+        if indent <= *first_indent.get_or_insert(indent)
+            && is_metadata
             && let Some(privacy) = privacy(key, value)
         {
             flags.push(Flag::new(key, privacy, offset + line.find(key).unwrap_or(0), false));
@@ -232,8 +241,11 @@ fn in_lines(text: &str, start: usize) -> Vec<Flag> {
     flags
 }
 
-/// Splits a line such as `draft: true`, `draft = true`, `draft true`, `:draft: true` or `#+DRAFT: true`.
+/// Splits a line such as `draft: true`, `draft = true`, `draft true`, `:draft: true` or `#+DRAFT: true`, which may be joined to a
+/// delimiter or be in a comment.
 fn entry(line: &str) -> Option<(&str, &str)> {
+    let line = ["---", "+++", "<!--"].iter().find_map(|mark| line.strip_prefix(mark)).unwrap_or(line).trim();
+    let line = line.trim_end_matches("-->").trim_end_matches(['-', '+', ' ']);
     let line = line.trim_start_matches("#+").trim_start_matches([':', '"', '\'']);
     let (key, rest) = line.split_at(line.find(|c| !is_key_character(c)).filter(|end| *end > 0)?);
     let rest = rest.trim_start_matches(['"', '\'', ' ', '\t']);
@@ -248,7 +260,8 @@ fn is_key_character(character: char) -> bool {
 /// Whether a line was probably meant as `---` or `+++`. Some editors replace the hyphens with a dash.
 fn is_delimiter(line: &str) -> bool {
     let marks = line.trim().trim_end_matches("yaml").trim_end_matches("toml");
-    marks.len() >= 2 && marks.chars().all(|mark| "-+=_*–— ".contains(mark))
+    let has_typo = ["---", "+++"].iter().any(|mark| is_spelling_of(marks, mark));
+    has_typo || marks.len() >= 2 && marks.chars().all(|mark| "-+=_*–— ".contains(mark))
 }
 
 /// Returns the rest of a text that starts with one of the [`PREAMBLES`].
@@ -275,6 +288,12 @@ mod tests {
             "--\ndraft: true\n--",
             "—\nprivate: true\n—",
             "draft: true\n---",
+            "--e\ndraft: true\n---",
+            "---draft: true\n---",
+            "---\nprivate: true---",
+            "---\nprivate: teachers only\n---",
+            "<!-- draft: true -->",
+            "<!-- License -->\n---\n  draft: true\n---",
             "Private: yes",
             "---\ndraft true\n---",
             "---\nprivate:true\n---",
@@ -309,7 +328,8 @@ mod tests {
             "# Usage\n\n```yaml\ndraft: true\n```",
             "Write this:\n\ndraft: true",
             "Draft 1",
-            "<!-- draft: true -->",
+            "# Connect\n\nhost: localhost\npassword: postgres",
+            "# RFC\n\n---\n\nStatus: draft",
         ] {
             assert_eq!(of_page(text), None, "{text}");
         }

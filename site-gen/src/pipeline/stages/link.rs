@@ -56,7 +56,7 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     let Inputs {
         context,
         config,
-        theme,
+        mut theme,
         mut tree,
         mut selection,
         dates,
@@ -79,7 +79,7 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     // Earlier versions published the files of nested sites, so those still count for the progress key.
     let progress_key_pages = pages_for_progress_key(&documents, &parsed.progress_key_documents);
     selection.skip_nested_files(&mut documents, &config);
-    problems.content.extend(selection.skip_ignored_by_git(&mut documents, &config));
+    omissions.non_pages.extend(selection.skip_ignored_by_git(&mut documents, &config));
     let inferred = infer_config(config, &documents, progress_key_pages);
     let config = &inferred.config;
     let Context { components, .. } = &context;
@@ -119,6 +119,7 @@ pub(in crate::pipeline) fn link(inputs: Inputs, parsed: Parsed, progress: &dyn P
     let is_incomplete =
         is_incomplete || conflicts.iter().any(|conflict| conflict.severity == Severity::Error);
     problems.outside_content.extend(conflicts);
+    static_files.extend(site.withhold_theme_files(&hidden, &mut theme, config));
 
     let Inferred { config, unpinned_settings, .. } = inferred;
     Linked {

@@ -115,7 +115,7 @@ fn select(
         other_configs::outside_nested_content(found, &selected.selection, options);
 
     if real_path(&folders.content) == real_path(options.root()) {
-        selected.requested.extend(selected.selection.note_ignored_by_git(&folders.content));
+        selected.requested.extend(selected.selection.read_gitignore_files(&folders.content));
     }
 
     selected.selection.note_withheld_references(&tree);

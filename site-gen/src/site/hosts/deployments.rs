@@ -72,7 +72,7 @@ pub(crate) const HOSTS: [Host; 10] = [
     Host {
         name: "a server",
         files: &[],
-        commands: &["rsync ", "scp ", "ftp", "FTP", "ssh-deploy"],
+        commands: &["rsync ", "scp ", "lftp ", "sftp ", "FTP-Deploy", "ssh-deploy"],
         enforces: |rule| rule.file.url.ends_with(".htaccess"),
     },
 ];
@@ -84,13 +84,9 @@ impl Host {
         if HOSTS.iter().any(|host| host.files.contains(&name)) {
             return self.files.contains(&name);
         }
-        let mut code = file.text.lines().filter(|line| !line.trim_start().starts_with('#'));
-        code.any(|line| {
-            self.commands.iter().any(|command| match command.strip_prefix('\n') {
-                Some(top_level_key) => line.starts_with(top_level_key),
-                None => line.contains(command),
-            })
-        })
+        let lines = file.text.lines().filter(|line| !line.trim_start().starts_with('#'));
+        let code = String::from_iter(lines.flat_map(|line| ["\n", line]));
+        self.commands.iter().any(|command| code.contains(command))
     }
 }
 

@@ -151,7 +151,8 @@ fn unmatched(rule: &Rule<'_>, public: &[&Page], has_versions: bool) -> Diagnosti
     let message = format!("the access rule for `{}` matches no page, so it protects no text", rule.name);
     let exposing =
         |page: &Page| rule.error(RULE, format!("{message}, and `{}` would be public", page.file()));
-    let exception = "or list the rule in `ignore_access_rules`";
+    let exception =
+        "unless the rule is for another site on this host, in which case `ignore_access_rules` can list it";
     let folder = without_origin(&rule.name).split('/').nth(1).unwrap_or_default();
     if let Some(page) = public.iter().find(|page| matches_in_folder(rule, page, folder)) {
         return exposing(page).hint(format!(

@@ -54,8 +54,11 @@ impl UnmatchedPattern {
         readings.truncate(READINGS_MAX);
 
         let meant = Patterns::new(PatternSyntax::LenientGitignore, readings).ok();
-        let is_near =
-            |path: &str| meant.as_ref().is_some_and(|meant| meant.covers(path)) && !list.exempts(path);
+        let is_near = |path: &str| {
+            let is_meant = meant.as_ref().is_some_and(|meant| meant.covers(path))
+                || list.syntax().is_gitignore() && has_same_words(pattern, path);
+            is_meant && !list.exempts(path)
+        };
         let (near, others): (Vec<_>, Vec<_>) = files.iter().partition(|(_, path)| is_near(path));
 
         let shared_folders = BTreeSet::from_iter(others.into_iter().flat_map(|(_, path)| folders_of(path)));
@@ -150,9 +153,43 @@ fn readings(pattern: &str, syntax: PatternSyntax, root: &str) -> Vec<String> {
         [root.as_str()].into_iter().chain(root.match_indices('/').map(|(slash, _)| &root[slash + 1..]));
     let below_root = tails.filter_map(|tail| inside.strip_prefix(tail)).filter(|rest| rest.starts_with('/'));
 
-    let mut readings = Vec::from_iter([path.as_str()].into_iter().chain(below_root).flat_map(alternatives));
+    // An absolute path has more folders above the root.
+    let absolute = path
+        .rfind(&format!("/{root}/"))
+        .map(|at| &path[at + root.len() + 1..])
+        .filter(|_| path.starts_with('/'));
+
+    let mut readings =
+        Vec::from_iter([path.as_str()].into_iter().chain(below_root).chain(absolute).flat_map(alternatives));
     readings.retain(|reading| !reading.trim_matches('/').is_empty());
     readings
+}
+
+/// Whether a pattern names `path` or one of its folders, but for punctuation, a number prefix and a page's extension.
+fn has_same_words(pattern: &str, path: &str) -> bool {
+    let letters =
+        |text: &str| case_folded(text).trim_end_matches(".md").replace(|c: char| !c.is_alphanumeric(), "");
+    let wanted = letters(pattern);
+    // A name such as `_build` is a tool's folder, and not a misspelling of `build.md`.
+    if wanted.is_empty() || pattern.contains('*') || pattern.trim_start_matches('/').starts_with('_') {
+        return false;
+    }
+
+    let is_anchored = pattern.trim_end_matches('/').contains('/');
+    let names = Vec::from_iter(path.split('/'));
+    (0..if is_anchored { 1 } else { names.len() }).any(|first| {
+        let mut rest = wanted.as_str();
+        for name in &names[first..] {
+            let name = letters(name);
+            let unnumbered = name.trim_start_matches(|c: char| c.is_ascii_digit());
+            match rest.strip_prefix(name.as_str()).or_else(|| rest.strip_prefix(unnumbered)) {
+                Some("") => return true,
+                Some(after) => rest = after,
+                None => break,
+            }
+        }
+        false
+    })
 }
 
 /// Expands `a/{b,c}`, and splits the list `b, c`.
@@ -179,11 +216,14 @@ fn corrections(pattern: &str, names: &BTreeSet<&str>) -> Vec<String> {
     corrected
 }
 
-/// Whether `written` is one edit away from `name`. Numbered names such as `exam1.md` and `exam2.md` differ on purpose.
+/// Whether `written` is one edit away from `name`. Numbered names such as `exam1.md` and `part-a.md` differ on purpose.
 fn is_typo(written: &str, name: &str) -> bool {
     // Without a slash, a pattern also matches a folder.
     let name = if written.ends_with('/') { name } else { name.trim_end_matches('/') };
-    let digits = |text: &str| text.replace(|c: char| !c.is_ascii_digit(), "");
+    let digits = |text: &str| {
+        let letters = text.split(|c: char| !c.is_alphabetic()).filter(|word| word.len() == 1);
+        text.replace(|c: char| !c.is_ascii_digit(), "") + &String::from_iter(letters)
+    };
     let stem = |text: &str| text.split(['.', '/']).next().unwrap_or_default().len();
 
     written.len().abs_diff(name.len()) <= 2

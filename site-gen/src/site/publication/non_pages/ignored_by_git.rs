@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use ignore::Match;
 use ignore::gitignore::Gitignore;
 
 use super::take_unlinked;
@@ -19,23 +18,28 @@ use crate::site::publication::{Selection, Verdict};
 
 impl Selection {
     /// Records the files that the `.gitignore` files in `root` and below it exclude. Returns the paths of those files.
-    pub(crate) fn note_ignored_by_git(&mut self, root: &Path) -> Vec<PathBuf> {
+    pub(crate) fn read_gitignore_files(&mut self, root: &Path) -> Vec<PathBuf> {
         let mut rules = BTreeMap::<&str, Gitignore>::new();
         let mut ignored = BTreeSet::new();
         let candidates = Vec::from_iter(self.verdicts.keys().filter(|path| self.allows(path)));
 
         for path in &candidates {
-            let starts = path.as_str().match_indices('/').map(|(slash, _)| slash + 1);
-            // A deeper file overrides those above it.
-            for start in [0].into_iter().chain(starts).collect::<Vec<_>>().into_iter().rev() {
-                let (folder, inside) = path.as_str().split_at(start);
-                let own = rules.entry(folder).or_insert_with(|| Gitignore::new(file_in(root, folder)).0);
-                match own.matched_path_or_any_parents(inside, false) {
-                    Match::None => continue,
-                    Match::Ignore(_) => ignored.extend([(*path).clone()]),
-                    Match::Whitelist(_) => {}
-                }
-                break;
+            let slashes = path.as_str().match_indices('/').map(|(slash, _)| slash);
+            let ends = Vec::from_iter(slashes.chain([path.as_str().len()]));
+            // Nothing in an ignored folder can be included again.
+            let is_ignored = ends.iter().enumerate().any(|(depth, &end)| {
+                // A deeper file overrides those above it.
+                let starts = ends[..depth].iter().rev().map(|slash| slash + 1).chain([0]);
+                let mut decisions = starts.filter_map(|start| {
+                    let folder = &path.as_str()[..start];
+                    let own = rules.entry(folder).or_insert_with(|| Gitignore::new(file_in(root, folder)).0);
+                    let decision = own.matched(&path.as_str()[start..end], depth + 1 < ends.len());
+                    (!decision.is_none()).then_some(decision.is_ignore())
+                });
+                decisions.next() == Some(true)
+            });
+            if is_ignored {
+                ignored.insert((*path).clone());
             }
         }
 

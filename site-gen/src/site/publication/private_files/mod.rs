@@ -163,6 +163,10 @@ impl HiddenText {
     }
 }
 
+fn loads_files(name: &str) -> bool {
+    LOADING_FORMATS.contains(&name.rsplit('.').next().unwrap_or_default().to_ascii_lowercase().as_str())
+}
+
 /// Returns what may be the destinations of the links in a text.
 fn destinations(text: &str) -> impl Iterator<Item = &str> {
     let openers = ["](", "]: ", "=\"", "='", "[["];
@@ -224,8 +228,7 @@ impl<'a> PublicUses<'a> {
             let mut mentioned = mentioned_files(index, folder, text, name);
             mentioned.remove(path);
 
-            let extension = name.rsplit('.').next().unwrap_or_default().to_ascii_lowercase();
-            if LOADING_FORMATS.contains(&extension.as_str()) {
+            if loads_files(name) {
                 self.files.extend(mentioned);
             } else {
                 self.in_prose.extend(mentioned);
@@ -350,6 +353,51 @@ impl Site {
             notes.push(withheld_note(path));
         }
         notes
+    }
+
+    /// Removes and returns the theme's downloads and images that only `hidden` or a withheld page links to.
+    pub(crate) fn withhold_theme_files(
+        &self,
+        hidden: &[HiddenText],
+        theme: &mut Theme,
+        config: &Config,
+    ) -> Vec<StaticFile> {
+        let texts = hidden
+            .iter()
+            .map(|hidden| &hidden.text)
+            .chain(self.publication.selection.withheld_texts.values());
+        let paths = BTreeSet::from_iter(texts.flat_map(|text| destinations(text)).map(decoded));
+        let leads_to =
+            |path: &str, name: &str| path.strip_suffix(name).is_some_and(|folder| folder.ends_with('/'));
+
+        let is_public = |name: &str| {
+            let file_name = name.rsplit('/').next().unwrap_or(name);
+            let documents =
+                self.pages.iter().chain(&self.not_found).filter_map(|page| page.document.as_deref());
+            let code = theme.statics.iter().filter(|(other, _)| loads_files(other));
+            let code = code.filter_map(|(_, bytes)| std::str::from_utf8(bytes).ok());
+            loads_files(name) && !name.ends_with(".svg")
+                || config.brand_assets.names.values().any(|asset| asset == name)
+                || documents.flat_map(|page| &page.links).any(|link| leads_to(&decoded(path_of(link)), name))
+                || theme
+                    .templates
+                    .values()
+                    .map(String::as_str)
+                    .chain(code)
+                    .any(|text| text.contains(file_name))
+        };
+        let own =
+            theme.statics.iter().filter(|(name, bytes)| !is_built_in(name, bytes)).map(|(name, _)| name);
+        let private = own.filter(|name| paths.iter().any(|path| leads_to(path, name)) && !is_public(name));
+        let private = Vec::from_iter(private.cloned());
+
+        theme.statics.retain(|name, _| !private.contains(name));
+        let withheld = |url: String| StaticFile {
+            source: format!("static/{url}").into(),
+            url,
+            bytes: Err(REASON.to_owned()),
+        };
+        private.into_iter().map(withheld).collect()
     }
 
     /// Returns the files that `hidden` or a withheld page refers to, and that no published page links to.

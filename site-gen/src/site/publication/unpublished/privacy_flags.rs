@@ -49,13 +49,13 @@ impl Config {
         let is_reported = document.problems.iter().any(|problem| problem.is(RuleId::FrontMatter));
         if !is_in_front_matter && !is_reported {
             let message = format!(
-                "this page is a draft because of its `{key}` key, which is not in valid front matter"
+                "this page is not published because of its `{key}` key, which is not in valid front matter"
             );
             let hint = "put the key at the very top of the file, between two lines of `---`; to publish the page, remove it";
             return Some(warning("front-matter", message).hint(hint));
         }
 
-        let message = format!("this page is not published because its `{key}` key makes it a draft");
+        let message = format!("this page is not published because of its `{key}` key");
         let note = warning("ignored-setting", message.clone()).one_of(message).note();
         (!self.drafts).then(|| note.hint("to publish the page, remove the key"))
     }
