@@ -378,7 +378,7 @@ fn a_refusal_is_narrated_whatever_becomes_of_its_episode() {
 #[test]
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn the_picture_gives_the_indexes_of_a_folded_column() {
-    for (writes, indexes) in [(14, ["1–4", "1–5"]), (22, ["| 1–12 |", "“…” = entries 1–13"])] {
+    for (writes, indexes) in [(16, ["1–3", "1–3"]), (26, ["1–13", "“…” = entries 1–13"])] {
         let text =
             format!("S1: Force timeout\n{}", "S1: Client write & S1: Client write\n".repeat(writes / 2));
         for (outline, indexes) in outlines(&manual("raft-election", &text).at_end()).iter().zip(indexes) {

@@ -74,7 +74,7 @@ impl Headline {
             (Verdict::Pending, _) => (format!("{} asks {id}", leader.id), Color::Ink),
             (Verdict::Mismatch, None) => (format!("No, {id} has nothing there: step back"), Color::Red),
             (Verdict::Mismatch, Some(own)) => (format!("No, {id} has term {own}: step back"), Color::Red),
-            (Verdict::Match, _) => (format!("Yes, so {id} copies the rest"), Color::Green),
+            (Verdict::Match, _) => ("Yes: equal so far, copy the rest".to_owned(), Color::Green),
         };
         Some(Self::new(format!("term {term} at index {index}?"), detail, color))
     }

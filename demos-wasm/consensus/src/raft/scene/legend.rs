@@ -73,8 +73,12 @@ fn ring_marks(cluster: &Cluster<'_>) -> Vec<Token> {
 fn repairs(cluster: &Cluster<'_>, story: &Story) -> Vec<Token> {
     let repair = &story.repair;
     let mut items = Vec::new();
-    // The headline explains a single search.
-    if let Some(leader) = cluster.leader().filter(|_| repair.walks.len() > 1 || !story.is_about_repair()) {
+    // The headline and the table explain a single search.
+    if repair.walks.len() == 1 && story.is_about_repair() {
+        return items;
+    }
+
+    if let Some(leader) = cluster.leader() {
         for (verdict, words) in [
             (Verdict::Pending, format!("same as {}’s?", leader.id)),
             (Verdict::Mismatch, "differs: step back".to_owned()),

@@ -283,7 +283,7 @@ impl Repair {
 
     /// Writes `deleted` after each server's deleted entries, where that fits.
     pub(super) fn label_deletions(&self, drawing: &mut Drawing, rows: Rows, slots: &Slots<'_>) {
-        let label = Token::note("deleted").bold().color(Color::Red).align(Align::Start);
+        let label = Token::note("← deleted").bold().color(Color::Red).align(Align::Start);
         for server in self.deleters().iter() {
             let last = self.deletions.iter().filter(|it| it.server == server).map(|it| it.index).max();
             if let Some(cell) = last.and_then(|index| slots.cell(rows, server, index))
@@ -320,7 +320,7 @@ impl Deletion {
         let text = Token::note(tokens::fitting(drawing, &texts, cell.width)).bold().color(color);
         let area = drawing.hold(server, text.durable().key(key), at);
         let slash = Line::new((area.x - 2, at.y + 5), (area.right() + 2, at.y - 5)).color(Color::Red);
-        // A full stroke would hide a single digit.
-        drawing.line(if area.width > area.height { slash } else { slash.faint() });
+        // A full stroke would hide so small a text.
+        drawing.line(slash.faint());
     }
 }

@@ -131,7 +131,8 @@ impl<'a> Layout<'a> {
         let right = if is_in_lane { self.area.right() - 4 } else { right };
 
         let mut labels = labels.iter().map(|label| Token::text(*label).bold().color(color));
-        if let Some(label) = labels.find(|label| drawing.size_of(label).0 + 5 <= right - left) {
+        let fits = |(width, height): (i64, i64)| width + 5 <= right - left && height <= run.height;
+        if let Some(label) = labels.find(|label| fits(drawing.size_of(label))) {
             drawing.put(label.align(Align::Start), (left + 4, run.center().y));
         }
     }
@@ -216,7 +217,12 @@ fn draw_stake(drawing: &mut Drawing, cluster: &Cluster<'_>, layout: &Layout<'_>,
     layout.outline_copies(drawing, stake.holders, stake.index, Color::Green);
     drawing.require(format!("index {}", stake.index));
     layout.label_rows(drawing, stake.overlap, &["in both majorities", "in both"], Color::Ink);
-    layout.label_rows(drawing, stake.objectors, &["block a majority"], Color::Ink);
+    layout.label_rows(
+        drawing,
+        stake.objectors,
+        &[&format!("any {} voters\ninclude one", cluster.size() / 2 + 1)],
+        Color::Ink,
+    );
 
     let Some(entry) = stake.entry(cluster) else { return };
     let has_entry = |server: &Server| server.log().get(stake.index) == Some(entry);
@@ -250,7 +256,9 @@ fn draw_minority(
 ) {
     let count = format!("{} of {}", minority.servers.count(), cluster.size());
     let labels = if deleters == minority.servers {
-        [format!("deleted: only {count} had it"), format!("only {count} had it"), count]
+        let terms = cluster.servers().filter(|it| deleters.has(it.id)).map(|it| it.log().last_term());
+        let cause = format!("overwritten by term {}", terms.max().unwrap_or_default());
+        [format!("minority: {cause}"), cause, "overwritten".to_owned()]
     } else if minority.is_healed {
         [format!("was a minority: {count}"), format!("was {count}"), count]
     } else {

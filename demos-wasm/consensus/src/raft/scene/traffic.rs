@@ -1,10 +1,11 @@
 //! The appearance of each message.
 
 use super::repair::Verdict;
+use super::rows::Rows;
 use super::tally::Tally;
 use super::view::operation_label;
 use super::{Cluster, Focus, ring, tokens};
-use crate::raft::node::log::count;
+use crate::raft::node::log::{Log, count};
 use crate::raft::node::message::{Agreement, Entries, Message};
 use crate::raft::node::server::Role;
 use demos_engine::check::linearizability::Outcome;
@@ -150,8 +151,23 @@ fn append_entries_style(
         Some(token) if !is_periodic(cluster, transit.sent_step) || is_needed(cluster, transit, sent) => {
             MessageStyle::payload(token)
         }
+        None if is_probe(cluster, transit, sent) => {
+            MessageStyle::payload(Verdict::Pending.badge().scaled(110))
+        }
         _ => MessageStyle::routine().color(color),
     }
+}
+
+/// Whether a heartbeat will begin a search, because it reaches a follower that lacks the entry that it names.
+fn is_probe(cluster: &Cluster<'_>, transit: &Sent<'_>, sent: &Entries) -> bool {
+    let lacks_entry = |log: &Log| {
+        sent.prev_log_index > log.base_index() && log.term_at(sent.prev_log_index) != Some(sent.prev_log_term)
+    };
+    cluster.focus == Focus::Clients
+        && cluster.log.is_connected(transit.from, transit.to)
+        && cluster
+            .running()
+            .any(|it| it.id == transit.to && it.config.rules.consistency_check && lacks_entry(it.log()))
 }
 
 /// Whether a timer caused this step, rather than a request or a reply. Every heartbeat repeats the unacknowledged entries.
@@ -198,7 +214,16 @@ fn entries(cluster: &Cluster<'_>, from: NodeId, sent: &Entries, is_narrow: bool)
         return Some(token);
     }
 
-    let row = Token::row([Token::block(7, 14).style(Style::Outline), token]).gap(2);
+    // A small cluster's links have room for two entries.
+    if let [first, _] = &sent.entries[..]
+        && Rows::are_tall(cluster)
+        && cluster.focus == Focus::Clients
+        && !is_narrow
+    {
+        return Some(Token::row([tokens::entry(cluster, sender, index.previous(), first), token]).gap(2));
+    }
+
+    let row = Token::row([Token::block(5, 16), token]).gap(2);
     let row = row.color(tokens::entry_color(cluster, last));
     Some(if cluster.focus == Focus::Terms { row } else { row.message_label(count(length)) })
 }

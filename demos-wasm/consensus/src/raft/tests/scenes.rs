@@ -210,7 +210,10 @@ fn the_election_restriction_ends_with_both_majorities_and_their_overlap() {
 #[test]
 fn a_refusal_shows_both_the_voters_entry_and_the_candidates_gap() {
     let text = labels(&pause("raft-election", "old-log;seed=2", "refuse"));
-    assert!(text.contains("|block a majority|lacks x=1|") && text.contains("|no: has x=1|"), "{text}");
+    assert!(
+        text.contains("|any 3 voters|include one|lacks x=1|") && text.contains("|no: has x=1|"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -220,7 +223,7 @@ fn each_pause_of_a_search_shows_its_question_and_its_answer() {
         ("no entry at index 4", "term 2 at index 4?|No, S2 has nothing there: step back"),
         ("back to index 3", "term 2 at index 3?|No, S2 has term 1: step back"),
         ("back to index 2", "term 1 at index 2?|S1 asks S2"),
-        ("", "term 1 at index 2?|Yes, so S2 copies the rest"),
+        ("", "term 1 at index 2?|Yes: equal so far, copy the rest"),
     ] {
         for seed in 1..4 {
             let text = labels(&pause("raft-log", &format!("conflict;seed={seed}"), words));
@@ -252,7 +255,10 @@ fn a_deleted_entry_is_dashed_only_if_it_was_never_committed() {
 fn the_partitioned_leader_ends_with_the_wall_and_the_minority() {
     let run = pause("raft-election", "partition;seed=21", "");
     let text = labels(&run);
-    assert!(text.contains("|deleted: only 2 of 5 had it|") && text.contains("|healed|partition|"), "{text}");
+    assert!(
+        text.contains("|minority: overwritten by term 2|") && text.contains("|healed|partition|"),
+        "{text}"
+    );
     assert!(run.describe().contains("The minority of the partition was S1, S2"), "{}", run.describe());
 }
 
