@@ -48,7 +48,7 @@ pub(crate) fn stroke(request: CommandId, number: u32) -> Option<Stroke> {
 }
 
 /// Returns the keystrokes that change a replica's text to `value` and leave the caret after `caret` characters, and
-/// whether the document has room for all of the new characters.
+/// whether the document has room for the whole change.
 ///
 /// A paste, or an edit with `is_new` set, starts a new gesture (a unit of undo), so its first keystroke has a position
 /// even if the caret is already there. Text that is pasted in place of deleted text continues the deletion's gesture.
@@ -70,12 +70,17 @@ pub(crate) fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) 
     let starts_gesture = !old.is_empty() && (is_new || (inserted > 1 && !is_replacement));
     let mut at = if starts_gesture || start != replica.caret() { Some(start) } else { None };
 
+    // A deletion frees no room, so in a full document it would remove text that nothing can replace.
+    let room = LETTERS_MAX.saturating_sub(replica.document().elements(replica.config().algorithm).len());
+    if room == 0 {
+        return (Vec::new(), old == new);
+    }
+
     let mut requests = Vec::new();
     for _ in 0..deleted {
         requests.push(ask(Stroke { at: at.take(), key: delete_key }));
     }
 
-    let room = LETTERS_MAX.saturating_sub(replica.document().elements(replica.config().algorithm).len());
     for &letter in &new[prefix..prefix + inserted.min(room)] {
         // Replace tabs and other control characters, which browsers render inconsistently.
         let letter = if letter >= ' ' || letter == '\n' { letter } else { ' ' };

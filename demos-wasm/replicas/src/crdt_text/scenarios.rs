@@ -37,8 +37,8 @@ const TWO_NAMES: Story = Story {
     typed: &[(S1, 3, "Ann"), (S2, 3, "Ben")],
     narration: [
         "Ann and Ben go offline, and each types a name in front of the “!”. Each replica applies its own edits immediately.",
-        "S1 sees “①” and S2 sees “②”. Neither has received the other’s edits, so the edits are concurrent.",
-        "S1 sees “①” and S2 sees “②”. An insertion refers to a neighboring character by its ID, not by its index, so it still applies after the text has changed. Both names claim the same position, and the lower editor ID goes first.‖S1 sees “①” and S2 sees “②”. Both names were inserted after the same character and have the same timestamp, so RGA puts the higher editor ID first.",
+        "S1 sees “①” and S2 sees “②”. In each tree, a letter points to the character that it is attached to.",
+        "S1 sees “①” and S2 sees “②”. Only the first letters compete, and the lower editor ID goes first. Every other letter is attached to the one before it, so each name stays whole.‖S1 sees “①” and S2 sees “②”. Both names were inserted after the same character and have the same timestamp, so RGA puts the higher editor ID first.",
     ],
 };
 

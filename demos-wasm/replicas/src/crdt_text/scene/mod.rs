@@ -1,28 +1,24 @@
-//! The scene: a window for each editor, the edits that travel between the editors, and below them the trees or the
+//! The scene: a window for each editor with its own text and tree, the edits that travel between the editors, and the
 //! tie-break that orders concurrent insertions.
 
 mod spans;
 pub(super) mod text_box;
 pub(crate) mod tie;
 pub(crate) mod tree;
+mod windows;
 
 use super::demo::CrdtText;
 use super::node::Message;
 use super::node::document::{Algorithm, Document, Edit, Element};
-use super::node::words::{glyph, quote, undo};
+use super::node::words::{quote, undo};
 use crate::crdt::node::broadcast::Operation;
 use demos_engine::figure::Moment;
 use demos_engine::order::in_order;
 use demos_engine::scene::Scene;
-use demos_engine::scene::drawing::{
-    Actor, Align, Color, Drawing, Fate, MessageStyle, Part, Rect, Silhouette, Style, Token, Transit, parts,
-};
+use demos_engine::scene::drawing::{Align, Color, Drawing, MessageStyle, Point, Rect, Style, Token, Transit};
 use demos_engine::sim::{Intervention, NodeId};
 use tie::Tie;
 use tree::{Palette, TreeStyle};
-
-/// The height of the wide drawing, without the room for controls.
-const WIDE_HEIGHT: i64 = 400;
 
 /// The maximum number of characters in a line of an editor.
 const LINE_MAX: usize = 32;
@@ -30,180 +26,59 @@ const LINE_MAX: usize = 32;
 type View<'a> = Moment<'a, CrdtText>;
 
 const ANN: NodeId = NodeId(0);
-/// The maximum number of characters that are shown as one word, on a wire or beside an editor.
+/// The maximum number of characters that are shown as one word on a wire.
 const WORD_MAX: usize = 3;
 /// The maximum number of characters shown of the text that the other algorithm would produce.
 const RIVAL_MAX: usize = 10;
 
-/// Draws the editors, their trees or a fork below them, and a footer that explains the order of the text.
+/// Draws the editors, and a footer that explains the order of their text.
 pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
-    let narrow_room = if moment.world.nodes().len() == 2 { 20 } else { 194 };
-    let mut drawing = moment.drawing().with_height(WIDE_HEIGHT, 420).with_room_for_buttons(32, narrow_room);
+    let mut drawing = windows::drawing(moment);
     let palette = Palette::new(initial_length(moment));
     let documents: Vec<_> = moment.world.nodes().iter().map(|node| node.process.document()).collect();
 
     // The latest tie is shown until an editor that has seen both sides deletes, undoes, or redoes something.
     let tie = Tie::latest(algorithm, &documents).filter(|tie| !moment.ghost.is_revised_after(tie.heads()));
-    let rival = other_algorithms_text(algorithm, moment, palette);
-
-    // A guided run draws a simple tie between two editors as one fork, in place of the trees.
-    let can_fork = documents.len() == 2 && rival.is_none() && !tree::is_anchored(&drawing);
-    let fork = tie.as_ref().filter(|tie| can_fork && tie.is_only_edit(&documents, palette));
-
-    // The footer shows the other algorithm's text, or else the tie-break. Free play always reserves its height.
-    let footer = match (&rival, &tie) {
-        (Some((rival, _)), _) => Some(rival.clone().into()),
-        (None, Some(tie)) if fork.is_none() => tie.row(&drawing, palette),
-        _ => None,
-    };
-    let footer = footer.map(|footer: Part| footer.padding(10, 4).framed(Color::Gray, Style::Soft));
-    let footer_height = drawing.quiet(drawing.pick(52, 44)).unwrap_or(0);
-    let footer = Part::from(footer).min_size((0, footer_height));
-
-    let layout =
-        Part::column(parts![editors(&drawing, moment), Part::space().named("trees").grow(1), footer]);
-    drawing.arrange(layout.gap(drawing.pick(8, 6)));
-
-    let area = drawing.area("trees").unwrap_or_default();
-    if documents.iter().all(|document| document.elements(algorithm).is_empty()) {
-        drawing.put(Token::note("Each character that you type joins a tree here."), area.center());
-    } else if let Some(tie) = fork {
-        tie.draw_fork(&mut drawing, palette, &documents, area);
-    } else {
-        let contested = tie.as_ref().map(Tie::heads);
-        let style = TreeStyle { algorithm, palette, contested, last_deleted: moment.ghost.last_deleted() };
-        trees(&mut drawing, area, moment, style);
-    }
+    let style =
+        TreeStyle { algorithm, palette, tie: tie.as_ref(), last_deleted: moment.ghost.last_deleted() };
 
     for (id, document) in moment.world.ids().zip(&documents) {
-        let screen = drawing.area(format!("text {id}")).unwrap_or_default();
-        text(&mut drawing, moment, id, palette, screen);
-        unsent_edits(&mut drawing, moment, palette, id);
-        for other in 0..id.0 {
-            drawing.wire((NodeId(other), id));
-        }
+        let window = windows::draw(&mut drawing, moment, id);
+        text(&mut drawing, moment, id, palette, window.text);
+        tree::draw(&mut drawing, id, window.tree, document.elements(algorithm), style);
+        unsent_edits(&mut drawing, moment, id, window.status);
         drawing.describe(describe(id, document, algorithm));
     }
+    windows::wires(&mut drawing, moment);
+
+    let (rival, rival_sentence) = other_algorithms_text(algorithm, moment, palette).unzip();
+    let fork = tie.as_ref().map(|tie| tie.fork(&documents, palette));
+    let rule = tie.as_ref().and_then(Tie::rule);
+    footer(&mut drawing, fork, rule, rival);
 
     drawing.messages(moment.messages(), 0, |transit| message(moment, palette, transit));
-    if let Some(sentence) = rival.map(|(_, sentence)| sentence).or(tie.map(|tie| tie.describe())) {
+    if let Some(sentence) = rival_sentence.or(tie.map(|tie| tie.describe())) {
         drawing.describe(sentence);
     }
     drawing.into()
 }
 
-/// An editor's window, with its online switch and an area for its unsent edits. `is_row` is whether all editors are
-/// side by side.
-fn editor(drawing: &Drawing, moment: &View<'_>, id: NodeId, is_row: bool) -> Part {
-    let is_pair = moment.world.nodes().len() == 2;
-
-    // The room for controls in a wide drawing goes to a third line of text.
-    let wide_height = 112 + drawing.bounds().height - WIDE_HEIGHT;
-    let size = if is_pair {
-        drawing.pick((290, wide_height), if is_row { (146, 102) } else { (236, 86) })
-    } else {
-        drawing.pick((206, wide_height), (142, 86))
+/// Draws two lines: which characters compete, and the rule that orders them. If the other algorithm's text takes the
+/// second line, only a wide drawing has room for the rule.
+fn footer(drawing: &mut Drawing, fork: Option<Token>, rule: Option<Token>, rival: Option<Token>) {
+    let lines = match rival {
+        Some(rival) if drawing.is_wide() => {
+            [Some(Token::row(fork.into_iter().chain(rule)).gap(24)), Some(rival)]
+        }
+        Some(rival) => [fork, Some(rival)],
+        None => [fork, rule],
     };
-    let actor = Actor::of(id, Silhouette::Server).size(size).filled(true).without_caption();
-    let window = actor
-        .short_name(format!("{id} (ID {})", id.number()))
-        .holding(Part::space().named(format!("text {id}")));
 
-    let unsent_size = drawing.pick((100, 46), (if is_row { 72 } else { 100 }, 40));
-    let unsent = Part::space().named(format!("unsent {id}")).min_size(unsent_size);
-    let mut tools: Vec<Part> = moment.online_switch(id).into_iter().chain([unsent]).collect();
-
-    // The wall around an offline editor passes between its window and its switch.
-    let wall_gap = drawing.quiet(6).unwrap_or(0);
-    // Unless they are side by side, two editors are stacked, and three form a triangle with Ben alone at the
-    // bottom.
-    let has_own_row = is_pair || id.0 == 1;
-    if is_row {
-        let side = drawing.pick(Align::Center, if id == ANN { Align::Start } else { Align::End });
-        if side == Align::End {
-            tools.reverse();
+    let area = windows::footer(drawing);
+    for (line, quarters) in lines.into_iter().zip([1, 3]) {
+        if let Some(line) = line {
+            drawing.put(line, (area.center().x, area.y + area.height * quarters / 4));
         }
-        Part::column([window.align(side, Align::Center), Part::row(tools).gap(0)])
-            .gap(drawing.pick(4, 8) + wall_gap)
-    } else if has_own_row {
-        Part::row([window, Part::column(tools).gap(0)]).gap(6 + wall_gap)
-    } else {
-        Part::column([Part::column(tools).gap(0), window]).gap(2)
-    }
-}
-
-/// Arranges the editors in a row. On a phone, two may form a column instead, and three form a triangle.
-fn editors(drawing: &Drawing, moment: &View<'_>) -> Part {
-    // On a phone, free play puts two windows side by side, which leaves the height to the trees.
-    let is_pair = moment.world.nodes().len() == 2;
-    let is_row = drawing.pick(true, is_pair && tree::is_anchored(drawing));
-
-    let mut editors = moment.world.ids().map(|id| editor(drawing, moment, id, is_row));
-    let ann = editors.next();
-    let ben = editors.next();
-    let cara = editors.next();
-
-    let gap = || Part::space().grow(1);
-    let layout = match cara {
-        None if is_row => Part::row(parts![ann, gap(), ben]).gap(0),
-        // The wire between the outer windows passes above the middle one.
-        Some(cara) if is_row => {
-            Part::column([gap().min_size((0, 30)), Part::row(parts![ann, gap(), ben, gap(), cara])])
-        }
-        None => {
-            return Part::column(parts![ann, gap(), ben])
-                .padding(0, 3)
-                .min_size((0, drawing.bounds().height * 3 / 5));
-        }
-        Some(cara) => Part::column(parts![Part::row(parts![ann, gap(), cara]), gap().min_size((0, 40)), ben]),
-    };
-    layout.padding(2, 4)
-}
-
-/// An area for the tree that a group of editors shares. Free play frames it and always gives it a heading.
-fn tree_cell(drawing: &Drawing, group: &[NodeId], needs_names: bool) -> Part {
-    let tree = Part::space().named(format!("tree {}", group[0])).grow(1);
-    if tree::is_anchored(drawing) {
-        let color = drawing.color_of(group[0]);
-        let heading = Token::text(format!("{}’s tree", group[0])).bold().color(color);
-        return Part::column(parts![heading, tree])
-            .gap(drawing.pick(4, 0))
-            .padding(10, drawing.pick(6, 3))
-            .framed(color, Style::Soft)
-            .fill();
-    }
-
-    let names = group.iter().map(|id| Token::text(id.to_string()).bold().color(drawing.color_of(*id)));
-    let heading = needs_names.then(|| Token::row(names).gap(8));
-    Part::column(parts![heading, tree]).gap(0)
-}
-
-/// Draws each editor's tree, or each distinct tree once in a guided run.
-fn trees(drawing: &mut Drawing, area: Rect, moment: &View<'_>, style: TreeStyle) {
-    let is_anchored = tree::is_anchored(drawing);
-    let elements = |id: NodeId| moment.world.node(id).process.document().elements(style.algorithm);
-
-    // Group the editors that have the same tree. Anchored trees, as in free play, are never shared.
-    let mut groups: Vec<Vec<NodeId>> = Vec::new();
-    for id in moment.world.ids() {
-        match groups.iter_mut().find(|group| !is_anchored && elements(group[0]) == elements(id)) {
-            Some(group) => group.push(id),
-            None => groups.push(vec![id]),
-        }
-    }
-
-    let are_below_editors = drawing.pick(groups.len() == moment.world.nodes().len(), false);
-    let needs_names = groups.len() > 1 && !are_below_editors;
-    let cells: Vec<Part> = groups.iter().map(|group| tree_cell(drawing, group, needs_names)).collect();
-    let layout = if is_anchored { Part::flow(cells) } else { Part::row(cells) };
-    let layout = layout.evenly().gap(drawing.pick(16, drawing.quiet(4).unwrap_or(0)));
-    drawing.arrange_in(Rect::new(2, area.y, drawing.bounds().width - 4, area.height), layout);
-
-    for group in &groups {
-        let area = drawing.area(format!("tree {}", group[0])).unwrap_or_default();
-        // A tree fades while its holder is down, so prefer an editor that is up.
-        let holder = group.iter().copied().find(|id| moment.world.is_up(*id)).unwrap_or(group[0]);
-        tree::draw(drawing, holder, area, elements(holder), style);
     }
 }
 
@@ -221,7 +96,7 @@ fn text(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, palette: Palette, 
     let margin = drawing.pick(12, 5);
     let width = area.width - 2 * margin;
 
-    let font_size = (area.height * 4 / 5).clamp(13, drawing.pick(34, 21));
+    let font_size = drawing.pick(28, 21);
     let (before, after) = visible.split_at(replica.caret().min(visible.len()));
     let cursor_bar = Token::block(drawing.pick(3, 2), font_size * 5 / 4);
     let cursor = Token::row([cursor_bar]).min_size(drawing.pick(6, 4), 0);
@@ -338,19 +213,6 @@ fn word(operations: &[&Operation<Edit>], palette: Palette) -> Token {
     Token::row(more.into_iter().chain(shown.iter().map(|operation| token(operation, palette)))).gap(2)
 }
 
-/// The letters that [`word`] shows, as one text. Returns `None` if the last operation is not an insertion.
-fn joined_letters(operations: &[&Operation<Edit>]) -> Option<String> {
-    let letter = |operation: &&Operation<Edit>| match operation.body {
-        Edit::Insert(insertion) => Some(glyph(insertion.letter)),
-        Edit::Delete(_) | Edit::Undo { .. } => None,
-    };
-
-    let latest: Vec<_> = operations.iter().rev().take(WORD_MAX).map_while(letter).collect();
-    let more = if latest.len() < operations.len() { "…" } else { "" };
-    let letters: String = latest.into_iter().rev().collect();
-    (!letters.is_empty()).then(|| format!("{more}{letters}"))
-}
-
 fn operation<'a>(transit: &Transit<'a, Message>) -> Option<&'a Operation<Edit>> {
     if let Message::Operation(operation) = transit.message { Some(operation) } else { None }
 }
@@ -397,15 +259,12 @@ fn message(moment: &View<'_>, palette: Palette, transit: &Transit<'_, Message>) 
     }
 
     let operations: Vec<_> = batch.iter().filter_map(operation).collect();
-    let stays_after_delivery = transit.fate == Fate::Delivered && moment.world.nodes().len() == 2;
     MessageStyle::payload(word(&operations, palette).color(palette.color(own.dot)))
-        .in_focus(is_edit && (is_in_flight || stays_after_delivery))
+        .in_focus(is_edit && is_in_flight)
 }
 
-/// Draws the edits that a peer lacks and that are not on their way to it.
-///
-/// Only the author's own edits count. They appear by its window as “3 unsynced”, above the latest of them.
-fn unsent_edits(drawing: &mut Drawing, moment: &View<'_>, palette: Palette, author: NodeId) {
+/// Counts an author's own edits that a peer lacks and that are not on their way to it.
+fn unsent_edits(drawing: &mut Drawing, moment: &View<'_>, author: NodeId, at: Point) {
     let is_unsent = |peer: NodeId, edit: &Operation<Edit>| {
         let is_applied = moment.world.node(peer).process.applied().contains(edit.dot);
         let is_in_flight = || {
@@ -417,24 +276,15 @@ fn unsent_edits(drawing: &mut Drawing, moment: &View<'_>, palette: Palette, auth
 
     let log = &moment.world.node(author).process.broadcast().log;
     let own_edits = log.kept.iter().filter(|edit| edit.dot.replica == author);
-    let unsent: Vec<_> =
-        own_edits.filter(|edit| moment.world.ids().any(|peer| is_unsent(peer, edit))).collect();
-    if unsent.is_empty() {
+    let count = own_edits.filter(|edit| moment.world.ids().any(|peer| is_unsent(peer, edit))).count();
+    if count == 0 {
         return;
     }
-    let Some(area) = drawing.area(format!("unsent {author}")) else { return };
 
-    let color = drawing.color_of(author);
-    let edits = match joined_letters(&unsent) {
-        // In free play, two queues can be adjacent, and their rows of tiles would read as one word.
-        Some(letters) if tree::is_anchored(drawing) => Token::chip(letters).color(color),
-        _ => word(&unsent, palette),
-    };
-
-    let count = Token::note(format!("{} unsynced", unsent.len())).color(color);
-    let label = Token::column([count, edits.scaled(drawing.pick(85, 100))]);
-    drawing.put(label.gap(1), area.center());
-    drawing.describe(format!("{author} has unsynced edits: {}", unsent.len()));
+    let label = Token::chip(format!("{count} unsynced")).color(drawing.color_of(author)).compact().scaled(90);
+    let label = label.min_size(0, drawing.pick(22, 18)).align(Align::Start);
+    drawing.put(label.key(format!("unsynced {author}")), at);
+    drawing.describe(format!("{author} has unsynced edits: {count}"));
 }
 
 /// Returns a token that shows the text that the other algorithm would produce, and a sentence that describes it.
@@ -457,7 +307,8 @@ fn other_algorithms_text(
 
     let visible: Vec<&Element> = document.visible(other).collect();
     let tile = |element: &&Element| tree::tile(element.inserted.letter).color(palette.color(element.id));
-    let tiles = Token::row(visible[visible.len().saturating_sub(RIVAL_MAX)..].iter().map(tile)).gap(2);
+    let tiles =
+        Token::row(visible[visible.len().saturating_sub(RIVAL_MAX)..].iter().map(tile)).gap(2).scaled(94);
     let color = if other == Algorithm::Rga { Color::Red } else { Color::Green };
     let label = Token::text(format!("With {name}:")).bold().color(color);
 

@@ -9,6 +9,7 @@ use super::tie::{are_tied, parent};
 use super::tree::Palette;
 use crate::crdt::Dot;
 use crate::crdt_text::node::document::{Algorithm, Element, find};
+use demos_engine::scene::drawing::Color;
 
 /// How much a span has to show, from least to most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,7 +39,20 @@ pub(super) struct Span {
     pub(super) parent: Option<usize>,
     /// Whether the span summarizes several that didn't fit.
     pub(super) is_folded: bool,
+    /// Whether the span starts with the text that the run began with.
+    is_initial: bool,
     priority: Priority,
+}
+
+/// Where a span is drawn in relation to its parent.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Course {
+    /// In the parent's row, after it, as in a word that is typed forward.
+    Forward,
+    /// In the parent's row, before it, as in a word that is typed backward.
+    Backward,
+    /// One row below the parent.
+    Down,
 }
 
 pub(super) struct SpanTree {
@@ -47,12 +61,17 @@ pub(super) struct SpanTree {
 
 impl SpanTree {
     /// A tree with one span for each character, and one for the root if it is a fork.
-    pub(super) fn new(elements: &[Element], algorithm: Algorithm, last_deleted: Option<Dot>) -> Self {
+    pub(super) fn new(
+        elements: &[Element],
+        algorithm: Algorithm,
+        palette: Palette,
+        last_deleted: Option<Dot>,
+    ) -> Self {
         let mut spans = Vec::new();
         let has_root = elements.iter().filter(|element| parent(algorithm, element).is_none()).count() > 1;
         if has_root {
             let priority = Priority { importance: Importance::Plain, time: 0 };
-            spans.push(Span { range: 0..0, parent: None, is_folded: false, priority });
+            spans.push(Span { range: 0..0, parent: None, is_folded: false, is_initial: false, priority });
         }
 
         let first_character = spans.len();
@@ -73,7 +92,8 @@ impl SpanTree {
                 None if has_root => Some(0),
                 None => None,
             };
-            spans.push(Span { range: index..index + 1, parent, is_folded: false, priority });
+            let is_initial = palette.color(element.id) == Color::Gray;
+            spans.push(Span { range: index..index + 1, parent, is_folded: false, is_initial, priority });
         }
 
         let mut tree = Self { spans };
@@ -108,19 +128,64 @@ impl SpanTree {
         side.iter().filter(|span| span.parent == Some(parent)).count() > 1
     }
 
-    /// The row of each span. An only right child continues its parent's row, and any other child is one row lower.
+    /// The row of each span. An only child continues its parent's row, unless an edge would then lie across a tile, or
+    /// the child leaves the initial text.
     pub(super) fn rows(&self) -> Vec<i64> {
-        let is_left_child = |index: usize| self.spans[index].parent.is_some_and(|parent| index < parent);
-        let is_lower = |index: usize| is_left_child(index) || self.has_sibling(index);
-        let drops: Vec<i64> = (0..self.spans.len()).map(is_lower).map(i64::from).collect();
-        let row =
-            |index: usize| drops[index] + self.ancestors(index).map(|ancestor| drops[ancestor]).sum::<i64>();
-        (0..self.spans.len()).map(row).collect()
+        let mut placed: Vec<Option<(i64, Course)>> = vec![None; self.spans.len()];
+        let mut rows = Vec::new();
+        for index in 0..self.spans.len() {
+            let unplaced = std::iter::once(index).chain(self.ancestors(index));
+            let unplaced: Vec<usize> = unplaced.take_while(|index| placed[*index].is_none()).collect();
+            for &child in unplaced.iter().rev() {
+                let parent = self.spans[child].parent.and_then(|parent| Some((parent, placed[parent]?)));
+                placed[child] = Some(match parent {
+                    Some((parent, (row, course))) => match self.course(child, parent, course) {
+                        Course::Down => (row + 1, Course::Down),
+                        course => (row, course),
+                    },
+                    None => (0, Course::Down),
+                });
+            }
+            rows.extend(placed[index].map(|(row, _)| row));
+        }
+        rows
+    }
+
+    fn course(&self, child: usize, parent: usize, parents_course: Course) -> Course {
+        let (onward, opposite) = if child > parent {
+            (Course::Forward, Course::Backward)
+        } else {
+            (Course::Backward, Course::Forward)
+        };
+        let leaves_initial_text = self.spans[parent].is_initial && !self.spans[child].is_initial;
+        let has_children_between = child + 1 < parent;
+        if parents_course == opposite
+            || has_children_between
+            || leaves_initial_text
+            || self.has_sibling(child)
+        {
+            Course::Down
+        } else {
+            onward
+        }
+    }
+
+    /// The indexes of a span and its descendants, which are adjacent.
+    pub(super) fn branch(&self, head: usize) -> Range<usize> {
+        let descends = |index: &usize| self.ancestors(*index).any(|ancestor| ancestor == head);
+        let before = (0..head).rev().take_while(descends).count();
+        let after = (head + 1..self.spans.len()).take_while(descends).count();
+        head - before..head + after + 1
     }
 
     /// Joins the characters that one author typed in sequence, forward or backward, up to a fork or a tombstone.
-    /// The characters in `starts` aren't joined to their parents on the left.
-    pub(super) fn join_words(&mut self, elements: &[Element], palette: Palette, starts: &[Dot]) {
+    /// A character that `stays_apart` isn't joined to the one on its left.
+    pub(super) fn join_words(
+        &mut self,
+        elements: &[Element],
+        palette: Palette,
+        stays_apart: &dyn Fn(&Element) -> bool,
+    ) {
         for index in (1..self.spans.len()).rev() {
             let left = &self.spans[index - 1];
             let right = &self.spans[index];
@@ -129,13 +194,12 @@ impl SpanTree {
 
             let is_alike =
                 last.is_deleted == next.is_deleted && palette.color(last.id) == palette.color(next.id);
-            let is_forward =
-                right.parent == Some(index - 1) && !self.has_sibling(index) && !starts.contains(&next.id);
+            let is_forward = right.parent == Some(index - 1) && !self.has_sibling(index);
             // Typing backward makes each character a left child of the one that was typed just before it.
             let is_backward = left.parent == Some(index)
                 && last.id.number == next.id.number + 1
                 && !self.has_sibling(index - 1);
-            if is_alike && (is_forward || is_backward) {
+            if is_alike && (is_forward || is_backward) && !stays_apart(next) {
                 self.join(index);
             }
         }

@@ -1,22 +1,23 @@
 //! Draws the tree of a document, in text order from left to right.
 //!
-//! A guided run has a tile for each character, and free play joins them into words. Deleted characters stay as
-//! tombstones. A tree that doesn't fit abbreviates its words, and then folds its least important parts into
-//! excerpts of their text.
+//! Each character has a tile that points to its parent, and deleted characters stay as tombstones. A tree that doesn't
+//! fit joins its letters into words, abbreviates those, and then folds its least important parts into excerpts of their
+//! text. It grows from a fixed corner, so that typing moves as few tiles as possible.
 
 use super::spans::{Span, SpanTree};
+use super::tie::Tie;
 use crate::crdt::Dot;
 use crate::crdt_text::node::document::{Algorithm, Element};
 use crate::crdt_text::node::words::{glyph, quote};
-use demos_engine::scene::drawing::{Align, Color, Drawing, Icon, Line, Rect, Style, Token};
+use demos_engine::scene::drawing::{Color, Drawing, Icon, Line, Rect, Style, Token};
 use demos_engine::sim::NodeId;
 
 /// The maximum lengths of a word, in characters, in the order in which they are tried.
 const WORD_LENGTHS: [usize; 8] = [40, 24, 16, 12, 9, LEGIBLE_LENGTH, 4, 1];
 /// Only folded spans are abbreviated to fewer characters than this.
 const LEGIBLE_LENGTH: usize = 6;
-/// The minimum space between two rows, through which the edges pass.
-const ROW_GAP: i64 = 6;
+/// The space between a branch's tiles and the bracket below them.
+const BRACKET_GAP: i64 = 4;
 
 /// The colors of Ann, Ben, and Cara.
 pub(crate) const COLORS: &[(NodeId, Color)] =
@@ -51,7 +52,7 @@ pub(super) fn tile(letter: char) -> Token {
 }
 
 /// One tile for several characters. If there are more than `length_max`, an ellipsis replaces the middle ones.
-pub(super) fn word(elements: &[Element], length_max: usize) -> Token {
+fn word(elements: &[Element], length_max: usize) -> Token {
     let letters =
         |part: &[Element]| part.iter().map(|element| glyph(element.inserted.letter)).collect::<String>();
     let text = if elements.len() > length_max {
@@ -76,7 +77,7 @@ fn span_color(span: &Span, elements: &[Element], palette: Palette) -> Color {
     }
 }
 
-/// The tile of a span: a dot for the root, an excerpt for a folded span, or else a word, struck out if it is deleted.
+/// The tile of a span: a dot for the root, an excerpt for a folded span, or else a word, with a cross if it is deleted.
 fn span_tile(span: &Span, elements: &[Element], length_max: usize) -> Token {
     let characters = &elements[span.range.clone()];
     let Some(first) = characters.first() else { return Token::icon(Icon::DOT).scaled(60) };
@@ -89,107 +90,180 @@ fn span_tile(span: &Span, elements: &[Element], length_max: usize) -> Token {
             word(&live, length_max).style(Style::Outline).compact()
         }
     } else if first.is_deleted {
-        word(characters, length_max.max(LEGIBLE_LENGTH)).style(Style::Dashed).struck()
+        // A line through the tile would look like a part of the arrows.
+        word(characters, length_max.max(LEGIBLE_LENGTH))
+            .style(Style::Dashed)
+            .with_badge(Icon::CROSS, Color::Gray)
     } else {
         word(characters, length_max.max(LEGIBLE_LENGTH))
     };
     tile.key(first.id.to_string())
 }
 
-/// The line from a parent's tile to a child's. It leaves the end of the parent that the child is attached to.
-fn edge(parent: Rect, child: Rect, row_gap: i64) -> Line {
-    let y = parent.center().y;
-    if child.center().y == y {
-        return Line::new((parent.right(), y), (child.x, y));
-    }
-
-    let inset = parent.width.min(parent.height) / 2;
-    let from_x = if child.x < parent.x { parent.x + inset } else { parent.right() - inset };
-    let to_x = child.center().x;
-    let turn_y = child.y - row_gap / 2;
-    Line::new((from_x, parent.bottom()), (from_x, turn_y)).then((to_x, turn_y)).then((to_x, child.y))
-}
-
-/// Whether each tree grows from a fixed corner at a fixed size, so that typing moves as few tiles as possible. A guided
-/// run instead centers and enlarges the tree that its note is about.
-pub(super) fn is_anchored(drawing: &Drawing) -> bool {
-    drawing.quiet(()).is_some()
-}
-
 /// What the trees of all editors have in common.
 #[derive(Clone, Copy)]
-pub(super) struct TreeStyle {
+pub(super) struct TreeStyle<'a> {
     pub(super) algorithm: Algorithm,
     pub(super) palette: Palette,
-    /// The characters that compete for a position, which are highlighted.
-    pub(super) contested: Option<[Dot; 2]>,
+    /// The tie whose branches are marked.
+    pub(super) tie: Option<&'a Tie<'a>>,
     pub(super) last_deleted: Option<Dot>,
 }
 
-/// Draws the tree of `editor` in `area`. It compresses the tree until it fits, places one tile for each span from
-/// left to right in the span's row, and joins each tile to its parent.
+/// The size of a tree's tiles.
+#[derive(Clone, Copy)]
+struct TileSize {
+    /// In percent.
+    scale: i64,
+    is_compact: bool,
+    /// The space between two tiles, which holds an arrow.
+    gap: i64,
+}
+
+impl TileSize {
+    fn apply(self, tile: Token) -> Token {
+        if self.is_compact { tile.compact() } else { tile }.scaled(self.scale)
+    }
+}
+
+/// Draws the tree of `editor` in `area`, with one tile for each span, from left to right.
 pub(super) fn draw(
     drawing: &mut Drawing,
     editor: NodeId,
     area: Rect,
     elements: &[Element],
-    style: TreeStyle,
+    style: TreeStyle<'_>,
 ) {
-    let is_full_width = area.width > drawing.pick(800, 300);
-    let scale = tile_scale(drawing, area, elements.len(), is_full_width);
-    let (_, tile_height) = drawing.size_of(&tile('a').scaled(scale));
-    let gap = if is_anchored(drawing) { 8 } else { tile_height / 8 };
-
-    let tile = |span: &Span, word_length| span_tile(span, elements, word_length).scaled(scale);
-    let width = |tree: &SpanTree, word_length| {
-        tree.spans.iter().map(|span| drawing.size_of(&tile(span, word_length)).0 + gap).sum::<i64>() - gap
-    };
-
-    // Counting the spans first avoids measuring a large tree after every fold.
-    let spans_max = usize::try_from(area.width / tile_height).unwrap_or(0);
-    let fits = |tree: &SpanTree, word_length| {
-        tree.spans.len() <= spans_max && width(tree, word_length) <= area.width
-    };
-    let row_max = (area.height - tile_height) / (tile_height + ROW_GAP);
-
-    // A guided run keeps one tile for each character as long as they fit.
-    let mut tree = SpanTree::new(elements, style.algorithm, style.last_deleted);
-    if is_anchored(drawing) || !fits(&tree, 1) || tree.rows().iter().any(|row| *row > row_max) {
-        tree.join_words(elements, style.palette, style.contested.as_slice().as_flattened());
+    if elements.is_empty() {
+        drawing.put(Token::note("The tree is empty."), area.center());
+        return;
     }
-    let word_length = compress(&mut tree, row_max, &fits);
 
+    let (tree, size, word_length) = fit(drawing, area, elements, style);
+    let (_, tile_height) = drawing.size_of(&size.apply(tile('a')));
     let rows = tree.rows();
-    let deepest = rows.iter().copied().max().unwrap_or(0);
-    let row_height = ((area.height - tile_height) / deepest.max(1)).min(tile_height * 2);
+    let deepest = rows.iter().copied().max().unwrap_or(0).max(1);
 
-    // Shallow trees that are side by side start at the same height, so that the editors' texts line up.
-    let rise_min = if is_full_width { 0 } else { tile_height.min((area.height - tile_height) / 2) };
+    // A line is reserved for the labels of a tie, unless the rows need it.
+    let label_height = drawing.pick(24, 20);
+    let row_gap = |reserved: i64| (area.height - reserved - tile_height) / deepest - tile_height;
+    let row_gap = row_gap(label_height).max(row_gap(0).min(size.gap + 4)).min(tile_height * 5 / 4);
+
     let mut x = area.x;
-    let mut first_row_y = area.y + tile_height / 2;
-    if !is_anchored(drawing) {
-        x = area.center().x - width(&tree, word_length) / 2;
-        first_row_y = area.center().y - (row_height * deepest / 2).max(rise_min);
-    }
-
-    let color = |span| span_color(span, elements, style.palette);
-    let is_contested = |element: &Element| style.contested.is_some_and(|heads| heads.contains(&element.id));
-    let mut tile_areas = Vec::new();
+    let mut tiles = Vec::new();
     for (span, row) in tree.spans.iter().zip(rows) {
-        let tile = tile(span, word_length)
-            .color(color(span))
-            .highlighted(elements[span.range.clone()].iter().any(is_contested));
-        let tile_area = drawing.hold(editor, tile.align(Align::Start), (x, first_row_y + row_height * row));
-        x = tile_area.right() + gap;
-        tile_areas.push(tile_area);
+        let tile = size.apply(span_tile(span, elements, word_length));
+        let (width, _) = drawing.size_of(&tile);
+        tiles.push((tile, Rect::new(x, area.y + row * (tile_height + row_gap), width, tile_height)));
+        x += width + size.gap;
     }
+    let (tiles, areas): (Vec<Token>, Vec<Rect>) = tiles.into_iter().unzip();
 
-    for (span, tile_area) in tree.spans.iter().zip(&tile_areas).rev() {
-        if let Some(parent) = span.parent {
-            let line = edge(tile_areas[parent], *tile_area, row_height - tile_height);
-            drawing.line(line.color(color(span)).above_actors());
+    for (index, span) in tree.spans.iter().enumerate() {
+        if let Some(tie) = style.tie.filter(|_| !span.is_folded)
+            && let Some(head) = elements[span.range.clone()].iter().find(|element| tie.competes(element))
+        {
+            let branch = areas[tree.branch(index)].iter().fold(areas[index], |all, tile| all.union(*tile));
+            let color = style.palette.color(head.id);
+            let bracket_y = branch.bottom() + BRACKET_GAP;
+            if branch != areas[index] {
+                let [left, right] = [branch.x - 3, branch.right() + 3];
+                let bracket = Line::new((left, bracket_y - 9), (left, bracket_y)).then((right, bracket_y));
+                drawing.line(bracket.then((right, bracket_y - 9)).color(color).above_actors());
+            }
+
+            let label = tie.sort_key(head).color(color).key(format!("key {}", head.id));
+            let (width, height) = drawing.size_of(&label);
+            if bracket_y + height <= area.bottom() + 2 && width <= branch.width + size.gap {
+                drawing.hold(editor, label, (areas[index].center().x, bracket_y + 1 + height / 2));
+            }
         }
     }
+
+    for (index, (span, tile)) in tree.spans.iter().zip(tiles).enumerate().rev() {
+        if let Some(edge) = edge(&tree, &areas, index) {
+            drawing.line(edge.color(span_color(span, elements, style.palette)).arrow().above_actors());
+        }
+        let tile = tile.color(span_color(span, elements, style.palette));
+        drawing.hold(editor, tile, areas[index].center());
+    }
+}
+
+/// Chooses the most detailed form of a tree that fits in `area`. Returns it with the size of its tiles and the maximum
+/// length of its words.
+fn fit(
+    drawing: &Drawing,
+    area: Rect,
+    elements: &[Element],
+    style: TreeStyle<'_>,
+) -> (SpanTree, TileSize, usize) {
+    let large = TileSize { scale: drawing.pick(120, 100), is_compact: false, gap: drawing.pick(20, 11) };
+    let small = TileSize { scale: 100, is_compact: true, gap: drawing.pick(15, 11) };
+
+    let height = |size: TileSize| drawing.size_of(&size.apply(tile('a'))).1;
+    let row_max = |size: TileSize| (area.height - height(size)) / (height(size) + size.gap - 1);
+    let is_narrow_enough = |tree: &SpanTree, size: TileSize, word_length| {
+        let width = |span| drawing.size_of(&size.apply(span_tile(span, elements, word_length))).0 + size.gap;
+        // Counting the spans first avoids measuring a large tree after every fold.
+        tree.spans.len() <= usize::try_from(area.width / (2 * size.gap)).unwrap_or(0)
+            && tree.spans.iter().map(width).sum::<i64>() - size.gap <= area.width
+    };
+    let [longest, ..] = WORD_LENGTHS;
+    let fits = |tree: &SpanTree, size| {
+        is_narrow_enough(tree, size, longest) && tree.rows().iter().all(|row| *row <= row_max(size))
+    };
+
+    let mut tree = SpanTree::new(elements, style.algorithm, style.palette, style.last_deleted);
+    if let Some(size) = [large, small].into_iter().find(|size| fits(&tree, *size)) {
+        return (tree, size, longest);
+    }
+
+    // The edits keep their letters for longer than the initial text does.
+    tree.join_words(elements, style.palette, &|element| style.palette.color(element.id) != Color::Gray);
+    if fits(&tree, small) {
+        return (tree, small, longest);
+    }
+
+    // A competing character that was typed forward starts its word, even while its rival hasn't arrived.
+    let starts_branch = |element: &Element| {
+        style.tie.is_some_and(|tie| tie.competes(element)) && element.inserted.left == element.inserted.parent
+    };
+    tree.join_words(elements, style.palette, &starts_branch);
+    let word_length =
+        compress(&mut tree, row_max(small), &|tree, length| is_narrow_enough(tree, small, length));
+    (tree, small, word_length)
+}
+
+/// The arrow from a span's tile to its parent's. `areas` are those of all tiles.
+fn edge(tree: &SpanTree, areas: &[Rect], index: usize) -> Option<Line> {
+    let parent_index = tree.spans[index].parent?;
+    let (child, parent) = (areas[index], areas[parent_index]);
+    let is_before = index < parent_index;
+    if child.y == parent.y {
+        let (from, to) =
+            if is_before { (child.right(), parent.x - 1) } else { (child.x, parent.right() + 1) };
+        return Some(Line::new((from, child.center().y), (to, child.center().y)));
+    }
+
+    // Two children below a parent each get their own track and arrowhead. More share those of their side.
+    let is_below =
+        |other: &usize| tree.spans[*other].parent == Some(parent_index) && areas[*other].y > parent.y;
+    let below: Vec<usize> = (0..areas.len()).filter(is_below).collect();
+    let (enters_left, is_outer) = match below[..] {
+        [first, _] => (index == first, (index == first) == is_before),
+        _ => (is_before, false),
+    };
+
+    let inset = if below.len() == 1 { parent.height / 2 } else { parent.height / 5 }.min(parent.width / 2);
+    let to_x = if enters_left { parent.x + inset } else { parent.right() - inset };
+    let gap = child.y - parent.bottom();
+    let track_y = parent.bottom() + if is_outer { gap / 2 } else { gap * 3 / 4 };
+    let from_x = child.center().x;
+    Some(
+        Line::new((from_x, child.y), (from_x, track_y))
+            .then((to_x, track_y))
+            .then((to_x, parent.bottom() + 1)),
+    )
 }
 
 /// Folds a tree until its width `fits` and it has no row below `row_max`, or nothing more can be folded. Returns
@@ -206,14 +280,4 @@ fn compress(tree: &mut SpanTree, row_max: i64, fits: &dyn Fn(&SpanTree, usize) -
         rows = tree.rows();
     }
     WORD_LENGTHS.into_iter().find(|length| fits(tree, *length)).unwrap_or(shortest)
-}
-
-/// The scale of the tiles, in percent. A short text is enlarged if its area has room.
-fn tile_scale(drawing: &Drawing, area: Rect, count: usize, is_full_width: bool) -> i64 {
-    match count {
-        _ if is_anchored(drawing) => drawing.pick(94, 100),
-        ..=5 if is_full_width => drawing.pick(190, 160),
-        ..=5 if area.width > 400 && area.height > 120 => 150,
-        _ => 100,
-    }
 }

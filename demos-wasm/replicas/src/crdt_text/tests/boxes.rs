@@ -111,12 +111,21 @@ fn a_paste_that_is_too_long_is_cut_off_and_says_so() {
     let long = "x".repeat(LETTERS_MAX + 40);
     let (asks, fits) = typed(&replica(""), &long, long.len(), false);
     assert_eq!((asks.len(), fits), (LETTERS_MAX, false));
-    let mut full = replica(&"x".repeat(LETTERS_MAX));
-    let (asks, fits) = typed(&full, &"x".repeat(LETTERS_MAX - 1), 0, false);
+    let mut nearly_full = replica(&"x".repeat(LETTERS_MAX - 1));
+    let (asks, fits) = typed(&nearly_full, &"x".repeat(LETTERS_MAX - 2), 0, false);
     assert!(fits, "deleting needs no room");
-    press(&mut full, &asks);
-    assert_eq!(full.text().len(), LETTERS_MAX - 1);
-    assert!(!typed(&full, &"x".repeat(LETTERS_MAX), 0, false).1, "tombstones take their room");
+    press(&mut nearly_full, &asks);
+    assert_eq!(nearly_full.text().len(), LETTERS_MAX - 2);
+    assert!(!typed(&nearly_full, &"x".repeat(LETTERS_MAX), 0, false).1, "tombstones take their room");
+}
+
+#[test]
+fn a_full_document_keeps_a_selection_that_it_has_no_room_to_replace() {
+    let full = replica(&"x".repeat(LETTERS_MAX));
+    // A replacement arrives as the text without the selection, and then with the new letter.
+    for text in ["xx", "xyx"] {
+        assert_eq!(typed(&full, text, 1, true), (Vec::new(), false));
+    }
 }
 
 #[test]

@@ -103,7 +103,7 @@ fn the_scene_shows_rga_only_where_it_would_interleave_the_words() {
     let forward = picture("same-position");
     let backward = picture("from-the-top");
     assert!(forward.contains("Ben’s tree reads “Hi AnnBen!”") && !forward.contains("With RGA"), "{forward}");
-    for label in [">ID 1<", ">lower ID first<", ">second<"] {
+    for label in [">ID 1<", ">ID 2<", ">The lower ID goes first"] {
         assert!(forward.contains(label), "the fork has no {label}");
     }
     assert!(forward.contains("Ann’s text comes first, by the rule “lower ID first”"), "{forward}");

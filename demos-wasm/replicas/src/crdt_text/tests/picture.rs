@@ -1,6 +1,7 @@
-//! Tests that the trees keep their forks and tombstones visible as a text grows.
+//! Tests that each editor has its own tree, which keeps its forks and tombstones visible as a text grows.
 
 use demos_engine::conformance::free_play::Trial;
+use demos_engine::player::{Player, parse_settings};
 use demos_engine::scene::Arrangement;
 use demos_engine::sim::Rng;
 use demos_engine::view::Html;
@@ -12,10 +13,19 @@ fn edit(trial: &mut Trial, editor: u8, text: &str) {
     trial.act("play:3000");
 }
 
-fn picture(trial: &Trial, arrangement: Arrangement) -> String {
+fn live_picture(player: &Player, arrangement: Arrangement) -> String {
     let mut html = Html::new();
-    trial.player.run().live_picture(arrangement, trial.player.cursor(), None, &Overlay::NONE, &mut html);
+    player.run().live_picture(arrangement, player.cursor(), None, &Overlay::NONE, &mut html);
     html.into_string()
+}
+
+fn picture(trial: &Trial, arrangement: Arrangement) -> String {
+    live_picture(&trial.player, arrangement)
+}
+
+/// The number of tombstones, each of which has a badge.
+fn tombstones(picture: &str) -> usize {
+    picture.matches("class=\"solid rim c-gray").count()
 }
 
 /// The vertical position of the first tile whose text starts with `prefix`.
@@ -38,7 +48,7 @@ fn a_fork_and_a_tombstone_stay_visible_after_many_edits() {
     trial.act("online:1");
     trial.act("play:3000");
     edit(&mut trial, 2, "Buy apples orange juice and a loaf of rye bread");
-    assert_eq!(picture(&trial, Arrangement::Narrow).matches("class=\"strike").count(), 2);
+    assert_eq!(tombstones(&picture(&trial, Arrangement::Narrow)), 2);
 
     edit(&mut trial, 2, "Please Buy apples orange juice and a loaf of rye bread");
     edit(&mut trial, 1, "Please Buy apples orange juice and a loaf of rye bre");
@@ -64,10 +74,7 @@ fn scattered_edits_fit_and_the_latest_tombstone_is_drawn() {
             edit(&mut trial, 2, &text);
 
             assert_eq!(trial.problems(), [], "{settings} in round {round}");
-            assert!(
-                picture(&trial, Arrangement::Narrow).contains("class=\"strike"),
-                "{settings} in round {round}"
-            );
+            assert!(tombstones(&picture(&trial, Arrangement::Narrow)) > 0, "{settings} in round {round}");
         }
     }
 }
@@ -91,13 +98,55 @@ fn a_folded_tree_shows_excerpts_of_its_text() {
 }
 
 #[test]
-fn adjacent_queues_of_unsynced_edits_are_separate_words() {
+fn long_unsynced_texts_overlap_nothing() {
     let mut trial = Trial::new(crate::registered("crdt-text"), "", 0).unwrap();
     trial.act("online:2");
-    edit(&mut trial, 1, "a cat");
-    edit(&mut trial, 2, "a WWW");
+    edit(&mut trial, 1, &"W".repeat(12));
+    edit(&mut trial, 2, &"M".repeat(12));
 
-    let picture = picture(&trial, Arrangement::Narrow);
-    assert!(picture.contains(">…cat<") && picture.contains(">…WWW<"), "{picture}");
+    assert_eq!(picture(&trial, Arrangement::Narrow).matches(">12 unsynced<").count(), 2);
     assert_eq!(trial.problems(), []);
+}
+
+/// The lesson about two names, once its description contains `text`.
+fn lesson_until(text: &str) -> Player {
+    let settings = parse_settings("scenario=same-position");
+    let mut player = Player::new(crate::registered("crdt-text"), "f", settings, None).unwrap();
+    while !player.run().describe().contains(text) {
+        assert!(player.run().is_guided(), "{}", player.run().describe());
+        player.handle("next", "");
+    }
+    player
+}
+
+#[test]
+fn an_offline_editors_tree_has_only_its_own_letters_and_each_points_to_its_parent() {
+    let player = lesson_until("Ben’s tree reads “Hi Ben!”");
+    for arrangement in [Arrangement::Wide, Arrangement::Narrow] {
+        let picture = live_picture(&player, arrangement);
+        let has_tile = |editor, id| picture.contains(&format!("data-key=\"{editor} {id}\""));
+        assert!(has_tile(1, "S1:5") && !has_tile(1, "S2:1"), "{picture}");
+        assert!(has_tile(2, "S2:1") && !has_tile(2, "S1:5"), "{picture}");
+
+        // Each tree has seven letters, and only its first has no parent.
+        assert_eq!(picture.matches("class=\"line head").count(), 2 * 6);
+    }
+}
+
+#[test]
+fn taking_over_moves_no_window_and_no_letter() {
+    let mut player = lesson_until("Ann’s text comes first");
+    let places = |player: &Player| {
+        [Arrangement::Wide, Arrangement::Narrow].map(|arrangement| {
+            let picture = live_picture(player, arrangement);
+            let is_placed = |tag: &&str| tag.starts_with("g class=\"token\"") || tag.contains("hollow body");
+            picture.split('<').filter(is_placed).map(str::to_owned).collect::<Vec<_>>()
+        })
+    };
+
+    let before = places(&player);
+    player.handle("online:1", "");
+    assert!(live_picture(&player, Arrangement::Narrow).contains("role=\"switch\""));
+    assert!(before[1].len() > 16);
+    assert_eq!(before, places(&player));
 }
