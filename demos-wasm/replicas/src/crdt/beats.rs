@@ -167,7 +167,6 @@ fn format_value(kind: Kind, state: &Payload) -> String {
             };
             elements.into_iter().map(name).collect::<Vec<_>>().join(", ")
         }
-        Value::Elements(_) if !kind.is_register() => "an empty cart".to_owned(),
         _ => words::reading(kind, state),
     }
 }

@@ -93,6 +93,7 @@ pub(crate) fn value(kind: Kind, value: &Value) -> String {
         Value::Number(-1) => "−1 like".to_owned(),
         Value::Number(number) if *number < 0 => format!("−{} likes", number.unsigned_abs()),
         Value::Number(number) => format!("{number} likes"),
+        Value::Elements(elements) if elements.is_empty() && !kind.is_register() => "an empty cart".to_owned(),
         Value::Elements(elements) if !kind.is_register() => braces(elements.iter().copied().map(item)),
         Value::Elements(elements) if elements.is_empty() => "no address".to_owned(),
         Value::Elements(elements) => elements.iter().copied().map(address).collect::<Vec<_>>().join(" | "),

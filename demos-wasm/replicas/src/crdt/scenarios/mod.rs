@@ -346,6 +346,19 @@ const DUPLICATES: ScenarioOf<Crdt> = Scenario {
     ],
 };
 
+/// Narration for the latest merge, if it brought the removal and the addition together.
+fn deciding_merge(now: &NowOf<'_, Crdt>) -> Option<String> {
+    let merge = now.ghost.trace.merge.as_ref()?;
+    let conflict = merge.conflict.as_ref()?;
+    let rules = now.world.node(S1).process.config().rules;
+    if conflict.missing_rule(rules, replication(now)).is_some() {
+        return Some(latest_merge(now));
+    }
+
+    let outcome = conflict.describe(rules.kind, &merge.after.value(rules.kind));
+    Some(format!("The removal and the addition meet on {}. {outcome}.", words::device(merge.replica)))
+}
+
 const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
     id: "add-and-remove",
     title: "A concurrent add and remove",
@@ -403,12 +416,20 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
                     Kind::LwwSet => {
                         "Each replica stores a timestamp for the latest addition and removal of an item."
                     }
+                    _ if now.world.node(S1).process.config().rules.lacks(DisabledRule::NoTags) => {
+                        "Both additions carry the same tag, which the laptop has removed."
+                    }
                     _ => {
-                        "Each addition carries a unique tag, and a removal deletes the tags that its replica has seen."
+                        "The laptop removed the tag that it had seen, and the phone’s addition has a new tag."
                     }
                 };
                 format!("{metadata} A merge compares this metadata, not just the items.")
             },
+        },
+        Cue {
+            when: |now| deciding_merge(now).is_some() || has_synced(now, 3),
+            act: nothing,
+            say: |now| deciding_merge(now).unwrap_or_default(),
         },
         Cue {
             when: |now| has_synced(now, 3),

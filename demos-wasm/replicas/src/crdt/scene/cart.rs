@@ -1,7 +1,7 @@
-//! A set as a shopping cart that readers edit. Each item has a fixed place above its Add button, and a tap removes it.
+//! A set as a shopping cart. Each item has a fixed place above its Add button, and a tap removes it.
 
 use super::state::Renderer;
-use super::{View, fit, screen, stored};
+use super::{View, fit, stored};
 use crate::crdt::demo::ELEMENTS;
 use crate::crdt::ghost::trace::Merge;
 use crate::crdt::node::kind::{Kind, Update};
@@ -11,10 +11,11 @@ use demos_engine::sim::NodeId;
 
 const CART: Icon = Icon::stroked("cart", "M1.5 3H5l3 13h11l3-9H6M9 21v.01M18 21v.01");
 
-/// Whether the data type is a set, and every item so far has a place. A guided run can add other items.
+/// Whether the data type is a set, and every item so far has a place on the screens. A guided run can add other items.
 pub(super) fn can_show(kind: Kind, moment: &View<'_>) -> bool {
     let is_extra = |update| matches!(update, Update::Add(item) if !ELEMENTS.contains(&item));
     matches!(kind, Kind::GSet | Kind::TwoPhaseSet | Kind::LwwSet | Kind::OrSet)
+        && super::devices::has_large_screens(moment)
         && !moment.ghost.records().iter().any(|record| is_extra(record.request.update))
 }
 
@@ -26,16 +27,14 @@ pub(super) fn draw(
     renderer: Renderer<'_>,
     moment: &View<'_>,
     id: NodeId,
+    screen: Rect,
     merge: Option<&Merge>,
 ) {
     let kind = renderer.config.rules.kind;
     let state = stored(moment, id);
     let has_basket = drawing.is_wide();
-    let screen = screen(drawing, id);
     let area = if has_basket { basket(drawing, screen) } else { screen };
 
-    // On a phone, the button below an item names it.
-    let renderer = drawing.pick(renderer, renderer.without_names());
     let cell_width = area.width / 3;
 
     let mut is_empty = true;
@@ -45,7 +44,7 @@ pub(super) fn draw(
             let is_new = merge.is_some_and(|merge| state.has(item, kind) && !merge.before.has(item, kind));
             let key = format!("{id} {}", words::item(item));
             drawing.require(&key);
-            let scale_max = drawing.pick(110, 130);
+            let scale_max = 140;
             if let Some(token) = fit(drawing, forms, cell.grown(-2), scale_max) {
                 drawing.hold(id, token.highlighted(is_new).key(key), cell.center());
             }

@@ -16,7 +16,7 @@ pub(super) struct Outcome {
 
 /// Returns the outcome so far. If an LWW register's latest write lost to one that it had seen, that is reported
 /// immediately. Otherwise, the result is `None` until there are updates and every replica has seen them all.
-pub(super) fn of(config: &Config, moment: &View<'_>) -> Option<Outcome> {
+pub(super) fn of(config: &Config, moment: &View<'_>, is_state_in_flight: bool) -> Option<Outcome> {
     let world = moment.world;
     let ghost = moment.ghost;
     let kind = config.rules.kind;
@@ -40,6 +40,10 @@ pub(super) fn of(config: &Config, moment: &View<'_>) -> Option<Outcome> {
     }
     if value_is_meant(world, ghost, Some(NodeId(0))).is_some() {
         return violation("wrong\nvalue", "The replicas agree, but on the wrong value");
+    }
+    // A state on a wire would look like one that is still to be merged.
+    if is_state_in_flight {
+        return None;
     }
     Some(Outcome { label: "converged", color: Color::Green, sentence: "Every replica has the same value" })
 }

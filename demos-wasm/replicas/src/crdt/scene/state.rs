@@ -1,11 +1,11 @@
-//! Draws a replica's state as a token, which looks the same on a device's screen, in a message, and in the merge panel.
+//! Draws a replica's state as a token, which looks the same on a device's screen and in a message.
 
 use std::collections::BTreeSet;
 
-use super::{fit, items};
+use super::{clock, fit, items};
 use crate::crdt::ghost::meaning::Record;
 use crate::crdt::node::Config;
-use crate::crdt::node::context::{Context, Dot};
+use crate::crdt::node::context::Dot;
 use crate::crdt::node::kind::{DisabledRule, Effect, Kind, NO_TIE_BREAK, Replication, SHARED_TAG, Update};
 use crate::crdt::node::payload::{Element, Half, Payload, Slot, Stamp, Subject, Value, Weight};
 use crate::crdt::node::words::{self, tag_name};
@@ -22,11 +22,7 @@ const HOUSE: Icon = Icon::filled("", "M12 2l11 10h-3v10h-5.5v-7h-5v7H4V12H1z");
 pub(super) struct Renderer<'a> {
     pub(super) config: &'a Config,
     /// All updates so far, which are used to look up the element of a tag that is gone.
-    records: &'a [Record],
-    /// The updates that the state's replica has seen, if they are known.
-    seen: Option<&'a Context>,
-    /// The tags that a merge dropped. The input that had removed them shows them, because they explain the result.
-    dropped: &'a [(Dot, Element)],
+    pub(super) records: &'a [Record],
     is_small: bool,
     /// Whether tags and addresses are plain text, stacks are shorter, and entries that lost are omitted.
     is_dense: bool,
@@ -36,7 +32,7 @@ pub(super) struct Renderer<'a> {
     /// Whether to show tags that are gone.
     shows_past: bool,
     /// Whether counts are numbers, because a stack that is cut short would look smaller than a complete one.
-    pub(super) has_numbers: bool,
+    has_numbers: bool,
 }
 
 impl<'a> Renderer<'a> {
@@ -44,8 +40,6 @@ impl<'a> Renderer<'a> {
         Self {
             config,
             records,
-            seen: None,
-            dropped: &[],
             is_small: false,
             is_dense: false,
             shows_names: true,
@@ -60,14 +54,6 @@ impl<'a> Renderer<'a> {
         Self { has_numbers: tallest > HEARTS_MAX, ..self }
     }
 
-    pub(super) fn seen_by(self, seen: Option<&'a Context>) -> Self {
-        Self { seen, ..self }
-    }
-
-    pub(super) fn with_dropped(self, dropped: &'a [(Dot, Element)]) -> Self {
-        Self { dropped, ..self }
-    }
-
     pub(super) fn with_initials(self) -> Self {
         Self { shows_initials: true, ..self }
     }
@@ -80,10 +66,10 @@ impl<'a> Renderer<'a> {
     pub(super) fn shared_by<'b>(
         self,
         drawing: &Drawing,
-        mut states: impl Iterator<Item = (&'b Payload, Option<&'a Context>, Rect)>,
+        mut states: impl Iterator<Item = (&'b Payload, Rect)>,
     ) -> Self {
-        let is_dense = states.any(|(state, seen, area)| {
-            let token = self.without_names().seen_by(seen).state(state, None);
+        let is_dense = states.any(|(state, area)| {
+            let token = self.without_names().state(state, None);
             fit(drawing, [token], area, super::SCALE_MIN).is_none()
         });
         Self { is_dense, ..self }
@@ -157,45 +143,6 @@ impl<'a> Renderer<'a> {
         }
     }
 
-    /// A replica's latest update, with a verb for it and its object in words. Likes are counted together.
-    ///
-    /// For example, the words are “added” and “milk”, or “liked” and “3×”. Returns `None` if the replica has made
-    /// none.
-    pub(super) fn own_updates(self, id: NodeId) -> Option<(Token, &'static str, String)> {
-        let own =
-            self.records.iter().filter(|record| record.dot.replica == id).map(|record| record.request.update);
-        let latest = own.clone().next_back()?;
-        let count = |wanted| own.clone().filter(|update| *update == wanted).count();
-
-        let mut rows = Vec::new();
-        for (sign, update) in [('+', Update::Increment), ('−', Update::Decrement)] {
-            if count(update) > 0 {
-                let number = Token::text(format!("{sign}{}", count(update))).bold().scaled(130);
-                rows.push(Token::row([number, Token::icon(Icon::HEART)]));
-            }
-        }
-        let hearts = Token::column(rows).gap(0);
-
-        let element = |element| match self.config.replicas {
-            ..=3 => self.element(element, Style::Solid),
-            _ if self.config.rules.kind.is_register() => Token::text(words::street(element)).bold(),
-            _ => Token::icon(items::icon(element)),
-        };
-        let times = format!("{}×", count(latest));
-        let name = |element| words::name(self.config.rules.kind, element);
-
-        Some(match latest {
-            _ if count(Update::Increment) > 0 && count(Update::Decrement) > 0 => {
-                (hearts, "changed", "the likes in both directions".to_owned())
-            }
-            Update::Increment => (hearts, "liked", times),
-            Update::Decrement => (hearts, "unliked", times),
-            Update::Add(item) => (element(item), "added", name(item)),
-            Update::Remove(item) => (element(item).struck(), "removed", name(item)),
-            Update::Write(address) => (element(address), "wrote", name(address)),
-        })
-    }
-
     /// Draws a counter as one stack of hearts for each of its entries.
     fn stacks(self, state: &Payload, before: &Payload) -> Token {
         if !self.has_stacks() {
@@ -209,7 +156,7 @@ impl<'a> Renderer<'a> {
     ///
     /// From the top, it has the hearts, a base or the replica's initial, and a PN-Counter's decrements. A number
     /// takes the top level if there are too many hearts.
-    pub(super) fn stack(self, state: &Payload, before: &Payload, of: Subject) -> Token {
+    fn stack(self, state: &Payload, before: &Payload, of: Subject) -> Token {
         let hearts_max = if self.is_dense { HEARTS_MAX - 1 } else { HEARTS_MAX };
         let levels = if self.has_numbers {
             // A number above one heart.
@@ -263,8 +210,8 @@ impl<'a> Renderer<'a> {
         self.list(rows.collect())
     }
 
-    /// Draws each element of an OR-Set or MV-register with its tags, followed by those that a merge dropped, or else
-    /// the latest one that is gone. A removed tag is struck out. A tag that a later addition replaced is only named.
+    /// Draws each element of an OR-Set or MV-register with its tags. An element that has none left is struck out,
+    /// with the last one that it had.
     fn tags(self, state: &Payload, before: &Payload) -> Vec<Token> {
         let chip = |tag: &Dot, style| self.chip(&tag_name(*tag), style).scaled(80).color(color_of(*tag));
         let entry = |element: Element, tags: &[Dot], style: Style| {
@@ -281,69 +228,33 @@ impl<'a> Renderer<'a> {
         let mut removed = Vec::new();
         for element in elements {
             let (live, gone) = self.tags_of(state, element);
-            let dropped = self.dropped_by(state, element);
-
             if !live.is_empty() {
                 let is_new = live.iter().any(|tag| !before.dots().contains(&(*tag, element)));
-                let mut row = entry(element, &live, Style::Solid).highlighted(is_new);
-                if self.is_dense && !dropped.is_empty() {
-                    let tags = Token::row(dropped.iter().map(|tag| chip(tag, Style::Outline))).gap(3);
-                    row = Token::row([row, tags.struck().faded(true)]).gap(7);
-                }
-                entries.push(row);
-
-                // In the dense form, an element has only one row.
-                if self.is_dense {
-                    continue;
-                }
+                entries.push(entry(element, &live, Style::Solid).highlighted(is_new));
             }
-
-            // Add at most one row about the element's past: “was L1” for a replaced tag if the merge dropped no
-            // other, or else the dropped tags, or else the latest tag that is gone.
-            let struck = |tags: &[Dot]| entry(element, tags, Style::Outline).struck().faded(true);
-            match gone {
-                Some(gone) if self.is_replaced(gone, &live) && dropped.iter().all(|tag| *tag == gone.dot) => {
-                    entries.push(Token::note(format!("was {}", tag_name(gone.dot))))
-                }
-                _ if !dropped.is_empty() => removed.push(struck(&dropped)),
-                Some(gone) => removed.push(struck(&[gone.dot])),
-                None => {}
+            if let Some(gone) = gone {
+                removed.push(entry(element, &[gone], Style::Outline).struck().faded(true));
             }
         }
         [entries, removed].concat()
     }
 
-    /// The tags of an element that a merge dropped because `state` has seen them and no longer has them.
-    fn dropped_by(self, state: &Payload, element: Element) -> Vec<Dot> {
-        let mut tags = Vec::new();
-        for &(tag, tagged) in self.dropped {
-            if tagged == element && !state.dots().contains(&(tag, element)) && state.context().contains(tag) {
-                tags.push(tag);
-            }
-        }
-        tags
-    }
-
-    /// An element's live tags, and the addition of its latest tag that is gone. The addition is `None` if this
-    /// renderer hides the past or unique tags are disabled.
-    fn tags_of(self, state: &Payload, element: Element) -> (Vec<Dot>, Option<&'a Record>) {
+    /// An element's live tags or, if it has none, its latest tag that is gone. That one is `None` if this renderer hides
+    /// the past or unique tags are disabled.
+    fn tags_of(self, state: &Payload, element: Element) -> (Vec<Dot>, Option<Dot>) {
         let live: Vec<Dot> =
             state.dots().iter().filter(|(_, tagged)| *tagged == element).map(|(tag, _)| *tag).collect();
-        if !self.shows_past || self.config.rules.lacks(DisabledRule::NoTags) {
+        if !live.is_empty() || !self.shows_past || self.config.rules.lacks(DisabledRule::NoTags) {
             return (live, None);
         }
 
-        let is_gone = |record: &&Record| {
-            added(record) == Some(element)
-                && state.context().contains(record.dot)
-                && !live.contains(&record.dot)
-        };
-        let gone = self.records.iter().rfind(is_gone);
-        (live, gone)
+        let is_gone =
+            |record: &&Record| added(record) == Some(element) && state.context().contains(record.dot);
+        (live, self.records.iter().rfind(is_gone).map(|record| record.dot))
     }
 
     /// The color of the replica that first added an element.
-    fn origin_color(self, element: Element) -> Color {
+    pub(super) fn origin_color(self, element: Element) -> Color {
         let origin = self.records.iter().find(|record| added(record) == Some(element));
         origin.map_or(Color::Gray, |record| color_of(record.dot))
     }
@@ -353,7 +264,6 @@ impl<'a> Renderer<'a> {
     /// has no trace of the item.
     pub(super) fn item(self, state: &Payload, item: Element) -> Option<[Token; 5]> {
         let (live, gone) = self.tags_of(state, item);
-        let gone = gone.filter(|gone| !self.is_replaced(gone, &live)).map(|gone| gone.dot);
 
         // An OR-Set has tags, and the other sets have an entry that decides whether the item is present.
         let entry = state
@@ -385,7 +295,7 @@ impl<'a> Renderer<'a> {
                 rows.push(Token::row(pair.to_vec()).gap(5));
             }
             if let Some(stamp) = stamp {
-                rows.push(Token::text(seconds_text(stamp)).bold().scaled(80));
+                rows.push(Token::text(clock::seconds(stamp.time)).bold().scaled(80));
                 if let Some(initial) = writer(stamp) {
                     rows.push(Token::text(format!("by {initial}")).scaled(80));
                 }
@@ -405,26 +315,6 @@ impl<'a> Renderer<'a> {
         let total = (!live.is_empty()).then(|| Token::text(format!("{} {noun}", live.len())).scaled(80));
         let counted = Token::column(std::iter::once(icon).chain(total)).gap(0).color(color);
         Some([full, dense, unnamed, counted, bare])
-    }
-
-    /// Whether one of the `live` tags of an element took the place of the tag of `old`, with no known removal of it.
-    fn is_replaced(self, old: &Record, live: &[Dot]) -> bool {
-        let successors = || {
-            self.records.iter().filter(|record| live.contains(&record.dot) && record.past.contains(old.dot))
-        };
-        if successors().next().is_none() {
-            return false;
-        }
-
-        // A removal is known if the state's replica or one of the successors has seen it.
-        let is_known = |dot: Dot| {
-            self.seen.is_some_and(|seen| seen.contains(dot))
-                || successors().any(|record| record.past.contains(dot))
-        };
-        let removes_old = |record: &Record| {
-            Some(record.request.update) == added(old).map(Update::Remove) && record.past.contains(old.dot)
-        };
-        !self.records.iter().any(|record| removes_old(record) && is_known(record.dot))
     }
 
     /// Whether an entry decides the value, rather than having lost to the opposite entry for its element.
@@ -456,11 +346,7 @@ impl<'a> Renderer<'a> {
                 if self.is_decisive(state, slot) { entry } else { entry.struck() }
             }
             (_, Weight::Written(stamp, address)) => {
-                let mark = match writer(stamp) {
-                    Some(initial) if !self.is_small => self.chip(&initial, Style::Solid).compact().scaled(80),
-                    _ => Token::icon(Icon::CLOCK).scaled(70),
-                };
-                let time = Token::row([mark, seconds(stamp)]).gap(3);
+                let time = clock::reading(stamp.time);
                 Token::column([self.element(address, Style::Solid), time]).gap(2).color(color)
             }
             _ => Token::text(""),
@@ -493,7 +379,7 @@ impl<'a> Renderer<'a> {
 }
 
 /// The element that an update added or wrote.
-fn added(record: &Record) -> Option<Element> {
+pub(super) fn added(record: &Record) -> Option<Element> {
     match record.request.update {
         Update::Add(element) | Update::Write(element) => Some(element),
         Update::Increment | Update::Decrement | Update::Remove(_) => None,
@@ -501,32 +387,21 @@ fn added(record: &Record) -> Option<Element> {
 }
 
 /// The color of the replica that made an update.
-fn color_of(dot: Dot) -> Color {
+pub(super) fn color_of(dot: Dot) -> Color {
     if dot.replica == SHARED_TAG || dot.number == 0 { Color::Gray } else { Color::nth(dot.replica.index()) }
 }
 
 /// The initial of the replica in a timestamp. Without tie-breaking, a timestamp names no replica.
-fn writer(stamp: Stamp) -> Option<String> {
+pub(super) fn writer(stamp: Stamp) -> Option<String> {
     (stamp.dot != NO_TIE_BREAK).then(|| words::initial(stamp.dot.replica))
 }
 
 fn seconds(stamp: Stamp) -> Token {
-    Token::text(format!("{} s", seconds_text(stamp))).bold().scaled(90)
-}
-
-/// The time of a timestamp in seconds, without the unit.
-fn seconds_text(stamp: Stamp) -> String {
-    let seconds = stamp.time / 1_000;
-    let milliseconds = stamp.time % 1_000;
-    match seconds {
-        ..10 => format!("{seconds}.{milliseconds:03}"),
-        10..100 => format!("{seconds}.{:02}", milliseconds / 10),
-        _ => seconds.to_string(),
-    }
+    Token::text(format!("{} s", clock::seconds(stamp.time))).bold().scaled(90)
 }
 
 /// Formats a count in at most three characters. Counts become large only under the faulty merge that sums entries.
-fn capped(count: u32) -> String {
+pub(super) fn capped(count: u32) -> String {
     if count > 99 { "99+".to_owned() } else { count.to_string() }
 }
 

@@ -215,7 +215,7 @@ fn a_scenario_accepts_only_the_types_that_it_describes() {
 
 #[test]
 fn every_note_is_also_shown_with_two_replicas() {
-    for (scenario, count) in [("duplicates", 3), ("add-and-remove", 3), ("skewed-clock", 3), ("bytes", 3)] {
+    for (scenario, count) in [("duplicates", 3), ("add-and-remove", 4), ("skewed-clock", 3), ("bytes", 3)] {
         for (replication, folded) in [("state", 0), ("delta", 0), ("operation", 1)] {
             for seed in 0..sample(20) {
                 let options =
@@ -308,10 +308,14 @@ fn merging_by_sum_violates_idempotence_and_gives_a_wrong_total() {
 fn the_last_frame_shows_the_cause_and_the_outcome() {
     for (scenario, expected) in [
         ("skewed-clock", &["12 Old Street at 10:00:02.060", "so it is lost"][..]),
-        ("add-and-remove", &["milk with tag Phone:1", "add new tags, drop removed ones", "Converged"]),
+        ("add-and-remove", &["milk with tag Phone:1", "the removal never saw P1", "Converged"]),
         (
             "likes",
-            &["6 likes, and stores {Laptop: 3, Phone: 2, Tablet: 1}", "keep the taller stack", "Converged"],
+            &[
+                "6 likes, and stores {Laptop: 3, Phone: 2, Tablet: 1}",
+                "keep the larger of each entry",
+                "Converged",
+            ],
         ),
     ] {
         let scene = guided(scenario, Vec::new(), 7).describe();
@@ -320,26 +324,16 @@ fn the_last_frame_shows_the_cause_and_the_outcome() {
 }
 
 #[test]
-fn the_scene_shows_each_replicas_own_updates_until_the_first_merge() {
-    for (scenario, expected) in [
-        ("likes", ["Laptop liked 3×", "Phone liked 2×"]),
-        ("add-and-remove", ["Laptop removed milk", "Phone added milk"]),
-    ] {
-        let mut run = FIGURE.open(&settings(scenario, Vec::new(), 6)).unwrap();
-        while !expected.iter().all(|text| run.describe().contains(text)) {
-            assert!(run.is_guided() && run.forward(), "{}", run.describe());
+fn the_or_set_pauses_at_the_merge_that_decides() {
+    for seed in 0..sample(40) {
+        let mut run = FIGURE.open(&settings("add-and-remove", Vec::new(), seed)).unwrap();
+        while !notes(&run).iter().any(|note| note.contains("the removal never saw P1")) {
+            assert!(run.is_guided() && run.forward(), "seed {seed}: {:?}", notes(&run));
         }
-        assert!(!run.describe().contains("merge shown"), "{}", run.describe());
-    }
-}
 
-#[test]
-fn a_counter_merge_is_drawn_as_one_comparison_for_each_replica() {
-    let scene = guided("likes", Vec::new(), 6).describe();
-    for expected in
-        ["Laptop’s likes, the merge compared 0 with 3", "Phone’s likes, the merge compared 2 with 2"]
-    {
-        assert!(scene.contains(expected), "{scene}");
+        let scene = run.describe();
+        assert!(run.is_guided() && scene.contains("The reason is: the removal never saw P1"), "{scene}");
+        assert!(run.records().iter().all(|record| !record.sentence.contains("{}")), "seed {seed}");
     }
 }
 
@@ -366,7 +360,10 @@ fn one_pause_shows_that_a_duplicate_has_no_effect() {
         assert!(run.is_guided() && run.forward());
     }
     let scene = run.describe();
-    assert!(scene.contains("received a duplicate") && scene.contains("No effect"), "{scene}");
+    assert!(
+        scene.contains("received a duplicate") && scene.contains("a duplicate changes nothing"),
+        "{scene}"
+    );
 }
 
 #[test]

@@ -1,0 +1,54 @@
+//! A device's clock, and the timestamps that are read from it. Both are a dial and a number of seconds.
+
+use super::View;
+use demos_engine::scene::drawing::{Color, Drawing, Icon, Token};
+use demos_engine::scene::duration;
+use demos_engine::sim::NodeId;
+
+/// Dials whose hand goes around in eight seconds, so that a skew of one second is visible.
+const DIALS: [Icon; 8] = [
+    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12V6"),
+    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12l4-4"),
+    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12h6"),
+    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12l4 4"),
+    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12v6"),
+    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12l-4 4"),
+    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12H6"),
+    Icon::stroked("clock", "M12 2a10 10 0 1 0 .01 0zM12 12L8 8"),
+];
+
+fn dial(milliseconds: u64) -> Token {
+    Token::icon(DIALS[usize::try_from(milliseconds / 1_000 % 8).unwrap_or(0)])
+}
+
+/// Formats a time in seconds, without the unit.
+pub(super) fn seconds(milliseconds: u64) -> String {
+    let whole = milliseconds / 1_000;
+    let fraction = milliseconds % 1_000;
+    match whole {
+        ..10 => format!("{whole}.{fraction:03}"),
+        10..100 => format!("{whole}.{:02}", fraction / 10),
+        _ => whole.to_string(),
+    }
+}
+
+/// A timestamp.
+pub(super) fn reading(milliseconds: u64) -> Token {
+    Token::row([dial(milliseconds).scaled(80), Token::text(format!("{} s", seconds(milliseconds))).bold()])
+}
+
+/// A device's running clock, which says whether it is fast or slow.
+pub(super) fn running(drawing: &Drawing, moment: &View<'_>, id: NodeId) -> Token {
+    let (clock, now) = (moment.log.clock(id), moment.log.now());
+    let direction = if clock > now { "fast" } else { "slow" };
+    let error = (clock != now).then(|| {
+        let amount = if drawing.is_wide() { duration(clock.abs_diff(now)) + " " } else { String::new() };
+        Token::text(amount + direction).bold().color(Color::Red)
+    });
+
+    // The width and the key are fixed, so that the digits change in place.
+    let time = Token::text(format!("{} s", seconds(clock))).bold().min_size(drawing.pick(58, 46), 0);
+    let lines = [time].into_iter().chain(error);
+    let parts = [dial(clock).scaled(drawing.pick(140, 115)), Token::column(lines).gap(0)];
+    Token::row(parts).gap(3).color(drawing.color_of(id)).key(format!("clock {id}"))
+}

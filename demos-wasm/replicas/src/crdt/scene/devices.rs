@@ -1,0 +1,216 @@
+//! Places the devices with their wires and controls. Lessons hide the controls, but move no device.
+
+use super::{View, cart, clock, stored};
+use crate::crdt::demo::ELEMENTS;
+use crate::crdt::node::kind::{Kind, Update};
+use crate::crdt::node::words;
+use demos_engine::scene::drawing::{Actor, Align, Drawing, Part, Point, Rect, Side, Silhouette, Token, Wire};
+use demos_engine::sim::NodeId;
+
+/// The silhouettes of the laptop, the phone, the tablet, the desktop, and the watch.
+const SILHOUETTES: [Silhouette; 5] =
+    [Silhouette::Laptop, Silhouette::Phone, Silhouette::Tablet, Silhouette::Laptop, Silhouette::Tablet];
+const BUTTON_HEIGHT: i64 = 44;
+
+/// The areas that the devices leave to the rest of the scene.
+pub(super) struct Areas {
+    /// The part of each device's screen that shows its state.
+    pub(super) screens: Vec<Rect>,
+    pub(super) worksheet: Rect,
+    pub(super) headline: Rect,
+}
+
+/// Whether there are few enough devices for screens that also hold buttons.
+pub(super) fn has_large_screens(moment: &View<'_>) -> bool {
+    moment.world.nodes().len() <= 3
+}
+
+/// Creates the drawing, whose size depends only on the number of devices.
+pub(super) fn drawing(moment: &View<'_>) -> Drawing {
+    moment.drawing().with_height(470, if has_large_screens(moment) { 440 } else { 556 })
+}
+
+/// Draws the devices, their controls, and their wires.
+pub(super) fn draw(drawing: &mut Drawing, moment: &View<'_>, kind: Kind) -> Areas {
+    if has_large_screens(moment) {
+        let screens = moment.world.ids().map(|id| large_device(drawing, moment, kind, id)).collect();
+        large_wires(drawing, moment.world.nodes().len());
+        return Areas {
+            screens,
+            worksheet: drawing.pick(Rect::new(4, 298, 872, 168), Rect::new(2, 325, 356, 115)),
+            headline: drawing.pick(Rect::new(740, 360, 130, 56), Rect::new(254, 234, 106, 44)),
+        };
+    }
+
+    let screens = moment.world.ids().map(|id| small_device(drawing, moment, kind, id)).collect();
+    for id in moment.world.ids() {
+        for other in 0..id.0 {
+            drawing.wire((NodeId(other), id));
+        }
+    }
+    Areas {
+        screens,
+        worksheet: drawing.pick(Rect::new(530, 4, 346, 190), Rect::new(2, 440, 356, 115)),
+        headline: drawing.pick(Rect::new(530, 198, 346, 30), Rect::new(2, 414, 356, 24)),
+    }
+}
+
+/// The places of a large device and of the things around it.
+struct Place {
+    body: Rect,
+    name: Point,
+    /// The right end of the device's clock or status.
+    status: Point,
+    switch: Point,
+}
+
+/// Large devices form a row. On a phone, they zigzag to leave room for the wires. The bezels differ, but all screens
+/// have the same size.
+fn place(drawing: &Drawing, count: usize, id: NodeId) -> Place {
+    if !drawing.is_wide() {
+        let (body, [name, status, switch]) = [
+            (Rect::new(6, 7, 177, 122), [(217, 13), (258, 42), (310, 24)]),
+            (Rect::new(200, 102, 153, 126), [(168, 148), (142, 150), (142, 181)]),
+            (Rect::new(8, 205, 157, 114), [(196, 281), (248, 306), (308, 301)]),
+        ][id.index()];
+        return Place { body, name: name.into(), status: status.into(), switch: switch.into() };
+    }
+
+    let x = if count == 2 { [236, 644][id.index()] } else { [144, 450, 744][id.index()] };
+    let (y, width, height) = [(159, 233, 166), (155, 201, 170), (157, 205, 158)][id.index()];
+    let caption_y = 272;
+    Place {
+        body: Rect::around((x, y).into(), width, height),
+        name: (x, caption_y).into(),
+        status: (x - 36, caption_y).into(),
+        switch: (x + 84, caption_y).into(),
+    }
+}
+
+/// Connects the large devices. The coordinates match those in [`place`].
+fn large_wires(drawing: &mut Drawing, count: usize) {
+    let laptop_phone = Wire::new(NodeId(0), NodeId(1));
+    let laptop_tablet = Wire::new(NodeId(0), NodeId(2));
+    let phone_tablet = Wire::new(NodeId(1), NodeId(2));
+    let wires = drawing.pick(
+        [laptop_phone, laptop_tablet.ends((248, 80), (640, 80)).bend(-56), phone_tablet],
+        [
+            laptop_phone.ends((176, 66), (296, 98)).bend(-8),
+            laptop_tablet.ends((36, 132), (36, 202)),
+            phone_tablet.ends((236, 233), (169, 256)).bend(-8),
+        ],
+    );
+
+    for wire in wires.into_iter().take(if count == 2 { 1 } else { 3 }) {
+        drawing.wire(wire);
+    }
+}
+
+/// Draws a device with its buttons on its screen. Returns the rest of the screen.
+fn large_device(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, id: NodeId) -> Rect {
+    let Place { body, name, status, switch } = place(drawing, moment.world.nodes().len(), id);
+    let actor = Actor::new(id, SILHOUETTES[id.index()], body.center()).size((body.width, body.height));
+    let screen = drawing.actor(actor.without_caption());
+
+    // A click on the name selects the device.
+    let name = drawing.put(Token::text(id.to_string()).bold().color(drawing.color_of(id)), name);
+    drawing.extend_target(id, name.grown(3));
+
+    let uses_clock =
+        matches!(kind, Kind::LwwSet | Kind::LwwRegister) || moment.log.clock(id) != moment.log.now();
+    if let Some(buffered) = buffered(moment, id) {
+        drawing.put(Token::note(buffered).align(Align::End), status);
+    } else if uses_clock {
+        drawing.put(clock::running(drawing, moment, id).align(Align::End), status);
+    }
+
+    let Some(online_switch) = moment.online_switch(id) else { return screen };
+    drawing.arrange_in(Rect::around(switch, 100, BUTTON_HEIGHT), online_switch);
+
+    // A cart needs only Add buttons, because a tap on an item removes it.
+    let width = screen.width / 3;
+    let buttons = if cart::can_show(kind, moment) {
+        ELEMENTS.iter().map(|item| button(moment, id, Update::Add(*item), width)).collect()
+    } else {
+        buttons(moment, kind, id, width)
+    };
+
+    let Rect { x, y, height, .. } = screen;
+    if matches!(kind, Kind::GCounter | Kind::PnCounter) {
+        drawing.arrange_in(Rect::new(screen.right() - width, y, width, height), Part::column(buttons).gap(0));
+        Rect::new(x, y, screen.width - width, height)
+    } else {
+        let row = Rect::new(x, screen.bottom() - BUTTON_HEIGHT, screen.width, BUTTON_HEIGHT);
+        drawing.arrange_in(row, Part::row(buttons).gap(0));
+        Rect::new(x, y, screen.width, height - BUTTON_HEIGHT)
+    }
+}
+
+/// Draws one of four devices in the corners, or a fifth on the right, with its buttons on the side that has no wires.
+/// Returns its screen.
+fn small_device(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, id: NodeId) -> Rect {
+    let has_fifth = moment.world.nodes().len() > 4;
+    let left = if has_fifth { drawing.pick(100, 62) } else { drawing.pick(120, 84) };
+    let right = if has_fifth { drawing.pick(330, 226) } else { drawing.pick(410, 276) };
+    let top = drawing.pick(136, 112);
+    let bottom = drawing.pick(334, 300);
+    let height = drawing.pick(470, 412);
+    let buttons = buttons(moment, kind, id, drawing.pick(70, 58));
+
+    let (mut actor, buttons, button_area) = if id.0 == 4 {
+        let center = drawing.pick((470, height / 2), (250, height / 2 - 8));
+        let actor = Actor::new(id, SILHOUETTES[4], center).size(drawing.pick((92, 84), (80, 60)));
+        let button_row = Rect::new(530, 232, 216, BUTTON_HEIGHT);
+        let button_column = Rect::new(298, 140, 62, 3 * BUTTON_HEIGHT);
+        (actor, Part::flow(buttons), drawing.pick(button_row, button_column))
+    } else {
+        // The devices go clockwise from the top left corner.
+        let is_left = matches!(id.0, 0 | 3);
+        let is_top = id.0 < 2;
+        let x = if is_left { left } else { right };
+        let y = if is_top { top } else { bottom };
+        let caption_side = if is_top { Side::Above } else { Side::Below };
+        let actor = Actor::new(id, SILHOUETTES[id.index()], (x, y)).size(drawing.pick((124, 88), (96, 62)));
+
+        let row_width = drawing.pick(216, 174);
+        let row_x = drawing.pick((x - row_width / 2).max(0), if is_left { 0 } else { 186 });
+        let row_y = if is_top { 0 } else { height - BUTTON_HEIGHT };
+        (actor.caption(caption_side), Part::row(buttons), Rect::new(row_x, row_y, row_width, BUTTON_HEIGHT))
+    };
+    if let Some(status) = buffered(moment, id) {
+        actor = actor.status(status);
+    }
+
+    drawing.arrange_in(button_area, buttons.evenly().gap(0));
+    drawing.actor(actor)
+}
+
+fn buffered(moment: &View<'_>, id: NodeId) -> Option<String> {
+    let count = moment.world.node(id).process.broadcast().early.len();
+    (count > 0).then(|| format!("{count} buffered"))
+}
+
+/// A device's buttons. A set has one for each item, which adds the item if it is absent and otherwise removes it.
+fn buttons(moment: &View<'_>, kind: Kind, id: NodeId, width: i64) -> Vec<Part> {
+    let toggle = |update| match update {
+        Update::Add(item) if kind != Kind::GSet && stored(moment, id).has(item, kind) => Update::Remove(item),
+        _ => update,
+    };
+
+    // A set's additions are listed before its removals, so `take` leaves out the removals.
+    kind.updates(&ELEMENTS)
+        .into_iter()
+        .take(ELEMENTS.len())
+        .map(|update| button(moment, id, toggle(update), width))
+        .collect()
+}
+
+/// The quiet button for an update, with one word on each line.
+fn button(moment: &View<'_>, id: NodeId, update: Update, width: i64) -> Part {
+    let label = match update {
+        Update::Write(address) => words::street(address).to_owned(),
+        _ => words::update(update),
+    };
+    let button = moment.button(id, words::command(update), &label.replace(' ', "\n"));
+    Part::from(button).quiet_button((width, BUTTON_HEIGHT))
+}
