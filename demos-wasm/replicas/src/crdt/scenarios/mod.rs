@@ -420,7 +420,7 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
                         "Both additions carry the same tag, which the laptop has removed."
                     }
                     _ => {
-                        "The laptop removed the tag that it had seen, and the phone’s addition has a new tag."
+                        "The laptop removed the tag that it had seen, and the phone’s addition replaced that tag with a new one."
                     }
                 };
                 format!("{metadata} A merge compares this metadata, not just the items.")

@@ -42,8 +42,9 @@ pub(super) fn running(drawing: &Drawing, moment: &View<'_>, id: NodeId) -> Token
     let (clock, now) = (moment.log.clock(id), moment.log.now());
     let direction = if clock > now { "fast" } else { "slow" };
     let error = (clock != now).then(|| {
-        let amount = if drawing.is_wide() { duration(clock.abs_diff(now)) + " " } else { String::new() };
-        Token::text(amount + direction).bold().color(Color::Red)
+        let full = Token::text(format!("{} {direction}", duration(clock.abs_diff(now)))).bold();
+        let fits = drawing.size_of(&full).0 <= drawing.pick(70, 46);
+        if fits { full } else { Token::text(direction).bold() }.color(Color::Red)
     });
 
     // The width and the key are fixed, so that the digits change in place.

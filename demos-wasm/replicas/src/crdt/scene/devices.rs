@@ -1,8 +1,10 @@
 //! Places the devices with their wires and controls. Lessons hide the controls, but move no device.
 
+use super::state::added;
 use super::{View, cart, clock, stored};
 use crate::crdt::demo::ELEMENTS;
-use crate::crdt::node::kind::{Kind, Update};
+use crate::crdt::ghost::meaning::Record;
+use crate::crdt::node::kind::{DisabledRule, Kind, Update};
 use crate::crdt::node::words;
 use demos_engine::scene::drawing::{Actor, Align, Drawing, Part, Point, Rect, Side, Silhouette, Token, Wire};
 use demos_engine::sim::NodeId;
@@ -69,9 +71,9 @@ struct Place {
 fn place(drawing: &Drawing, count: usize, id: NodeId) -> Place {
     if !drawing.is_wide() {
         let (body, [name, status, switch]) = [
-            (Rect::new(6, 7, 177, 122), [(217, 13), (258, 42), (310, 24)]),
+            (Rect::new(6, 7, 177, 122), [(217, 13), (260, 44), (310, 24)]),
             (Rect::new(200, 102, 153, 126), [(168, 148), (142, 150), (142, 181)]),
-            (Rect::new(8, 205, 157, 114), [(196, 281), (248, 306), (308, 301)]),
+            (Rect::new(8, 205, 157, 114), [(196, 281), (252, 306), (308, 301)]),
         ][id.index()];
         return Place { body, name: name.into(), status: status.into(), switch: switch.into() };
     }
@@ -122,6 +124,10 @@ fn large_device(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, id: NodeId
         drawing.put(Token::note(buffered).align(Align::End), status);
     } else if uses_clock {
         drawing.put(clock::running(drawing, moment, id).align(Align::End), status);
+    } else if kind == Kind::OrSet
+        && let Some(update) = unsynced_tag_change(moment, id)
+    {
+        drawing.put(Token::text(update).bold().color(drawing.color_of(id)).align(Align::End), status);
     }
 
     let Some(online_switch) = moment.online_switch(id) else { return screen };
@@ -183,6 +189,23 @@ fn small_device(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, id: NodeId
 
     drawing.arrange_in(button_area, buttons.evenly().gap(0));
     drawing.actor(actor)
+}
+
+/// What a device's latest update did to an OR-Set's tags, until every device has seen that update.
+fn unsynced_tag_change(moment: &View<'_>, id: NodeId) -> Option<String> {
+    let records = moment.ghost.records();
+    let latest = records.iter().rfind(|record| record.dot.replica == id)?;
+    let has_seen = |peer| moment.ghost.seen(peer).is_some_and(|seen| seen.contains(latest.dot));
+    let has_tags = !moment.world.node(id).process.config().rules.lacks(DisabledRule::NoTags);
+    if !has_tags || moment.world.ids().all(has_seen) {
+        return None;
+    }
+
+    let Update::Remove(item) = latest.request.update else {
+        return Some(format!("added {}", words::tag_name(latest.dot)));
+    };
+    let is_observed = |record: &&Record| added(record) == Some(item) && latest.past.contains(record.dot);
+    Some(format!("removed {}", words::tag_name(records.iter().rfind(is_observed)?.dot)))
 }
 
 fn buffered(moment: &View<'_>, id: NodeId) -> Option<String> {

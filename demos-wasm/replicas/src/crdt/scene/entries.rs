@@ -163,7 +163,7 @@ impl Sheet<'_> {
                 let sign = if self.kind() == Kind::GSet { "" } else { sign };
                 let heading = Token::note(format!("{sign}{}", words::item(item)));
                 columns.push(self.slot(slot, heading, &|row, style| match row.state.slot(slot) {
-                    Some(Weight::Written(stamp, _)) => timestamp(stamp).style(style),
+                    Some(Weight::Written(stamp, _)) => timestamp(stamp).style(style).compact(),
                     Some(_) if half == Half::Removed => Token::icon(Icon::CROSS),
                     Some(_) => Token::icon(items::icon(item)).color(self.renderer.origin_color(item)),
                     None if !row.is_whole && self.operation() == Some(&Effect::Empty(slot)) => {
@@ -303,6 +303,8 @@ impl Sheet<'_> {
         };
         let cells = self.rows.map(|row| match row.state.value(self.kind()) {
             _ if !row.is_whole => Token::text(""),
+            // With three totals in a column, the worksheet would read as a sum.
+            Value::Number(_) if !row.is_result => Token::text(""),
             Value::Number(_) => Token::text(state::total(self.kind(), row.state)).bold().scaled(120),
             Value::Elements(cart) if cart.is_empty() => Token::note("empty"),
             Value::Elements(cart) => {
@@ -315,5 +317,5 @@ impl Sheet<'_> {
 
 /// A timestamp in its writer's color.
 fn timestamp(stamp: Stamp) -> Token {
-    Token::chip(format!("{} s", clock::seconds(stamp.time))).color(color_of(stamp.dot)).compact()
+    Token::chip(format!("{} s", clock::seconds(stamp.time))).color(color_of(stamp.dot))
 }

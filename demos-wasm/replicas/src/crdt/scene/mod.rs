@@ -12,7 +12,7 @@ mod state;
 mod worksheet;
 
 use super::demo::Crdt;
-use super::ghost::trace::{Merge, Significance, has_news};
+use super::ghost::trace::{Input, Merge, Significance, has_news};
 use super::node::kind::Kind;
 use super::node::message::Message;
 use super::node::payload::{Half, Payload};
@@ -173,18 +173,22 @@ fn message(
     };
 
     // A guided run draws only the messages in focus. Of identical messages in flight, that is the oldest, and once
-    // the worksheet shows a merge, only while it still has news. The message that caused it leaves an arrow.
+    // the worksheet shows a merge, only while it still has news and that merge is no duplicate.
+    // The message that caused it leaves an arrow.
     match transit.fate {
         Fate::InFlight(_) => {
             let oldest_copy = copies_in_flight().min_by_key(|flight| flight.id);
             let is_in_focus = oldest_copy.is_some_and(|flight| {
-                flight.id == transit.id && (merge.is_none() || has_news(moment.world, flight))
+                flight.id == transit.id
+                    && (merge.is_none_or(|merge| !merge.is_duplicate && has_news(moment.world, flight)))
             });
             style.in_focus(is_in_focus)
         }
-        Fate::Delivered => {
-            MessageStyle::routine().in_focus(merge.is_some_and(|merge| merge.cause == Some(transit.id)))
-        }
+        Fate::Delivered => match merge.filter(|merge| merge.cause == Some(transit.id)) {
+            // A duplicate has no effect to show at its receiver, so its payload stays there.
+            Some(merge) if merge.is_duplicate => style.in_focus(true),
+            cause => MessageStyle::routine().in_focus(cause.is_some()),
+        },
         _ => style,
     }
 }
@@ -295,10 +299,20 @@ fn show_state(
         vec![beside, above]
     });
 
+    // A write that lost at once never reaches the state, so it appears below it.
+    let rejected = match merge.map(|merge| &merge.input) {
+        Some(Input::LosingWrite(effect)) if kind == Kind::LwwRegister => {
+            let write = renderer.without_names().operation(id, effect);
+            let write = Token::row([Token::icon(Icon::CROSS).color(Color::Red), write]);
+            renderer.states(state, None).next().map(|kept| Token::column([kept, write]).gap(6))
+        }
+        _ => None,
+    };
+
     // A new key would make the screen fade in from blank.
     let key = format!("state {id}");
     drawing.require(&key);
-    let alternatives = alternatives.chain(renderer.values(state));
+    let alternatives = rejected.into_iter().chain(alternatives).chain(renderer.values(state));
     if let Some(token) = fit(drawing, alternatives, screen.grown(-SCREEN_PADDING), 130) {
         drawing.hold(id, token.key(key), screen.center());
     }

@@ -149,10 +149,12 @@ impl<'a> Renderer<'a> {
             return self.stack(state, before, Subject::Object).color(Color::Gray);
         }
         let own = |id: NodeId| self.stack(state, before, Subject::Replica(id)).color(Color::nth(id.index()));
-        Token::row(NodeId::all(self.config.replicas).map(own)).gap(3).align_parts(Align::End)
+        Token::row(NodeId::all(self.config.replicas).map(own))
+            .gap(if self.is_small || self.is_dense { 3 } else { 5 })
+            .align_parts(Align::End)
     }
 
-    /// Draws one entry of a counter, and highlights the hearts that it has gained since `before`.
+    /// Draws one entry of a counter, and highlights it if it has gained hearts since `before`.
     ///
     /// From the top, it has the hearts, a base or the replica's initial, and a PN-Counter's decrements. A number
     /// takes the top level if there are too many hearts.
@@ -176,9 +178,9 @@ impl<'a> Renderer<'a> {
         let mut rows = Vec::new();
         for level in (1..=levels).rev() {
             rows.push(if level == levels && shows_number {
-                Token::text(capped(likes)).bold().highlighted(likes > likes_before)
+                Token::text(capped(likes)).bold()
             } else if level <= likes {
-                Token::icon(Icon::HEART).highlighted(level > likes_before && !self.has_numbers)
+                Token::icon(Icon::HEART)
             } else {
                 // An empty icon takes the room of a heart.
                 Token::icon(Icon::filled("", ""))
@@ -196,7 +198,7 @@ impl<'a> Renderer<'a> {
             let text = if unlikes == 0 { " ".to_owned() } else { format!("−{}", capped(unlikes)) };
             rows.push(Token::text(text).scaled(80));
         }
-        Token::column(rows).gap(1)
+        Token::column(rows).gap(1).highlighted(likes > likes_before)
     }
 
     /// Draws the items of a grow-only set in rows of three.
@@ -232,25 +234,29 @@ impl<'a> Renderer<'a> {
                 let is_new = live.iter().any(|tag| !before.dots().contains(&(*tag, element)));
                 entries.push(entry(element, &live, Style::Solid).highlighted(is_new));
             }
-            if let Some(gone) = gone {
+            if let Some(gone) = gone.filter(|_| live.is_empty()) {
                 removed.push(entry(element, &[gone], Style::Outline).struck().faded(true));
             }
         }
         [entries, removed].concat()
     }
 
-    /// An element's live tags or, if it has none, its latest tag that is gone. That one is `None` if this renderer hides
-    /// the past or unique tags are disabled.
+    /// An element's live tags, and its latest tag that is gone. That one is `None` if this renderer hides the past or
+    /// unique tags are disabled.
     fn tags_of(self, state: &Payload, element: Element) -> (Vec<Dot>, Option<Dot>) {
         let live: Vec<Dot> =
             state.dots().iter().filter(|(_, tagged)| *tagged == element).map(|(tag, _)| *tag).collect();
-        if !live.is_empty() || !self.shows_past || self.config.rules.lacks(DisabledRule::NoTags) {
+        if !self.shows_past || self.config.rules.lacks(DisabledRule::NoTags) {
             return (live, None);
         }
 
-        let is_gone =
-            |record: &&Record| added(record) == Some(element) && state.context().contains(record.dot);
-        (live, self.records.iter().rfind(is_gone).map(|record| record.dot))
+        let is_gone = |record: &&Record| {
+            added(record) == Some(element)
+                && state.context().contains(record.dot)
+                && !live.contains(&record.dot)
+        };
+        let gone = self.records.iter().rfind(is_gone).map(|record| record.dot);
+        (live, gone)
     }
 
     /// The color of the replica that first added an element.
@@ -285,14 +291,16 @@ impl<'a> Renderer<'a> {
             let renderer = Self { is_dense, ..self };
             let tag =
                 |tag: &Dot| renderer.chip(&tag_name(*tag), Style::Solid).scaled(80).color(color_of(*tag));
+            // The dense forms have room for a tag that is gone only if it explains why the item is absent.
+            let gone = gone.filter(|_| !is_dense || live.is_empty());
             let tags: Vec<Token> = live.iter().map(tag).chain(gone.iter().map(tag).map(removed)).collect();
 
             let mut rows = vec![icon.clone()];
             if shows_name {
                 rows.push(Token::text(words::item(item)).bold().scaled(80).faded(!is_present));
             }
-            for pair in tags.chunks(2) {
-                rows.push(Token::row(pair.to_vec()).gap(5));
+            for row in tags.chunks(if is_dense { 2 } else { 1 }) {
+                rows.push(Token::row(row.to_vec()).gap(5));
             }
             if let Some(stamp) = stamp {
                 rows.push(Token::text(clock::seconds(stamp.time)).bold().scaled(80));
@@ -306,7 +314,7 @@ impl<'a> Renderer<'a> {
         };
 
         // Each form keeps its first rows: the icon, the name if it is shown, and then the tags or the timestamp.
-        let full = form(self.shows_names, false, 4);
+        let full = form(self.shows_names, false, usize::MAX);
         let dense = form(self.shows_names, true, 4);
         let unnamed = form(false, true, 3);
         let bare = form(false, true, 1);

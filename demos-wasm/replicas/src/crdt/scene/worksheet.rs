@@ -149,7 +149,16 @@ fn row_labels(drawing: &Drawing, config: &Config, merge: &Merge, has_room: bool)
         Input::LosingWrite(_) if is_repeat(config, merge) => ("added again".to_owned(), merge.replica),
         Input::LosingWrite(_) => ("new write".to_owned(), merge.replica),
     };
-    let result = if merge.before == merge.after { "unchanged" } else { "result" };
+    let takes_maximum = matches!(config.rules.kind, Kind::GCounter | Kind::PnCounter)
+        && matches!(merge.input, Input::State(..))
+        && !config.rules.lacks(DisabledRule::SumForMax);
+    let result = if merge.before == merge.after {
+        "unchanged"
+    } else if takes_maximum {
+        "result (max)"
+    } else {
+        "result"
+    };
     [
         Token::text("had").color(drawing.color_of(merge.replica)),
         Token::text(input).color(drawing.color_of(source)),

@@ -161,7 +161,7 @@ impl<'a> Tie<'a> {
             words.push(Token::text(format!("{} letters all attach to", rivals.len())).bold());
         } else {
             rivals.insert(rivals.len().saturating_sub(1), Token::text("and").bold());
-            words.push(Token::text("Only").bold());
+            words.extend(self.is_decided.then(|| Token::text("Only").bold()));
             words.extend(rivals);
             words.push(Token::text("attach to").bold());
         }

@@ -78,7 +78,7 @@ fn span_color(span: &Span, elements: &[Element], palette: Palette) -> Color {
 }
 
 /// The tile of a span: a dot for the root, an excerpt for a folded span, or else a word, with a cross if it is deleted.
-fn span_tile(span: &Span, elements: &[Element], length_max: usize) -> Token {
+fn span_tile(span: &Span, elements: &[Element], size: TileSize, length_max: usize) -> Token {
     let characters = &elements[span.range.clone()];
     let Some(first) = characters.first() else { return Token::icon(Icon::DOT).scaled(60) };
 
@@ -94,10 +94,12 @@ fn span_tile(span: &Span, elements: &[Element], length_max: usize) -> Token {
         word(characters, length_max.max(LEGIBLE_LENGTH))
             .style(Style::Dashed)
             .with_badge(Icon::CROSS, Color::Gray)
+    } else if size.is_compact {
+        word(characters, length_max.max(LEGIBLE_LENGTH)).compact()
     } else {
         word(characters, length_max.max(LEGIBLE_LENGTH))
     };
-    tile.key(first.id.to_string())
+    tile.scaled(size.scale).key(first.id.to_string())
 }
 
 /// What the trees of all editors have in common.
@@ -120,12 +122,6 @@ struct TileSize {
     gap: i64,
 }
 
-impl TileSize {
-    fn apply(self, tile: Token) -> Token {
-        if self.is_compact { tile.compact() } else { tile }.scaled(self.scale)
-    }
-}
-
 /// Draws the tree of `editor` in `area`, with one tile for each span, from left to right.
 pub(super) fn draw(
     drawing: &mut Drawing,
@@ -140,7 +136,7 @@ pub(super) fn draw(
     }
 
     let (tree, size, word_length) = fit(drawing, area, elements, style);
-    let (_, tile_height) = drawing.size_of(&size.apply(tile('a')));
+    let (_, tile_height) = drawing.size_of(&tile('a').scaled(size.scale));
     let rows = tree.rows();
     let deepest = rows.iter().copied().max().unwrap_or(0).max(1);
 
@@ -152,7 +148,7 @@ pub(super) fn draw(
     let mut x = area.x;
     let mut tiles = Vec::new();
     for (span, row) in tree.spans.iter().zip(rows) {
-        let tile = size.apply(span_tile(span, elements, word_length));
+        let tile = span_tile(span, elements, size, word_length);
         let (width, _) = drawing.size_of(&tile);
         tiles.push((tile, Rect::new(x, area.y + row * (tile_height + row_gap), width, tile_height)));
         x += width + size.gap;
@@ -200,10 +196,10 @@ fn fit(
     let large = TileSize { scale: drawing.pick(120, 100), is_compact: false, gap: drawing.pick(20, 11) };
     let small = TileSize { scale: 100, is_compact: true, gap: drawing.pick(15, 11) };
 
-    let height = |size: TileSize| drawing.size_of(&size.apply(tile('a'))).1;
+    let height = |size: TileSize| drawing.size_of(&tile('a').scaled(size.scale)).1;
     let row_max = |size: TileSize| (area.height - height(size)) / (height(size) + size.gap - 1);
     let is_narrow_enough = |tree: &SpanTree, size: TileSize, word_length| {
-        let width = |span| drawing.size_of(&size.apply(span_tile(span, elements, word_length))).0 + size.gap;
+        let width = |span| drawing.size_of(&span_tile(span, elements, size, word_length)).0 + size.gap;
         // Counting the spans first avoids measuring a large tree after every fold.
         tree.spans.len() <= usize::try_from(area.width / (2 * size.gap)).unwrap_or(0)
             && tree.spans.iter().map(width).sum::<i64>() - size.gap <= area.width

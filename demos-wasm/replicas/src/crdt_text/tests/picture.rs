@@ -30,9 +30,8 @@ fn tombstones(picture: &str) -> usize {
 
 /// The vertical position of the first tile whose text starts with `prefix`.
 fn tile_y(picture: &str, prefix: &str) -> i64 {
-    let (_, tiles) = picture.split_once("<g class=\"token\"").unwrap();
-    let (before, _) = tiles.split_once(&format!(">{prefix}")).unwrap();
-    let (_, position) = before.rsplit_once("translate(").unwrap();
+    let mut tiles = picture.split("<g class=\"token\"").skip(1).filter(|token| !token.contains(" text S"));
+    let position = tiles.find(|tile| tile.contains(&format!(">{prefix}"))).unwrap();
     let mut numbers = position.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok());
     numbers.nth(1).unwrap()
 }
@@ -135,7 +134,8 @@ fn an_offline_editors_tree_has_only_its_own_letters_and_each_points_to_its_paren
 
 #[test]
 fn taking_over_moves_no_window_and_no_letter() {
-    let mut player = lesson_until("Ann’s text comes first");
+    let mut player =
+        lesson_until("Ann’s tree reads “Hi AnnBen!” and has 0 tombstones. Ben’s tree reads “Hi AnnBen!”");
     let places = |player: &Player| {
         [Arrangement::Wide, Arrangement::Narrow].map(|arrangement| {
             let picture = live_picture(player, arrangement);
