@@ -127,13 +127,15 @@
     // The development server omits a family that is still compiling.
     if (waiting.delete(figure) && addresses[figure.dataset.family]) mount(figure);
   };
-  const notice = createStatus("moved");
-  notice.textContent = "This link’s figure is no longer on this page.";
+  const notice = createStatus("demo-toast");
+  notice.textContent = "This link’s figure was not found, so this is another figure.";
+  addEventListener("click", () => notice.remove());
   // Only this script opens a link with a label, so the player adds none if a theme has an earlier copy.
   window.demoReadsLabels = true;
   const startNamed = () => {
     const [, name = "", label, run] = /^#demo:([^:@]+)(?:@([^:]*))?(:.*)/.exec(location.hash) ?? [];
-    const copies = figures.filter(({ dataset }) => name.includes(dataset.demo));
+    // On a printable page, IDs start with their chapter's number.
+    const copies = figures.filter(({ dataset }) => RegExp(`^(c\\d+-)?${dataset.demo}(-\\d+)?$`).test(name));
     const labeled = copies.find(({ dataset }) => dataset.labels?.split(" ").map(encodeURIComponent).includes(label));
     const named = figures.find(({ id, dataset }) => id === name || dataset.formerId === name) ?? figures.find(({ dataset }) => dataset.demo === name);
     const figure = labeled ?? named ?? (label && (copies[0] ?? figures[0]));

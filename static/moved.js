@@ -55,13 +55,12 @@
       if (link) location.replace(link.href);
       return Boolean(link);
     }
-    const labeled = links.find(
-      ({ dataset }) => id.includes(dataset.figureOf ?? "") && dataset.labels?.split(" ").map(encodeURIComponent).includes(label),
-    );
+    const labeled = links.find(({ dataset }) => dataset.labels?.split(" ").map(encodeURIComponent).includes(label));
     const figure = labeled ?? figureFor(id, state.split(";"), isRevisit);
     if (!figure) return false;
     const url = new URL(figure.href);
-    url.hash = `demo:${figure.hash.slice(1)}${label ? `@${label}` : ""}:${state}`;
+    // The loader finds a label itself, and needs the link's own ID to check the demo.
+    url.hash = `demo:${labeled ? id : figure.hash.slice(1)}${label ? `@${label}` : ""}:${state}`;
     if (isHere(figure)) history.replaceState(history.state, "", url.hash);
     else location.replace(url);
     return !isHere(figure);

@@ -402,7 +402,7 @@
     const get = (name) => tools.querySelector(`[data-do="${name}"]`);
     const act = async (name, chosen) => {
       const run = () => bookProgress.actions[name](tools, root, chosen);
-      const text = await loadExtras().then(run, () => word('This needs a script that could not be loaded. Try again, or reload the page.'));
+      const text = await loadExtras().then(run, () => word('A script could not be loaded. Try again, or reload the page.'));
       show(load());
       tools.querySelector('[role="status"]').textContent = text;
     };

@@ -17,6 +17,9 @@ function keepBetter([values, key], value) {
 }
 
 /** @param {PageRecord} page */
+const hasFingerprints = (page) => Object.keys(page.slots).length > 0;
+
+/** @param {PageRecord} page */
 const valuesOf = ({ marks, tasks }) => Object.entries({ ...marks, ...tasks });
 
 /**
@@ -40,7 +43,7 @@ function moveToId(data, page, slot, idSlot) {
  * @param {(name: string) => string | false | undefined} [suggest] the slot for an item that is not recognized
  */
 function assignSlots(data, page, items, suggest) {
-  const isFirstVisit = !Object.keys(page.slots).length;
+  const isFirstVisit = !hasFingerprints(page);
   const slots = pairItems(items, page.slots);
   for (const [fingerprint, name] of Object.entries(items)) {
     let slot = slots.get(name);
@@ -57,41 +60,71 @@ function assignSlots(data, page, items, suggest) {
 }
 
 /**
+ * The entry of a page's `copied` for a value. A later, different value is copied too.
+ * @param {string} slot or `done`
+ * @param {SlotValue} value
+ */
+const copyRecord = (slot, value) => `${slot}=${value}`;
+
+/**
  * Adds another record of a page, from its former URL or from a file, and keeps the better of two values.
  * @param {ReaderProgress} data
  * @param {PageRecord} page
  * @param {PageRecord} other
  */
 function mergePage(data, page, other) {
-  const hasOnlyPositions = !Object.keys(page.slots).length || !Object.keys(other.slots).length;
+  const trustsPositions = !hasFingerprints(page) || !hasFingerprints(other);
   const slots = assignSlots(data, page, other.slots);
+  // A value from before a rename or a move must be copied again.
+  const mergeCopyRecord = (/** @type {string} */ slot, /** @type {string} */ name, /** @type {SlotValue} */ value) => {
+    page.copied = page.copied.filter((copied) => copied !== copyRecord(slot, value));
+    if (other.copied.includes(copyRecord(name, value))) page.copied.push(copyRecord(slot, value));
+  };
+
   page.done ||= other.done;
+  if (other.done) mergeCopyRecord("done", "done", true);
   for (const [name, value] of valuesOf(other)) {
-    const slot = slots.get(name) ?? (hasOnlyPositions && name);
+    const slot = slots.get(name) ?? (trustsPositions && name);
     if (!slot) continue;
     keepBetter(locateSlot(data, page, slot), value);
-    page.copied = page.copied.filter((copied) => copied !== slot);
-    if (other.copied.includes(name)) page.copied.push(slot);
+    mergeCopyRecord(slot, name, value);
   }
 }
 
 /**
- * Copies a page's progress from its former key, once. The old record stays, for other versions of the site.
- * @param {ReaderProgress} data
- * @param {string} former
- * @param {string} key
+ * Returns a record without the values that were copied to another page.
+ * @param {PageRecord} page
+ * @returns {PageRecord}
  */
-function followRename(data, former, key) {
-  for (const place of [data.last, ...Object.values(data.exercises)]) if (place?.page === former) place.page = key;
-  const old = data.pages[former];
-  if (!old || old.renamed) return;
-  // The page has its earlier name again, under which the record is outdated.
-  if (data.pages[key]?.renamed === former) delete data.pages[key];
-  const page = pageRecord(data, key);
-  // If both keys have marks, two pages may have been joined, and positions alone can't tell their items apart.
-  const isDoubtful = valuesOf(page).length && !(Object.keys(old.slots).length && Object.keys(page.slots).length);
-  mergePage(data, page, isDoubtful ? { ...old, marks: {}, tasks: {}, slots: {} } : old);
-  old.renamed = key;
+function withoutCopied({ done, marks, tasks, slots, copied }) {
+  const rest = (/** @type {Record<string, SlotValue>} */ values) =>
+    Object.fromEntries(Object.entries(values).filter(([slot, value]) => !copied.includes(copyRecord(slot, value))));
+  return { done: Boolean(rest({ done }).done), marks: rest(marks), tasks: rest(tasks), slots, copied: [] };
+}
+
+/**
+ * Copies each value from a page's former keys, once. The old records stay, for other versions of the site.
+ * @param {ReaderProgress} data
+ * @param {string} key
+ * @param {string[]} aliases
+ */
+function followRenames(data, key, aliases) {
+  for (const place of [data.last, ...Object.values(data.exercises)]) if (place && aliases.includes(place.page ?? "")) place.page = key;
+  // The rename was reverted, so discard the stale values.
+  if (aliases.includes(data.pages[key]?.renamedTo ?? "")) data.pages[key] = withoutCopied(data.pages[key]);
+
+  const records = aliases.map((alias) => data.pages[alias]).filter(Boolean);
+  for (const old of records) {
+    const rest = withoutCopied(old);
+    if (!rest.done && !valuesOf(rest).length) continue;
+    const page = pageRecord(data, key);
+    // Several pages may have been joined, and positions alone can't tell their items apart.
+    const cannotMatchItems = records.length > 1 && !hasFingerprints(old) && !old.renamedTo && valuesOf(page).length > 0;
+    if (cannotMatchItems) continue;
+    mergePage(data, page, rest);
+    old.copied.push(...valuesOf(rest).map(([slot, value]) => copyRecord(slot, value)), ...(rest.done ? [copyRecord("done", true)] : []));
+    old.renamedTo = key;
+  }
 }
 
 /**
@@ -110,12 +143,20 @@ const isInUse = (page, slot) => [...(page.current?.values() ?? [])].includes(slo
 function followMoves(data, source, page) {
   const items = Object.entries(page.slots).filter(([, slot]) => isInUse(page, slot));
   const gone = Object.entries(source.slots).filter(([, slot]) => !isInUse(source, slot));
-  for (const [slot, former] of pairItems(Object.fromEntries(items), Object.fromEntries(gone))) {
+  const moved = pairItems(Object.fromEntries(items), Object.fromEntries(gone));
+  let isNews = false;
+  for (const [slot, former] of moved) {
     const [values, key] = locateSlot(data, source, former);
-    if (values[key] === undefined || source.copied.includes(former)) continue;
+    if (values[key] === undefined || source.copied.includes(copyRecord(former, values[key]))) continue;
     keepBetter(locateSlot(data, page, slot), values[key]);
-    source.copied.push(former);
+    source.copied.push(copyRecord(former, values[key]));
+    isNews = true;
   }
+
+  // If the whole module has moved, and another page has its URL, the reader has not finished that page.
+  const originals = new Set(Object.values(source.slots).filter((slot) => isIdSlot(slot) || slot.split("-").length === 2));
+  const hasAllMoved = [...originals].every((slot) => !isInUse(source, slot)) && 2 * moved.size > originals.size;
+  if (isNews && hasAllMoved && source.done) [page.done, source.done] = [true, false];
 }
 
 /**
@@ -123,13 +164,13 @@ function followMoves(data, source, page) {
  * @param {ReaderProgress} data
  */
 function followEdits(data) {
-  for (const { page, aliases = [] } of outlines) for (const alias of aliases) followRename(data, alias, page);
+  for (const { page, aliases = [] } of outlines) followRenames(data, page, aliases);
 
   for (const { page: key, items, translated, unaligned = [] } of outlines) {
     if (!items) continue;
     const page = pageRecord(data, key);
     // Marks without fingerprints may be from any language.
-    const hasOnlyPositions = valuesOf(page).length > 0 && !Object.keys(page.slots).length;
+    const hasOnlyPositions = valuesOf(page).length > 0 && !hasFingerprints(page);
     const slots = assignSlots(data, page, items);
     const counterpart = (/** @type {string} */ name) => (hasOnlyPositions ? name : !unaligned.includes(name) && slots.get(name));
     page.current = translated ? assignSlots(data, page, translated, counterpart) : slots;
@@ -143,9 +184,9 @@ function followEdits(data) {
   for (const { dataset } of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-id][data-was]"))) {
     const [, key, slot] = /(.*)#(.*)/.exec(dataset.was ?? "") ?? [];
     const page = data.pages[key];
-    if (!page?.marks[slot] || isInUse(page, slot) || page.copied.includes(slot)) continue;
-    const mayBeAnother = Object.values(page.slots).includes(slot) && data.answers[dataset.id ?? ""];
-    if (!mayBeAnother) moveToId(data, page, slot, `#${dataset.id}`);
+    if (!page?.marks[slot] || isInUse(page, slot) || page.copied.includes(copyRecord(slot, page.marks[slot]))) continue;
+    const slotWasReused = Object.values(page.slots).includes(slot) && data.answers[dataset.id ?? ""];
+    if (!slotWasReused) moveToId(data, page, slot, `#${dataset.id}`);
   }
   return data;
 }

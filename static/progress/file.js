@@ -1,5 +1,5 @@
 // Saves progress to a file, loads it, and clears it. It is the last part of the script that progress.js loads on demand.
-/* global bookProgress, keepBetter, mergePage, pageRecord */
+/* global bookProgress, keepBetter, mergePage, pageRecord, withoutCopied */
 (() => {
   const store = bookProgress;
   /** @type {(english: string, values?: object) => string} */
@@ -20,6 +20,9 @@
    * @returns {string[]}
    */
   const booksAt = (root) => [(isPublic(root) && store.readKey(`books:${root}`)) || book].flat();
+
+  /** @param {string} key */
+  const isCurrentBook = (key) => Object.keys(localStorage).some((name) => name.startsWith("books:") && store.readKey(name)?.[0] === key);
 
   /** The editors on this page may hold code that could not be stored. @returns {CodeStore[]} */
   const editors = () => Reflect.get(globalThis, "bookCodeStores") ?? [];
@@ -50,9 +53,8 @@
    */
   const summarize = (data, tools) => {
     const isBesideExercise = "backup" in tools.dataset;
-    const pages = Object.values(data.pages).filter((page) => !page.renamed);
-    const count = (/** @type {"marks" | "tasks"} */ part) =>
-      pages.flatMap((page) => Object.keys(page[part]).filter((slot) => page[part][slot] && !page.copied.includes(slot))).length;
+    const pages = Object.values(data.pages).map(withoutCopied);
+    const count = (/** @type {"marks" | "tasks"} */ part) => pages.flatMap((page) => Object.values(page[part]).filter(Boolean)).length;
     const part = (/** @type {string} */ text, /** @type {number} */ count, showsZero = !isBesideExercise) =>
       count || showsZero ? [word(text, { count })] : [];
     const solved = Object.values(data.missions).join(" ").split(" ").filter(Boolean);
@@ -87,11 +89,9 @@
   const add = (added) => {
     const data = loadWithEditors();
     for (const [key, other] of Object.entries(added.pages)) {
-      const isNew = !data.pages[key];
       const page = pageRecord(data, key);
       mergePage(data, page, other);
-      // The record of a renamed page is copied again, unless that was already done with both.
-      if (isNew || page.renamed) page.renamed = other.renamed;
+      page.renamedTo ||= other.renamedTo;
     }
     for (const [id, mark] of Object.entries(added.answers)) keepBetter([data.answers, id], mark);
     for (const [demo, ids] of Object.entries(added.missions)) {
@@ -162,8 +162,12 @@
       return "";
     },
 
-    clear() {
+    clear(_, root) {
       store.save(store.parse(), true);
+      // A former title would bring its progress back if it were restored. Another site may still have that title.
+      for (const former of booksAt(root).filter((former) => former !== book && !isCurrentBook(former))) {
+        for (const part of ["progress", "answers", "exercises", "fingerprints"]) localStorage.removeItem(`${part}:${former}`);
+      }
       return word("Cleared.");
     },
   };

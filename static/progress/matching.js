@@ -1,6 +1,6 @@
 // Decides which questions and tasks of two versions of a page are the same. Both are called items.
 //
-// The build gives each item a fingerprint: three hashes, and then its first words. See `markdown/structure/fingerprints.rs`.
+// The build gives each item a fingerprint: three hashes, and then its words. See `markdown/structure/fingerprints.rs`.
 /* eslint no-unused-vars: ["error", { "varsIgnorePattern": "^(pairItems)$" }] -- used by the other parts */
 
 /** @typedef {Record<string, string>} Items a name for each fingerprint. Several wordings of an item may have one name */
@@ -10,35 +10,39 @@ const [TEXT, ANSWER, PLACE, FIRST_WORD] = [0, 1, 2, 3];
 /** The hashes that must be equal, strictest first. Without `TEXT`, the words must be similar. */
 const MATCHING_RULES = [[TEXT, ANSWER, PLACE], [TEXT, ANSWER], [TEXT], [ANSWER, PLACE], [ANSWER]];
 
+/** The English words that a rewording may replace. */
+const FILLER = /^(an?|the|is|are|was|were|be|do|does|did|has|have|had|it|its|s|this|that|of|you|your|who|which|what)$/;
+
 /**
- * Returns a word, and its forms without one letter. Two words that share a form differ by a typo at most.
+ * Returns a word, and its forms without one letter after the first. Two words that share a form differ by a typo at most.
  * @param {string} word
  */
 function spellings(word) {
-  return word.length < 4 ? [word] : [word, ...[...word].map((_, at) => word.slice(0, at) + word.slice(at + 1))];
+  const start = word.startsWith("=") ? 2 : 1;
+  const shortened = [...word].map((_, at) => word.slice(0, at) + word.slice(at + 1)).slice(start);
+  return shortened.length < 3 ? [word] : [word, ...shortened];
 }
 
 /**
- * Returns the share of the letters of `words` that are in words that `others` has too.
+ * Whether `longer` has all of `words`, apart from typos, and at most as many others.
  * @param {string[]} words
- * @param {string[]} others
+ * @param {string[]} longer
  */
-function sharedPart(words, others) {
-  const known = new Set(others.flatMap(spellings));
-  return words.filter((word) => spellings(word).some((form) => known.has(form))).join("").length / words.join("").length;
+function isExtendedBy(words, longer) {
+  const known = new Set(longer.flatMap(spellings));
+  const [count, longerCount] = [words, longer].map((all) => all.filter((word) => !word.startsWith("=")).length);
+  return count > 0 && longerCount <= 2 * count && words.every((word) => spellings(word).some((form) => known.has(form)));
 }
 
 /**
- * Whether one text is nearly contained in the other, and is at least half of it. Adding or removing words rarely changes
- * the meaning, but replacing one does, as from "Crash the leader" to "Crash the follower".
+ * Whether two texts differ only by typos, and by words that were added or else removed. Replacing a word can change the
+ * meaning, as from "Crash the leader" to "Crash the follower", even if the answer stays the same.
  * @param {string[]} one the parts of a fingerprint
  * @param {string[]} other
  */
 function isReworded(one, other) {
-  const [words, others] = [one, other].map((parts) => parts.slice(FIRST_WORD));
-  const shares = [sharedPart(words, others), sharedPart(others, words)];
-  // A task has no answer to confirm the match.
-  return Math.max(...shares) >= (one[ANSWER].startsWith("t") ? 0.85 : 0.75) && Math.min(...shares) >= 0.5;
+  const [words, others] = [one, other].map((parts) => parts.slice(FIRST_WORD).filter((word) => !FILLER.test(word)));
+  return isExtendedBy(words, others) || isExtendedBy(others, words);
 }
 
 /**

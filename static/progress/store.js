@@ -24,8 +24,8 @@
  * @property {Record<string, SlotValue>} marks
  * @property {Record<string, SlotValue>} tasks
  * @property {Items} slots the slot of each fingerprint that the reader's browser has seen
- * @property {string[]} copied the slots whose values were copied to the page that their items moved to
- * @property {string} [renamed] the key that the whole record was copied to
+ * @property {string[]} copied the values that were copied to another page, as `SLOT=VALUE`
+ * @property {string} [renamedTo] the key that the page was renamed to
  * @property {Map<string, string>} [current] the slot of each position in this version of the page; not stored
  *
  * @typedef {object} ReaderProgress
@@ -68,14 +68,14 @@ const bookProgress = (() => {
     const pages = pick({ ...file?.pages, ...file?.fingerprints }, Boolean, /\.html$/);
     for (const key in pages) {
       const { done, marks, tasks } = file.pages?.[key] ?? {};
-      const { slots, copied, renamed } = file.fingerprints?.[key] ?? {};
+      const { slots, copied, renamedTo } = file.fingerprints?.[key] ?? {};
       pages[key] = {
         done: done === true,
         marks: pick(marks, isMark),
         tasks: pick(tasks, (value) => typeof value === "boolean"),
         slots: pick(slots, (slot) => /^#?[\w-]{1,80}$/.test(text(slot)), / /),
         copied: [copied].flat().filter(text),
-        renamed: text(renamed),
+        renamedTo: text(renamedTo),
       };
     }
     const last = file?.last;
@@ -95,9 +95,9 @@ const bookProgress = (() => {
   const format = ({ pages: records, missions, last, answers, exercises }) => {
     /** @type {Record<string, object>[]} */
     const [pages, fingerprints] = [{}, {}];
-    for (const [key, { done, marks, tasks, slots, copied, renamed }] of entries(records)) {
+    for (const [key, { done, marks, tasks, slots, copied, renamedTo }] of entries(records)) {
       if (done || values({ ...marks, ...tasks }).length) pages[key] = { done, marks, tasks };
-      if (pages[key] || values(slots).some((slot) => answers[slot.slice(1)])) fingerprints[key] = { slots, copied, renamed };
+      if (pages[key] || values(slots).some((slot) => answers[slot.slice(1)])) fingerprints[key] = { slots, copied, renamedTo };
     }
     return { pages, missions, last, answers, exercises, fingerprints };
   };

@@ -158,6 +158,9 @@ test("a reworded item keeps its mark, and a replaced one doesn't", async (contex
     ["r", ask("**Question 3:** Hives in a pair?", 2), ask("**Question 14:** Hives in a pair?", 2)],
     ["r", open("Why do colonies swarm?", "No room."), open("Why do colonies swarm?", "The hive is crowded.")],
     ["r", ask("蜜蜂的胸部有几对翅膀?", 2), ask("一只蜜蜂的胸部有几对翅膀?", 2)],
+    ["r", choose("Who guards the door?", "Drones", "The wrokers", 2), choose("Which bee guards the door?", "Drones", "The workers", 2)],
+    ["-", open("Is the nectar ripe after the cell is capped?", "Yes."), open("Is the nectar ripe before the cell is capped?", "Yes.")],
+    ["-", open(`${"Bees buzz. ".repeat(70)}Is wax soft?`, "Yes."), open(`${"Bees buzz. ".repeat(70)}Do drones fly?`, "Yes.")],
     ["-", ask("How many days until a worker hatches?", 21), ask("How many days until a drone hatches?", 24)],
     ["-", ask("What is 1 + 2?", 3), ask("What is 1 + 2 + 0?", 3)],
     ["-", ask("How many castes are there?", 3), ask("What is the number of body segments?", 3)],
@@ -168,6 +171,8 @@ test("a reworded item keeps its mark, and a replaced one doesn't", async (contex
   const work = [
     ["x", "Inspect the farmes.", "Inspect the frames"],
     ["x", "Step 1: Feed the colony.", "Step 2: Feed the weak colony."],
+    [".", "Add a frame to the hive and watch the entrance.", "Remove a frame from the hive and watch the entrance."],
+    [".", "Encrypt the records of the apiary.", "Decrypt the records of the apiary."],
     [".", "Mark the queen.", "Mark the drones."],
     [".", "Open the second hive on the left.", "Do not open the second hive on the left."],
     [".", "Weigh the super of hive A.", "Weigh the super of hive B."],
@@ -179,7 +184,7 @@ test("a reworded item keeps its mark, and a replaced one doesn't", async (contex
   await reader.open(HIVES);
   await reader.answer(6, 2, 2, 21, 3, 3, 3);
   await reader.tab.evaluate(() => document.querySelectorAll("[data-choice='2'] .pick, .choice.right").forEach((button) => button.click()));
-  await reader.tick(1, 2, 3, 4, 5);
+  await reader.tick(...work.map((_, at) => at + 1));
   assert.equal(await reader.look(), "r".repeat(questions.length) + "x".repeat(work.length));
 
   for (const list of [questions, work]) list.reverse();
@@ -224,6 +229,36 @@ test("a page that gets its name back keeps its newest progress", async (context)
   await reader.answer(5);
   await reader.publish({ [HIVES]: module(REORDERED, "aliases: [/module-1-colonies/]") });
   assert.equal(await reader.look(), "r--..x!");
+});
+
+test("Start over lasts if a rename is reverted after it", async (context) => {
+  const reader = await student(context);
+  await reader.publish(RENAMED);
+  await reader.open("module-1-colonies");
+  for (const control of [".again", "#_task-3", "#_finish button"]) await reader.tab.click(control);
+  await reader.publish({ [HIVES]: FIRST.replace("---\n", "---\naliases: [/module-1-colonies/]") });
+  assert.equal(await reader.look(), "--..");
+});
+
+test("positions from 0.10 follow an alias that was added late, and so do later answers under the old URL", async (context) => {
+  const reader = await student(context, { files: RELEASED, path: "v1/" });
+  await reader.publish({ "module-1-colonies": FIRST }, { path: "v2/" });
+  await reader.open("v2/module-1-colonies");
+  await reader.tick(2);
+  await reader.publish({ "module-1-colonies": FIRST.replace("---\n", `---\naliases: [/${HIVES}/]`) }, { path: "v2/" });
+  assert.equal(await reader.look("v2/module-1-colonies"), "rwxx!");
+  await reader.tab.click(".again");
+
+  await reader.open(`v1/${HIVES}`);
+  await reader.answer(null, 4);
+  assert.equal(await reader.look("v2/module-1-colonies"), "-rxx!");
+});
+
+test("a module that has moved whole is done, and the new page at its URL is not", async (context) => {
+  const reader = await student(context);
+  await reader.publish({ [HIVES]: module(quiz(EYES)), "module-2-hives": FIRST.replace("---\n", `---\nmoved_from: ${HIVES}.md`) });
+  await reader.open("");
+  assert.deepEqual([await reader.look(), await reader.look("module-2-hives")], ["-", "rwx.!"]);
 });
 
 test("moved_from carries only the items that moved, once", async (context) => {
@@ -304,6 +339,10 @@ test("a new title adopts the progress and the files of its own root URL, once", 
   await reader.open("");
   assert.match(await reader.import(file), /^Added/);
   assert.equal(await reader.look(), "-wr..x!");
+
+  await reader.clear();
+  await reader.publish({ [HIVES]: FIRST });
+  assert.equal(await reader.look(), "--..");
 });
 
 test("another title at a loopback address is another site", async (context) => {
@@ -415,11 +454,11 @@ test("a share link's label wins over its ID, also on another page, and an unknow
     ["lock", "old/#demo:lock:seed=1", false],
     ["lock@fig-%C3%A9", "moved/index.html#demo:lock-2@fig-%C3%A9:seed=1", false],
     ["lock-2@fig-gone", "old/#demo:lock-2@fig-gone:seed=1", true],
-    ["paxos@fig-lease", "old/#demo:paxos@fig-lease:seed=1", true],
+    ["clock@fig-lease", "old/#demo:clock@fig-lease:seed=1", true],
   ]) {
     await reader.tab.goto("about:blank");
     await reader.tab.goto(`${reader.root}old/#demo:${link}:seed=1`);
     await reader.tab.waitForURL(reader.root + expected, { timeout: 5000 });
-    assert.equal(await reader.tab.getByText("no longer on this page").isVisible(), hasNotice, link);
+    assert.equal(await reader.tab.getByText("figure was not found").isVisible(), hasNotice, link);
   }
 });

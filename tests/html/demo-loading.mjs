@@ -122,3 +122,26 @@ for (const file of ["**/clock.js", "**/clock.wasm"]) {
     assert.equal(await page.locator(".widget-failed").count(), 0);
   });
 }
+
+test("a share link carries its figure's label, and opens its run there after the figure's ID has changed", async (context) => {
+  const page = await browser.newPage({ reducedMotion: "reduce" });
+  context.after(() => page.close());
+  await page.addInitScript(() => (navigator.clipboard.writeText = async (text) => (window.copied = text)));
+  await page.route("**/*", (route) => route.fulfill({ path: join(dist, new URL(route.request().url()).pathname) }));
+  const html = await readFile(join(dist, LESSON), "utf8");
+  const openWithLabelOn = async (/** @type {string} */ id, /** @type {string} */ hash) => {
+    const body = html.replace(` id="${id}" data-demo`, ' data-labels="fig-vote"$&');
+    await page.route(`**/${LESSON}`, (route) => route.fulfill({ body, contentType: "text/html" }));
+    await page.goto("about:blank");
+    await page.goto(`http://localhost/${LESSON}${hash}`);
+    await untilLive(page.locator(`#${id}`));
+    await page.locator(`#${id} .player`).evaluate((player) => player.dispatchEvent(new CustomEvent("command", { detail: "share" })));
+    return new URL(await page.waitForFunction(() => window.copied).then((copied) => copied.jsonValue())).hash;
+  };
+
+  const link = await openWithLabelOn("raft-election-7", "#demo:raft-election-7:seed=41;at=5");
+  assert.match(link, /^#demo:raft-election-7@fig-vote:seed=41;/);
+  const moved = link.replace("-7@", "-8@");
+  assert.equal(await openWithLabelOn("raft-election-8", link), moved);
+  await page.waitForURL(({ hash }) => hash === moved);
+});

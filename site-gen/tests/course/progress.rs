@@ -173,9 +173,9 @@ fn the_fingerprints_of_questions_and_tasks_are_the_stored_ones() {
         assert_eq!(
             outline,
             "{'page':'index.html','items':{\
-             '01296b q7a8563 71b23c who lays eggs':'quiz-1',\
+             '01296b qc05fb4 71b23c who lays eggs =the =queen':'quiz-1',\
              '1894c5 qd06871 93d08d explain swarms':'quiz-3',\
-             '6df10f q7fbbf9 93d08d how long are 2 days':'quiz-2',\
+             '6df10f qe53602 93d08d how long are 2 days =48 =to =48 =h':'quiz-2',\
              'b63f9e t5bc922 8f7cfb don t smoke hive b':'_task-1'}}"
         );
     }

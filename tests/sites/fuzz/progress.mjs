@@ -17,7 +17,7 @@ const KEPT = {
   last: { page: 'a/index.html', id: 'part-1', text: 'Part 1' },
 };
 const ADDED = { answers: { charged: 'right' }, exercises: { gossip: { code: 'theirs', passed: true, earlier: ['older'] } } };
-ADDED.fingerprints = { 'a/index.html': { slots: { 'a qb c why': 'quiz-1', 'd te f do': '_task-1' }, copied: ['quiz-1'], renamed: 'b/index.html' } };
+ADDED.fingerprints = { 'a/index.html': { slots: { 'a qb c why': 'quiz-1', 'd te f do': '_task-1' }, copied: ['quiz-1=right'], renamedTo: 'b/index.html' } };
 const FILE = { format: 'book-progress', version: 1, book: 'Book', ...KEPT, missions: { crdt: 'one', 'raft-log': 'another' } };
 
 const VALUES = [null, true, false, 0, -1, 1e999, '', 'right', 'x', 'x'.repeat(600), 'm'.repeat(480), '<b>', [], [1], {}, { toString: 1, valueOf: 1 }, { length: 3 }];

@@ -1,4 +1,4 @@
-//! Writes an author's files. A full disk never leaves a part of one.
+//! Writes an author's files. A full disk never leaves a partial file.
 
 use std::fs::{self, File};
 use std::io::{self, Write as _};

@@ -1,7 +1,7 @@
 //! Removes the spaces around a script's punctuation. The build script applies this to the scripts in `static/`.
 
 /// The characters that form no other token when the space beside them is removed.
-const PUNCTUATION: &str = "=,;:?&|(){}";
+const PUNCTUATION: &str = "=,;:?&|(){}[]<>";
 
 /// Compacts a script whose comment lines and indentation have been removed.
 pub(crate) fn remove(script: &str) -> String {
@@ -55,7 +55,7 @@ mod tests {
     #[test]
     fn only_spaces_outside_literals_are_removed() {
         for (script, compact) in [
-            ("if (a && b) {\nconst c = (d) => e - -f;\n}\ng()\n", "if(a&&b){const c=(d)=> e - -f;}\ng()\n"),
+            ("if (a && b) {\nconst c = (d) => e - -f;\n}\ng()\n", "if(a&&b){const c=(d)=>e - -f;}\ng()\n"),
             ("a('b, \\' = c', \"d' ; \");\n", "a('b, \\' = c',\"d' ; \");"),
             ("a = /b , '/; // c;\nd = `e = ${f}`;\ng = h\n", "a=/b , '/; // c;\nd=`e = ${f}`;\ng=h\n"),
             ("a = `b\nc = d;\ne`;\n", "a=`b\nc = d;\ne`;\n"),

@@ -18,6 +18,12 @@ impl FigureIds {
         self.0.insert(id.to_owned())
     }
 
+    /// Whether [`FigureIds::next`] can return `id` for `name`.
+    pub(crate) fn is_generated_from(name: &str, id: &str) -> bool {
+        let count = id.rsplit_once('-').and_then(|(_, count)| count.parse::<usize>().ok());
+        id == name || count.is_some_and(|count| count >= 2 && id == format!("{name}-{count}"))
+    }
+
     pub(crate) fn next(&mut self, name: &str) -> String {
         let mut id = name.to_owned();
         let mut count = 1;
@@ -48,7 +54,8 @@ pub(in crate::markdown) fn assign(fences: &mut [Fence], headings: &[Heading], wr
     let mut ids = FigureIds::new(headings);
     for fence in &mut *fences {
         if let Some(demo) = &fence.demo
-            && let Some(label) = fence.anchors.iter().find(|label| is_generated_from(&demo.id, label))
+            && let Some(label) =
+                fence.anchors.iter().find(|label| FigureIds::is_generated_from(&demo.id, label))
             && ids.reserve(label)
         {
             fence.demo_ids = DemoIds { id: label.clone(), is_pinned: true, ..DemoIds::default() };
@@ -72,10 +79,4 @@ pub(in crate::markdown) fn assign(fences: &mut [Fence], headings: &[Heading], wr
             fence.demo_ids.former = Some(former);
         }
     }
-}
-
-/// Whether [`FigureIds::next`] can return `id` for `name`.
-fn is_generated_from(name: &str, id: &str) -> bool {
-    let count = id.rsplit_once('-').and_then(|(_, count)| count.parse::<usize>().ok());
-    id == name || count.is_some_and(|count| count >= 2 && id == format!("{name}-{count}"))
 }

@@ -6,8 +6,9 @@
 //! | Part | Changes with |
 //! |---|---|
 //! | `TEXT` | Any edit of the wording, the code, or a graded answer, except for numbering, spacing and case |
-//! | `ANSWER` | What a rewording must keep: the answer, the code, and the words that [`is_decisive`] accepts. It starts with `q` for a question, and with `t` for a task |
+//! | `ANSWER` | What a rewording must keep: the answer or its [`skeleton`], the code, and the words that [`is_decisive`] accepts. It starts with `q` for a question, and with `t` for a task |
 //! | `PLACE` | What tells identical items apart: the heading, the author's numbering, and their order |
+//! | `WORD…` | The wording. The words of a graded answer follow, each after `=` |
 
 use std::ops::Range;
 
@@ -19,8 +20,8 @@ use super::blocks::{Block, blocks, end_of_question, text};
 use super::{grading, quiz};
 use crate::markdown::{Fence, Heading, Piece};
 
-/// The number of words that a fingerprint has, at most.
-const WORDS_MAX: usize = 32;
+/// The number of words that a fingerprint has, at most. A rewording must keep the rest unchanged.
+const WORDS_MAX: usize = 120;
 
 /// The number of hexadecimal digits that are kept of each hash.
 const HASH_LENGTH: usize = 6;
@@ -98,6 +99,11 @@ pub(in crate::markdown) fn items(pieces: &[Piece], headings: &[Heading], fences:
         let order = format!("{} of {}", copies.partition_point(|other| *other < index), copies.len());
         let mut parts = vec![hashes.clone(), hash(&[heading, label, &order])];
         parts.extend(words(&content.wording).into_iter().take(WORDS_MAX).map(str::to_lowercase));
+        if let Answer::Graded(key) = &content.answer {
+            parts.extend(
+                words(key).into_iter().take(WORDS_MAX).map(|word| format!("={}", word.to_lowercase())),
+            );
+        }
         items.push(Item { position: position.clone(), fingerprint: parts.join(" ") });
     }
     items
@@ -114,12 +120,12 @@ impl Content {
         let decisive = words.iter().enumerate().filter(|(index, word)| is_decisive(word, *index));
         let decisive = Vec::from_iter(decisive.map(|(_, word)| *word)).join(" ");
         let (kind, key, answer) = match &self.answer {
-            Answer::None => ("t", "", ""),
-            Answer::Graded(key) => ("q", key.as_str(), key.as_str()),
-            Answer::Open(answer) => ("q", "", answer.as_str()),
+            Answer::None => ("t", "", String::new()),
+            Answer::Graded(key) => ("q", key.as_str(), skeleton(key)),
+            Answer::Open(answer) => ("q", "", answer.clone()),
         };
         let text = hash(&[kind, &self.wording, &self.code, key]);
-        format!("{text} {kind}{}", hash(&[answer, &self.code, &decisive]))
+        format!("{text} {kind}{}", hash(&[&answer, &self.code, &decisive]))
     }
 
     /// Adds a paragraph or a heading to the wording.
@@ -237,7 +243,23 @@ fn words(text: &str) -> Vec<&str> {
 /// Whether changing a word makes another item out of a similar one: a number, a negation, or a name such as `B`.
 fn is_decisive(word: &str, index: usize) -> bool {
     let is_name = index > 0 && word.len() == 1 && word != "I" && word != word.to_lowercase();
-    is_name || word.contains(char::is_numeric) || NEGATIONS.contains(&word.to_lowercase().as_str())
+    index >= WORDS_MAX
+        || is_name
+        || word.contains(char::is_numeric)
+        || NEGATIONS.contains(&word.to_lowercase().as_str())
+}
+
+/// Reduces each run of letters to its first one, so that only a typo in an answer can change unnoticed.
+fn skeleton(text: &str) -> String {
+    let mut kept = String::new();
+    let mut is_in_word = false;
+    for character in text.chars() {
+        if !(is_in_word && character.is_alphabetic()) {
+            kept.push(character);
+        }
+        is_in_word = character.is_alphabetic();
+    }
+    kept
 }
 
 /// Hashes some texts, without regard to case and spacing.

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use percent_encoding::percent_decode_str;
 
 use super::{Anchor, AnchorState, Target};
-use crate::markdown::{DemoIds, Link};
+use crate::markdown::{DemoIds, FigureIds, Link};
 use crate::site::Site;
 use crate::site::urls::moved_content::figures;
 
@@ -29,6 +29,11 @@ impl<'a> SharedRun<'a> {
         Some(Self { id, label, state })
     }
 
+    /// Whether the link was made in a copy of a demo.
+    pub(crate) fn is_of(&self, demo: &str) -> bool {
+        FigureIds::is_generated_from(demo, self.id)
+    }
+
     /// Returns the anchor that identifies the figure.
     pub(crate) fn anchor(&self) -> Cow<'a, str> {
         self.label.map_or(self.id.into(), |label| percent_decode_str(label).decode_utf8_lossy())
@@ -43,7 +48,7 @@ pub(super) fn resolve(site: &Site, link: &Link, target: &Target) -> Option<Targe
 
     let figures = figures(site, page);
     let figure = if run.label.is_some() {
-        figures.iter().find(|figure| figure.has_label(&run.anchor()))?
+        figures.iter().find(|figure| figure.has_label(&run.anchor()) && run.is_of(&figure.fence.id))?
     } else {
         let has_id = |ids: &DemoIds| ids.id == run.id || ids.former.as_deref() == Some(run.id);
         let by_id = figures.iter().find(|figure| has_id(figure.ids));
