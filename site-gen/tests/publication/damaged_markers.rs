@@ -54,12 +54,23 @@ const INCLUDED: &[Marker] = &[
     ("# --8<-- [end:starter]\n@", &["--8<-- [end:", ":starter]"]),
 ];
 
+const FLAGS: &[Marker] = &[
+    ("---\ndraft: true\n---\n\n@", &["\n---\ndraft:"]),
+    ("+++\ndraft = true\n+++\n\n@", &["\n+++\ndraft ="]),
+    ("---\nprivate: true\n---\n\n@", &["\n---\nprivate: true\n"]),
+];
+
+fn random() -> TestRng {
+    let seed: u64 = std::env::var("SEED").map_or(0, |seed| seed.parse().unwrap());
+    TestRng::from_seed(RngAlgorithm::ChaCha, &seed.to_le_bytes().repeat(4))
+}
+
 /// Deletes, inserts, replaces or swaps one character of `text`. The word and the character before it stay, because the
 /// word must not become part of the marker.
 fn damaged(text: &str, random: &mut TestRng) -> String {
     let mut characters = Vec::from_iter(text.chars());
-    let word = characters.iter().position(|character| *character == '@').unwrap();
-    let is_editable = |at: usize| at < characters.len() && at != word && at + 1 != word;
+    let word = characters.iter().position(|character| *character == '@');
+    let is_editable = |at: usize| at < characters.len() && word != Some(at) && word != Some(at + 1);
     let places = Vec::from_iter((0..characters.len()).filter(|at| is_editable(*at)));
 
     let at = places[random.random_range(0..places.len())];
@@ -75,8 +86,7 @@ fn damaged(text: &str, random: &mut TestRng) -> String {
 
 /// Checks the markers in a project with these `files`. `write` writes the page with a given name for some damaged text.
 fn check(files: &[(&str, &str)], markers: &[Marker], write: impl Fn(&Project, &str, &str)) {
-    let seed: u64 = std::env::var("SEED").map_or(0, |seed| seed.parse().unwrap());
-    let mut random = TestRng::from_seed(RngAlgorithm::ChaCha, &seed.to_le_bytes().repeat(4));
+    let mut random = random();
     let project = Project::of(files);
     let mut pages = BTreeMap::new();
     for (text, parts) in markers {
@@ -146,4 +156,28 @@ fn a_damaged_end_marker_does_not_include_the_rest_of_a_file() {
         project.write(&format!("{name}.py"), format!("# {start}\ndepth = 0\n{text}\n"));
         write_page(project, name, &format!("```python\n{{{{#include ../{name}.py:starter}}}}\n```"));
     });
+}
+
+#[test]
+fn a_damaged_flag_does_not_publish_its_page() {
+    check(&[("site.toml", "content = 'docs'")], FLAGS, |project, name, text| {
+        project.write(&format!("docs/{name}.md"), format!("{text}\n"));
+        write_page(project, &format!("open-{name}"), "");
+    });
+}
+
+#[test]
+fn a_damaged_pattern_does_not_publish_its_folder() {
+    let project =
+        Project::of(&[("content/index.md", "# Garden"), ("content/exams/key.md", "# Key\n\nzzhidden")]);
+    let mut random = random();
+    // A slash within the name makes it the path of another folder.
+    let edits = std::iter::repeat_with(|| damaged("exams/", &mut random));
+    for pattern in
+        edits.filter(|pattern| !pattern.trim_matches('/').contains('/')).take(EDITS_FOR_EACH_MARKER)
+    {
+        project.write("site.toml", format!("withhold.staff = ['{pattern}']"));
+        let site = project.generate();
+        assert!(site.report.failed(false) || files_with(&site, "zzhidden").is_empty(), "{pattern}");
+    }
 }
