@@ -65,8 +65,7 @@ pub(crate) fn parse_for_site(
         prepare::Context { inputs, front_matter: Some(&front_matter), opening: &opening, lists_pages };
     let prepared = passes::run_on_parse(Source::page(path, text, options.dialect), context);
 
-    let mut head = text[markdown_start..].lines().take_while(|line| !line.starts_with(['#', '`', '~', '=']));
-    let has_raw_title = head.any(|line| line.trim_start().starts_with("<h1"));
+    let has_raw_title = opens_with_html_title(&text[markdown_start..]);
     let position = title_position(has_raw_title || front_matter.title.is_some(), options, &opening);
     let mut body = body::Body::parse(&prepared, options, position);
     locate_hero_links(&mut body.links, &text[..markdown_start]);
@@ -180,6 +179,12 @@ fn glossary_definitions(
 ) -> Vec<structure::glossary::Definition> {
     let is_glossary = front_matter.extra.get("glossary").is_some_and(|value| *value == true);
     if is_glossary { structure::glossary::definitions(&body.pieces, &body.unsearchable) } else { Vec::new() }
+}
+
+/// Whether an `<h1>` tag precedes the first heading and the first code block.
+fn opens_with_html_title(markdown: &str) -> bool {
+    let mut head = markdown.lines().take_while(|line| !line.starts_with(['#', '`', '~', '=']));
+    head.any(|line| line.trim_start().starts_with("<h1"))
 }
 
 /// Decides where an H1 can be the page's title. `opening` is the Markdown that the front matter puts before the text.
