@@ -6,7 +6,9 @@ use crate::crdt::demo::ELEMENTS;
 use crate::crdt::ghost::meaning::Record;
 use crate::crdt::node::kind::{DisabledRule, Kind, Update};
 use crate::crdt::node::words;
-use demos_engine::scene::drawing::{Actor, Align, Drawing, Part, Point, Rect, Side, Silhouette, Token, Wire};
+use demos_engine::scene::drawing::{
+    Actor, Align, Drawing, Part, Point, Rect, Side, Silhouette, Style, Token, Wire,
+};
 use demos_engine::sim::NodeId;
 
 /// The silhouettes of the laptop, the phone, the tablet, the desktop, and the watch.
@@ -72,8 +74,8 @@ fn place(drawing: &Drawing, count: usize, id: NodeId) -> Place {
     if !drawing.is_wide() {
         let (body, [name, status, switch]) = [
             (Rect::new(6, 7, 177, 122), [(217, 13), (260, 44), (310, 24)]),
-            (Rect::new(200, 102, 153, 126), [(168, 148), (142, 150), (142, 181)]),
-            (Rect::new(8, 205, 157, 114), [(196, 281), (252, 306), (308, 301)]),
+            (Rect::new(200, 102, 153, 126), [(168, 148), (140, 149), (142, 181)]),
+            (Rect::new(8, 205, 157, 114), [(196, 281), (254, 306), (308, 301)]),
         ][id.index()];
         return Place { body, name: name.into(), status: status.into(), switch: switch.into() };
     }
@@ -127,7 +129,8 @@ fn large_device(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, id: NodeId
     } else if kind == Kind::OrSet
         && let Some(update) = unsynced_tag_change(moment, id)
     {
-        drawing.put(Token::text(update).bold().color(drawing.color_of(id)).align(Align::End), status);
+        let label = Token::chip(update).style(Style::Outline).compact().scaled(94);
+        drawing.put(label.color(drawing.color_of(id)).align(Align::End), status);
     }
 
     let Some(online_switch) = moment.online_switch(id) else { return screen };
