@@ -25,7 +25,9 @@ impl ClockDocument {
         // The past is shaded whatever the relation, so that readers see it grow when they add a message. A selected
         // event has its own shading.
         if self.first.is_none() {
-            self.causal_past(html, grid, tags, in_time_order(compared).1);
+            let is_concurrent = |&(a, b): &_| relation(&self.stamps, a, b) == Relation::Concurrent;
+            let explained = self.contrast().filter(is_concurrent).unwrap_or(compared);
+            self.causal_past(html, grid, tags, in_time_order(explained).1);
         }
 
         for (a, b) in std::iter::once(compared).chain(self.contrast()) {

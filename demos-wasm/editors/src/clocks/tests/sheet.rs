@@ -799,16 +799,18 @@ fn a_third_event_begins_a_new_selection() {
 #[test]
 fn the_shaded_past_grows_when_a_message_is_dragged_into_it() {
     let mut sheet = sheet("order");
-    let shading = |sheet: &dyn Widget| {
+    // The shading's first corner is its end on Ann's line.
+    let end = |sheet: &dyn Widget| -> i64 {
         let drawing = part(sheet, "drawing");
-        drawing.split_once("causal-past\" d=\"").expect("no shading").1.split('"').next().unwrap().to_owned()
+        let path = drawing.split_once("causal-past").expect("no shading").1;
+        path.split_once('L').unwrap().1.split(' ').next().unwrap().parse().unwrap()
     };
-    act(&mut *sheet, &["choose:1"]);
-    let before = shading(&*sheet);
-
     let (c, h) = (place(&*sheet, 2), place(&*sheet, 7));
+    act(&mut *sheet, &["choose:1"]);
+    assert!(end(&*sheet) < c.0);
+
     act(&mut *sheet, &[&format!("drop:e2 {} {} {} {}", h.0, h.1, c.0, c.1)]);
-    assert_ne!(shading(&*sheet), before);
+    assert!(end(&*sheet) > place(&*sheet, 2).0);
 }
 
 #[test]
