@@ -177,7 +177,7 @@ fn a_request_that_changes_only_the_ghost_state_is_applied() {
     let (compare, _) =
         player.run().requests(NodeId(0)).into_iter().find(|it| it.1.starts_with("Compare")).unwrap();
     player.handle(&format!("request:1:{compare}"), "");
-    assert!(text(&player, "picture").contains("Each is ahead somewhere"));
+    assert!(text(&player, "picture").contains("a and b are concurrent"));
 }
 
 #[test]

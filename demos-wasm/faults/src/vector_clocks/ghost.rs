@@ -52,7 +52,7 @@ pub(crate) struct GhostState {
     /// The comparison in progress. The next event clears it.
     pub(super) comparison: Option<Comparison>,
     /// The event whose vector is displayed on its own, without the merge that produced it. The next event clears it.
-    pub(super) counted: Option<usize>,
+    pub(super) displayed: Option<usize>,
     /// The first pair of events whose vector timestamps contradict the happened-before relation. The earlier event is
     /// listed first.
     pub(super) misordered: Option<[usize; 2]>,
@@ -76,7 +76,7 @@ impl GhostState {
         }
 
         if change.command == Some(Command::Count) {
-            self.counted = self.latest(process);
+            self.displayed = self.latest(process);
             return;
         }
 
@@ -97,7 +97,7 @@ impl GhostState {
         self.events.push(Event { process, kind, previous, before: before.disk.clock, timestamp });
 
         self.comparison = None;
-        self.counted = None;
+        self.displayed = None;
         if self.misordered.is_none() {
             self.misordered = self.contradiction(self.events.len() - 1);
         }

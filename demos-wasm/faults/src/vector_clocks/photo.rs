@@ -61,7 +61,7 @@ pub(super) const RUN: ScenarioOf<VectorClocks> = Scenario {
     }],
     answer: "Each vector is larger somewhere, so neither past contains the other. The like and the deletion are concurrent.",
     now_try: "Have S1 send S3 a message. Then select c and S3’s new event. Are they concurrent?",
-    opening: |now| now.ghost.counted.is_some(),
+    opening: |now| now.ghost.displayed.is_some(),
     cues: &[
         Cue {
             when: has_started,
@@ -98,7 +98,7 @@ pub(super) const RUN: ScenarioOf<VectorClocks> = Scenario {
             act: |_| vec![Request(CARA, compare(BEN, PROCESSES))],
             say: |now| {
                 format!(
-                    "Compare the like with the forward, lane by lane. No entry of {} is larger than in {}, so f’s past fits inside h’s, and f happened before h.",
+                    "Compare the like (h) with the forwarding (f), lane by lane. No entry of {} is larger than in {}, so f’s past fits inside h’s, and f happened before h.",
                     clock(now, BEN),
                     clock(now, CARA)
                 )

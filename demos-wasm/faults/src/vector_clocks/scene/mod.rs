@@ -49,7 +49,7 @@ impl Focus {
             let pair = |second| Self::Comparison(Comparison { events: [first, second], entries: PROCESSES });
             return selection.second.map_or(Self::Count(first), pair);
         }
-        if let Some(requested) = ghost.comparison.map(Self::Comparison).or(ghost.counted.map(Self::Count)) {
+        if let Some(requested) = ghost.comparison.map(Self::Comparison).or(ghost.displayed.map(Self::Count)) {
             return requested;
         }
 
@@ -184,7 +184,7 @@ impl Diagram<'_> {
             let shading = Shading {
                 // Only the earlier event's past can be inside the other.
                 is_inner: self.pasts.iter().any(|other| other.event > past.event),
-                is_labeled_first: self.pasts.iter().all(|other| rank(other) >= rank(past)),
+                has_label_near_ann: self.pasts.iter().all(|other| rank(other) >= rank(past)),
             };
             past.shade(&mut self.drawing, shading, &along);
         }
@@ -243,15 +243,19 @@ impl Diagram<'_> {
         Token::chip(text).round().compact().scaled(110).min_size(size, size)
     }
 
-    /// Draws an event's selectable dot, which is filled if the event is in a shaded past.
+    /// Draws an event's selectable dot. It is filled if the event is in a shaded past, and an event in focus has the color
+    /// of its own past.
     fn event(&mut self, index: usize) {
         let event = self.ghost.events[index];
-        let is_in_focus = self.pasts.iter().any(|past| past.event == index);
-        let is_shaded = !self.focus.hides_causality()
-            && self.pasts.iter().any(|past| past.contains(event.process, index));
-        let style = if is_in_focus || is_shaded { Style::Solid } else { Style::Outline };
+        let is_shaded = self.pasts.iter().any(|past| past.contains(event.process, index));
+        let dot = self.dot(&name(index)).key(name(index)).durable();
+        let dot = match self.pasts.iter().find(|past| past.event == index) {
+            // On a phone, a glow would touch the outline of a past.
+            Some(past) => dot.color(past.color).highlighted(self.drawing.is_wide()),
+            None if is_shaded && !self.focus.hides_causality() => dot,
+            None => dot.style(Style::Outline),
+        };
 
-        let dot = self.dot(&name(index)).style(style).highlighted(is_in_focus).key(name(index)).durable();
         let label = format!("Event {} of {}: {}", name(index), event.process, event.timestamp);
         self.drawing.hold(
             event.process,
@@ -356,11 +360,16 @@ impl Diagram<'_> {
     fn messages(&mut self) {
         let mut drawn_sends = Vec::new();
         let mut losses = 0;
-        for transit in self.moment.messages() {
+        for mut transit in self.moment.messages() {
             let Message::Data(number, timestamp) = *transit.message else {
                 self.drawing.messages([transit], 0, |_| MessageStyle::routine_reply().in_focus(false));
                 continue;
             };
+
+            // A vector starts halfway along its arrow, where it is clear of its sender's events.
+            if let Fate::InFlight(progress) = &mut transit.fate {
+                *progress = progress.midpoint(1_000);
+            }
 
             let Some(send) = self.ghost.send_of(number) else { continue };
             let token =

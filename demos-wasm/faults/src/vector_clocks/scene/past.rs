@@ -25,7 +25,7 @@ pub(super) struct Shading {
     /// Whether the outline runs inside that of the other past, wherever they coincide.
     pub(super) is_inner: bool,
     /// Whether the label is on the side of Ann's lane, rather than that of Cara's.
-    pub(super) is_labeled_first: bool,
+    pub(super) has_label_near_ann: bool,
 }
 
 impl Past {
@@ -87,10 +87,10 @@ impl Past {
         // The label is outside the outline. A phone has room for it only between the people and the lanes.
         let label = Token::text(format!("{}’s past", name(self.event))).bold().color(self.color);
         if drawing.is_wide() {
-            let y = if shading.is_labeled_first { top - 11 - inset } else { bottom + 12 + inset };
+            let y = if shading.has_label_near_ann { top - 11 - inset } else { bottom + 12 + inset };
             drawing.put(label.align(Align::Start), (start + 4, y));
         } else {
-            let x = if shading.is_labeled_first { top + 26 } else { bottom - 26 };
+            let x = if shading.has_label_near_ann { top + 26 } else { bottom - 26 };
             drawing.put(label, (x, layout.start - 10));
         }
     }

@@ -17,14 +17,22 @@ const NAMES_MAX: usize = 3;
 /// The position of a vector along the lanes, in the wide and the narrow arrangement.
 type Place = (i64, i64);
 
-const FIRST: Place = (658, 288);
-const GOT: Place = (712, 314);
-const MERGED: Place = (768, 343);
-const RESULT: Place = (846, 375);
+/// The vector nearest to the lanes. In a merge, it is the receiver's previous clock.
+const NEAREST: Place = (654, 288);
+const RECEIVED: Place = (706, 314);
+const MERGED: Place = (760, 343);
+const RESULT: Place = (848, 375);
+/// The names of the events that a vector counts.
+const COUNT_NOTES: Place = (694, 324);
+/// The signs between two compared vectors.
+const SIGNS: Place = (697, 308);
+/// The second of two compared vectors. On a phone, its entries are beside the signs instead.
+const COMPARED: Place = (740, 0);
+/// The notes that explain the signs.
+const REASONS: Place = (776, 345);
 
 fn entry(process: NodeId, count: u64) -> Token {
-    let style = if count == 0 { Style::Outline } else { Style::Solid };
-    Token::chip(count.to_string()).color(COLORS[process.index()]).style(style)
+    Token::chip(count.to_string()).color(COLORS[process.index()])
 }
 
 /// A vector as a message carries it.
@@ -59,7 +67,7 @@ fn vector(drawing: &mut Drawing, place: Place, past: &Past, mark: &dyn Fn(NodeId
     heading(drawing, place, &format!("{}’s vector", name(past.event)), past.color);
 
     for id in EVERYONE {
-        let cell = checked(mark(id, cell(drawing, id, past.timestamp)), past, id);
+        let cell = cross_if_wrong(mark(id, cell(drawing, id, past.timestamp)), past, id);
         drawing.put(cell, position(drawing, place, id));
     }
 }
@@ -68,13 +76,13 @@ fn is_correct(past: &Past, process: NodeId) -> bool {
     past.timestamp.0[process.index()] == past.counts().0[process.index()]
 }
 
-fn checked(cell: Token, past: &Past, process: NodeId) -> Token {
+fn cross_if_wrong(cell: Token, past: &Past, process: NodeId) -> Token {
     if is_correct(past, process) { cell } else { cell.with_badge(Icon::CROSS, Color::Red) }
 }
 
 fn list(events: &[usize]) -> String {
     match events.len() {
-        0 => "no event".to_owned(),
+        0 => "no events".to_owned(),
         1..=NAMES_MAX => Vec::from_iter(events.iter().copied().map(name)).join(", "),
         count => format!("{count} events"),
     }
@@ -88,15 +96,15 @@ fn note(drawing: &mut Drawing, place: Place, process: NodeId, note: Token) {
 
 /// Shows the vector with which every clock starts.
 pub(super) fn start(drawing: &mut Drawing) {
-    heading(drawing, FIRST, "at first", Color::Gray);
+    heading(drawing, NEAREST, "at start", Color::Gray);
     for id in EVERYONE {
-        drawing.put(cell(drawing, id, Vector::default()), position(drawing, FIRST, id));
+        drawing.put(cell(drawing, id, Vector::default()), position(drawing, NEAREST, id));
     }
 }
 
 /// Shows an event's vector, and the events that each entry counts.
 pub(super) fn count(drawing: &mut Drawing, past: &Past) {
-    vector(drawing, FIRST, past, &|_, cell| cell);
+    vector(drawing, NEAREST, past, &|_, cell| cell);
     for id in EVERYONE {
         let events = list(past.on(id));
         let text = if is_correct(past, id) {
@@ -104,7 +112,7 @@ pub(super) fn count(drawing: &mut Drawing, past: &Past) {
         } else {
             Token::text(format!("should count\n{events}")).color(Color::Red)
         };
-        note(drawing, (698, 324), id, text.scaled(drawing.pick(110, 100)));
+        note(drawing, COUNT_NOTES, id, text.scaled(drawing.pick(110, 100)));
     }
 }
 
@@ -124,18 +132,19 @@ pub(super) fn merge(
     drawing.describe(format!("{receiver} merged {got} into {had}, which gave {}", event.timestamp));
 
     for (place, title, vector) in [
-        (FIRST, format!("{receiver} had"), had),
-        (GOT, format!("{} sent", ghost.events[send].process), got),
+        (NEAREST, format!("{receiver} had"), had),
+        (RECEIVED, format!("{} sent", ghost.events[send].process), got),
         (MERGED, if takes_maximum { "the larger" } else { "a copy" }.to_owned(), merged),
     ] {
         heading(drawing, place, &title, Color::Gray);
         for id in EVERYONE {
             let is_discarded = vector.0[id.index()] != merged.0[id.index()];
-            drawing.put(cell(drawing, id, vector).faded(is_discarded), position(drawing, place, id));
+            let style = if is_discarded { Style::Outline } else { Style::Solid };
+            drawing.put(cell(drawing, id, vector).style(style), position(drawing, place, id));
         }
     }
 
-    let (dx, dy) = drawing.pick((36, 0), (26, 0));
+    let (dx, dy) = drawing.pick((40, 0), (26, 0));
     let increment = Token::text("+1").bold().color(COLORS[receiver.index()]).scaled(115);
     drawing.put(increment, position(drawing, MERGED, receiver).offset(dx, dy));
     vector(drawing, RESULT, past, &|_, cell| cell);
@@ -153,32 +162,33 @@ pub(super) fn compare(drawing: &mut Drawing, pasts: [&Past; 2], entries: usize) 
         Some(order) => Token::icon(signs::horizontal(Some(order))),
         None => Token::icon(Icon::QUESTION).color(Color::Gray),
     };
-    // The larger entry of a lane stays filled.
+    // As in a merge, the entry that loses is hollow.
     let mark = |id, larger: Ordering, cell: Token| match order(id) {
-        Some(order) if order != larger => cell.style(Style::Outline),
+        Some(order) if order == larger.reverse() => cell.style(Style::Outline),
         _ => cell,
     };
 
     if drawing.is_wide() {
-        vector(drawing, FIRST, first, &|id, cell| mark(id, Ordering::Greater, cell));
-        vector(drawing, (744, 0), second, &|id, cell| mark(id, Ordering::Less, cell));
+        vector(drawing, NEAREST, first, &|id, cell| mark(id, Ordering::Greater, cell));
+        vector(drawing, COMPARED, second, &|id, cell| mark(id, Ordering::Less, cell));
     }
     for id in EVERYONE {
-        let center = position(drawing, (701, 308), id);
+        let center = position(drawing, SIGNS, id);
         drawing.put(sign(id), center);
 
         // On a phone, the entries of a lane are side by side too, so that the sign reads from left to right.
-        for (past, larger, dx) in [(first, Ordering::Greater, -26), (second, Ordering::Less, 26)] {
+        for (past, larger, dx) in [(first, Ordering::Greater, -28), (second, Ordering::Less, 28)] {
             if !drawing.is_wide() {
                 let at = center.offset(dx, 0);
-                drawing.region(Rect::new(at.x - 16, at.y - 33, 32, 49), past.color, Style::Outline);
+                drawing.region(Rect::new(at.x - 15, at.y - 33, 30, 49), past.color, Style::Outline);
                 drawing.put(Token::text(name(past.event)).bold().color(past.color), at.offset(0, -22));
-                drawing.put(checked(mark(id, larger, cell(drawing, id, past.timestamp)), past, id), at);
+                drawing
+                    .put(cross_if_wrong(mark(id, larger, cell(drawing, id, past.timestamp)), past, id), at);
             }
         }
 
         if let Some(reason) = order(id).and_then(|order| reason(pasts, id, order)) {
-            note(drawing, (778, 345), id, reason);
+            note(drawing, REASONS, id, reason);
         }
     }
 
@@ -187,7 +197,7 @@ pub(super) fn compare(drawing: &mut Drawing, pasts: [&Past; 2], entries: usize) 
     }
 }
 
-/// Names the events of a lane that are in only one of two pasts, in the color of that past.
+/// Names the events of a lane that are in only one of two pasts.
 fn reason([first, second]: [&Past; 2], process: NodeId, order: Ordering) -> Option<Token> {
     if !is_correct(first, process) || !is_correct(second, process) {
         return Some(Token::note("wrong count").color(Color::Red));
@@ -199,7 +209,7 @@ fn reason([first, second]: [&Past; 2], process: NodeId, order: Ordering) -> Opti
         Ordering::Equal => return None,
     };
     let unknown = list(&ahead.on(process)[behind.on(process).len()..]);
-    Some(Token::note(format!("{} hasn’t heard\nof {unknown}", name(behind.event))).color(Color::Ink))
+    Some(Token::note(format!("{} hasn’t seen\n{unknown}", name(behind.event))).color(Color::Ink))
 }
 
 /// States the order of two vectors, unless the pasts contradict it.
@@ -212,9 +222,11 @@ fn verdict(drawing: &mut Drawing, pasts: [&Past; 2]) {
         }
         Some(Ordering::Less) => format!("{a}’s past is inside {b}’s: {a} before {b}").into(),
         Some(Ordering::Greater) => format!("{b}’s past is inside {a}’s: {b} before {a}").into(),
-        Some(Ordering::Equal) | None => "Each is ahead somewhere: concurrent".into(),
+        Some(Ordering::Equal) | None => {
+            format!("Each is ahead{}: {a} and {b} are concurrent", drawing.pick(" somewhere", "")).into()
+        }
     };
-    footer(drawing, token.scaled(drawing.pick(100, 94)), Drawing::headline);
+    footer(drawing, token.scaled(drawing.pick(100, 90)), Drawing::headline);
 }
 
 /// Writes a line below the worksheet with `write`.
