@@ -13,6 +13,9 @@ const MATCHING_RULES = [[TEXT, ANSWER, PLACE], [TEXT, ANSWER], [TEXT], [ANSWER, 
 /** The English words that a rewording may replace. */
 const FILLER = /^(an?|the|is|are|was|were|be|do|does|did|has|have|had|it|its|s|this|that|of|you|your|who|which|what)$/;
 
+/** The English words that make a second task out of the first. */
+const REPETITION = /^(again|twice|another)$/;
+
 /**
  * Returns a word, and its forms without one letter after the first. Two words that share a form differ by a typo at most.
  * @param {string} word
@@ -24,25 +27,31 @@ function spellings(word) {
 }
 
 /**
- * Whether `longer` has all of `words`, apart from typos, and at most as many others.
+ * Whether `longer` has all of `words` in the same order, apart from typos, and only a few others.
  * @param {string[]} words
  * @param {string[]} longer
  */
 function isExtendedBy(words, longer) {
-  const known = new Set(longer.flatMap(spellings));
-  const [count, longerCount] = [words, longer].map((all) => all.filter((word) => !word.startsWith("=")).length);
-  return count > 0 && longerCount <= 2 * count && words.every((word) => spellings(word).some((form) => known.has(form)));
+  let found = 0;
+  for (const word of longer) {
+    const forms = spellings(word);
+    if (found < words.length && spellings(words[found]).some((form) => forms.includes(form))) found++;
+    else if (REPETITION.test(word)) return false;
+  }
+  const count = words.filter((word) => !word.startsWith("=")).length;
+  return count > 0 && found === words.length && longer.length - found <= Math.max(1, count / 3);
 }
 
 /**
- * Whether two texts differ only by typos, and by words that were added or else removed. Replacing a word can change the
+ * Whether two texts differ only by typos, hyphens, and by words that were added or else removed. Replacing a word can change the
  * meaning, as from "Crash the leader" to "Crash the follower", even if the answer stays the same.
  * @param {string[]} one the parts of a fingerprint
  * @param {string[]} other
  */
 function isReworded(one, other) {
   const [words, others] = [one, other].map((parts) => parts.slice(FIRST_WORD).filter((word) => !FILLER.test(word)));
-  return isExtendedBy(words, others) || isExtendedBy(others, words);
+  const isRespaced = words.length > 0 && words.join("") === others.join("");
+  return isRespaced || isExtendedBy(words, others) || isExtendedBy(others, words);
 }
 
 /**
