@@ -139,6 +139,28 @@ fn a_generators_pattern_that_nearly_matches_stops_the_build() {
 }
 
 #[test]
+fn a_pattern_that_starts_above_its_settings_folder_stops_the_build() {
+    let config = "module.exports = { presets: [['classic', { docs: { exclude: ['docs/key.md'] } }]] };";
+    let site =
+        build(&[("docusaurus.config.js", config), ("docs/index.md", "# Home")], &[("docs/key.md", "# Key")]);
+    site.assert_reports(&["error[config] docusaurus.config.js:1", "nearly matches `key.md`"]);
+}
+
+#[test]
+fn a_misspelled_or_misplaced_exclusion_stops_the_build() {
+    for (file, config, folder) in [
+        ("mkdocs.yml", "site_name: Garden\nexclude_doc: key.md", "docs/"),
+        ("_config.yml", "theme: minima\nexcludes: [key.md]", ""),
+        ("hugo.toml", "[params]\nignoreFiles = ['key.md']", "content/"),
+    ] {
+        let [home, key] = ["index.md", "key.md"].map(|name| format!("{folder}{name}"));
+        let site = build(&[(file, config), (&home, "# Home")], &[(&key, "# Key")]);
+        assert!(!site.succeeded && site.files.is_empty(), "{config}: {:#?}", site.report);
+        site.assert_reports(&[&format!("error[config] {file}:2"), "has no effect"]);
+    }
+}
+
+#[test]
 fn a_pattern_that_is_far_from_every_published_file_is_a_note() {
     let pages = ["index.md", "nodes.md", "exam2.md", "part-b.md", "guide/notes/a.md", "keys.md"]
         .map(|it| format!("content/{it}"));

@@ -149,7 +149,7 @@ fn version_control_data_survives_every_save_and_is_not_served() {
         assert_eq!(kept.map(|name| book.read(name)), ["mine"; 3]);
         assert_eq!(served.get("/.git/config").status, 404);
     }
-    assert_eq!(served.output.iter().filter(|line| line.contains("removed `added.txt` from")).count(), 1);
+    assert_eq!(served.output.iter().filter(|line| line.contains("moved `added.txt` from")).count(), 1);
 }
 
 #[test]

@@ -23,6 +23,11 @@ const NAMED_MAX: usize = 80;
 /// The maximum number of unknown keys to collect from a configuration, or from the front matter of all pages.
 const KEYS_MAX: usize = 1_000;
 
+/// The settings with which generators exclude files, in lowercase. A line that is appended to Hugo's configuration usually
+/// ends up in `[params]`.
+const EXCLUSION_KEYS: [&str; 6] =
+    ["exclude", "exclude_docs", "draft_docs", "srcexclude", "ignorefiles", "params.ignorefiles"];
+
 /// The keys that an adapter accounts for, as dotted paths that are separated by white space.
 ///
 /// A path covers everything below it, and is compared without regard to case. `*` stands for any one segment, `{a,b}` for
@@ -178,6 +183,24 @@ struct Unknown {
     note: Diagnostic,
 }
 
+impl Unknown {
+    /// Returns an error if this setting is one of [`EXCLUSION_KEYS`], but misspelled, in the wrong table, or meant for
+    /// another generator.
+    fn ineffective_exclusion(&self) -> Option<Diagnostic> {
+        let path = self.path.to_lowercase();
+        if !EXCLUSION_KEYS.iter().any(|key| strsim::osa_distance(&path, key) <= 1) {
+            return None;
+        }
+
+        let message =
+            format!("`{}` looks like a list of files to leave out, but it has no effect", self.path);
+        let error = Diagnostic::error("config", &self.note.file, message).hint(
+            "correct the key's spelling and table, or remove it and list the files under `withhold` in `site.toml`",
+        );
+        Some(Diagnostic { place: self.note.place.clone(), ..error })
+    }
+}
+
 impl Audit {
     /// Finds the settings in `values`, which were read from `files`, that `keys` does not cover.
     pub(in crate::adapters) fn new(
@@ -224,9 +247,17 @@ impl Audit {
             used.contains(&name.split('.').next().unwrap_or(name).to_lowercase())
         };
 
+        let mut errors = Vec::new();
         let mut by_file: BTreeMap<&str, Vec<&Unknown>> = BTreeMap::new();
         for setting in &self.settings {
-            if !self.variables.iter().filter_map(|prefix| setting.path.strip_prefix(prefix)).any(is_used) {
+            if let Some(error) = setting.ineffective_exclusion() {
+                errors.push(error);
+            } else if !self
+                .variables
+                .iter()
+                .filter_map(|prefix| setting.path.strip_prefix(prefix))
+                .any(is_used)
+            {
                 by_file.entry(&setting.note.file).or_default().push(setting);
             }
         }
@@ -241,7 +272,11 @@ impl Audit {
             Diagnostic { message, ..settings[0].note.clone() }.hint(hint)
         });
 
-        notes.chain(self.front_matter.and_then(|keys| front_matter_note(keys, pages, is_used))).collect()
+        errors
+            .into_iter()
+            .chain(notes)
+            .chain(self.front_matter.and_then(|keys| front_matter_note(keys, pages, is_used)))
+            .collect()
     }
 }
 

@@ -229,7 +229,9 @@ impl<'a> Page<'a> {
 
     /// Stops the build at a marker that lacks its `closer`. `subject` describes it, as in "this comment".
     fn never_closed(&mut self, span: Range<usize>, subject: &str, closer: &str) {
-        let hint = format!("close it with `{closer}` outside code, or format it as code to show it");
+        let hint = format!(
+            "if its other marker is mistyped, correct that; otherwise close it with `{closer}` outside code, or format it as code to show it"
+        );
         self.refuse(span, format!("{subject} is never closed"), &hint);
     }
 }

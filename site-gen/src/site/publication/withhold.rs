@@ -54,12 +54,14 @@ impl UnmatchedPattern {
         readings.truncate(READINGS_MAX);
 
         let meant = Patterns::new(PatternSyntax::LenientGitignore, readings).ok();
-        let is_near = |path: &str| {
-            let is_meant = meant.as_ref().is_some_and(|meant| meant.covers(path))
-                || list.syntax().is_gitignore() && has_same_words(pattern, path);
+        // A setting's paths may start in another folder than the ones that the author sees.
+        let is_near = |file: &SourcePath, path: &str| {
+            let is_meant =
+                meant.as_ref().is_some_and(|meant| meant.covers(path) || meant.covers(file.as_str()))
+                    || list.syntax().is_gitignore() && has_same_words(pattern, path);
             is_meant && !list.exempts(path)
         };
-        let (near, others): (Vec<_>, Vec<_>) = files.iter().partition(|(_, path)| is_near(path));
+        let (near, others): (Vec<_>, Vec<_>) = files.iter().partition(|(file, path)| is_near(file, path));
 
         let shared_folders = BTreeSet::from_iter(others.into_iter().flat_map(|(_, path)| folders_of(path)));
         let names_file =
@@ -220,10 +222,12 @@ fn corrections(pattern: &str, names: &BTreeSet<&str>) -> Vec<String> {
 fn is_typo(written: &str, name: &str) -> bool {
     // Without a slash, a pattern also matches a folder.
     let name = if written.ends_with('/') { name } else { name.trim_end_matches('/') };
-    let digits = |text: &str| {
-        let letters = text.split(|c: char| !c.is_alphabetic()).filter(|word| word.len() == 1);
-        text.replace(|c: char| !c.is_ascii_digit(), "") + &String::from_iter(letters)
+    let digits = |text: &str| text.replace(|c: char| !c.is_ascii_digit(), "");
+    let letter = |text: &str| {
+        text.split(|c: char| !c.is_alphabetic()).rfind(|word| word.len() == 1).map(str::to_owned)
     };
+    let has_other_letter =
+        matches!((letter(written), letter(name)), (Some(one), Some(other)) if one != other);
     let stem = |text: &str| text.split(['.', '/']).next().unwrap_or_default().len();
 
     written.len().abs_diff(name.len()) <= 2
@@ -232,6 +236,7 @@ fn is_typo(written: &str, name: &str) -> bool {
         && !written.contains('*')
         && strsim::osa_distance(written, name) == 1
         && digits(written) == digits(name)
+        && !has_other_letter
 }
 
 /// Whether `written` is the file `name` without its extension, or with that of another kind of page.
