@@ -53,3 +53,14 @@ pub(super) fn running(drawing: &Drawing, moment: &View<'_>, id: NodeId) -> Token
     let parts = [dial(clock).scaled(drawing.pick(140, 115)), Token::column(lines).gap(0)];
     Token::row(parts).gap(3).color(drawing.color_of(id)).key(format!("clock {id}"))
 }
+
+/// The error of a device's clock, if it has one. A type without timestamps shows this instead of the running clock.
+pub(super) fn skew(moment: &View<'_>, id: NodeId) -> Option<Token> {
+    let (clock, now) = (moment.log.clock(id), moment.log.now());
+    if clock == now {
+        return None;
+    }
+
+    let error = format!("{}{}", if clock > now { '+' } else { '−' }, duration(clock.abs_diff(now)));
+    Some(Token::row([Token::icon(Icon::CLOCK).scaled(60), Token::note(error)]).gap(1))
+}

@@ -120,12 +120,12 @@ fn large_device(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, id: NodeId
     let name = drawing.put(Token::text(id.to_string()).bold().color(drawing.color_of(id)), name);
     drawing.extend_target(id, name.grown(3));
 
-    let uses_clock =
-        matches!(kind, Kind::LwwSet | Kind::LwwRegister) || moment.log.clock(id) != moment.log.now();
     if let Some(buffered) = buffered(moment, id) {
         drawing.put(Token::note(buffered).align(Align::End), status);
-    } else if uses_clock {
+    } else if matches!(kind, Kind::LwwSet | Kind::LwwRegister) {
         drawing.put(clock::running(drawing, moment, id).align(Align::End), status);
+    } else if let Some(skew) = clock::skew(moment, id) {
+        drawing.put(skew.align(Align::End), status);
     } else if kind == Kind::OrSet
         && let Some(update) = unsynced_tag_change(moment, id)
     {
