@@ -17,7 +17,7 @@ impl ClockDocument {
             put!(html, " The axis shows real time.");
         }
         if !labels.is_empty() {
-            put!(html, " Below each event: its {}.", labels.join(", "));
+            put!(html, " Next to each event: its {}.", labels.join(", "));
         }
         put!(html, "</p>");
     }

@@ -14,7 +14,7 @@ use demos_engine::view::geometry::letters;
 pub(super) const LETTER: i64 = 66;
 
 impl ClockDocument {
-    /// Returns the option indexes of the clocks whose timestamps appear below events. The list is empty while
+    /// Returns the option indexes of the clocks whose timestamps appear at events. The list is empty while
     /// timestamps would reveal the answer to an open question.
     pub(in crate::clocks) fn labels(&self) -> Vec<usize> {
         let gives_away = |asked: &Asked| {
