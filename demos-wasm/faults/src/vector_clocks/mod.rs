@@ -5,8 +5,7 @@
 //! relation, and the invariant compares it with the order of the vectors after every event.
 //!
 //! Read `node/clock.rs` for the timestamps and their order, `node` for the protocol, and `ghost` for the invariant. `scene`
-//! is the picture, `beats` narrates free play, `photo` is the course's guided run, and `scenarios` has the other
-//! guided runs and the missions.
+//! is the picture, `beats` narrates free play, and `scenarios` has the guided runs and missions.
 //!
 //! The demo doesn't model compressed vectors or processes that join or leave. The `clocks` editor compares vector
 //! clocks with other kinds of clocks.
@@ -14,7 +13,6 @@
 mod beats;
 mod ghost;
 mod node;
-mod photo;
 mod scenarios;
 mod scene;
 #[cfg(test)]
@@ -122,7 +120,7 @@ impl Demo for VectorClocks {
     }
 
     fn command(&self, node: NodeId, request: CommandId, number: u32) -> Option<Command> {
-        if request == WORK || request == photo::SNAP {
+        if request == WORK || request == scenarios::photo::SNAP {
             return Some(Command::Work);
         }
         if request == COUNT {

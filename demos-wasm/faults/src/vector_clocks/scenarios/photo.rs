@@ -1,16 +1,16 @@
 //! The photo story as a guided run. It has the people and the letters of the `clocks` editor's first example.
 
-use super::ghost::Kind;
-use super::node::clock::PROCESSES;
-use super::scenarios::{clock, has_arrived, has_started, merge};
-use super::{ANN, BEN, CARA, COUNT, VectorClocks, WORK, compare, send};
+use super::{clock, has_arrived, has_started, merge};
+use crate::vector_clocks::ghost::Kind;
+use crate::vector_clocks::node::clock::PROCESSES;
+use crate::vector_clocks::{ANN, BEN, CARA, COUNT, VectorClocks, WORK, compare, send};
 use demos_engine::figure::{Cue, Moment, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choice, Choices, Judgement, Question};
 use demos_engine::sim::Intervention::Request;
 use demos_engine::sim::{CommandId, NodeId};
 
 /// The local event that begins the story.
-pub(super) const SNAP: CommandId = CommandId::new("snap");
+pub(crate) const SNAP: CommandId = CommandId::new("snap");
 
 /// The story's events, from a to h. The numbers of messages are irrelevant.
 const STORY: [(NodeId, Kind, &str); 8] = [
@@ -25,7 +25,7 @@ const STORY: [(NodeId, Kind, &str); 8] = [
 ];
 
 /// The captions of the run's first events, for as long as they follow the story. A reader may take over at any point.
-pub(super) fn captions(moment: &Moment<'_, VectorClocks>) -> Vec<&'static str> {
+pub(crate) fn captions(moment: &Moment<'_, VectorClocks>) -> Vec<&'static str> {
     let mut captions = Vec::new();
     if moment.log.interventions().first().is_none_or(|action| action.what != Request(ANN, SNAP)) {
         return captions;

@@ -1,34 +1,36 @@
 //! The guided runs and the missions.
 
+pub(super) mod photo;
+
 use std::cmp::Ordering;
 
 use super::ghost::{Event, Kind, name};
 use super::node::Message;
 use super::node::clock::{PROCESSES, Vector};
-use super::{ANN, BEN, CARA, EVERYONE, Options, VectorClocks, WORK, compare, photo, send};
+use super::{ANN, BEN, CARA, EVERYONE, Options, VectorClocks, WORK, compare, send};
 use demos_engine::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use demos_engine::lesson::{Choice, Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use demos_engine::sim::Intervention::{self, Request};
 use demos_engine::sim::NodeId;
 
-pub(super) type Now<'a> = NowOf<'a, VectorClocks>;
+type Now<'a> = NowOf<'a, VectorClocks>;
 
 pub(super) const RUNS: &[ScenarioOf<VectorClocks>] = &[MERGE, CONCURRENT, CHAIN, photo::RUN];
 
 pub(super) const FREE_PLAY: ScenarioOf<VectorClocks> =
     Scenario { opening: has_started, ..Scenario::new("free-play", "Free play") };
 
-pub(super) fn clock(now: &Now<'_>, process: NodeId) -> Vector {
+fn clock(now: &Now<'_>, process: NodeId) -> Vector {
     now.world.node(process).process.disk.clock
 }
 
-pub(super) fn has_started(now: &Now<'_>) -> bool {
+fn has_started(now: &Now<'_>) -> bool {
     now.world.ids().all(|id| now.world.node(id).timers().next().is_some())
 }
 
 /// Returns whether time has passed since the guided run's previous step and all application messages have left the
 /// network.
-pub(super) fn has_arrived(now: &Now<'_>) -> bool {
+fn has_arrived(now: &Now<'_>) -> bool {
     now.since_cue() > 0
         && !now.world.flights().iter().any(|flight| matches!(flight.message, Message::Data(..)))
 }
@@ -46,7 +48,7 @@ const fn pause(say: fn(&Now<'_>) -> String) -> CueOf<VectorClocks> {
 }
 
 /// Explains the latest event, if it is the receipt of a message.
-pub(super) fn merge(now: &Now<'_>) -> String {
+fn merge(now: &Now<'_>) -> String {
     let Some(event) = now.ghost.events.last() else { return String::new() };
     let Kind::Receive(send) = event.kind else { return String::new() };
 
