@@ -154,9 +154,11 @@ fn editors_that_agree_show_the_same_text_in_the_static_picture() {
             "Ann: type \"tea \" & Ben: type \"rye \" & Cara: type \"plum jam {ending}\"\nwait 2 s\n> Same"
         );
         let preview = static_preview(Script { demo: "crdt-text", options: "replicas=3", text: &text });
-        let picture = plain(preview.split_once("</svg>").unwrap().0);
+        let svg = preview.split_once("</svg>").unwrap().0;
+        let picture = plain(svg);
         assert_eq!(picture.matches("tea rye plum jam").count(), 3, "{picture}");
-        assert_eq!(picture.contains('…'), is_cut, "{picture}");
+        // An editor's text ends with a separate ellipsis if it is cut. Those in its tree are inside words.
+        assert_eq!(svg.matches(">…<").count(), if is_cut { 3 } else { 0 }, "{picture}");
     }
 }
 
