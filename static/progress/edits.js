@@ -134,6 +134,29 @@ function followRenames(data, key, aliases) {
  */
 const isInUse = (page, slot) => [...(page.current?.values() ?? [])].includes(slot);
 
+/** The entries of `copied` for a finished module that has left its URL, before and after its new page is found. */
+const [DONE_WITHHELD, DONE_MOVED] = ["done=withheld", "done=moved"];
+
+/**
+ * Returns the slots of the items that a page had when the reader began it, and of those with IDs.
+ * @param {PageRecord} page
+ */
+const originalSlots = (page) => new Set(Object.values(page.slots).filter((slot) => isIdSlot(slot) || slot.split("-").length === 2));
+
+/**
+ * Stops showing a page as done if all of its items have moved away, because its URL then has another module.
+ * @param {PageRecord} page a page that `moved_from` names
+ */
+function withholdDone(page) {
+  const originals = [...originalSlots(page)];
+  const isReplaced = originals.length > 0 && originals.every((slot) => !isInUse(page, slot));
+  const isSettled = page.copied.includes(DONE_WITHHELD) || page.copied.includes(DONE_MOVED);
+  // A record without values is not stored, and would lose the entry.
+  if (!page.done || !isReplaced || isSettled || !valuesOf(page).length) return;
+  page.done = false;
+  page.copied.push(DONE_WITHHELD);
+}
+
 /**
  * Copies the values of the items that have moved from `source` to `page`, once.
  * @param {ReaderProgress} data
@@ -153,10 +176,11 @@ function followMoves(data, source, page) {
     isNews = true;
   }
 
-  // If the whole module has moved, and another page has its URL, the reader has not finished that page.
-  const originals = new Set(Object.values(source.slots).filter((slot) => isIdSlot(slot) || slot.split("-").length === 2));
-  const hasAllMoved = [...originals].every((slot) => !isInUse(source, slot)) && 2 * moved.size > originals.size;
-  if (isNews && hasAllMoved && source.done) [page.done, source.done] = [true, false];
+  if (isNews) withholdDone(source);
+  if (source.copied.includes(DONE_WITHHELD) && 2 * moved.size > originalSlots(source).size) {
+    page.done = true;
+    source.copied = source.copied.map((entry) => (entry === DONE_WITHHELD ? DONE_MOVED : entry));
+  }
 }
 
 /**
@@ -175,6 +199,10 @@ function followEdits(data) {
     const counterpart = (/** @type {string} */ name) => (hasOnlyPositions ? name : !unaligned.includes(name) && slots.get(name));
     page.current = translated ? assignSlots(data, page, translated, counterpart) : slots;
   }
+
+  // Only a page that content has moved from has this element.
+  const shown = document.querySelectorAll("#_moved").length > 0 && data.pages[document.body.dataset.page ?? ""];
+  if (shown && shown.current) withholdDone(shown);
 
   for (const { page, sources = [] } of outlines) {
     for (const source of sources) followMoves(data, pageRecord(data, source), pageRecord(data, page));

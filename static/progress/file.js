@@ -166,10 +166,22 @@
       store.save(store.parse(), true);
       // A former title would bring its progress back if it were restored. Another site may still have that title.
       for (const former of booksAt(root).filter((former) => former !== book && !isCurrentBook(former))) {
-        for (const part of ["progress", "answers", "exercises", "fingerprints"]) localStorage.removeItem(`${part}:${former}`);
+        for (const part of ["progress", "answers", "exercises", "fingerprints", "adopted"]) localStorage.removeItem(`${part}:${former}`);
       }
       return word("Cleared.");
     },
+  };
+
+  /**
+   * Hashes the progress under a key with FNV-1a, without the parts that a mere visit changes.
+   * @param {string} key
+   */
+  const checksum = (key) => {
+    const { pages, answers, missions, exercises } = store.format(store.read(key));
+    let hash = 0x811c9dc5;
+    for (const character of JSON.stringify([pages, answers, missions, exercises]))
+      hash = Math.imul(hash ^ character.charCodeAt(0), 0x01000193);
+    return hash;
   };
 
   /**
@@ -178,7 +190,15 @@
    */
   const adopt = (root) => {
     const books = booksAt(root);
-    if (books[0] !== book && !add(withValidCode(store.read(books[0]))).isStored) return;
+    const [former] = books;
+    if (former !== book) {
+      // What this or another site left under the title lives on under its next one, unless somebody has added to it since.
+      const isLeftOver = store.readKey(`adopted:${book}`) === checksum(book) && !isCurrentBook(book);
+      if (isLeftOver) store.save(store.parse(), true);
+      if (!add(withValidCode(store.read(former))).isStored) return;
+      store.write({ adopted: checksum(former) }, former);
+      localStorage.removeItem(`adopted:${book}`);
+    }
     store.write({ books: [...new Set([book, ...books])] }, root);
   };
 

@@ -261,8 +261,11 @@ test("positions from 0.10 follow an alias that was added late, and so do later a
 test("a module that has moved whole is done, and the new page at its URL is not", async (context) => {
   const reader = await student(context);
   await reader.publish({ [HIVES]: module(quiz(EYES)), "module-2-hives": FIRST.replace("---\n", `---\nmoved_from: ${HIVES}.md`) });
-  await reader.open("");
   assert.deepEqual([await reader.look(), await reader.look("module-2-hives")], ["-", "rwx.!"]);
+  await reader.open(HIVES);
+  await reader.tab.click("#_finish button");
+  await reader.open("");
+  assert.equal(await reader.look(), "-!");
 });
 
 test("moved_from carries only the items that moved, once", async (context) => {
@@ -347,6 +350,22 @@ test("a new title adopts the progress and the files of its own root URL, once", 
   await reader.clear();
   await reader.publish({ [HIVES]: FIRST });
   assert.equal(await reader.look(), "--..");
+});
+
+test("what is left under a former title neither undoes Start over nor reaches another site", async (context) => {
+  const reader = await student(context, { path: "x/" });
+  const retitle = async (path, title) => {
+    await reader.publish({ [HIVES]: FIRST }, { path, title });
+    return reader.look(path + HIVES);
+  };
+  assert.equal(await retitle("x/", "Hives"), "rwx.!");
+  await reader.tab.click(".again");
+  assert.equal(await retitle("x/", "Bees"), "--x.!");
+
+  await retitle("y/", "Wasps");
+  await reader.tick(2);
+  assert.equal(await retitle("y/", "Hives"), "--.x");
+  assert.equal(await reader.look(`x/${HIVES}`), "--x.!");
 });
 
 test("another title at a loopback address is another site", async (context) => {
