@@ -209,13 +209,13 @@
     outcome.role = 'status';
     // Only the first complete attempt is saved.
     let isTried = false;
-    // An answer that the author left open is no secret.
-    const isSecret = !answer.open;
+    // Seeing an answer that the author left open is not peeking.
+    const isClosed = !answer.open;
     let wasOpened = false;
     answer.addEventListener('toggle', () => (wasOpened ||= answer.open));
     const record = (data, isRight) => {
       // A right choice after a look at the answer earns nothing, and loses nothing.
-      const hasPeeked = isSecret && (wasOpened || answer.open);
+      const hasPeeked = isClosed && (wasOpened || answer.open);
       setMark(data, question, isRight && (!hasPeeked || markOf(data, question) === 'right') ? 'right' : 'wrong');
     };
     const report = (isRight, why, isComplete) => {
