@@ -112,8 +112,8 @@ fn the_timeline_shows_a_stale_read_and_both_servers_changing_price() {
     let run = demos_engine::player::pace::guided(registered("zookeeper-reads"), &settings).unwrap();
     let mut html = demos_engine::view::Html::new();
     run.static_picture(demos_engine::scene::Arrangement::Wide, run.now().time(), &mut html);
-    // The new price appears in both servers, on the link between them, and on both bars.
-    for (label, count) in [(">replication lag<", 1), (">stale read<", 1), (">€11<", 5)] {
+    // The new price appears in both servers and on both bars.
+    for (label, count) in [(">replication lag<", 1), (">stale read<", 1), (">€11<", 4)] {
         assert_eq!(html.as_str().matches(label).count(), count, "{label}");
     }
 }
