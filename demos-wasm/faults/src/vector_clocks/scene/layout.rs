@@ -29,15 +29,25 @@ const WIDE: Layout =
     Layout { is_wide: true, lanes: [94, 210, 326], start: 96, pitch: 64, columns: 8, radius: 16 };
 const NARROW: Layout =
     Layout { is_wide: false, lanes: [88, 188, 288], start: 62, pitch: 32, columns: 6, radius: 12 };
+/// Shorter lanes leave room on a phone for two rows of buttons.
+const NARROW_WITH_BUTTONS: Layout = Layout { pitch: 30, columns: 5, ..NARROW };
+
+/// The height of the narrow drawing without buttons.
+const NARROW_HEIGHT: i64 = 394;
 
 impl Layout {
     pub(super) fn of(drawing: &Drawing) -> &'static Self {
-        drawing.pick(&WIDE, &NARROW)
+        let has_buttons = drawing.bounds().height > NARROW_HEIGHT;
+        drawing.pick(&WIDE, if has_buttons { &NARROW_WITH_BUTTONS } else { &NARROW })
     }
 
     /// An empty drawing. A wide one always has room for the buttons, because its height decides its scale.
     pub(super) fn drawing(moment: &Moment<'_, VectorClocks>) -> Drawing {
-        moment.drawing().with_height(452, 394).with_room_for_buttons(0, 2 * BUTTON_HEIGHT)
+        let taken_from_lanes = NARROW.end() - NARROW_WITH_BUTTONS.end();
+        moment
+            .drawing()
+            .with_height(452, NARROW_HEIGHT)
+            .with_room_for_buttons(0, 2 * BUTTON_HEIGHT - taken_from_lanes)
     }
 
     pub(super) fn point(&self, along: i64, across: i64) -> Point {
@@ -72,9 +82,12 @@ impl Layout {
     pub(super) fn people(&self, drawing: &mut Drawing) {
         let (center, wire_end) = drawing.pick((60, 38), (31, 15));
         for id in EVERYONE {
-            let person = Actor::new(id, Silhouette::Person, self.point(center, self.lane(id)));
+            let at = self.point(center, self.lane(id));
+            let person = Actor::new(id, Silhouette::Person, at).size(drawing.pick((38, 42), (26, 28)));
+            // The cell has room for the name on either side, so that the person stays in line with the lane.
+            let (width, height) = drawing.pick((120, 140), (140, 62));
             let side = drawing.pick(Side::Below, Side::Right);
-            drawing.actor(person.size(drawing.pick((38, 42), (26, 28))).caption(side));
+            drawing.arrange_in(Rect::around(at, width, height), person.caption(side));
         }
 
         let (near, far) = drawing.pick((16, 32), (-6, -13));

@@ -309,7 +309,8 @@ impl Diagram<'_> {
 
         let page = self.selection.page;
         let space = self.drawing.pick(" ", "\n");
-        let [first, last] = self.drawing.pick([(140, 11), (570, 11)], [(28, 24), (33, 269)]);
+        let [first, last] =
+            self.drawing.pick([(140, 11), (570, 11)], [(28, 24), (33, self.layout.end() + 9)]);
         for (count, text, page, at) in [
             (earlier, format!("‹ {earlier}{space}earlier"), page + 1, first),
             (later, format!("{later} later ›"), page.saturating_sub(1), last),

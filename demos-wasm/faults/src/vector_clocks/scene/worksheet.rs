@@ -14,22 +14,22 @@ use demos_parts::signs;
 /// The maximum number of events that a note names.
 const NAMES_MAX: usize = 3;
 
-/// The position of a vector along the lanes, in the wide and the narrow arrangement.
+/// The distance of a vector from the last column of the lanes, in the wide and the narrow arrangement.
 type Place = (i64, i64);
 
 /// The vector nearest to the lanes. In a merge, it is the receiver's previous clock.
-const NEAREST: Place = (654, 288);
-const RECEIVED: Place = (706, 314);
-const MERGED: Place = (760, 343);
-const RESULT: Place = (848, 375);
+const NEAREST: Place = (40, 28);
+const RECEIVED: Place = (92, 54);
+const MERGED: Place = (146, 83);
+const RESULT: Place = (234, 115);
 /// The names of the events that a vector counts.
-const COUNT_NOTES: Place = (694, 324);
+const COUNT_NOTES: Place = (80, 64);
 /// The signs between two compared vectors.
-const SIGNS: Place = (697, 308);
+const SIGNS: Place = (83, 48);
 /// The second of two compared vectors. On a phone, its entries are beside the signs instead.
-const COMPARED: Place = (740, 0);
+const COMPARED: Place = (126, 0);
 /// The notes that explain the signs.
-const REASONS: Place = (776, 345);
+const REASONS: Place = (162, 85);
 
 fn entry(process: NodeId, count: u64) -> Token {
     Token::chip(count.to_string()).color(COLORS[process.index()])
@@ -48,11 +48,12 @@ fn cell(drawing: &Drawing, process: NodeId, vector: Vector) -> Token {
 
 fn position(drawing: &Drawing, (wide, narrow): Place, process: NodeId) -> Point {
     let layout = Layout::of(drawing);
-    layout.point(drawing.pick(wide, narrow), layout.lane(process))
+    layout.point(layout.end() + drawing.pick(wide, narrow), layout.lane(process))
 }
 
 /// Writes the heading of a vector. It has two lines in the wide arrangement.
-fn heading(drawing: &mut Drawing, (x, y): Place, text: &str, color: Color) {
+fn heading(drawing: &mut Drawing, place: Place, text: &str, color: Color) {
+    let Point { x, y } = position(drawing, place, ANN);
     let token = Token::note(drawing.pick(text.replace(' ', "\n"), text.to_owned())).color(color);
     let token = if color == Color::Gray { token } else { token.bold() };
     drawing.put(token.align(drawing.pick(Align::Center, Align::End)), drawing.pick((x, 36), (65, y)));
@@ -231,6 +232,6 @@ fn verdict(drawing: &mut Drawing, pasts: [&Past; 2]) {
 
 /// Writes a line below the worksheet with `write`.
 pub(super) fn footer(drawing: &mut Drawing, token: Token, write: fn(&mut Drawing, Token, Point) -> Rect) {
-    let at = drawing.pick((872, 391), (180, 380));
+    let at = drawing.pick((872, 391), (180, Layout::of(drawing).end() + 120));
     write(drawing, token.align(drawing.pick(Align::End, Align::Center)), at.into());
 }
