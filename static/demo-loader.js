@@ -127,23 +127,17 @@
     // The development server omits a family that is still compiling.
     if (waiting.delete(figure) && addresses[figure.dataset.family]) mount(figure);
   };
-  const notice = createStatus("demo-toast");
-  notice.textContent = "This link’s figure was not found, so this is another figure.";
-  addEventListener("click", () => notice.remove());
   // Only this script opens a link with a label, so the player adds none if a theme has an earlier copy.
   window.demoReadsLabels = true;
   const startNamed = () => {
-    const [, name = "", label, run] = /^#demo:([^:@]+)(?:@([^:]*))?(:.*)/.exec(location.hash) ?? [];
+    const [, name = "", run, label] = /^#demo:([^:@]+)((?:@([^:]*))?:.*)/.exec(location.hash) ?? [];
     // On a printable page, IDs start with their chapter's number.
-    const copies = figures.filter(({ dataset }) => RegExp(`^(c\\d+-)?${dataset.demo}(-\\d+)?$`).test(name));
+    const copies = figures.filter(({ dataset }) => dataset.demo === name || (label && dataset.demo === name.replace(/^c\d+-|-\d+$/g, "")));
     const labeled = copies.find(({ dataset }) => dataset.labels?.split(" ").map(encodeURIComponent).includes(label));
-    const named = figures.find(({ id, dataset }) => id === name || dataset.formerId === name) ?? figures.find(({ dataset }) => dataset.demo === name);
-    const figure = labeled ?? named ?? (label && (copies[0] ?? figures[0]));
+    // The player says so if the figure lacks the link's label.
+    const figure = labeled ?? figures.find(({ id, dataset }) => id === name || dataset.formerId === name) ?? copies[0];
     if (!figure) return;
-    notice.remove();
-    if (label && !labeled) figure.prepend(notice);
-    // A link to another demo can't be played.
-    if (figure.id !== name && (!label || copies[0])) history.replaceState(history.state, "", `#demo:${figure.id}${labeled ? `@${label}` : ""}${run}`);
+    if (figure.id !== name) history.replaceState(history.state, "", `#demo:${figure.id}${run}`);
     // The module may take seconds to arrive. A reload keeps the reader's place, and a frame must not scroll its host.
     if (!history.state?.isDemoSeen && parent === window) {
       window.bookReveal?.(figure);

@@ -22,7 +22,7 @@
   };
 
   const { entries } = Object;
-  const page = (data, address = here) => data.pages[address] ?? { marks: {}, tasks: {} };
+  const page = (data, address = here) => data.pages[address] ?? { done: false, marks: {}, tasks: {} };
   const slotOf = (data, position, address) => page(data, address).current?.get(position) ?? position;
   const locateMark = (data, { dataset }) => {
     const slot = dataset.id ? `#${dataset.id}` : slotOf(data, dataset.question ?? dataset.name, dataset.page);

@@ -196,6 +196,14 @@ test("a reworded item keeps its mark, and a replaced one doesn't", async (contex
   assert.equal(await reader.look(), [...questions, ...work].map(([expected]) => expected).join(""));
 });
 
+test("a module without questions or tasks is not done until the reader says so", async (context) => {
+  const reader = await Reader.start(context);
+  await reader.publish({ [HIVES]: module("Text.") });
+  await reader.open("");
+  assert.equal(await reader.tab.locator(".module-card.done").count(), 0);
+  assert.equal(await reader.look(), "");
+});
+
 test("identical tasks are told apart by their headings, and a similar neighbor inherits nothing", async (context) => {
   const [spring, summer, autumn] = ["Spring", "Summer", "Autumn"].map((season) => tasks(season, "Count the mites."));
   const reader = await Reader.start(context);
@@ -464,7 +472,7 @@ test("an answer that was seen first doesn't score as right, until Start over", a
 
 const figure = (label, demo = "lock") => `\`\`\`demo ${label && `{#${label}}`}\nid = "${demo}"\n\`\`\`\n\n`;
 
-test("a share link's label wins over its ID, also on another page, and an unknown label gets a notice", async (context) => {
+test("a share link's label wins over its ID, also on another page", async (context) => {
   const reader = await Reader.start(context);
   await reader.publish({
     // A build without demos has no loader.
@@ -472,16 +480,15 @@ test("a share link's label wins over its ID, also on another page, and an unknow
     old: `# Old\n\n${figure("fig-new")}${figure("fig-lease")}`,
     moved: `---\nmoved_from: old.md\n---\n# Moved\n\n${figure("")}${figure("fig-é")}`,
   });
-  for (const [link, expected, hasNotice] of [
-    ["lock@fig-lease", "old/#demo:lock-2@fig-lease:seed=1", false],
-    ["lock", "old/#demo:lock:seed=1", false],
-    ["lock@fig-%C3%A9", "moved/index.html#demo:lock-2@fig-%C3%A9:seed=1", false],
-    ["lock-2@fig-gone", "old/#demo:lock-2@fig-gone:seed=1", true],
-    ["clock@fig-lease", "old/#demo:clock@fig-lease:seed=1", true],
+  for (const [link, expected] of [
+    ["lock@fig-lease", "old/#demo:lock-2@fig-lease:seed=1"],
+    ["lock", "old/#demo:lock:seed=1"],
+    ["lock@fig-%C3%A9", "moved/index.html#demo:lock-2@fig-%C3%A9:seed=1"],
+    ["lock-7@fig-gone", "old/#demo:lock@fig-gone:seed=1"],
+    ["clock@fig-lease", "old/#demo:clock@fig-lease:seed=1"],
   ]) {
     await reader.tab.goto("about:blank");
     await reader.tab.goto(`${reader.root}old/#demo:${link}:seed=1`);
     await reader.tab.waitForURL(reader.root + expected, { timeout: 5000 });
-    assert.equal(await reader.tab.getByText("figure was not found").isVisible(), hasNotice, link);
   }
 });

@@ -144,4 +144,10 @@ test("a share link carries its figure's label, and opens its run there after the
   const moved = link.replace("-7@", "-8@");
   assert.equal(await openWithLabelOn("raft-election-8", link), moved);
   await page.waitForURL(({ hash }) => hash === moved);
+
+  const notice = page.getByText("figure was not found");
+  assert.equal(await notice.count(), 0);
+  await page.goto("about:blank");
+  await page.goto(`http://localhost/${LESSON}${link.replace("fig-vote", "fig-gone")}`);
+  await notice.waitFor();
 });

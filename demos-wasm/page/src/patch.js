@@ -373,6 +373,17 @@ function demoHash() {
   return location.hash.replace(/^(#demo:[^:@]*)@[^:]*/, "$1");
 }
 
+// Tells the reader if a link has opened in this figure because none has the link's label.
+function demoCheckLabel(root) {
+  const [, id, label] = /^#demo:([^:@]*)@([^:]*)/.exec(location.hash) ?? [];
+  const figure = root.closest("figure[data-demo]");
+  if (!label || figure?.id !== id || figure.dataset.labels?.split(" ").map(encodeURIComponent).includes(label)) return;
+  const textContent = "This link’s figure was not found, so its run opens in another one.";
+  const toast = Object.assign(document.createElement("p"), { className: "demo-toast", role: "status", textContent });
+  document.body.append(toast);
+  addEventListener("click", () => toast.remove(), { once: true });
+}
+
 // Adds the figure's label to a fragment, as in `demo:lock-2@fig-lease:seed=0`, because inserting a figure changes IDs.
 function demoLabeled(fragment) {
   const id = fragment.split(":")[1];
@@ -679,6 +690,8 @@ function demoListen(root, call) {
     root.addEventListener(kind, call);
   // It doesn't bubble.
   root.addEventListener("scroll", call, true);
+  demoCheckLabel(root);
+  addEventListener("hashchange", () => demoCheckLabel(root));
   addEventListener("hashchange", call);
   demoWatchArrangement(root);
   demoWatch(root);
