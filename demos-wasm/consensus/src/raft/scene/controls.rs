@@ -21,6 +21,9 @@ const CORNER_NODES_MAX: usize = 6;
 /// The height of a row of buttons.
 const ROW_HEIGHT: i64 = 44;
 
+/// How far a large ring's top server rises between two clients' buttons. In a flatter ring, links would cross servers.
+const TOP_SERVER_OVERLAP: i64 = 18;
+
 /// The width of a column of buttons in a narrow drawing.
 const COLUMN_WIDTH: i64 = 56;
 
@@ -63,7 +66,9 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, area: Rect, but
 
     // A crowded ring has no free corner. It starts below the buttons, or beside them if a phone has just one client's.
     let is_column = is_crowded && is_narrow && clients.len() <= 1 && cluster.focus != Focus::Membership;
-    let top_margin = if is_crowded && !is_column { ROW_HEIGHT } else { 0 };
+    let shares_top_row = is_narrow && clients.len() == 2 && cluster.world.nodes().len() > CORNER_NODES_MAX;
+    let overlap = if shares_top_row { TOP_SERVER_OVERLAP } else { 0 };
+    let top_margin = if is_crowded && !is_column { ROW_HEIGHT - overlap } else { 0 };
     let bottom_margin = if clients_below.is_empty() { 0 } else { ROW_HEIGHT };
     // The buttons of `draw_changes` need room on both sides.
     let right_margin = if cluster.focus == Focus::Membership { CHANGE_SIZE - drawing.pick(0, 14) } else { 0 };

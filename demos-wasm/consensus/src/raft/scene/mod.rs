@@ -53,11 +53,15 @@ use demos_engine::scene::{EventLog, Logged, Scene};
 use demos_engine::sim::{EventKind, MessageId, NodeId, Tick, World};
 use events::Event;
 use members::Group;
+use rows::Rows;
 use story::Story;
 
 pub(super) use events::facts;
 
 const WIDE_HEIGHT: i64 = 436;
+
+/// The height that a phone leaves for the drawing. It is exceeded only if the smallest ring and rows don't fit.
+const NARROW_HEIGHT: i64 = 440;
 
 /// The subject that the drawing emphasizes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -88,6 +92,8 @@ pub(super) struct Cluster<'a> {
     focus: Focus,
     /// Whether a lesson is playing, so that the reader has no buttons.
     is_guided: bool,
+    /// Whether the table's rows are [tall](Rows::are_tall).
+    has_tall_rows: bool,
     /// The color of each term, starting with term 0.
     term_colors: Vec<Color>,
     /// The configurations that a membership scene shows.
@@ -103,6 +109,7 @@ impl<'a> Cluster<'a> {
             origin: &|_| None,
             focus: Focus::Clients,
             is_guided: false,
+            has_tall_rows: false,
             term_colors: Vec::new(),
             groups: Vec::new(),
         }
@@ -119,6 +126,7 @@ impl<'a> Cluster<'a> {
         let is_guided = drawing.quiet(()).is_none();
         let term_colors = tokens::term_colors(self.world, self.log, focus);
         let mut cluster = Self { origin, focus, is_guided, term_colors, ..self };
+        cluster.has_tall_rows = Rows::are_tall(drawing, &cluster);
 
         if focus == Focus::Membership {
             cluster.groups = members::groups(&cluster);
@@ -257,7 +265,7 @@ pub(super) fn draw<'a>(
     button: controls::Button<'_>,
 ) -> Scene {
     let (table_width, table_height) = table::size(&drawing, cluster);
-    let narrow_height = table_height + ring::narrow_height(cluster);
+    let narrow_height = NARROW_HEIGHT.max(table_height + ring::narrow_height_min(cluster));
     let mut drawing = drawing.with_height(WIDE_HEIGHT, narrow_height);
 
     let Rect { width, height, .. } = drawing.bounds();

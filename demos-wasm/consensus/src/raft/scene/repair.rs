@@ -148,7 +148,7 @@ impl Walk {
     fn draw_trail(&self, drawing: &mut Drawing, cluster: &Cluster<'_>, table: Table<'_>, has_deleted: bool) {
         let Table { rows, slots, leader } = table;
         let id = self.follower;
-        let is_tall = Rows::are_tall(cluster);
+        let is_tall = cluster.has_tall_rows;
         let y = rows.probe_y(id);
         let x = |index| Some(slots.cell(rows, id, index)?.center().x);
         let scale = if is_tall { drawing.pick(110, 85) } else { drawing.pick(67, 60) };

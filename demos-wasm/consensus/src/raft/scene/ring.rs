@@ -37,23 +37,23 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, 
     };
 
     // The margin is for the captions, and keeps a wide drawing's ring round.
-    let margin = drawing.pick(((area.height - area.width) / 2).clamp(28, 48), 8);
+    let margin = drawing.pick(((area.height - area.width) / 2).clamp(28, 48), 4);
     let has_room_at_sides = cluster.world.nodes().len() <= 5 && cluster.focus != Focus::Membership;
     let padding = drawing.pick(4, if has_room_at_sides { 42 } else { 22 });
     let ring = Part::ring(cluster.world.ids().map(actor), 0).padding(padding, 0).fill();
     drawing.arrange_in(Rect::new(area.x, area.y + margin, area.width, area.height - 2 * margin), ring);
 }
 
-/// The height of the ring in a narrow drawing. A crowded ring needs more, also for the buttons above and below it.
-pub(super) fn narrow_height(cluster: &Cluster<'_>) -> i64 {
+/// The least height of the ring in a narrow drawing. A crowded ring needs more, also for the buttons above and below it.
+pub(super) fn narrow_height_min(cluster: &Cluster<'_>) -> i64 {
     let node_count = units(cluster.world.nodes().len());
     let clients = node_count - cluster.size();
     match cluster.focus {
-        Focus::Membership if node_count > 5 => 290,
-        _ if clients > 2 || node_count > 8 => 310,
-        _ if clients > 1 => 250,
-        _ if node_count <= 4 && cluster.focus != Focus::Membership => 180,
-        _ => 208,
+        Focus::Membership if node_count > 5 => 282,
+        Focus::Membership => 200,
+        _ if clients > 2 || node_count > 8 => 302,
+        _ if clients > 1 => 224,
+        _ => 170,
     }
 }
 

@@ -1,12 +1,26 @@
 //! The vertical positions in the table.
 
-use super::{Cluster, Focus, units};
+use super::{Cluster, Focus, NARROW_HEIGHT, ring, table, units};
 use crate::raft::node::configuration::Servers;
 use demos_engine::scene::drawing::{Drawing, Rect};
 use demos_engine::sim::NodeId;
 
-/// The number of servers up to which the rows are [tall](Rows::are_tall).
+/// The number of servers up to which the rows can be [tall](Rows::are_tall).
 const TALL_ROWS_MAX: i64 = 3;
+
+/// The heights of a row in a narrow drawing. The least has just enough room for a cell and a line of text below it.
+const NARROW_ROW_MIN: i64 = 27;
+const NARROW_ROW_MAX: i64 = 32;
+const NARROW_TALL_ROW: i64 = 63;
+
+/// The height of the headings in a narrow drawing.
+const NARROW_HEADINGS: i64 = 20;
+
+/// Each row's share of a narrow drawing, after the ring, the headings, and the footer have the room that they need.
+fn narrow_share(drawing: &Drawing, cluster: &Cluster<'_>) -> i64 {
+    let (counts, legend) = table::footer_heights(drawing);
+    (NARROW_HEIGHT - ring::narrow_height_min(cluster) - NARROW_HEADINGS - counts - legend) / cluster.size()
+}
 
 /// The positions of the rows. Below its cells, a row has a lane for the entries that the server has deleted.
 #[derive(Clone, Copy)]
@@ -29,25 +43,26 @@ impl Rows {
     /// The rows of a table whose headings start at `y`.
     pub(super) fn new(drawing: &Drawing, cluster: &Cluster<'_>, y: i64) -> Self {
         let count = cluster.size();
-        let height = drawing.pick((315 / count).min(62), if count > 5 { 30 } else { 32 });
+        let narrow_height = narrow_share(drawing, cluster).clamp(NARROW_ROW_MIN, NARROW_ROW_MAX);
+        let height = drawing.pick((315 / count).min(62), narrow_height);
         let rows = Self {
-            top: y + drawing.pick(30, 22),
+            top: y + drawing.pick(30, NARROW_HEADINGS),
             height,
             count,
             upper_lane: 0,
             caption_height: 0,
-            cell_height: drawing.pick((height - 21).min(32), height - 13),
+            cell_height: drawing.pick((height - 21).min(32), (height - 12).min(19)),
             margin: drawing.pick(5, 3),
-            heading_y: y + drawing.pick(12, 9),
+            heading_y: y + drawing.pick(12, 8),
         };
-        if !Self::are_tall(cluster) {
+        if !cluster.has_tall_rows {
             return rows;
         }
 
         Self {
-            top: y + drawing.pick(20, 16),
-            height: drawing.pick(108, 66),
-            upper_lane: drawing.pick(28, 16),
+            top: y + drawing.pick(20, NARROW_HEADINGS),
+            height: drawing.pick(108, NARROW_TALL_ROW),
+            upper_lane: drawing.pick(28, 13),
             caption_height: drawing.pick(20, 15),
             cell_height: drawing.pick(32, 20),
             heading_y: y + drawing.pick(10, 8),
@@ -56,8 +71,9 @@ impl Rows {
     }
 
     /// Whether the rows have room above their cells for the entries' terms, and for the probes.
-    pub(super) fn are_tall(cluster: &Cluster<'_>) -> bool {
-        cluster.size() <= TALL_ROWS_MAX && cluster.focus != Focus::Terms
+    pub(super) fn are_tall(drawing: &Drawing, cluster: &Cluster<'_>) -> bool {
+        let has_room = drawing.is_wide() || narrow_share(drawing, cluster) >= NARROW_TALL_ROW;
+        has_room && cluster.size() <= TALL_ROWS_MAX && cluster.focus != Focus::Terms
     }
 
     /// A server's cell in the column that starts at `x`.

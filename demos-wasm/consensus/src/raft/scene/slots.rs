@@ -231,8 +231,7 @@ impl<'a> Slots<'a> {
         let digits = i64::from(greatest_number(cluster).max(10).ilog10() + 1);
         let is_marked = terms::are_marked(cluster);
         let has_snapshot = cluster.servers().any(|server| server.log().snapshot().is_some());
-        let has_captions =
-            is_marked && Rows::are_tall(cluster) && content == Content::Command && !has_snapshot;
+        let has_captions = is_marked && cluster.has_tall_rows && content == Content::Command && !has_snapshot;
         Self {
             cluster,
             content,
@@ -324,7 +323,7 @@ impl<'a> Slots<'a> {
             cluster.servers().filter_map(|it| Some(command(cluster, it, index, it.log().get(index)?)));
         let longest = labels.max_by_key(String::len).filter(|label| label.len() > 3);
         // Short labels get one width, so that `x=1` and `x=2` have equal cells. In tall rows, `term 1` must fit too.
-        let short_width = if Rows::are_tall(cluster) { drawing.pick(42, 34) } else { drawing.pick(34, 24) };
+        let short_width = if cluster.has_tall_rows { drawing.pick(42, 34) } else { drawing.pick(34, 24) };
         let text_width =
             longest.map_or(0, |label| drawing.size_of(&Token::text(label).bold()).0).max(short_width);
         text_width

@@ -30,8 +30,8 @@ pub(super) struct Poll {
 }
 
 /// The heights of the counts and the headline, and of the legend below them.
-fn footer_heights(drawing: &Drawing) -> (i64, i64) {
-    drawing.pick((46, 42), (34, 34))
+pub(super) fn footer_heights(drawing: &Drawing) -> (i64, i64) {
+    drawing.pick((46, 42), (33, 28))
 }
 
 /// The width and height of the table.

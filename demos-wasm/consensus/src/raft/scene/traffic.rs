@@ -1,7 +1,6 @@
 //! The appearance of each message.
 
 use super::repair::Verdict;
-use super::rows::Rows;
 use super::tally::Tally;
 use super::view::operation_label;
 use super::{Cluster, Focus, ring, tokens};
@@ -216,7 +215,7 @@ fn entries(cluster: &Cluster<'_>, from: NodeId, sent: &Entries, is_narrow: bool)
 
     // A small cluster's links have room for two entries.
     if let [first, _] = &sent.entries[..]
-        && Rows::are_tall(cluster)
+        && cluster.has_tall_rows
         && cluster.focus == Focus::Clients
         && !is_narrow
     {
