@@ -53,6 +53,8 @@ pub(super) fn narrow_height_min(cluster: &Cluster<'_>) -> i64 {
         Focus::Membership => 200,
         _ if clients > 2 || node_count > 8 => 302,
         _ if clients > 1 => 224,
+        // Figure 7 needs this room for its seven rows.
+        _ if node_count > 5 && cluster.focus != Focus::Terms => 197,
         _ => 170,
     }
 }
