@@ -268,14 +268,15 @@ impl Actor {
             context.hidden != Some(self.node) && context.node_status(self.node) != NodeStatus::Crashed;
         let lines: &[Token] = if is_known { &self.status } else { &[] };
         let subtitle = self.subtitle.clone().filter(|_| context.hidden != Some(self.node));
-        let status = lines.iter().map(|line| context.name(&line.accessible_text())).chain(subtitle);
+        let status = lines.iter().map(|line| context.name(&line.accessible_text()));
 
-        // The visible name comes first, so that users of voice control can select the node by that name.
+        // The visible text comes first, so that users of voice control can select the node by it.
         let title = context.title(self.node);
         let name = self.name.as_ref().map_or(title.clone(), |name| context.name(name));
         let includes_title = name.contains(&title) || name.eq_ignore_ascii_case(&title);
         let full_name = if includes_title { None } else { Some(title) };
-        join([name, context.status(self.node)].into_iter().chain(status).chain(full_name), ", ")
+        let visible = [name].into_iter().chain(subtitle);
+        join(visible.chain([context.status(self.node)]).chain(status).chain(full_name), ", ")
     }
 }
 
@@ -333,13 +334,11 @@ impl Painter<'_> {
         let is_large_disc = actor.silhouette == Silhouette::Disc && !is_small;
         let class = if paint.is_filled { "on" } else { "" };
 
-        if let Some(subtitle) = &actor.subtitle
-            && self.context.hidden != Some(actor.node)
-        {
-            let font = self.metrics.font(STATUS_SCALE);
-            let style = TextStyle { font, color: paint.color, is_bold: false, class };
-            self.text(subtitle, at.offset(0, font * 3 / 5), style);
-            at.y -= font * 3 / 5;
+        let subtitle = actor.subtitle.as_ref().filter(|_| self.context.hidden != Some(actor.node));
+        let subtitle_font = self.metrics.font(STATUS_SCALE);
+        let subtitle_position = at.offset(0, subtitle_font * 3 / 5);
+        if subtitle.is_some() {
+            at.y -= subtitle_font * 3 / 5;
         }
 
         match icon {
@@ -371,6 +370,13 @@ impl Painter<'_> {
             };
             let font = self.metrics.font(scale);
             self.text(name, at, TextStyle { font, color: paint.color, is_bold: true, class });
+        }
+
+        if let Some(subtitle) = subtitle {
+            // Assistive technology joins adjacent texts without a space.
+            put!(self.html, " ");
+            let style = TextStyle { font: subtitle_font, color: paint.color, is_bold: false, class };
+            self.text(subtitle, subtitle_position, style);
         }
     }
 
