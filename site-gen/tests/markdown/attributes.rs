@@ -81,5 +81,5 @@ fn attributes_in_or_under_a_table_are_reported() {
 
 #[test]
 fn escaped_braces_in_a_heading_are_text() {
-    assert_contains(home_article(&plain_page(r"## Step \{#one\}")), &["Step {#one}<", " id=\"one\""]);
+    assert_contains(home_article(&plain_page(r"## Step \{#one\}")), &["Step {#one}<", " id=\"step-one\""]);
 }

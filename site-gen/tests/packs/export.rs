@@ -34,7 +34,7 @@ fn an_export_keeps_version_control_data_and_names_other_files() {
     site.succeed(&EXPORT);
     site.write("static/demos/added.txt", "");
     let messages = String::from_utf8(site.command(&EXPORT).output().unwrap().stderr).unwrap();
-    assert!(messages.contains("removed `added.txt` from"), "{messages}");
+    assert!(messages.contains("moved `added.txt` from the output folder to"), "{messages}");
     assert_eq!(site.read("static/demos/.git"), "gitdir: elsewhere");
 }
 
