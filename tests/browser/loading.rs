@@ -87,7 +87,10 @@ fn an_answer_and_repeated_clicks_on_play_are_applied_once_the_demo_is_live() {
         server.finish_loading(&browser).await;
         // Playback reaches the first note only if the second click did not pause it.
         browser.until(&format!("{FIGURE}.querySelector('[data-region=story] .note')")).await;
-        assert!(browser.text("[data-region=ask]").await.contains(&answer));
+        // The prediction stays hidden until its verdict.
+        let prediction =
+            browser.script("return document.querySelector('[data-region=ask]').textContent").await;
+        assert!(prediction.as_str().unwrap().contains(&answer), "{prediction}");
         browser.expect_no_complaint("after early clicks").await;
     });
 }
