@@ -135,7 +135,7 @@ function followRenames(data, key, aliases) {
 const isInUse = (page, slot) => [...(page.current?.values() ?? [])].includes(slot);
 
 /** The entries of `copied` for a finished module that has left its URL, before and after its new page is found. */
-const [DONE_WITHHELD, DONE_MOVED] = ["done=withheld", "done=moved"];
+const [DONE_PENDING, DONE_MOVED] = ["done=pending", "done=moved"];
 
 /**
  * Returns the slots of the items that a page had when the reader began it, and of those with IDs.
@@ -150,11 +150,11 @@ const originalSlots = (page) => new Set(Object.values(page.slots).filter((slot) 
 function withholdDone(page) {
   const originals = [...originalSlots(page)];
   const isReplaced = originals.length > 0 && originals.every((slot) => !isInUse(page, slot));
-  const isSettled = page.copied.includes(DONE_WITHHELD) || page.copied.includes(DONE_MOVED);
+  const isSettled = page.copied.includes(DONE_PENDING) || page.copied.includes(DONE_MOVED);
   // A record without values is not stored, and would lose the entry.
   if (!page.done || !isReplaced || isSettled || !valuesOf(page).length) return;
   page.done = false;
-  page.copied.push(DONE_WITHHELD);
+  page.copied.push(DONE_PENDING);
 }
 
 /**
@@ -177,9 +177,9 @@ function followMoves(data, source, page) {
   }
 
   if (isNews) withholdDone(source);
-  if (source.copied.includes(DONE_WITHHELD) && 2 * moved.size > originalSlots(source).size) {
+  if (source.copied.includes(DONE_PENDING) && 2 * moved.size > originalSlots(source).size) {
     page.done = true;
-    source.copied = source.copied.map((entry) => (entry === DONE_WITHHELD ? DONE_MOVED : entry));
+    source.copied = source.copied.map((entry) => (entry === DONE_PENDING ? DONE_MOVED : entry));
   }
 }
 
