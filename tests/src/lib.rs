@@ -58,7 +58,7 @@ pub fn workspace_copy(target: &Path) -> TempDir {
         fs::copy(repository().join(file), copy.path().join(file)).expect("a copied manifest");
     }
     copy_folder(&repository().join("demos-wasm"), &copy.path().join("demos-wasm"));
-    for member in ["site-gen", "tests"] {
+    for member in ["site-gen", "tests", "tests/compat/tutorial"] {
         let folder = copy.path().join(member);
         fs::create_dir_all(folder.join("src")).expect("a member's folder");
         fs::copy(repository().join(member).join("Cargo.toml"), folder.join("Cargo.toml"))

@@ -37,7 +37,9 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: &Cluster<'_>, story: &Story, 
     };
 
     // The margin is for the captions, and keeps a wide drawing's ring round.
-    let margin = drawing.pick(((area.height - area.width) / 2).clamp(28, 48), 4);
+    // On a phone, spare height goes to the wall around an isolated server first.
+    let narrow_margin = (4 + (area.height - narrow_height_min(cluster)) / 2).clamp(4, 8);
+    let margin = drawing.pick(((area.height - area.width) / 2).clamp(28, 48), narrow_margin);
     let has_room_at_sides = cluster.world.nodes().len() <= 5 && cluster.focus != Focus::Membership;
     let padding = drawing.pick(4, if has_room_at_sides { 42 } else { 22 });
     let ring = Part::ring(cluster.world.ids().map(actor), 0).padding(padding, 0).fill();

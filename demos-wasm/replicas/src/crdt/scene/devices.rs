@@ -133,8 +133,13 @@ fn large_device(drawing: &mut Drawing, moment: &View<'_>, kind: Kind, id: NodeId
         drawing.put(label.color(drawing.color_of(id)).align(Align::End), status);
     }
 
-    let Some(online_switch) = moment.online_switch(id) else { return screen };
+    // A lesson leaves the switch's cell empty. A drawing without any container would be exempt from the picture check.
+    let online_switch = moment.online_switch(id);
+    let has_controls = online_switch.is_some();
     drawing.arrange_in(Rect::around(switch, 100, BUTTON_HEIGHT), online_switch);
+    if !has_controls {
+        return screen;
+    }
 
     // A cart needs only Add buttons, because a tap on an item removes it.
     let width = screen.width / 3;
