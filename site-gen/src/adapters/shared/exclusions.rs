@@ -129,6 +129,9 @@ impl Exclusion {
             Vec::from_iter(files.filter_map(|source| Some((source.path.clone(), self.subject(source)?))))
         });
 
+        // Authors often start a pattern with the name of the folder that it is relative to.
+        let root = self.relative_to.as_ref().and_then(Location::name).unwrap_or(content);
+
         let (file, text) = &self.origin;
         let checked = self.patterns.each().take(CHECKED_MAX).filter(|(pattern, _)| !is_precaution(pattern));
         let unmatched = checked.filter(|(_, alone)| !subjects.iter().any(|subject| alone.covers(subject)));
@@ -142,7 +145,7 @@ impl Exclusion {
             let span =
                 written.iter().find_map(|it| text[key..].find(it).map(|at| key + at..key + at + it.len()));
             let note = note.at(text, span.unwrap_or(key..key));
-            UnmatchedPattern::new(note, pattern, &self.patterns, &candidates, content)
+            UnmatchedPattern::new(note, pattern, &self.patterns, &candidates, root)
         });
         reports.collect()
     }

@@ -215,6 +215,11 @@ impl Location {
         Self { typed: path.to_owned(), absolute, canonical }
     }
 
+    /// Returns the last component of the path.
+    pub(in crate::adapters) fn name(&self) -> Option<&str> {
+        self.absolute.file_name()?.to_str()
+    }
+
     /// Returns the location of the file `name` in this folder.
     pub(in crate::adapters) fn join(&self, name: &std::ffi::OsStr) -> Self {
         Self {

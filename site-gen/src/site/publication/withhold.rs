@@ -54,14 +54,12 @@ impl UnmatchedPattern {
         readings.truncate(READINGS_MAX);
 
         let meant = Patterns::new(PatternSyntax::LenientGitignore, readings).ok();
-        // A setting's paths may start in another folder than the ones that the author sees.
-        let is_near = |file: &SourcePath, path: &str| {
-            let is_meant =
-                meant.as_ref().is_some_and(|meant| meant.covers(path) || meant.covers(file.as_str()))
-                    || list.syntax().is_gitignore() && has_same_words(pattern, path);
+        let is_near = |path: &str| {
+            let is_meant = meant.as_ref().is_some_and(|meant| meant.covers(path))
+                || list.syntax().is_gitignore() && has_same_words(pattern, path);
             is_meant && !list.exempts(path)
         };
-        let (near, others): (Vec<_>, Vec<_>) = files.iter().partition(|(file, path)| is_near(file, path));
+        let (near, others): (Vec<_>, Vec<_>) = files.iter().partition(|(_, path)| is_near(path));
 
         let shared_folders = BTreeSet::from_iter(others.into_iter().flat_map(|(_, path)| folders_of(path)));
         let names_file =
