@@ -28,7 +28,7 @@ pub struct Export {
 
 /// Replaces the output folder with the demos that `ids` names, or with the demos of the site's packs if `ids` is empty.
 ///
-/// `url` is the URL of that folder, and affects only [`Export::html`]. It defaults to the folder's name at the root of the
+/// `url` is the URL of that folder, and affects only the printed HTML. It defaults to the folder's name at the root of the
 /// host, such as `/demos/`.
 ///
 /// # Errors
