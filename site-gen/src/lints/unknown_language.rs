@@ -4,7 +4,7 @@ use foldhash::HashMap;
 
 use crate::Diagnostic;
 use crate::base::caching::hash::key;
-use crate::markdown::{EXERCISE, WIDGET};
+use crate::markdown::{EXERCISE, WIDGET, style_of_name};
 use crate::render::highlight;
 use crate::render::theme::tokens;
 use crate::site::Site;
@@ -55,8 +55,11 @@ fn hint(label: &str) -> Option<String> {
         return None;
     }
     (!highlight::knows(label)).then(|| match highlight::nearest_label(label) {
-        _ if label.trim_matches(['{', '}']) == "figure" => {
+        _ if label == "figure" => {
             "MyST's directives are not supported; write `![Caption](a.png){#fig-name}`".to_owned()
+        }
+        _ if style_of_name(label).is_some() => {
+            "for an admonition, write a quotation that starts with `> [!NOTE]`; for plain text, label the block `text`".to_owned()
         }
         Some(nearest) => format!("did you mean `{nearest}`? the block is shown as plain text"),
         None => "the block is shown as plain text; label it `text` to silence this warning".to_owned(),

@@ -78,6 +78,8 @@ fn two_labeled_images_in_a_paragraph_are_not_merged() {
 fn other_tools_blocks_get_usable_hints() {
     let myst = site(&["```{figure} ring.svg\nFive\n```"], &[]);
     assert_contains(only(&myst.report, "unknown-language").hint.as_ref().unwrap(), &["{#fig-name}"]);
+    let note = site(&["```{note}\nFive\n```"], &[]);
+    assert_contains(only(&note.report, "unknown-language").hint.as_ref().unwrap(), &["[!NOTE]"]);
     let quarto = site(&["::: {.practice data-latex=\"\"}\nFive\n:::"], &[]);
     assert_contains(only(&quarto.report, "unsupported").hint.as_ref().unwrap(), &["/practice.html"]);
 }

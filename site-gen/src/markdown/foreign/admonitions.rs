@@ -90,7 +90,7 @@ pub(in crate::markdown) fn closes(line: &str, end: &End) -> bool {
 }
 
 /// The admonition style for a name used by any of the supported tools.
-pub(in crate::markdown) fn style_of_name(name: &str) -> Option<AlertKind> {
+pub(crate) fn style_of_name(name: &str) -> Option<AlertKind> {
     Some(match name.to_ascii_lowercase().as_str() {
         "note" | "info" | "todo" | "abstract" | "summary" | "tldr" | "example" | "quote" | "cite"
         | "seealso" | "notice" | "callout" | "admonition" | "primary" | "secondary" | "default" => {

@@ -127,5 +127,5 @@ fn skipped(url: &str, error: Diagnostic) -> Diagnostic {
     );
     let note = Diagnostic::warning("ignored-setting", error.file, message).note();
     Diagnostic { place: error.place, ..note }
-        .hint("to handle this page, which has no front matter, test for `page.kind == \"whole\"`")
+        .hint("fix the template; if it needs front matter, which this page lacks, test for `page.kind == \"whole\"`")
 }
