@@ -251,6 +251,43 @@ fn a_cached_page_follows_its_includes_and_the_configuration() {
 }
 
 #[test]
+fn a_cached_page_loses_the_text_that_a_new_setting_or_component_hides() {
+    let book = book();
+    book.write("site.toml", "trust_raw_html = true\n");
+    book.write("content/element.md", "# Element\n\nBefore<span hidden>AAAA</span>After\n");
+    book.write("content/call.md", "# Call\n\n::: remark\nBBBB\n:::\n");
+    book.write("templates/components/other.html", "Other");
+    backdate(book.path());
+    let mut served = Served::start(book.path());
+    served.wait_for_page("/element/", Some("AAAA"));
+    served.wait_for_page("/call/", Some("BBBB"));
+
+    book.write("templates/components/remark.html", "Omitted");
+    served.wait_for_page("/call/", Some("Omitted"));
+    assert!(!served.get("/call/").body.contains("BBBB"));
+    book.write("site.toml", "");
+    served.wait_for_page("/element/", Some("BeforeAfter"));
+}
+
+#[test]
+fn an_unclosed_call_in_a_cached_page_is_an_error_once_an_inherited_value_hides_its_body() {
+    let section = |reveal: bool| format!("---\ncascade:\n  reveal: {reveal}\n---\n# Home\n");
+    let site = Project::of(&[
+        ("hugo.toml", "title = \"Course\"\n"),
+        ("site.toml", ""),
+        ("templates/components/solution.html", "{% if page.reveal %}{{ body }}{% endif %}"),
+        ("content/_index.md", &section(true)),
+        ("content/task.md", "# Task\n\n<Solution>\n\n42\n"),
+    ]);
+    backdate(site.path());
+    let mut served = Served::start(site.path());
+    served.wait_for_page("/task/", Some("42"));
+
+    site.write("content/_index.md", section(false));
+    served.wait_for("this call is never closed");
+}
+
+#[test]
 #[cfg(unix)]
 fn a_cached_page_follows_the_target_of_its_symbolic_link() {
     let book = book();

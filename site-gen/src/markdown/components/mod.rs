@@ -58,7 +58,7 @@ const MAX_OUTPUT_BYTES: usize = 32 << 20;
 const TOO_LARGE: &str = "the output is too large: the limit for a file is 32 MiB";
 
 /// The values that differ between the pages of a site.
-#[derive(Default)]
+#[derive(Debug, Default)]
 pub(crate) struct PageValues {
     /// Replaces `site.language`.
     pub(crate) language: Option<String>,

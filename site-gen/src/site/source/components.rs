@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use serde_json::{Map, Value, json};
 
-use super::Theme;
+use super::{SourceCache, Theme};
 use crate::Diagnostic;
 use crate::base::caching::hash::{Key, Parts};
 use crate::base::diagnostic::template_errors::TemplateFiles;
@@ -30,6 +30,8 @@ pub(super) fn may_be_component(name: &str) -> bool {
 #[derive(Default)]
 pub(crate) struct SiteComponents {
     templates: Option<ComponentTemplates>,
+    /// A hash of the templates' names and texts.
+    templates_key: Key,
     pages: BTreeMap<SourcePath, ExpandedPage>,
     /// The pages that had hidden text, as their authors wrote them.
     concealed: BTreeMap<SourcePath, Arc<str>>,
@@ -72,13 +74,14 @@ impl SiteComponents {
             return Self::default();
         }
 
+        let templates_key = Parts::default().add_value(&texts).key();
         let compiled = ComponentTemplates::compile(
             TemplateFiles { texts, folders },
             &globals(config),
             config.trust_raw_html,
             problems,
         );
-        Self { templates: Some(compiled), ..Self::default() }
+        Self { templates: Some(compiled), templates_key, ..Self::default() }
     }
 
     /// Returns the settings of the passes for a page and its includes. They expand no components before
@@ -109,6 +112,7 @@ impl SiteComponents {
         pages: &mut BTreeMap<SourcePath, Arc<str>>,
         config: &Config,
         cascades: &Cascades<'_>,
+        sources: Option<&SourceCache>,
     ) -> Vec<Diagnostic> {
         let uses_page = self.templates.as_ref().is_some_and(|templates| templates.mentions("page"));
         if let Some(templates) = &self.templates {
@@ -120,8 +124,16 @@ impl SiteComponents {
             }));
         }
 
+        // The whole configuration is hashed, so that no setting of a pass can be forgotten.
+        let site_key =
+            LazyLock::new(|| Parts::default().add(format!("{config:?}")).add(self.templates_key).key());
         let results = parallel::map(&*pages, |(path, text)| {
-            self.passes(path, config).run_on_load(Source::page(path, text, config.project.dialect))
+            let run =
+                || self.passes(path, config).run_on_load(Source::page(path, text, config.project.dialect));
+            let Some(sources) = sources else { return run() };
+            // Even a page without calls depends on its values, with which a tag that resembles a call is tried.
+            let values = format!("{:?}", self.values.get(path));
+            sources.rewrite(text, Parts::default().add(*site_key).add(path.as_str()).add(values).key(), run)
         });
 
         let mut problems = Vec::new();

@@ -40,7 +40,7 @@ impl SourceTree {
         let project = &config.project;
         let declared = self.declared_cascades(config, components);
         let cascades = Cascades::new(declared.iter().map(|(path, cascade)| (path, cascade)), config);
-        let notes = components.rewrite_pages(&mut self.pages, config, &cascades);
+        let notes = components.rewrite_pages(&mut self.pages, config, &cascades, sources);
 
         let settings = Arc::new(site_settings(config));
         let macros = project.includes.tex_macros.as_ref().and_then(|file| sandbox.text(file));

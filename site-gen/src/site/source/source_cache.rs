@@ -13,8 +13,11 @@ use bytes::Bytes;
 use foldhash::{HashMap, HashSet};
 
 use super::pages::has_references;
+use crate::base::caching::hash::{Key, Parts};
+use crate::base::caching::results::Store;
 use crate::base::files::path::real_path;
 use crate::base::formats::text::{self, ReadError};
+use crate::markdown::Rewritten;
 
 /// The coarsest timestamp resolution of common file systems. A file that was modified more recently than this can
 /// change again without getting a new timestamp.
@@ -44,6 +47,9 @@ pub(crate) fn read_file(file: &Path, cache: Option<&SourceCache>) -> io::Result<
 pub(crate) struct SourceCache {
     pages: ByPath<PageText>,
     files: ByPath<Bytes>,
+    /// The texts in which the Markdown passes found nothing to change or report, by a hash of their memory address and of
+    /// the passes' other inputs. The store keeps the texts alive, so the addresses can't be reused.
+    plain_texts: Store<Arc<str>>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -104,6 +110,25 @@ impl SourceCache {
         pages.map(|page| (page.text.as_ptr().addr(), Arc::clone(&page.text))).collect()
     }
 
+    /// Calls `run_passes` on a text, unless it is known to leave the text alone. `settings` must hash its other inputs.
+    pub(super) fn rewrite(
+        &self,
+        text: &Arc<str>,
+        settings: Key,
+        run_passes: impl FnOnce() -> Rewritten,
+    ) -> Rewritten {
+        let key = Parts::default().add(settings).add_value(&text.as_ptr().addr()).key();
+        if self.plain_texts.get(&key).is_some() {
+            return Rewritten::default();
+        }
+
+        let rewritten = run_passes();
+        if rewritten.text().is_none() && rewritten.problems.is_empty() {
+            self.plain_texts.insert(key, Arc::clone(text));
+        }
+        rewritten
+    }
+
     /// Makes the next build reread each file that is in `changed` or inside a folder in `changed`. The paths must be
     /// canonical.
     pub(crate) fn invalidate(&self, changed: &[PathBuf]) {
@@ -125,6 +150,7 @@ impl SourceCache {
     pub(crate) fn end_build(&self) {
         self.pages.evict_unused();
         self.files.evict_unused();
+        self.plain_texts.evict_unused();
     }
 }
 
@@ -241,6 +267,27 @@ mod tests {
             File::options().write(true).open(file).unwrap().set_modified(modified).unwrap();
         };
         assert!(is_read_again(write, |_, _| {}));
+    }
+
+    #[test]
+    fn the_passes_skip_only_a_text_that_they_left_alone_with_the_same_settings() {
+        let cache = SourceCache::default();
+        let is_searched = |text: &Arc<str>, settings: u8, visible: Option<&str>| {
+            let mut has_run = false;
+            cache.rewrite(text, [settings; 32], || {
+                has_run = true;
+                Rewritten { visible: visible.map(str::to_owned), ..Rewritten::default() }
+            });
+            has_run
+        };
+
+        let (plain, hiding) = (Arc::from("plain"), Arc::from("plain <!-- hidden -->"));
+        assert!(is_searched(&plain, 0, None));
+        assert!(!is_searched(&plain, 0, None));
+        assert!(is_searched(&plain, 1, None));
+        for _ in 0..2 {
+            assert!(is_searched(&hiding, 0, Some("plain")));
+        }
     }
 
     #[test]
