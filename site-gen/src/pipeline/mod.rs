@@ -131,11 +131,17 @@ impl<'a> Build<'a> {
     pub fn check(&self, progress: &dyn Progress) -> Result<Outcome, Error> {
         let options = self.options;
         let inputs = stages::load(self.discover()?, &mut Loader::new(Purpose::Generate), options, progress)?;
-        let cache = Cache::of(options);
+        let mut cache = Cache::of(options);
         let (checked, Findings { problems, times }) = prepare(inputs, options, progress, &cache)?;
         let built = Record::without_inputs(options).as_mut().map(Record::take_files).unwrap_or_default();
+        // After a build, most pages aren't rendered again, so their cached results would look unused. Otherwise, only the
+        // search index does, and is computed again if an oversized cache is compacted.
+        let renders_every_page = built.len() == 0;
         let report =
             stages::render(&checked, problems, options, progress, &cache, &Sizes::after(built), |_, _| {});
+        if renders_every_page && report.errors() == 0 {
+            cache.end_build();
+        }
         Ok(Outcome { times, ..checked.outcome(report) })
     }
 }

@@ -38,7 +38,7 @@ pub struct Cache {
 
 impl Cache {
     /// Returns the site's cache on disk if `options` names a cache folder, and otherwise an empty one in memory. This is
-    /// for commands that write no site. They must not call [`Cache::end_build`], because they use only part of the cache.
+    /// for commands that write no site. They may call [`Cache::end_build`] only if they have rendered every page.
     pub(crate) fn of(options: &BuildOptions) -> Self {
         let mut cache = Self::default();
         if options.cache.is_some() {

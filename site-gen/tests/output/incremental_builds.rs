@@ -174,6 +174,27 @@ fn check_and_build_share_their_cache() {
 }
 
 #[test]
+fn a_cache_that_only_check_uses_is_compacted() {
+    let site = site();
+    let options = BuildOptions { cache: Some(site.join("cache")), ..site.options() };
+    Build::new(&options).check(&Silent).unwrap();
+    let path = fs::read_dir(site.join("cache/sites")).unwrap().next().unwrap().unwrap().path();
+    let records = fs::read(&path).unwrap();
+
+    // Append a record that nothing uses: a key, a checksum, a length, and that many zeros.
+    let unused: u64 = 100 << 20;
+    fs::write(&path, [&records[..], &[0; 40], &unused.to_le_bytes()].concat()).unwrap();
+    let file = fs::File::options().write(true).open(&path).unwrap();
+    file.set_len(file.metadata().unwrap().len() + unused).unwrap();
+
+    Build::new(&options).check(&Silent).unwrap();
+    assert!(path.metadata().unwrap().len() <= records.len() as u64);
+    let mut builder = Builder::default();
+    builder.generate(&options, &Silent).unwrap();
+    assert_eq!(builder.made(), CacheMisses { pages: 1, blocks: 0 });
+}
+
+#[test]
 fn other_commands_add_to_the_cache_only_what_the_build_did_not() {
     let site = site();
     let run = |arguments: &[&str]| {
