@@ -39,11 +39,23 @@ fn name_at(text: &str) -> &str {
     &text[..text.find(|c: char| !c.is_alphanumeric() && c != '-' && c != '_').unwrap_or(text.len())]
 }
 
+fn starts_with_any_case(text: &str, prefix: &str) -> bool {
+    text.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix))
+}
+
+/// Removes the `for` before an audience, because `for teachers` and `for-teachers` mean `teachers`.
+fn without_preposition(name: &str) -> &str {
+    if !starts_with_any_case(name, "for") {
+        return name;
+    }
+    let rest = name["for".len()..].trim_start_matches([' ', '-', '_']);
+    if AUDIENCES.iter().any(|audience| starts_with_any_case(rest, audience)) { rest } else { name }
+}
+
 /// Whether a name or class reserves its text for an audience other than readers.
 pub(in crate::markdown) fn is_for_staff(name: &str) -> bool {
     AUDIENCES.iter().any(|audience| {
-        let has_audience = name.get(..audience.len()).is_some_and(|it| it.eq_ignore_ascii_case(audience));
-        has_audience && {
+        starts_with_any_case(name, audience) && {
             let rest = name[audience.len()..].to_ascii_lowercase();
             let rest = rest.trim_start_matches(['s', '-', '_', ' ']);
             // An author's note is written for readers.
@@ -71,11 +83,11 @@ fn private_name<'a>(opener: &str, after: &'a str) -> Option<&'a str> {
     let header = after[..after.floor_char_boundary(HEADER_MAX)].trim_start_matches([' ', ':', '+']);
     if opener == ":::" && header.starts_with('{') {
         let attributes = header.split(['}', '\n']).next()?.split(['{', ' ']);
-        return attributes.map(|class| class.trim_start_matches('.')).find(|class| is_private(class));
+        let mut classes = attributes.map(|class| without_preposition(class.trim_start_matches('.')));
+        return classes.find(|class| is_private(class));
     }
 
-    // `::: for teachers` means `::: teachers`.
-    let header = header.strip_prefix("for ").or_else(|| header.strip_prefix("For ")).unwrap_or(header);
+    let header = without_preposition(header);
     let name = block_name(header);
     let rest = header[name.len()..].trim_start_matches(' ');
     let is_block = match opener {
