@@ -27,7 +27,7 @@ const GANTT_PADDING: u32 = 30;
 const MINUTE_MS: i64 = 60_000;
 
 /// The amount of space between the parts of a layout.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Spacing {
     /// Tighter spacing, for a diagram that would otherwise be too wide.
     Compact,
@@ -71,7 +71,7 @@ pub(super) fn author_settings(written: &str) -> Value {
 
 /// Parses a diagram into `merman`'s JSON model.
 pub(super) fn parse(source: &Source<'_>, prepared: &Prepared) -> Result<Value, Fault> {
-    let renderer = shared_renderer(config(source, Spacing::Normal));
+    let renderer = shared_renderer(&Setup::of(source, Spacing::Normal));
     let parsed = renderer.prepare_semantic(&prepared.text, OperationControl::new());
     let model = parsed.and_then(|parsed| parsed.ok_or(RenderError::NoDiagram)?.compatibility_json());
     model.map(|model| model.as_value().clone()).map_err(|error| fault(source, prepared, &error))
@@ -84,8 +84,9 @@ pub(super) fn render(
     model: &Value,
     spacing: Spacing,
 ) -> Result<String, Fault> {
-    let mut config = config(source, spacing);
-    if source.kind == Kind::Gantt {
+    let setup = Setup::of(source, spacing);
+    let renderer = if source.kind == Kind::Gantt {
+        let mut config = config(&setup);
         let sections = model["sections"].as_array().into_iter().flatten().filter_map(Value::as_str);
         let widest = sections.map(|name| font::width(&prepared.plain(name), false)).fold(0.0, f64::max);
         if let Some(format) = axis_format(model) {
@@ -93,16 +94,17 @@ pub(super) fn render(
         }
         config["gantt"]["leftPadding"] =
             json!(widest * f64::from(GANTT_FONT_SIZE) + f64::from(GANTT_PADDING));
-    }
+        // Each Gantt chart has its own padding, so sharing its renderer would only evict the others.
+        Arc::new(renderer(config))
+    } else {
+        shared_renderer(&setup)
+    };
 
     let environment = SvgEnvironment::deterministic()
         .with_resource_policy(RenderResourcePolicy::interactive())
         .with_text_measurement_policy(measurement(prepared).ok_or_else(Fault::no_layout)?);
     let request = SvgRequest { environment, ..SvgRequest::default() };
 
-    // Each Gantt chart has its own padding, so sharing its renderer would only evict the others.
-    let renderer =
-        if source.kind == Kind::Gantt { Arc::new(renderer(config)) } else { shared_renderer(config) };
     match renderer.render(RenderRequest::svg(&prepared.text, OperationControl::new(), request)) {
         Ok(RenderOutput::Svg(Some(svg))) => Ok(svg.into_parts().0),
         Ok(_) => Err(Fault::no_layout()),
@@ -126,11 +128,11 @@ fn axis_format(model: &Value) -> Option<&'static str> {
     }
 }
 
-/// Returns a renderer with this configuration. Diagrams share it, because deriving its theme takes longer than drawing a
+/// Returns a renderer for this setup. Diagrams share it, because deriving its theme takes longer than drawing a
 /// small diagram.
-fn shared_renderer(config: Value) -> Arc<Renderer> {
+fn shared_renderer(setup: &Setup<'_>) -> Arc<Renderer> {
     static RENDERERS: Memo<Renderer> = Memo::new();
-    RENDERERS.get(key(&[&config.to_string()]), || renderer(config))
+    RENDERERS.get(key(&[&format!("{setup:?}")]), || renderer(config(setup)))
 }
 
 fn renderer(config: Value) -> Renderer {
@@ -152,8 +154,31 @@ fn measurement(prepared: &Prepared) -> Option<TextMeasurementPolicy> {
     Some(TextMeasurementPolicy::uniform(TextMeasurementProfile::new(identity, measurer)))
 }
 
-/// Returns the Mermaid configuration for a spacing, with the author's values for [`AUTHOR_SETTINGS`].
-fn config(source: &Source<'_>, spacing: Spacing) -> Value {
+/// Everything that a diagram's Mermaid configuration depends on.
+#[derive(Debug)]
+struct Setup<'a> {
+    spacing: Spacing,
+    is_mindmap: bool,
+    has_actor_symbols: bool,
+    /// The author's value for each of [`AUTHOR_SETTINGS`].
+    author_values: [Option<&'a Value>; AUTHOR_SETTINGS.len()],
+}
+
+impl<'a> Setup<'a> {
+    fn of(source: &'a Source<'_>, spacing: Spacing) -> Self {
+        Self {
+            spacing,
+            is_mindmap: source.kind == Kind::Mindmap,
+            has_actor_symbols: !source
+                .line_where(|line| line.contains("actor ") || line.contains("@{"))
+                .is_empty(),
+            author_values: AUTHOR_SETTINGS.map(|(section, key)| source.settings[section].get(key)),
+        }
+    }
+}
+
+fn config(setup: &Setup<'_>) -> Value {
+    let Setup { spacing, is_mindmap, has_actor_symbols, author_values } = *setup;
     let graph = json!({
         "wrappingWidth": spacing.pick(120, 200, 200),
         "minNodeWidth": 0,
@@ -166,7 +191,7 @@ fn config(source: &Source<'_>, spacing: Spacing) -> Value {
     let mut config = json!({
         "theme": "base",
         "look": "classic",
-        "layout": if source.kind == Kind::Mindmap { "tidy-tree" } else { "dagre" },
+        "layout": if is_mindmap { "tidy-tree" } else { "dagre" },
         "themeVariables": palette::theme_variables(),
         "maxEdges": PARTS_MAX,
         "maxTextSize": 1_000_000,
@@ -179,8 +204,6 @@ fn config(source: &Source<'_>, spacing: Spacing) -> Value {
     config["er"] =
         json!({ "nodeSpacing": spacing.pick(40, 80, 160), "rankSpacing": spacing.pick(80, 80, 130) });
 
-    let has_actor_symbols =
-        !source.line_where(|line| line.contains("actor ") || line.contains("@{")).is_empty();
     config["sequence"] = json!({
         "width": spacing.pick(80, 120, 150),
         "height": if has_actor_symbols { 65 } else { 48 },
@@ -209,8 +232,8 @@ fn config(source: &Source<'_>, spacing: Spacing) -> Value {
     }
     config["state"]["layout"] = config["layout"].clone();
 
-    for (section, key) in AUTHOR_SETTINGS {
-        if let Some(value) = source.settings[section].get(key) {
+    for ((section, key), value) in AUTHOR_SETTINGS.into_iter().zip(author_values) {
+        if let Some(value) = value {
             config[section][key] = value.clone();
         }
     }
