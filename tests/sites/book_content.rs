@@ -186,7 +186,7 @@ fn reference_pages_come_after_the_modules() {
 
 fn demos() -> Vec<(&'static Document, &'static Fence, &'static DemoFence)> {
     let in_page = |page: &'static Document| {
-        page.fences.iter().filter_map(move |fence| Some((page, fence, fence.demo.as_ref()?)))
+        page.fences.iter().filter_map(move |fence| Some((page, fence, fence.demo.as_deref()?)))
     };
     pages().flat_map(in_page).collect()
 }

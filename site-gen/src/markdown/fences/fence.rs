@@ -18,7 +18,7 @@ use crate::markdown::text::{has_markup, markup_note};
 use crate::markdown::widget_fence::WidgetFence;
 use crate::markdown::{DemoIds, Problem};
 
-/// A code block.
+/// A code block. A site has thousands, and few are demos or widgets, so those fields are boxed.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Fence {
     /// The first word of the info string. Empty if there is none, as in indented code.
@@ -41,7 +41,7 @@ pub struct Fence {
     pub(crate) caption: Option<usize>,
     /// The demo's ID and settings, if the label is `demo` and the settings are valid.
     #[serde(skip)]
-    pub demo: Option<DemoFence>,
+    pub demo: Option<Box<DemoFence>>,
     /// The IDs of the demo's figure. Empty unless the block is a valid demo.
     #[serde(skip)]
     pub(crate) demo_ids: DemoIds,
@@ -52,7 +52,7 @@ pub struct Fence {
     provided: Option<Demo>,
     /// The widget, if this block has been validated as a widget fence.
     #[serde(skip)]
-    pub(crate) widget: Option<WidgetFence>,
+    pub(crate) widget: Option<Box<WidgetFence>>,
     /// The exercise that this block embeds, once the block has been matched to an enabled exercise.
     #[serde(skip)]
     pub(crate) exercise: Option<ExerciseFence>,
@@ -114,7 +114,8 @@ impl Fence {
     /// If this is a `demo` block, parses its settings and validates them against the catalog.
     pub(in crate::markdown) fn read_demo(&mut self, catalog: &Catalog) {
         if self.is_demo() {
-            (self.demo, self.demo_faults) = demo_fence::read(self.code(), catalog);
+            let (demo, faults) = demo_fence::read(self.code(), catalog);
+            (self.demo, self.demo_faults) = (demo.map(Box::new), faults);
             self.provided = self.demo.as_ref().and_then(|demo| catalog.find(&demo.id)).cloned();
             if catalog.is_incomplete && self.demo.is_none() && self.demo_faults.is_empty() {
                 "This demo is being compiled. The page will reload when it is ready."
@@ -125,7 +126,7 @@ impl Fence {
 
     /// The settings of a valid demo fence, and the demo that they are for.
     pub(crate) fn shown_demo(&self) -> Option<(&DemoFence, &Demo)> {
-        let fence = self.demo.as_ref()?;
+        let fence = self.demo.as_deref()?;
         // The `demo` field is public and may have been replaced, so check that the stored catalog entry still matches
         // it.
         let provided = self.provided.as_ref().filter(|demo| demo.id() == fence.id);

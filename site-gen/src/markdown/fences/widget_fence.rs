@@ -60,7 +60,7 @@ impl Document {
             let mut reader = Reader { document: &self, fence, problems: Vec::new() };
             let widget = reader.read(enabled, &mut document.links);
             let mut found = reader.problems;
-            fence.widget = found.is_empty().then_some(widget);
+            fence.widget = found.is_empty().then(|| Box::new(widget));
             problems.append(&mut found);
             // Relabel the block so that it is shown as TOML if it is invalid and `[rules]` lets the build continue.
             "toml".clone_into(&mut fence.label);

@@ -77,8 +77,7 @@ impl<'a> Part<'a> {
         let write = || {
             let (excerpts, counts): (Vec<_>, Vec<_>) =
                 self.pages.iter().map(|page| read(site, page, cache)).unzip();
-            let terms = Terms::of(Inverted::of(&counts).terms());
-            drop(counts);
+            let terms = || Terms::of(Inverted::of(&counts).terms());
             Segment::write(&self.names, excerpts, terms, destination)
         };
         match self.known {

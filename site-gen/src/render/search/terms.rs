@@ -11,7 +11,7 @@ use super::weigh::Posting;
 use super::write::number;
 
 /// A sequence of encoded [`Entry`] values, in alphabetical order.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Terms(Bytes);
 
 /// The postings of one term in one segment.

@@ -76,7 +76,7 @@ pub(super) fn names(site: &Site, page: &Page) -> [String; 3] {
 
 /// The search data for a group of adjacent pages, whose places and texts files have been written. A segment doesn't
 /// depend on any page outside it.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Segment {
     sections: usize,
     /// The number of sections in each page.
@@ -92,15 +92,16 @@ pub(super) struct Segment {
 type File = (String, Key);
 
 impl Segment {
-    /// Writes the places files and texts files for a group of pages, given each page's [`names`] and excerpts.
+    /// Writes the places files and texts files for a group of pages, given each page's [`names`] and excerpts. It calls
+    /// `terms` once the excerpts are freed, because inverting the pages is the peak of a build's memory.
     pub(super) fn write(
         names: &[[String; 3]],
         excerpts: Vec<Excerpts>,
-        terms: Terms,
+        terms: impl FnOnce() -> Terms,
         destination: &dyn Destination,
     ) -> Self {
         let page_lengths = excerpts.iter().map(|page| page.texts.len()).collect();
-        let mut segment = Self { sections: 0, page_lengths, places: Vec::new(), files: Vec::new(), terms };
+        let mut segment = Self { page_lengths, ..Self::default() };
         let mut pages = names.iter().zip(excerpts).peekable();
         while pages.peek().is_some() {
             let (mut rows, mut texts, mut bytes) = (Vec::new(), Vec::new(), 0);
@@ -118,7 +119,7 @@ impl Segment {
             segment.files.push(file);
             segment.sections += texts.len();
         }
-        segment
+        Self { terms: terms(), ..segment }
     }
 
     /// Writes the sections' text to files of about `TEXTS_BYTES` each. Returns the index of the first section in each
