@@ -237,7 +237,10 @@ impl Site {
     /// Returns the same page in the default language, or `None` if there is none or the site has only one language.
     #[must_use]
     pub fn original(&self, page: &Page) -> Option<PageIndex> {
-        self.translation(page, &self.default_language_root).filter(|_| !self.homes.is_empty())
+        if self.homes.is_empty() {
+            return None;
+        }
+        self.translation(page, &self.default_language_root)
     }
 
     /// Returns a page's URL in the default language, so that a reader's progress applies to every language.
