@@ -19,7 +19,8 @@ import time
 import urllib.request
 
 LIMIT_SECONDS = 3600
-MODULE_URL = re.compile(rb"assets/[\w.-]+\.wasm")
+# The module of the home page's demo. The page names a precompiled pack from the start, so another module proves nothing.
+MODULE_URL = re.compile(rb'data-consensus="[^"]+\.wasm')
 
 
 def free_port() -> int:
