@@ -53,7 +53,8 @@ pub(super) fn narrow_height_min(cluster: &Cluster<'_>) -> i64 {
     match cluster.focus {
         Focus::Membership if node_count > 5 => 282,
         Focus::Membership => 200,
-        _ if clients > 2 || node_count > 8 => 302,
+        _ if clients > 2 && node_count > 6 || node_count > 8 => 302,
+        _ if clients > 2 => 290,
         _ if clients > 1 => 224,
         // Figure 7 needs this room for its seven rows.
         _ if node_count > 5 && cluster.focus != Focus::Terms => 197,

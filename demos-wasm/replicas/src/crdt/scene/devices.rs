@@ -80,7 +80,7 @@ fn place(drawing: &Drawing, count: usize, id: NodeId) -> Place {
     if !drawing.is_wide() {
         let (body, [name, status, switch]) = [
             (Rect::new(6, 7, 177, 122), [(217, 13), (260, 44), (310, 24)]),
-            (Rect::new(200, 102, 153, 126), [(168, 148), (140, 144), (142, 181)]),
+            (Rect::new(200, 102, 153, 126), [(168, 148), (140, 147), (142, 191)]),
             (Rect::new(8, 205, 157, 114), [(202, 270), (358, 302), (227, 301)]),
         ][id.index()];
         return Place { body, name: name.into(), status: status.into(), switch: switch.into() };
