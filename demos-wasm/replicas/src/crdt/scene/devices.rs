@@ -79,9 +79,9 @@ struct Place {
 fn place(drawing: &Drawing, count: usize, id: NodeId) -> Place {
     if !drawing.is_wide() {
         let (body, [name, status, switch]) = [
-            (Rect::new(6, 7, 177, 122), [(217, 13), (260, 44), (310, 24)]),
-            (Rect::new(200, 102, 153, 126), [(168, 148), (140, 147), (142, 191)]),
-            (Rect::new(8, 205, 157, 114), [(202, 270), (358, 302), (227, 301)]),
+            (Rect::new(6, 3, 177, 122), [(217, 13), (260, 44), (310, 24)]),
+            (Rect::new(200, 102, 153, 126), [(168, 148), (140, 143), (142, 187)]),
+            (Rect::new(8, 209, 157, 114), [(202, 270), (358, 302), (227, 301)]),
         ][id.index()];
         return Place { body, name: name.into(), status: status.into(), switch: switch.into() };
     }
@@ -106,7 +106,7 @@ fn large_wires(drawing: &mut Drawing, count: usize) {
         [laptop_phone, laptop_tablet.ends((248, 80), (640, 80)).bend(-56), phone_tablet],
         [
             laptop_phone.ends((176, 66), (296, 98)).bend(-8),
-            laptop_tablet.ends((36, 132), (36, 202)),
+            laptop_tablet.ends((36, 128), (36, 206)),
             phone_tablet.ends((236, 233), (169, 256)).bend(-8),
         ],
     );
