@@ -65,12 +65,12 @@ install_servers() {
   apt_install "${missing[@]}"
 }
 
-# Debian 12 has Node.js 18, which is too old for Lighthouse and Playwright. npm has newer builds.
+# Debian has an older Node.js than the tests and the grader need. npm has newer builds.
 install_node() {
   local package
-  [[ $(node -p 'parseInt(process.versions.node)') -lt 20 ]] || return 0
+  [[ $(node -p 'parseInt(process.versions.node)') -lt 26 ]] || return 0
   package=node-linux-$(node -p process.arch)
-  npm install --prefix "$tools/node" --ignore-scripts --no-audit --no-fund "$package@22"
+  npm install --prefix "$tools/node" --ignore-scripts --no-audit --no-fund "$package@26"
   ln -sf "$tools/node/node_modules/$package/bin/node" "$tools/bin/node"
   hash -r
 }

@@ -14,8 +14,8 @@
    * @this {HTMLElement} the sidebar
    * @param {Event} event
    */
-  function save({ target }) {
-    const link = /** @type {Element} */ (target).closest("a");
+  function save(event) {
+    const link = /** @type {Element} */ (event.target).closest("a");
     saved = { top: this.scrollTop, href: link?.href, y: link?.getBoundingClientRect().top };
     try {
       sessionStorage[key] = JSON.stringify(saved);

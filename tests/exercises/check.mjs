@@ -71,7 +71,7 @@ class CheckerThread {
     try {
       return await new Promise((done, abandon) => {
         watchdog = setInterval(() => {
-          // Neither start-up nor waiting for a busy processor counts. Node.js measures only the CPU time of all threads together.
+          // Neither start-up nor waiting for a busy processor counts. A stuck worker can't report its own CPU time, so all threads count.
           if (pulse[0] === 0 || pulse[0] !== lastPulse) [lastPulse, since] = [pulse[0], process.cpuUsage()];
           const isStuck = job.engine === "native" && process.cpuUsage(since).user / 1e6 > WATCHDOG_SECONDS * threads;
           if (isStuck) abandon(new Error("the code runs for too long inside a built-in function"));

@@ -127,7 +127,7 @@ function inChromium(task) {
 }
 
 /**
- * Runs the code in Boa. It gets a process instead of a thread, because Node.js 20 measures CPU time only for a process.
+ * Runs the code in Boa. It gets a process instead of a thread, so that a crash or a lack of memory ends only this task.
  * @param {Task} task
  * @returns {Execution}
  */

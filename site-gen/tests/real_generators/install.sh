@@ -14,7 +14,6 @@ REACT=19.3.1
 VITEPRESS=1.6.4
 ASTRO=7.5.3
 STARLIGHT=0.43.3
-NODE=24.23.0
 
 if [ $# -lt 1 ] || [ "${2---all}" != --all ]; then
     echo "usage: $0 FOLDER [--all]" >&2
@@ -40,11 +39,9 @@ ln -sf "$folder/mdbook/bin/mdbook" "$folder/bin/"
 "$folder/python/bin/pip" install --quiet --disable-pip-version-check "mkdocs-material==$MATERIAL" "sphinx==$SPHINX"
 ln -sf "$folder/python/bin/sphinx-build" "$folder/bin/"
 
-# Astro needs a newer Node.js than most systems have.
-node=node-$(node -p 'process.platform + "-" + process.arch')
 npm install --prefix "$folder/npm" --save-exact --ignore-scripts --no-audit --no-fund --loglevel error \
     "@docusaurus/core@$DOCUSAURUS" "@docusaurus/preset-classic@$DOCUSAURUS" "react@$REACT" "react-dom@$REACT" \
-    "vitepress@$VITEPRESS" "astro@$ASTRO" "@astrojs/starlight@$STARLIGHT" "$node@$NODE"
+    "vitepress@$VITEPRESS" "astro@$ASTRO" "@astrojs/starlight@$STARLIGHT"
 
 # These programs look for their packages in the project that they build, and Astro fails unless the two share a top-level
 # folder. Each therefore builds a copy of the project next to the packages.
@@ -59,7 +56,7 @@ cp -R . "\$copy"
 cd "\$copy"
 ln -s "$modules" node_modules
 export ASTRO_TELEMETRY_DISABLED=1 NO_UPDATE_NOTIFIER=1 DOCUSAURUS_NO_PERSISTENT_CACHE=true
-"$modules/$node/bin/node" "$modules/.bin/$program" "\$@"
+node "$modules/.bin/$program" "\$@"
 END
     chmod +x "$folder/bin/$program"
 done
