@@ -59,7 +59,7 @@ fn declaration(text: &str) -> String {
 
 /// Parses a `color-mix` with the background color, and returns the other color and its percentage.
 fn mixture(value: &str) -> Option<(&str, &str)> {
-    value.strip_prefix("color-mix(in oklab, ")?.strip_suffix(", var(--paper-raised))")?.split_once(' ')
+    value.strip_circumfix("color-mix(in oklab, ", ", var(--paper-raised))")?.split_once(' ')
 }
 
 fn resolve_colors(value: &str) -> String {

@@ -35,7 +35,10 @@ fn given(variable: &str) -> Option<String> {
 
 fn git(checkout: &Path, arguments: &[&str]) -> Option<String> {
     let output = Command::new("git").args(arguments).current_dir(checkout).output().ok()?;
-    Some(String::from_utf8(output.stdout).ok()?.trim().to_owned()).filter(|_| output.status.success())
+    if !output.status.success() {
+        return None;
+    }
+    Some(String::from_utf8(output.stdout).ok()?.trim().to_owned())
 }
 
 fn head(checkout: &Path) -> Option<String> {
@@ -53,7 +56,7 @@ fn remote(checkout: &Path) -> Option<String> {
     let url = git(checkout, &["remote", "get-url", "origin"])?;
     // With `cargo install --git`, the remote is Cargo's local cache. The original URL is at the end of the first line
     // of the cache's `FETCH_HEAD`.
-    let copy = Path::new(url.strip_prefix("file://").unwrap_or(&url));
+    let copy = Path::new(url.trim_prefix("file://"));
     let fetched = fs::read_to_string(copy.join("FETCH_HEAD")).unwrap_or_default();
     let original = fetched.lines().next().and_then(|line| line.split_whitespace().next_back());
     Some(original.map_or_else(|| url.clone(), str::to_owned))

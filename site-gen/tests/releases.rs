@@ -50,7 +50,7 @@ fn a_release_tag_must_match_the_version() {
 /// Returns the names of the steps that `.ci/run` can run, in alphabetical order.
 fn defined_steps() -> Vec<String> {
     let script = repository_file(".ci/lib/steps.sh");
-    let functions = script.lines().filter_map(|line| line.strip_prefix("step_")?.strip_suffix("() {"));
+    let functions = script.lines().filter_map(|line| line.strip_circumfix("step_", "() {"));
     let mut steps = Vec::from_iter(functions.map(str::to_owned));
     steps.sort_unstable();
 

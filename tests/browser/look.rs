@@ -24,7 +24,7 @@ fn serve() -> Server {
 /// Returns the ids of all demos, each of which has its own page.
 fn demos() -> Vec<&'static str> {
     let pages = book().files.keys();
-    pages.filter_map(|name| name.strip_prefix("embed/")?.strip_suffix("/index.html")).collect()
+    pages.filter_map(|name| name.strip_circumfix("embed/", "/index.html")).collect()
 }
 
 async fn open(browser: &Browser, server: &Server, id: &str) {

@@ -112,10 +112,10 @@ impl Drop for Serving {
 /// because Cargo provides it only to tests in the binary's own package.
 fn program() -> PathBuf {
     let test = std::env::current_exe().expect("the path of this test");
-    let profile = test.ancestors().nth(2).expect("a test in `target/PROFILE/deps`");
-    let program = profile.join(format!("site-gen{}", std::env::consts::EXE_SUFFIX));
-    assert!(program.is_file(), "{} is missing; run this test with `--workspace`", program.display());
-    program
+    let name = format!("site-gen{}", std::env::consts::EXE_SUFFIX);
+    // The program is in `target/PROFILE`, and the test somewhere below that folder.
+    let program = test.ancestors().map(|folder| folder.join(&name)).find(|path| path.is_file());
+    program.expect("`site-gen` is missing; run this test with `--workspace`")
 }
 
 fn expect_code(command: &mut Command, code: i32) -> String {

@@ -37,7 +37,7 @@ impl Nested {
     ) {
         for folder in self.candidates(sources) {
             let path = self.content.join(folder);
-            let path = path.strip_prefix(".").unwrap_or(&path);
+            let path = path.trim_prefix(".");
             let Some(found) = discover_nested(&self.root, path, config) else { continue };
             context.requested.extend(found.files.iter().cloned());
 
@@ -107,7 +107,7 @@ impl Nested {
                 // being built.
                 Verdict::Page(mut page) => {
                     page.original_urls.clear();
-                    Some(Verdict::Page(page.clone())).filter(|_| page != Default::default())
+                    (page != Default::default()).then_some(Verdict::Page(page))
                 }
                 Verdict::File => None,
                 verdict => Some(verdict),

@@ -45,7 +45,7 @@ impl ThemeFiles {
         let sources = self.0.iter().map(|(Source { path, location, .. }, bytes)| {
             let (path, location) = (path.clone(), location.clone());
             let source = Source { path, location, is_translation: false, bytes, front_matter: Value::Null };
-            let text = Some(source.text()).filter(|_| source.path.is_markdown());
+            let text = source.path.is_markdown().then(|| source.text());
             let values = text.and_then(|text| guard::catch_panic(|| front_matter_values(text))?);
             Source { front_matter: values.map_or(Value::Null, Value::from_iter), ..source }
         });
@@ -68,7 +68,7 @@ fn head(file: &Path, cache: Option<&SourceCache>) -> io::Result<Vec<u8>> {
 pub(super) fn aliases(source: &Source<'_>) -> [Source<'static>; 3] {
     let path = source.path.as_str();
     let in_project = path.trim_start_matches(OUTSIDE);
-    [in_project.strip_prefix(FOLDER).unwrap_or(in_project), in_project, path].map(|path| Source {
+    [in_project.trim_prefix(FOLDER), in_project, path].map(|path| Source {
         path: SourcePath::new(path),
         location: source.location.clone(),
         is_translation: false,

@@ -19,7 +19,7 @@ fn options(folder: &Path) -> BuildOptions {
 /// Returns the content folder that a build in `folder` would read, relative to `folder`.
 pub(super) fn content_folder(folder: &Path) -> PathBuf {
     let content = options(folder).content_dir();
-    content.strip_prefix(folder).unwrap_or(&content).to_owned()
+    content.trim_prefix(folder).to_owned()
 }
 
 /// Returns a Markdown file in the content folder that a build in `folder` would read.

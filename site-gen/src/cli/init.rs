@@ -95,7 +95,7 @@ pub(super) fn write(folder: &Path, layout: Layout, mut origin: Origin) -> Result
         report += &format!(
             "\nThe folder already has pages, such as `{}`, so no sample pages were added.\n\
              To see the samples, run `site-gen init FOLDER` with an empty folder.\n",
-            displayed(page.strip_prefix(".").unwrap_or(&page))
+            displayed(page.trim_prefix("."))
         );
     }
     if let Some(line) = adoption::missing_progress_key(folder) {
@@ -118,7 +118,7 @@ pub(super) fn write(folder: &Path, layout: Layout, mut origin: Origin) -> Result
     report += &format!(
         "\nRun `site-gen serve --open`{place} to preview the site. It reloads whenever you save a file.\n\
          `site-gen build` writes it to `{}`, for any static host.\n",
-        displayed(folder.strip_prefix(".").unwrap_or(folder).join("dist"))
+        displayed(folder.trim_prefix(".").join("dist"))
     );
     report +=
         &format!("\nTo publish with GitHub Pages:\n- {}\n", location.remaining_steps(&origin).join("\n- "));

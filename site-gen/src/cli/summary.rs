@@ -14,7 +14,7 @@ pub(super) fn run(options: &BuildOptions) -> Result<ExitCode, Error> {
                 "created  {}\n\nMove its lines to reorder the pages, and add a line for each new page.\n\
                  A link without text shows its page's title; write a label in the brackets to replace it.\n\
                  The sidebar lists every page, unless `site.toml` has `fold = true` under `[navigation]`.\n",
-                displayed(file.strip_prefix(".").unwrap_or(&file))
+                displayed(file.trim_prefix("."))
             ));
         }
         SummaryOutcome::NeedsSettings(lines) => print_stderr(&format!(

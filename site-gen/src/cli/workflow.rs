@@ -25,7 +25,7 @@ impl Location {
             let root = site.ancestors().find(|above| above.join(".git").exists());
             let root = root.filter(|root| *root != site && !is_ignored(folder, "site.toml"))?;
             let current = Path::new(".").canonicalize().ok()?;
-            let file = root.strip_prefix(current).unwrap_or(root).join(PATH);
+            let file = root.trim_prefix(current).join(PATH);
             Some(Self { file, subfolder: Some(displayed(site.strip_prefix(root).ok()?)) })
         };
         above().unwrap_or_else(|| Self { file: folder.join(PATH), subfolder: None })

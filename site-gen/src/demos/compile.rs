@@ -169,6 +169,7 @@ fn without_custom_sections(wasm: &[u8]) -> Option<Vec<u8>> {
         if let Some((id, range)) =
             payload.ok()?.as_section().filter(|(id, _)| *id != u8::from(SectionId::Custom))
         {
+            let range = usize::try_from(range.start).ok()?..usize::try_from(range.end).ok()?;
             module.section(&RawSection { id, data: wasm.get(range)? });
         }
     }

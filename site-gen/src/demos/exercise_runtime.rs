@@ -180,7 +180,7 @@ impl ExerciseRuntime {
     /// Adds a file under a content-hashed name, and returns that name.
     fn add(&mut self, name: &str, bytes: Vec<u8>) -> String {
         let url = hashed_name(name, &bytes);
-        let name = url.strip_prefix("assets/").unwrap_or(&url).to_owned();
+        let name = url.trim_prefix("assets/").to_owned();
         self.files.insert(name.clone(), bytes);
         name
     }

@@ -8,6 +8,8 @@
 //! | `remaining_fuel` | By one for each loop iteration, each call of a function that makes calls, and every 32 bytes copied or filled |
 //! | `remaining_depth` | By one while a function that makes calls is running, with [`Limits::FuelAndDepth`] |
 
+use std::ops::Range;
+
 use wasm_encoder::{
     BlockType, CodeSection, ConstExpr, Encode, ExportKind, GlobalType, InstructionSink, Module, RawSection,
     SectionId, ValType,
@@ -79,7 +81,7 @@ pub(super) fn instrument(wasm: &[u8], limits: Limits) -> Result<Vec<u8>, BinaryR
             }
             other => {
                 if let Some((id, range)) = other.as_section() {
-                    module.section(&RawSection { id, data: &wasm[range] });
+                    module.section(&RawSection { id, data: slice(wasm, range) });
                 }
             }
         }
@@ -100,7 +102,7 @@ fn outline(wasm: &[u8]) -> Result<Outline, BinaryReaderError> {
                 }
             }
             Payload::ImportSection(section) => {
-                for import in section {
+                for import in section.into_imports() {
                     outline.globals += u32::from(matches!(import?.ty, TypeRef::Global(_)));
                 }
             }
@@ -131,9 +133,15 @@ fn block_type(results: &[wasmparser::ValType]) -> Option<BlockType> {
     })
 }
 
+/// Returns the bytes at the offsets that the parser has reported for `wasm`.
+fn slice(wasm: &[u8], range: Range<u64>) -> &[u8] {
+    let index = |offset| usize::try_from(offset).expect("the offset is in a module that is in memory");
+    &wasm[index(range.start)..index(range.end)]
+}
+
 /// The number of entries in a section, and their bytes.
 fn entries<'a, T>(wasm: &'a [u8], section: &SectionLimited<'_, T>) -> (u32, &'a [u8]) {
-    (section.count(), &wasm[section.original_position()..section.range().end])
+    (section.count(), slice(wasm, section.original_position()..section.range().end))
 }
 
 fn add_globals(module: &mut Module, (count, entries): (u32, &[u8])) {
@@ -177,7 +185,7 @@ fn rewrite(
     let depth_block = if needs_depth { results } else { None };
 
     let mut copied = body.get_operators_reader()?.original_position();
-    let mut code = wasm[body.range().start..copied].to_vec();
+    let mut code = slice(wasm, body.range().start..copied).to_vec();
     if has_calls {
         decrement_or_trap(&mut code, counters.fuel);
     }
@@ -189,7 +197,7 @@ fn rewrite(
     }
 
     for (offset, site) in sites {
-        code.extend_from_slice(&wasm[copied..offset]);
+        code.extend_from_slice(slice(wasm, copied..offset));
         copied = offset;
         match site {
             Site::LoopBody => decrement_or_trap(&mut code, counters.fuel),
@@ -198,7 +206,7 @@ fn rewrite(
             Site::Return | Site::TailCall | Site::Call => {}
         }
     }
-    code.extend_from_slice(&wasm[copied..body.range().end]);
+    code.extend_from_slice(slice(wasm, copied..body.range().end));
 
     if depth_block.is_some() {
         increment(&mut code, counters.depth);
@@ -217,7 +225,7 @@ enum Site {
 }
 
 /// The points in a function that affect fuel or depth accounting, with their offsets in the module.
-fn sites(body: &FunctionBody<'_>) -> Result<Vec<(usize, Site)>, BinaryReaderError> {
+fn sites(body: &FunctionBody<'_>) -> Result<Vec<(u64, Site)>, BinaryReaderError> {
     let mut sites = Vec::new();
     let mut reader = body.get_operators_reader()?;
     let mut follows_small_constant = false;

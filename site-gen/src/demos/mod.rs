@@ -49,7 +49,7 @@ use crate::{BuildOptions, DemoMode, Error, Progress};
 
 /// The version of `wasm-bindgen` used for both the WebAssembly module and its JavaScript bindings. `Cargo.toml` pins
 /// this version.
-pub const WASM_BINDGEN: &str = "0.2.128";
+pub const WASM_BINDGEN: &str = "0.2.132";
 
 /// Builds the bundle of scripts and WebAssembly modules that run the built-in demos. The bundle is empty with
 /// [`DemoMode::None`].

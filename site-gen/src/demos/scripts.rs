@@ -53,5 +53,5 @@ impl PlayerScript {
 /// Returns a file's name in `assets/`, which has the hash of its content.
 pub(super) fn asset_name(name: &str, bytes: &[u8]) -> String {
     let url = hashed_name(name, bytes);
-    url.strip_prefix("assets/").unwrap_or(&url).to_owned()
+    url.trim_prefix("assets/").to_owned()
 }

@@ -75,7 +75,7 @@ fn is_image(document: &Document, start: usize) -> bool {
 
 /// Corrects a destination such as `(a b.png "Title")`, if a file has that name.
 fn without_spaces(written: &str, page: &SourcePath, files: &FilesByName<'_>) -> Option<String> {
-    let inside = written.strip_prefix('(')?.strip_suffix(')')?.trim();
+    let inside = written.strip_circumfix('(', ')')?.trim();
     let (url, title) =
         inside.split_at(inside.find(" \"").or_else(|| inside.find(" '")).unwrap_or(inside.len()));
     let path = decoded(url.split(['#', '?']).next()?);

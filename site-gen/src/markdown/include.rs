@@ -133,7 +133,7 @@ fn lines_with<'a>(mut text: &'a str, marker: &str) -> impl Iterator<Item = &'a s
 /// Parses a line that includes a file.
 pub(crate) fn include(line: &str) -> Option<Include<'_>> {
     let line = line.trim();
-    let inside = |start: &str, end: &str| line.strip_prefix(start)?.strip_suffix(end).map(str::trim);
+    let inside = |start: &str, end: &str| line.strip_circumfix(start, end).map(str::trim);
 
     if let Some((_, written)) = import(line) {
         return imported(written);

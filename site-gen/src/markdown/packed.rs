@@ -13,7 +13,7 @@ pub(super) struct Packed(Bytes);
 
 impl Packed {
     pub(super) fn of(pieces: &[Piece]) -> Self {
-        let bytes = postcard::to_allocvec(pieces).expect("pieces are plain data");
+        let bytes = postcard::to_vec(pieces).expect("pieces are plain data");
         // Copy the bytes to release the vector's spare capacity.
         Self(Bytes::copy_from_slice(&bytes))
     }

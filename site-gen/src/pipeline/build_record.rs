@@ -151,7 +151,7 @@ impl Record {
             files,
             diagnostics: outcome.report.diagnostics.clone(),
         };
-        if let Ok(bytes) = postcard::to_allocvec(&done) {
+        if let Ok(bytes) = postcard::to_vec(&done) {
             self.cache.write(&bytes);
         }
     }

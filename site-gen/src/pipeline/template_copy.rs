@@ -76,7 +76,7 @@ fn is_style_or_script(name: &str) -> bool {
 /// Returns the file name and source of a built-in template or translation.
 fn template(name: &str) -> Result<(String, Vec<u8>), Error> {
     let extension = if name.starts_with("words/") { ".toml" } else { ".html" };
-    let file_name = format!("{}{extension}", name.strip_suffix(extension).unwrap_or(name));
+    let file_name = format!("{}{extension}", name.trim_suffix(extension));
     let text = built_in_template(&file_name).ok_or_else(|| {
         let names = alternatives(built_in_templates());
         Error::Environment(format!(

@@ -149,7 +149,7 @@ impl Cache {
     fn keep(&self, document: Document) -> Document {
         self.document_misses.fetch_add(1, Ordering::Relaxed);
         if let Some(file) = self.file().filter(|_| document.is_cacheable())
-            && let Ok(bytes) = postcard::to_allocvec(&document)
+            && let Ok(bytes) = postcard::to_vec(&document)
         {
             file.add(document.key, &bytes);
         }

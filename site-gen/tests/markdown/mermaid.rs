@@ -410,6 +410,8 @@ fn text_that_mermaid_would_lose_or_reject_is_drawn() {
         ("stateDiagram-v2\nstate Read-only {\nA\n}", &["Read-only"]),
         ("graph TD\nleader* --> B[Logs<br>R & D]", &["leader*", "R &amp; D"]),
         ("classDiagram\nclass A { +term }\nOld leader o-- A", &["+term", "Old leader"]),
+        ("gitGraph\ncommit id: \"a > b\" tag: \"v = 1\"", &["a &gt; b", "v = 1"]),
+        ("classDiagram\nclass A[\"x -- y\"]", &["x -- y"]),
         ("classDiagram\nA : +__init__()", &["+__init__()"]),
         ("stateDiagram-v2\nnote left of A\nSteps\n- vote\nend note", &["Steps", "- vote"]),
         ("erDiagram\nA ||--o{ B : has many", &["has many"]),

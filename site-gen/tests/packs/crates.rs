@@ -56,7 +56,9 @@ fn sections_without_fuel(module: &[u8]) -> Vec<(u8, &[u8])> {
     use wasm_encoder::SectionId::{Code, Export, Global};
     let changed = [Global, Export, Code].map(u8::from);
     let sections = wasmparser::Parser::new(0).parse_all(module).filter_map(|it| it.unwrap().as_section());
-    sections.filter(|(id, _)| !changed.contains(id)).map(|(id, range)| (id, &module[range])).collect()
+    let index = |offset| usize::try_from(offset).unwrap();
+    let unchanged = sections.filter(|(id, _)| !changed.contains(id));
+    unchanged.map(|(id, range)| (id, &module[index(range.start)..index(range.end)])).collect()
 }
 
 #[test]

@@ -42,7 +42,7 @@ impl<'a> Form<'a> {
     /// string for a collection.
     pub(super) fn name(&self) -> &'a str {
         match self.shape {
-            Shape::Atom(text) | Shape::String(text) => text.strip_prefix(':').unwrap_or(text),
+            Shape::Atom(text) | Shape::String(text) => text.trim_prefix(':'),
             Shape::Sequence(_) | Shape::Set(_) | Shape::Map(_) => "",
         }
     }
@@ -97,7 +97,7 @@ fn sorted(forms: &[Form<'_>], size: usize) -> String {
 /// Normalizes a number, so that numbers that are equal in Clojure have the same text. Integers, floats and big decimals
 /// (`1.5M`) never equal each other.
 fn number(text: &str) -> Option<String> {
-    let signed = text.strip_prefix('+').unwrap_or(text);
+    let signed = text.trim_prefix('+');
     match signed.strip_suffix('M') {
         Some(exact) => Some(decimal(exact).or_else(|| decimal(&[exact, ".0"].concat()))? + "M"),
         None => integer(text).map(str::to_owned).or_else(|| decimal(signed)),
@@ -107,7 +107,7 @@ fn number(text: &str) -> Option<String> {
 /// Normalizes an integer, so that `3`, `+3` and the big integer `3N` have the same text. Returns `None` if `text` is
 /// not an integer.
 pub(super) fn integer(text: &str) -> Option<&str> {
-    let text = text.strip_suffix('N').unwrap_or(text);
+    let text = text.trim_suffix('N');
     let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
     let is_negative = text.starts_with('-') && digits != "0";
     (!digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())).then_some(if is_negative {

@@ -127,7 +127,7 @@ impl Solution {
     /// simulation's solution sets an option as `timeout=700`, and an editor's as `set:busy 60`.
     pub fn sets(self, option: &str) -> bool {
         let Self::Run(steps) = self else { return false };
-        let mut steps = steps.split(';').map(|step| step.strip_prefix("set:").unwrap_or(step));
+        let mut steps = steps.split(';').map(|step| step.trim_prefix("set:"));
         steps.any(|step| step.split(['=', ' ']).next() == Some(option))
     }
 }

@@ -224,9 +224,7 @@ fn kind_and_label(run: &Recording<'_>, index: usize) -> (StepKind, String) {
         }
         (.., Some(Intervention::Partition(_) | Intervention::Cut(..))) => {
             let label = sentence.trim_start_matches("A network ");
-            let few = label
-                .strip_prefix("partition separates ")
-                .and_then(|rest| rest.strip_suffix(" from the other nodes"));
+            let few = label.strip_circumfix("partition separates ", " from the other nodes");
             return (StepKind::Partition, few.map_or(label.to_owned(), |few| format!("{few} cut off")));
         }
         _ => (StepKind::Heal, sentence),

@@ -73,10 +73,11 @@ impl Timed {
             None => {
                 let has_settled = |next| self.probe.as_mut().is_some_and(|probe| probe.succeeds(run, next));
                 let is_over = next.is_none_or(has_settled);
-                if is_over || !run.advance() {
+                let has_advanced = !is_over && run.advance();
+                if !has_advanced {
                     return false;
                 }
-                true
+                has_advanced
             }
         };
 

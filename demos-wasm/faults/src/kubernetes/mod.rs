@@ -143,11 +143,9 @@ impl Demo for Kubernetes {
             return Vec::new();
         }
         let objects = &world.node(API).process.objects;
-        let more = (MORE, "Scale up".to_owned());
-        let less = (LESS, "Scale down".to_owned());
+        let more = (objects.wanted < WANTED_MAX).then(|| (MORE, "Scale up".to_owned()));
+        let less = (objects.wanted > 0).then(|| (LESS, "Scale down".to_owned()));
         let force = objects.pods.keys().next().map(|name| (FORCE, format!("Force-delete {name}")));
-        let more = Some(more).filter(|_| objects.wanted < WANTED_MAX);
-        let less = Some(less).filter(|_| objects.wanted > 0);
         [more, less, force].into_iter().flatten().collect()
     }
 

@@ -77,9 +77,7 @@ impl<'a> Configuration<'a> {
     /// Returns whether a docs plugin instance publishes the current version. If an option cannot be evaluated, returns
     /// its name as the error.
     pub(super) fn publishes_current(&self, options: &Js) -> Result<bool, &'static str> {
-        let value = |key| {
-            Some(self.evaluator.setting(options, key)).filter(|_| self.evaluator.mention(key).is_some())
-        };
+        let value = |key| self.evaluator.mention(key).map(|_| self.evaluator.setting(options, key));
         let is_included = match value("includeCurrentVersion") {
             None | Some(Js::Undefined | Js::Bool(true)) => true,
             Some(Js::Bool(false)) => false,

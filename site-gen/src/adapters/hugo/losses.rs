@@ -40,7 +40,7 @@ pub(super) fn moved_files<'a>(
 pub(super) fn empty_page(entry: &Entry<'_>, verdicts: &Verdicts) -> Option<Diagnostic> {
     let text = entry.source.text().trim();
     let has_no_body = ["---", "+++"].iter().any(|fence| {
-        let inside = text.strip_prefix(fence).and_then(|rest| rest.strip_suffix(fence));
+        let inside = text.strip_circumfix(fence, fence);
         inside.is_some_and(|inside| !inside.lines().any(|line| line.trim_end() == *fence))
     });
     let is_published = matches!(verdicts.get(&entry.source.path), Some(Verdict::Page(_)));

@@ -142,7 +142,7 @@ impl Page<'_> {
             "slugorfilename" => self.slug().unwrap_or_else(|| file_name.to_owned()),
             "contentbasename" => name.to_owned(),
             "slugorcontentbasename" => self.slug().unwrap_or_else(|| name.to_owned()),
-            _ => match token.strip_prefix("sections[").and_then(|rest| rest.strip_suffix(']')) {
+            _ => match token.strip_circumfix("sections[", ']') {
                 Some(slice) => self.normalized(&sliced(self.section, slice)?),
                 None => self.date_token(token)?,
             },

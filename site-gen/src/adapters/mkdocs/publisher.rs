@@ -293,7 +293,7 @@ fn read_defaults(file: &Path, context: &mut Context<'_>) -> Value {
 
 /// Reads the `key: value` lines at the top of a page. MkDocs also accepts them without `---`, or closed by `...`.
 fn plain_meta(text: &str) -> Value {
-    let lines = text.strip_prefix("---\n").unwrap_or(text).lines().take_while(|line| !line.trim().is_empty());
+    let lines = text.trim_prefix("---\n").lines().take_while(|line| !line.trim().is_empty());
     let is_key = |key: &str| key.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-'));
     let pairs = lines
         .filter(|line| !line.starts_with(['\t', ' ']))

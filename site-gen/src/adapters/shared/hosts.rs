@@ -71,7 +71,7 @@ fn deployments_above(site: &Folder<'_>) -> Vec<HostFile> {
     let root = path.ancestors().find(|above| above.join(".git").exists());
     let Some(root) = root.filter(|root| *root != path) else { return Vec::new() };
 
-    let output = displayed(path.strip_prefix(root).unwrap_or(&path).join("dist"));
+    let output = displayed(path.trim_prefix(root).join("dist"));
     let mut files = deployments(&Folder { path: root.to_owned(), files: site.files });
     files.retain(|file| file.text.contains(&output));
     files

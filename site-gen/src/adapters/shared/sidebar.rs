@@ -411,7 +411,7 @@ fn is_root(prefix: &str) -> bool {
 /// Whether a URL prefix names a version, such as `/v2/` or `/guide/1.x/`.
 fn is_version(prefix: &str) -> bool {
     let is_number = |segment: &str| {
-        let number = segment.strip_prefix('v').unwrap_or(segment);
+        let number = segment.trim_prefix('v');
         (number != segment || segment.contains('.'))
             && number.starts_with(|first: char| first.is_ascii_digit())
             && number.chars().all(|c| c.is_ascii_digit() || matches!(c, '.' | 'x'))

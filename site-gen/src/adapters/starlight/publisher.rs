@@ -133,7 +133,7 @@ impl StarlightPublisher {
     fn url(&self, path: &str, source: &Source<'_>) -> String {
         let derived = || Vec::from_iter(without_extension(path).split('/').map(slug)).join("/");
         let id = normal("", &source.get("slug").and_then(values::scalar).unwrap_or_else(derived));
-        match id.strip_suffix("/index").unwrap_or(&id) {
+        match id.trim_suffix("/index") {
             "" | "index" => folder_url(""),
             id if self.has_file_urls => format!("{id}.html"),
             id => folder_url(id),

@@ -32,7 +32,7 @@ pub(super) fn read(site: &ProjectPaths<'_>, own: &Path, scripts: &Scripts) -> Br
     let icon = icon.and_then(|(_, attributes)| javascript::text(attributes, "href"));
     // Unlike the logo's URL, the favicon's URL includes the site's base path.
     let base = text(scripts, "base").unwrap_or_default();
-    found.favicon(icon.map(|url| url.strip_prefix(base).unwrap_or(url)), &["favicon.ico"], &public);
+    found.favicon(icon.map(|url| url.trim_prefix(base)), &["favicon.ico"], &public);
     for (name, attributes) in &head {
         found.head_style(name, attributes, base, &public);
     }

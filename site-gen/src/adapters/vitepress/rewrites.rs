@@ -86,7 +86,7 @@ fn tokens(pattern: &str) -> Option<Vec<Token>> {
             rest = &rest[first.len_utf8()..];
             continue;
         }
-        let named = rest.strip_prefix(':').unwrap_or(rest);
+        let named = rest.trim_prefix(':');
         let (name, behind) =
             named.split_at(named.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(named.len()));
         let (own, behind) = match behind.strip_prefix('(') {

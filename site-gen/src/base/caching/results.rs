@@ -25,7 +25,7 @@ impl Results {
     }
 
     pub(crate) fn insert<T: Serialize>(&self, key: Key, result: &T) {
-        if let Ok(bytes) = postcard::to_allocvec(result)
+        if let Ok(bytes) = postcard::to_vec(result)
             && !self.file.get().is_some_and(|file| file.add(key, &bytes) || file.is_full())
         {
             self.unsaved.insert(key, bytes);
@@ -34,7 +34,7 @@ impl Results {
 
     /// Like [`Results::insert`], for a result that must not outlive the process.
     pub(crate) fn insert_in_memory<T: Serialize>(&self, key: Key, result: &T) {
-        if let Ok(bytes) = postcard::to_allocvec(result) {
+        if let Ok(bytes) = postcard::to_vec(result) {
             self.unsaved.insert(key, bytes);
         }
     }

@@ -126,7 +126,7 @@ fn is_command(text: &str) -> bool {
 
     // The first word may continue the previous event, as in "`etcd`-based".
     let mut options = text.split(' ').skip(1).filter_map(|word| word.strip_prefix('-'));
-    options.any(|name| name.strip_prefix('-').unwrap_or(name).starts_with(|c: char| c.is_ascii_alphabetic()))
+    options.any(|name| name.trim_prefix('-').starts_with(|c: char| c.is_ascii_alphabetic()))
 }
 
 /// Returns the first character that a Markdown event adds to the line, or `None` if the event ends the line. Content

@@ -102,13 +102,13 @@ impl Origin {
         let entry = entry.to_ascii_lowercase();
         let (scheme, rest) =
             entry.split_once("://").map_or((None, &*entry), |(scheme, rest)| (Some(scheme), rest));
-        let rest = rest.strip_suffix('/').unwrap_or(rest);
+        let rest = rest.trim_suffix('/');
         if rest.contains(['/', '?', '#']) {
             return Err("it has a path");
         }
 
         let (host, port) = rest.split_once(':').map_or((rest, None), |(host, port)| (host, Some(port)));
-        let name = host.strip_prefix("*.").unwrap_or(host);
+        let name = host.trim_prefix("*.");
         let covers_top_level_domain = name != host && !name.contains('.');
         if host == "*" || covers_top_level_domain || port == Some("") {
             return Err("it would allow too many hosts");
@@ -184,7 +184,7 @@ impl Origin {
     /// Formats this origin as an entry for `[allow]`, omitting the default `https://` scheme.
     pub(crate) fn entry(&self) -> String {
         let full = self.to_string();
-        full.strip_prefix("https://").unwrap_or(&full).to_owned()
+        full.trim_prefix("https://").to_owned()
     }
 }
 

@@ -40,7 +40,7 @@ impl Site {
             Error::Environment(format!("{file}:{}: invalid TOML: {}", line.count() + 1, error.message()))
         })?;
         let content = BuildOptions::new(config).content_dir();
-        let content = content.strip_prefix(".").unwrap_or(&content).to_owned();
+        let content = content.trim_prefix(".").to_owned();
         Ok(Self { config: config.to_owned(), text, table, content })
     }
 

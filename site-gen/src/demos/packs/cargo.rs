@@ -215,7 +215,7 @@ fn outermost(span: &Value) -> &Value {
 fn locate(span: &Value, folder: &Path) -> Option<(PathBuf, Place)> {
     let name = span["file_name"].as_str()?;
     // For reproducible builds, the compiler is configured to replace the source folder's absolute path with `/book`.
-    let name = name.strip_prefix("/book/").unwrap_or(name);
+    let name = name.trim_prefix("/book/");
     let file = folder.ancestors().map(|ancestor| ancestor.join(name)).find(|file| file.is_file())?;
     let text = fs::read_to_string(&file).ok()?;
     let offset = |key: &str| usize::try_from(span[key].as_u64()?).ok();

@@ -72,7 +72,7 @@ impl IdStyle {
             Self::Alphanumeric => [letters(&smart.to_lowercase()), letters(&text.to_ascii_lowercase())],
             Self::Trimmed => {
                 let id = slug(&smart);
-                [id.clone(), id.strip_suffix('-').unwrap_or(&id).to_owned()]
+                [id.clone(), id.trim_suffix('-').to_owned()]
             }
         }
     }

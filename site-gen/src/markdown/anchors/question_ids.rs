@@ -47,7 +47,7 @@ impl FormerPlace {
     /// Parses `quiz-2`, `payments/#quiz-2`, or a link to the question such as `/payments/index.html#_quiz-2`.
     fn parse(text: &str) -> Option<Self> {
         let (page, position) = text.rsplit_once('#').unwrap_or(("", text));
-        let position = position.strip_prefix('_').unwrap_or(position);
+        let position = position.trim_prefix('_');
         let number = position.strip_prefix("quiz-").or_else(|| position.strip_prefix("ask-"))?;
         let is_number = !number.starts_with(['0', '+']) && number.parse::<u32>().is_ok();
         let url = match page.trim_start_matches('/') {
@@ -111,7 +111,7 @@ pub(in crate::markdown) fn attach(
     problems: &mut Vec<Problem>,
 ) -> Vec<QuestionId> {
     let marked = |piece: &Piece| match piece {
-        Piece::Html(html) => ids.get(html.strip_prefix(MARKER)?.strip_suffix("-->")?.parse::<usize>().ok()?),
+        Piece::Html(html) => ids.get(html.strip_circumfix(MARKER, "-->")?.parse::<usize>().ok()?),
         _ => None,
     };
 

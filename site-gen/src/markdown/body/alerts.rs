@@ -162,7 +162,7 @@ fn alert(line: &str, allows_any_type: bool) -> Option<(AlertKind, String, &str)>
             marker.split_once(']').map(|(name, title)| (name, title.trim_start_matches(['-', '+'])))?
         }
         None => {
-            let name = line.strip_prefix("**")?.strip_suffix("**")?;
+            let name = line.strip_circumfix("**", "**")?;
             (name, if matches!(name, "FAQ" | "TLDR" | "TODO") { name } else { "" })
         }
     };

@@ -37,7 +37,7 @@ impl Walker<'_> {
             !matches!(event, Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph))
         });
         if let Some((Event::Text(first), _)) = events.first_mut() {
-            *first = first.strip_prefix('.').unwrap_or(first).to_owned().into();
+            *first = first.trim_prefix('.').to_owned().into();
         }
         self.walk(&events);
     }

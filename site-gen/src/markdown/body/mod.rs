@@ -270,7 +270,7 @@ impl<'a> Walker<'a> {
 
     fn field(&mut self, field: RawField) -> Field {
         let plain = plain_text(field.value.iter().map(|(event, _)| event));
-        let inside = plain.trim().strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+        let inside = plain.trim().strip_circumfix('[', ']');
         let bracketed = inside.filter(|inside| !inside.contains(['[', ']', ',']));
         let value = bracketed.unwrap_or(&plain).trim().to_owned();
         let pieces = if bracketed.is_some() {

@@ -99,7 +99,7 @@ fn title_and_list(text: &str) -> (&str, &str) {
         None if name_and_value(text).is_some_and(|(_, value)| value.starts_with('"')) => ("", text),
         None => (text, ""),
     };
-    (title.strip_prefix('[').and_then(|title| title.strip_suffix(']')).unwrap_or(title), list)
+    (title.strip_circumfix('[', ']').unwrap_or(title), list)
 }
 
 /// Splits the value at the start of `text` from the text after it.

@@ -190,9 +190,8 @@ fn in_tag(tag: &Tag<'_>, holes: &[usize]) -> Vec<Context> {
     }
 
     for (name, value) in tag.attributes.iter().filter(|(_, value)| !value.is_empty()) {
-        // `value` is a slice of the tag's source, so the addresses give its offset.
-        let start = value.as_ptr().addr() - tag.source.as_ptr().addr();
-        let end = start + value.len();
+        let range = tag.source.substr_range(value).expect("a value is a slice of its tag");
+        let (start, end) = (range.start, range.end);
         let quotes = if tag.source[..start].ends_with(['"', '\'']) {
             Quotes::Present
         } else if value.len() == 1 {

@@ -83,7 +83,7 @@ impl Scope<'_> {
     fn value(self, code: &str) -> Option<Value> {
         let code = code.trim();
         let quoted = ['"', '\''].into_iter().find_map(|quote| {
-            code.strip_prefix(quote)?.strip_suffix(quote).filter(|text| !text.contains([quote, '\\']))
+            code.strip_circumfix(quote, quote).filter(|text| !text.contains([quote, '\\']))
         });
         if let Some(text) = quoted {
             return Some(Value::from(text));

@@ -76,8 +76,7 @@ impl<'a> Info<'a> {
     pub(in crate::markdown) fn title(&self) -> Option<&'a str> {
         let tab_label = self.value("tab").and_then(|tab| tab.strip_prefix("{\"label\":")?.split('"').nth(1));
         let named = || ["tab", "title", "filename"].into_iter().find_map(|name| self.value(name));
-        let bracketed =
-            || self.words.iter().skip(1).find_map(|word| word.name.strip_prefix('[')?.strip_suffix(']'));
+        let bracketed = || self.words.iter().skip(1).find_map(|word| word.name.strip_circumfix('[', ']'));
         tab_label.or_else(named).or_else(bracketed).filter(|title| !title.is_empty())
     }
 

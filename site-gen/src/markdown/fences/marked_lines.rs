@@ -107,7 +107,7 @@ fn parse_directive(line: &str) -> Option<Directive<'_>> {
             "highlight-start" => ("mark", usize::MAX),
             "highlight-end" => ("mark", 0),
             _ => {
-                let inside = words.strip_prefix("[!code ")?.strip_suffix(']')?.trim();
+                let inside = words.strip_circumfix("[!code ", ']')?.trim();
                 let (name, lines) = inside.split_once(':').unwrap_or((inside, ""));
                 let element = match name {
                     "++" => "ins",

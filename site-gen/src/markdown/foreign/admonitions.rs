@@ -201,7 +201,7 @@ pub(in crate::markdown) fn unquoted_words(line: &str) -> Option<&str> {
 fn fenced<'a>(line: &'a str, fence: &'static str) -> Option<Opening<'a>> {
     let rest = line.strip_prefix(fence)?.trim_start_matches(&fence[..1]).trim();
     let rest = rest.trim_start_matches(['{', '.']);
-    let rest = rest.strip_prefix("callout-").unwrap_or(rest);
+    let rest = rest.trim_prefix("callout-");
     let length = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '-').unwrap_or(rest.len());
     let (name, after_name) = rest.split_at(length);
     // A doc comment such as `/// Check the value` is not a container.
@@ -219,7 +219,7 @@ fn fenced<'a>(line: &'a str, fence: &'static str) -> Option<Opening<'a>> {
         is_open = attributes.trim_end_matches('}').split_whitespace().any(|word| word == "open");
         title = before.trim();
     }
-    let title = title.strip_prefix('[').and_then(|title| title.strip_suffix(']')).unwrap_or(title).trim();
+    let title = title.strip_circumfix('[', ']').unwrap_or(title).trim();
 
     let kind = match named(name)? {
         ContainerKind::Fold(name, _) => ContainerKind::Fold(name, is_open),

@@ -289,8 +289,7 @@ impl Found<'_> {
             let inside = self.text[start + 1..end - 1].trim();
 
             // A multiline template literal on its own lines is code for the enclosing component.
-            let template =
-                inside.trim_end_matches(".trim()").strip_prefix('`').and_then(|rest| rest.strip_suffix('`'));
+            let template = inside.trim_end_matches(".trim()").strip_circumfix('`', '`');
             if let Some(code) = template.filter(|code| start == 0 && code.contains('\n')) {
                 let code = code.replace("\\n\n", "\n").replace("\\`", "`");
                 self.change(
@@ -300,9 +299,7 @@ impl Found<'_> {
                 return Some(end);
             }
 
-            let quoted = ['\'', '"', '`']
-                .into_iter()
-                .find_map(|quote| inside.strip_prefix(quote)?.strip_suffix(quote));
+            let quoted = ['\'', '"', '`'].into_iter().find_map(|quote| inside.strip_circumfix(quote, quote));
             match quoted.or(inside.is_empty().then_some("")) {
                 Some(text) if !text.contains("${") => self.change(start..end, text.to_owned()),
                 _ if let Some(value) = self.value(inside) => self.change(start..end, literal(&value)),

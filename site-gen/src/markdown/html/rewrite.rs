@@ -10,9 +10,8 @@ pub(crate) fn rewrite_attributes(html: &str, change: impl Fn(&str, &str, &str) -
     for (token, range) in tokens(html) {
         let Token::Open(tag) = token else { continue };
         for (name, value) in &tag.attributes {
-            // The value is a slice of `html`, so its address gives its offset. An attribute without a value fails the
-            // range check below.
-            let start = value.as_ptr().addr().wrapping_sub(html.as_ptr().addr());
+            // An attribute without a value has no slice of `html`.
+            let Some(start) = html.substr_range(value).map(|range| range.start) else { continue };
             if start >= copied
                 && range.contains(&start)
                 && let Some(new) = change(&tag.name, name, value)

@@ -9,7 +9,7 @@ pub(in crate::markdown) fn length(text: &str) -> usize {
     // A quote may never be closed, as in `{width=6"}`.
     let list = braces(text).or_else(|| text.strip_prefix('{').and(text.split_inclusive('}').next()));
     let Some(inside) = list.and_then(|list| list[1..].strip_suffix('}')) else { return 0 };
-    let inside_words = inside.strip_prefix(':').unwrap_or(inside);
+    let inside_words = inside.trim_prefix(':');
     let mut words = quoted_words(inside_words).into_iter().peekable();
     let is_attribute = |word: &str| {
         let name = word.split('=').next().unwrap_or(word);
@@ -119,7 +119,7 @@ pub(in crate::markdown) fn pairs(list: &str) -> Vec<(&str, &str)> {
 }
 
 fn unquoted(value: &str) -> &str {
-    let inside = |quote| value.strip_prefix(quote)?.strip_suffix(quote);
+    let inside = |quote| value.strip_circumfix(quote, quote);
     inside('"').or_else(|| inside('\'')).unwrap_or(value)
 }
 

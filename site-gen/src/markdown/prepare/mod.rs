@@ -110,7 +110,7 @@ const MARK: &str = "<!--\u{1}";
 
 /// The number of a marker comment; `None` for any other comment.
 pub(super) fn mark(comment: &str) -> Option<usize> {
-    comment.strip_prefix(MARK)?.strip_suffix("-->")?.parse().ok()
+    comment.strip_circumfix(MARK, "-->")?.parse().ok()
 }
 
 /// Restores the source lines of markers that turned out to be inside code.

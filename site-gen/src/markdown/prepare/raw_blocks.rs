@@ -10,8 +10,7 @@ impl Prepared<'_> {
     /// if the page has such a block.
     pub(in crate::markdown) fn is_raw(&self, part: &str) -> bool {
         let edges = self.raw_edges();
-        let at = part.as_ptr().addr().checked_sub(self.source.as_ptr().addr());
-        let at = at.filter(|at| *at <= self.source.len());
+        let at = self.source.substr_range(part).map(|range| range.start);
         at.map_or(!edges.is_empty(), |at| edges.partition_point(|edge| *edge <= at) % 2 == 1)
     }
 

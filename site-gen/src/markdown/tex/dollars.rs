@@ -54,7 +54,7 @@ fn crosses_quotes(before: &str, tex: &str, behind: &str, is_tex: bool) -> bool {
 
 /// Whether a formula has backticks inside its dollar signs, which is GitHub's unambiguous math syntax.
 fn is_marked(tex: &str) -> bool {
-    tex.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).is_some_and(|inside| !inside.contains('`'))
+    tex.strip_circumfix('`', '`').is_some_and(|inside| !inside.contains('`'))
 }
 
 /// Whether a single word has a backtick inside it, and would be a formula in any project if that were a letter. A

@@ -50,7 +50,10 @@ impl Converter {
     pub(in crate::markdown) fn new(definitions: &str) -> Self {
         // This enables `\widetilde`, `\widecheck` and `\utilde`, whose accents some browsers don't stretch.
         let config = MathCoreConfig { allow_unreliable_rendering: true, ..MathCoreConfig::default() };
-        Self { macros: Macros::new(definitions), library: LatexToMathML::new(config).unwrap_or_default() }
+        Self {
+            macros: Macros::new(definitions),
+            library: LatexToMathML::new(config, Vec::new()).unwrap_or_default(),
+        }
     }
 
     /// Converts a formula to MathML, or returns an error message. A formula that only defines macros gives an empty string.
@@ -147,10 +150,14 @@ fn rewritten(mathml: &str) -> Option<String> {
     open.is_empty().then_some(written)
 }
 
+/// The invisible operator between a function's name and its argument. The three are the children of one `mrow`.
+const APPLY_FUNCTION: &str = "&ApplyFunction;";
+
 /// Like [`plain`], but sets cells and operators such as `log` apart, so that search finds them as words. Titles don't use
 /// this, because progress keys and URLs depend on them.
 pub(crate) fn spaced(mathml: &str) -> String {
     let parts = mathml.split_inclusive('>').map(|part| match part.strip_suffix("</mo>") {
+        Some(APPLY_FUNCTION) => " </mo>".to_owned(),
         Some(name) if name.starts_with(|first: char| first.is_ascii_alphabetic()) => format!(" {name} </mo>"),
         _ if matches!(part, "</mtd>" | "</munder>") => format!("{part} "),
         _ => part.to_owned(),
@@ -159,18 +166,33 @@ pub(crate) fn spaced(mathml: &str) -> String {
     Vec::from_iter(text.split_whitespace()).join(" ")
 }
 
+/// An element whose end tag hasn't been reached.
+struct OpenElement {
+    name: String,
+    /// The number of its children so far.
+    children: usize,
+    /// The offset of its content in the plain text.
+    start: usize,
+    /// Whether its content is in parentheses, to read as a unit.
+    is_group: bool,
+}
+
 /// Converts a formula to plain text, such as `O(n²)`, `a_i` or `1/2`.
 pub(in crate::markdown) fn plain(mathml: &str) -> String {
     let mut text = String::new();
-    // Each open element and its number of children so far.
-    let mut open: Vec<(String, usize)> = Vec::new();
+    let mut open: Vec<OpenElement> = Vec::new();
     for (token, _) in html::tokens(mathml) {
         match token {
+            // The spaces before a function's name are the converter's, not the author's.
+            Token::Text(APPLY_FUNCTION) if let [.., application, _] = &open[..] => {
+                let name = text.split_off(text.floor_char_boundary(application.start));
+                text = format!("{}{}", text.trim_suffix(' '), name.trim_prefix(' '));
+            }
             Token::Text(more) => text.push_str(more),
             Token::Open(tag) => {
-                if let Some((parent, count)) = open.last_mut() {
-                    *count += 1;
-                    text.push_str(match (parent.as_str(), *count) {
+                if let Some(parent) = open.last_mut() {
+                    parent.children += 1;
+                    text.push_str(match (parent.name.as_str(), parent.children) {
                         ("msup", 2) | ("msubsup" | "munderover", 3) => "^",
                         ("msub" | "msubsup" | "munderover", 2) => "_",
                         ("mfrac", 2) => "/",
@@ -179,8 +201,7 @@ pub(in crate::markdown) fn plain(mathml: &str) -> String {
                     });
                 }
 
-                // A group of several symbols needs parentheses to read as a unit.
-                let is_in_fraction = open.last().is_some_and(|(parent, _)| parent == "mfrac");
+                let is_in_fraction = open.last().is_some_and(|parent| parent.name == "mfrac");
                 let is_group = tag.name == "mrow" && (is_in_fraction || text.ends_with(['^', '_', '√']));
                 text.push_str(if is_group {
                     "("
@@ -191,13 +212,13 @@ pub(in crate::markdown) fn plain(mathml: &str) -> String {
                 });
 
                 if !tag.source.ends_with("/>") {
-                    open.push((if is_group { "(".to_owned() } else { tag.name }, 0));
+                    open.push(OpenElement { name: tag.name, children: 0, start: text.len(), is_group });
                 }
             }
             Token::Close(_) => match open.pop() {
-                Some((name, _)) if name == "(" => text.push(')'),
-                Some((name, _))
-                    if name == "msup"
+                Some(element) if element.is_group => text.push(')'),
+                Some(element)
+                    if element.name == "msup"
                         && let Some((_, superscript)) =
                             [("^2", '²'), ("^3", '³')].into_iter().find(|(end, _)| text.ends_with(end)) =>
                 {
@@ -210,8 +231,7 @@ pub(in crate::markdown) fn plain(mathml: &str) -> String {
         }
     }
 
-    // U+2061 is the invisible operator that follows a function name, so it becomes a space.
-    [("&lt;", "<"), ("&gt;", ">"), ("&amp;", "&"), ("\u{2061}", " "), (" (", "(")]
+    [("&InvisibleTimes;", ""), ("&lt;", "<"), ("&gt;", ">"), ("&amp;", "&"), (" (", "(")]
         .iter()
         .fold(text, |text, (from, to)| text.replace(from, to))
 }
@@ -279,6 +299,18 @@ mod tests {
     fn braces_that_are_escaped_for_github_are_kept() {
         assert_eq!(plain(&block(r"\\{1,2\\}").unwrap()), "{1,2}");
         assert_eq!(block(r"\left\\{x\right.").unwrap(), block(r"\left\{x\right.").unwrap());
+    }
+
+    #[test]
+    fn the_plain_text_of_a_function_is_that_of_released_titles() {
+        for (tex, text) in [
+            (r"O(n \log n)", "O(nlogn)"),
+            (r"\sin^2 x", "sin²x"),
+            (r"\frac{\log n}{\log\log n}", "(logn)/(loglogn)"),
+            (r"g = \gcd(a, m)", "g=gcd(a,m)"),
+        ] {
+            assert_eq!(plain(&block(tex).unwrap()), text);
+        }
     }
 
     #[test]

@@ -48,7 +48,7 @@ impl<'a> Writer<'a> {
 
     /// Makes a numbered figure of a rendered code block or diagram. Without a `title`, a Mermaid diagram keeps its own.
     pub(super) fn numbered_block(&mut self, html: &str, caption: &Caption, title: &str) -> String {
-        let diagram = html.strip_prefix("<figure class=\"").and_then(|rest| rest.strip_suffix("</figure>\n"));
+        let diagram = html.strip_circumfix("<figure class=\"", "</figure>\n");
         let (attributes, content) = diagram.and_then(|rest| rest.split_once('>')).unwrap_or(("\"", html));
         let titled = content.strip_prefix("<figcaption>").and_then(|rest| rest.split_once("</figcaption>"));
         let (own_title, content) = titled.unwrap_or(("", content));

@@ -23,9 +23,7 @@ impl Writer<'_> {
     /// after the link's start, which give its class and text.
     pub(super) fn link_start(&mut self, index: usize, following: &[Piece]) {
         let own_class = match following.first() {
-            Some(Piece::Html(html)) => {
-                html.strip_prefix(LINK_CLASS).and_then(|rest| rest.strip_suffix("-->"))
-            }
+            Some(Piece::Html(html)) => html.strip_circumfix(LINK_CLASS, "-->"),
             _ => None,
         };
         let class = own_class.map_or(String::new(), |class| format!(" class=\"{class}\""));

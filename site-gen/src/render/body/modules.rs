@@ -229,7 +229,7 @@ impl Card<'_> {
     /// code.
     fn unbracketed(&self, column: usize, cell: &[Piece]) -> String {
         let text = plain(self.row[column]);
-        match text.trim().strip_prefix('[').and_then(|text| text.strip_suffix(']')) {
+        match text.trim().strip_circumfix('[', ']') {
             Some(inner) => escaped(inner.trim()),
             None => self.rendered(cell),
         }

@@ -7,8 +7,8 @@ use merman::svg::{
     TextMeasurementProfile, TextMeasurementProfileIdentity, TextStyle,
 };
 use merman::{
-    Engine, MermaidConfig, OperationControl, ParseOptions, RenderError, RenderOutput, RenderRequest,
-    Renderer, SvgEnvironment, SvgRequest,
+    MermaidEngine, OperationControl, ParseOptions, RenderError, RenderOutput, RenderRequest, Renderer,
+    SourcePresentationConfig, SvgEnvironment, SvgRequest,
 };
 use serde_json::{Value, json};
 
@@ -65,14 +65,14 @@ const AUTHOR_SETTINGS: [(&str, &str); 12] = [
 
 /// Returns the Mermaid settings from a diagram's front matter and directives. Malformed settings are ignored.
 pub(super) fn author_settings(written: &str) -> Value {
-    let metadata = Engine::new().parse_metadata_sync(written);
+    let metadata = MermaidEngine::new().parse_metadata_sync(written);
     metadata.map_or(Value::Null, |metadata| metadata.config.as_value().clone())
 }
 
 /// Parses a diagram into `merman`'s JSON model.
 pub(super) fn parse(source: &Source<'_>, prepared: &Prepared) -> Result<Value, Fault> {
     let renderer = shared_renderer(&Setup::of(source, Spacing::Normal));
-    let parsed = renderer.prepare_semantic(&prepared.text, OperationControl::new());
+    let parsed = renderer.prepare_presentation(&prepared.text, OperationControl::new());
     let model = parsed.and_then(|parsed| parsed.ok_or(RenderError::NoDiagram)?.compatibility_json());
     model.map(|model| model.as_value().clone()).map_err(|error| fault(source, prepared, &error))
 }
@@ -136,8 +136,8 @@ fn shared_renderer(setup: &Setup<'_>) -> Arc<Renderer> {
 }
 
 fn renderer(config: Value) -> Renderer {
-    let engine = Engine::new().with_site_config(MermaidConfig::from_value(config));
-    Renderer::new().with_engine(engine).with_parse_options(ParseOptions::strict())
+    let engine = MermaidEngine::new().with_site_config(SourcePresentationConfig::from_value(config));
+    Renderer::new().with_presentation_engine(engine).with_parse_options(ParseOptions::strict())
 }
 
 /// Returns the policy with which `merman` measures text: by [`font::width`], with the placeholders restored.
@@ -245,7 +245,7 @@ fn fault(source: &Source<'_>, prepared: &Prepared, error: &RenderError) -> Fault
     match error {
         RenderError::Parse(diagnostic) => {
             let message = prepared.stand_ins.restore(&diagnostic.terminal_safe_message());
-            if message.contains("Edge limit exceeded") {
+            if message.contains("edge limit exceeded") {
                 return Fault::too_large(0..0, PARTS_MAX, "nodes and edges");
             }
 

@@ -118,7 +118,7 @@ impl Move<'_> {
 
 /// Quickly rules out comments, tags without attributes, and the spans of highlighted code, which are most of a page.
 fn may_change(tag: &str) -> bool {
-    let rest = tag.strip_prefix("<span class=").unwrap_or(tag);
+    let rest = tag.trim_prefix("<span class=");
     !tag.starts_with("<!--") && rest.bytes().any(|byte| matches!(byte, b'=' | b'#'))
 }
 

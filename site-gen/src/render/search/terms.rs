@@ -66,7 +66,7 @@ impl Terms {
                 distances: &distances,
                 weights: &weights,
             };
-            bytes = postcard::to_extend(&entry, bytes).expect("an entry is plain data");
+            postcard::to_extend(&entry, &mut bytes).expect("an entry is plain data");
         }
         // Copy the bytes to release the vector's spare capacity.
         Self(Bytes::copy_from_slice(&bytes))

@@ -88,7 +88,7 @@ fn sample(name: &str, value: &str) -> String {
 
 /// Formats `light-dark(#111111, #eeeeee)` as its two colors, and leaves other values unchanged.
 fn shown(value: &str) -> String {
-    let pair = value.strip_prefix("light-dark(").and_then(|rest| rest.strip_suffix(')'));
+    let pair = value.strip_circumfix("light-dark(", ')');
     pair.map_or_else(|| value.to_owned(), |pair| pair.replace(", ", " · "))
 }
 

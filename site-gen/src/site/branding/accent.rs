@@ -26,7 +26,7 @@ impl Scheme {
         let declared = css::declarations(style);
         let pairs = BACKGROUNDS.into_iter().filter_map(|token| {
             let value = &declared.iter().find(|declaration| declaration.property == token)?.value;
-            let (light, dark) = value.strip_prefix("light-dark(")?.strip_suffix(')')?.split_once(',')?;
+            let (light, dark) = value.strip_circumfix("light-dark(", ')')?.split_once(',')?;
             Color::parse(light).zip(Color::parse(dark))
         });
         let (mut light, mut dark): (Vec<_>, Vec<_>) = pairs.unzip();

@@ -42,7 +42,7 @@ fn is_dark_svg(svg: &str) -> bool {
 
 fn is_dark_paint(paint: &str) -> bool {
     let functional = || {
-        let channels = paint.strip_prefix("rgb(")?.strip_suffix(')')?.split([',', ' ']);
+        let channels = paint.strip_circumfix("rgb(", ')')?.split([',', ' ']);
         let channels: Vec<u8> = channels.filter_map(|channel| channel.parse().ok()).collect();
         channels.try_into().ok().map(Color)
     };

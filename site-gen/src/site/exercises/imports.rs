@@ -92,6 +92,6 @@ fn import_lines(text: &str) -> impl Iterator<Item = Range<usize>> {
 
 /// Accepts only one spelling, which the command-line scripts recognize too.
 fn imported_name(line: &str) -> Option<&str> {
-    let name = line.strip_prefix("import \"")?.strip_suffix("\";")?;
+    let name = line.strip_circumfix("import \"", "\";")?;
     (name.ends_with(".js") && !name.contains('"')).then_some(name)
 }

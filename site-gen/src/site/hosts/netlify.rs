@@ -51,7 +51,7 @@ fn rule<'a>(file: &'a HostFile, list: List, path: &str) -> Option<Rule<'a>> {
 /// Returns the lines that are neither blank nor comments, trimmed, each with its offset.
 pub(super) fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     let lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
-    lines.map(|line| (line.as_ptr().addr() - text.as_ptr().addr(), line))
+    lines.filter_map(|line| Some((text.substr_range(line)?.start, line)))
 }
 
 /// Parses `_redirects`. `is_netlify` says that Netlify is probably the host.

@@ -200,7 +200,7 @@ fn add_fallback_pages(
     for folder in homes.keys().filter(|folder| !is_barely_translated(folder)) {
         for (home, original) in &originals {
             let place = original.place.as_str();
-            let rest = place.strip_prefix(home).unwrap_or(place).trim_start_matches('/');
+            let rest = place.trim_prefix(home).trim_start_matches('/');
             let slash = if folder.is_empty() { "" } else { "/" };
             let place = SourcePath::new(format!("{folder}{slash}{rest}"));
             let replaces_withheld = *home != own && withheld.contains(&key(&SourcePath::new(rest)));

@@ -152,11 +152,7 @@ pub(super) fn canonical_old_url(path: &str) -> String {
 /// Removes the route prefixes from a path: `base/uk/docs/a` gives `uk/a`.
 pub(super) fn without_routes(site: &Site, path: &str) -> String {
     let below = |path: &str| {
-        let rest = site
-            .links
-            .routes
-            .iter()
-            .fold(Path::new(path), |rest, route| rest.strip_prefix(route).unwrap_or(rest));
+        let rest = site.links.routes.iter().fold(Path::new(path), |rest, route| rest.trim_prefix(route));
         rest.to_string_lossy().into_owned()
     };
     let path = below(path);

@@ -162,5 +162,5 @@ fn take_translated(
 /// Returns the `de` of `de/SUMMARY.md` or `SUMMARY.de.md`, which may not be a language.
 fn summary_tag(path: &SourcePath) -> Option<&str> {
     let path = languages::plain(path);
-    path.strip_suffix("/SUMMARY.md").or_else(|| path.strip_prefix("SUMMARY.")?.strip_suffix(".md"))
+    path.strip_suffix("/SUMMARY.md").or_else(|| path.strip_circumfix("SUMMARY.", ".md"))
 }

@@ -287,7 +287,7 @@ impl<'a> Resolver<'a> {
         // Try the path as written, without its route prefixes, and below the base, each also in the language's folder.
         let mut routed = Path::new(&path);
         for route in self.routes {
-            routed = routed.strip_prefix(route).unwrap_or(routed);
+            routed = routed.trim_prefix(route);
         }
         let below_base = normal(base, written).to_lowercase();
         let candidates = [&path, &*routed.to_string_lossy(), &below_base]

@@ -166,7 +166,7 @@ pub(crate) fn is_generated_folder(folder: &Path) -> bool {
 }
 
 fn relative(root: &Path, path: &Path) -> String {
-    let inside = path.strip_prefix(root).unwrap_or(path);
+    let inside = path.trim_prefix(root);
     let parts: Vec<_> = inside.components().map(|part| part.as_os_str().to_string_lossy()).collect();
     parts.join("/")
 }
@@ -296,8 +296,8 @@ mod tests {
         let tree = SourceTree::read(inside.path(), &[]).unwrap();
         let pages: Vec<_> = tree.pages.keys().map(SourcePath::as_str).collect();
         assert_eq!(pages, ["a/alias.md", "a/page.md"]);
-        let files: Vec<_> = tree.problems.iter().map(|problem| problem.file.as_str()).collect();
-        assert_eq!(files, ["a/round", "out", "out.md", "self"]);
+        let files = BTreeSet::from_iter(tree.problems.iter().map(|problem| problem.file.as_str()));
+        assert_eq!(files, ["a/round", "out", "out.md", "self"].into());
         assert!(tree.problems.iter().all(|problem| problem.rule == "symlink"));
     }
 

@@ -83,7 +83,7 @@ impl Theme {
         };
 
         for (name, bytes) in &files {
-            let table = name.strip_prefix("words/").and_then(|name| name.strip_suffix(".toml"));
+            let table = name.strip_circumfix("words/", ".toml");
             let Some(language) = table else { continue };
             // A site's translation file adds to the built-in one instead of replacing it.
             if let Some(built_in) = built_in_template(name) {

@@ -78,7 +78,7 @@ impl Site {
                 continue;
             };
             let home = self.home(&page.folder);
-            let names = path.strip_prefix(home).unwrap_or(path).trim_start_matches('/').split('/');
+            let names = path.trim_prefix(home).trim_start_matches('/').split('/');
             let path = join(home, &Vec::from_iter(names.map(slug)).join("/"));
             let url = join(&path, "index.html");
             let is_reserved = RESERVED_FOLDERS.iter().any(|folder| url.starts_with(folder));

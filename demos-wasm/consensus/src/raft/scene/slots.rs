@@ -90,7 +90,7 @@ fn forks(cluster: &Cluster<'_>) -> Vec<u32> {
 /// Divides the indexes up to `last` into columns. Each of `wanted` gets its own, in order, if the columns then still fit.
 /// For example, with room for four columns, `spans(9, &[9, 4], …)` is `[1..=3, 4..=4, 5..=8, 9..=9]`.
 fn spans(last: u32, wanted: &[u32], fits: impl Fn(&[Span]) -> bool) -> Vec<Span> {
-    let mut spans = vec![1..=last];
+    let mut spans = vec![Span::new(1, last)];
     for &index in wanted {
         let Some(place) = spans.iter().position(|span| span.contains(&index) && is_folded(span)) else {
             continue;

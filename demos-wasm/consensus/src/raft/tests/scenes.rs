@@ -567,8 +567,7 @@ fn every_saved_counterexample_is_legible_and_ends_with_a_visible_violation() {
     let page =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../content/counterexamples.md"))
             .unwrap();
-    let links: Vec<&str> =
-        page.lines().filter_map(|line| line.strip_prefix("run = \"")?.strip_suffix('"')).collect();
+    let links: Vec<&str> = page.lines().filter_map(|line| line.strip_circumfix("run = \"", '"')).collect();
     assert_eq!(links.len(), 10);
     for link in links {
         let demo = link.split(':').nth(1).unwrap();

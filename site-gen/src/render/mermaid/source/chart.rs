@@ -27,6 +27,8 @@ pub(super) fn rewrite(kind: Kind, body: &mut [String], is_repaired: bool, stand_
             Kind::Timeline => timeline_period(statement, stand_ins),
             Kind::Gantt => gantt_statement(bare, zero_offset, stand_ins),
             Kind::Pie => pie_slice(bare, &mut slices),
+            // `merman` would escape these twice.
+            Kind::GitGraph => stand_ins.hide(bare, |c| matches!(c, '<' | '>' | '=' | '&')),
             _ => bare.to_owned(),
         };
     }
@@ -51,7 +53,7 @@ fn mindmap_node(line: &str, is_repaired: bool, stand_ins: &mut StandIns) -> Stri
     let Some(start) = line.find(is_bracket).filter(|_| is_repaired) else { return line.to_owned() };
     let (id, shape) = line.split_at(start);
     let delimited = NODE_DELIMITERS.iter().find_map(|(open, close)| {
-        let label = shape.strip_prefix(open)?.strip_suffix(close)?;
+        let label = shape.strip_circumfix(open, close)?;
         Some(format!("{id}{open}{}{close}", stand_ins.hide(label, is_bracket)))
     });
     delimited.unwrap_or_else(|| stand_ins.hide(line, is_bracket))
@@ -73,8 +75,25 @@ fn gantt_statement(line: &str, zero_offset: &str, stand_ins: &mut StandIns) -> S
         // chosen to fit the column.
         "todayMarker" | "tickInterval" => String::new(),
         "title" | "section" => stand_ins.hide(line, |c| c == '#' || c == ';'),
-        _ => line.split(',').map(|field| in_utc(field, zero_offset)).collect::<Vec<_>>().join(","),
+        _ => {
+            let fields = line.split(',').map(|field| in_utc(field, zero_offset));
+            with_duration_in_hours(fields.collect::<Vec<_>>().join(","))
+        }
     }
+}
+
+/// Converts a task's duration to hours if it is a fraction of days or weeks, which Mermaid would round to whole days.
+fn with_duration_in_hours(task: String) -> String {
+    let Some(separator) = task.rfind([':', ',']) else { return task };
+    let (before, duration) = task.split_at(separator + 1);
+    for (unit, hours) in [('d', 24.0), ('w', 7.0 * 24.0)] {
+        if let Some(number) = duration.trim().strip_suffix(unit).filter(|number| number.contains('.'))
+            && let Ok(number) = number.parse::<f64>()
+        {
+            return format!("{before}{}h", number * hours);
+        }
+    }
+    task
 }
 
 /// Converts a time with an offset at the end of a field to UTC. Mermaid accepts only the local offset in a task's end.

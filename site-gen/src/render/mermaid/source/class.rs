@@ -3,7 +3,7 @@
 use super::StandIns;
 use super::styling::first_word;
 
-pub(super) fn rewrite(body: &mut [String], is_repaired: bool, stand_ins: &mut StandIns) {
+pub(super) fn rewrite(body: &mut [String], stand_ins: &mut StandIns) {
     for line in body {
         // Hide double underscores, because Markdown would turn `__init__` into a bold `init`.
         if line.contains("__") {
@@ -16,7 +16,7 @@ pub(super) fn rewrite(body: &mut [String], is_repaired: bool, stand_ins: &mut St
             |rest: &&str| first_word(rest).0 == "class" || !(rest.trim().is_empty() || rest.contains('{'));
         if let Some(members) = line.trim_end().strip_suffix('}').filter(is_body) {
             *line = format!("{members}\r}}");
-        } else if is_repaired && first_word(line).0 != "note" {
+        } else if !matches!(first_word(line).0, "class" | "note") {
             *line = join_names(line, stand_ins).unwrap_or_else(|| line.clone());
         }
     }

@@ -80,7 +80,7 @@ fn quote_labels(line: &str, stand_ins: &mut StandIns) -> String {
         });
 
         if let Some((open, label, close, tail)) = label {
-            let label = label.strip_prefix('"').and_then(|label| label.strip_suffix('"')).unwrap_or(label);
+            let label = label.strip_circumfix('"', '"').unwrap_or(label);
             let label = if label.is_empty() { " ".to_owned() } else { stand_ins.hide(label, |c| c == '"') };
             quoted += &format!("{open}\"{label}\"{close}");
             rest = tail;

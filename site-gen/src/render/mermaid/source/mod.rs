@@ -153,7 +153,7 @@ impl<'a> Source<'a> {
                     quote_relationship(line);
                 }
             }
-            Kind::Class => class::rewrite(body, is_repaired, &mut stand_ins),
+            Kind::Class => class::rewrite(body, &mut stand_ins),
             Kind::Timeline if spacing == Spacing::Compact => {
                 "timeline TD".clone_into(header);
                 chart::rewrite(self.kind, body, is_repaired, &mut stand_ins);

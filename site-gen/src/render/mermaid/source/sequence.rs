@@ -67,7 +67,7 @@ pub(super) fn rewrite(body: &mut [String], is_repaired: bool, spacing: Spacing, 
             _ => match line.split_once(" as ").filter(|_| matches!(keyword, "participant" | "actor")) {
                 Some((head, name)) => {
                     let name = name.trim();
-                    let name = name.strip_prefix('"').and_then(|name| name.strip_suffix('"')).unwrap_or(name);
+                    let name = name.strip_circumfix('"', '"').unwrap_or(name);
                     format!(
                         "{head} as {}",
                         wrap(&protect(name, stand_ins), spacing.pick(7.0, 14.0, 14.0), stand_ins)

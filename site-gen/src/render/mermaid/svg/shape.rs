@@ -33,7 +33,7 @@ impl Outline {
             "line" => Self::path([('M', vec![point("x1", "y1")]), ('L', vec![point("x2", "y2")])], matrix),
             name @ ("polygon" | "polyline") => {
                 let numbers = numbers(node.attribute("points")?);
-                let corners = numbers.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect();
+                let corners = numbers.as_chunks().0.iter().map(|&[x, y]| (x, y)).collect();
                 let close = (name == "polygon").then(|| ('Z', Vec::new()));
                 Self::path(std::iter::once(('M', corners)).chain(close), matrix)
             }

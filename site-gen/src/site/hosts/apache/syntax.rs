@@ -40,7 +40,7 @@ pub(super) fn section(tag: &str) -> Condition {
 /// Parses an expression that only compares the URL's path with a regular expression, as in `%{REQUEST_URI} =~ m#^/a#`.
 fn uri_test(expression: &str) -> Option<Condition> {
     let ["%{REQUEST_URI}", operator @ ("=~" | "!~"), literal] = words(expression)[..] else { return None };
-    let literal = literal.strip_prefix('m').unwrap_or(literal);
+    let literal = literal.trim_prefix('m');
     let delimiter = literal.chars().next()?;
     let (pattern, flags) = literal.strip_prefix(delimiter)?.rsplit_once(delimiter)?;
     Some(Condition::Path(format!("(?{}.*?(?{flags}:{pattern}))", &operator[..1])))

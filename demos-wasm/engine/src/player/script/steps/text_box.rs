@@ -22,7 +22,7 @@ impl Player {
         let (_, element) = html.as_str().split_once(&*format!("data-do=\"type:{}\"", id.code()))?;
         let (content, _) = element.split_once('>')?.1.split_once('<')?;
         // Like a browser, ignore a newline directly after the tag.
-        Some(unescape(content.strip_prefix('\n').unwrap_or(content), &ENTITIES))
+        Some(unescape(content.trim_prefix('\n'), &ENTITIES))
     }
 
     /// Inserts text into a box whose content is `current`: after the first occurrence of `insertion.after`, or at the
