@@ -59,6 +59,12 @@ fn unknown_keys_and_invalid_values_are_notes() {
 }
 
 #[test]
+fn an_integer_of_any_length_is_accepted() {
+    let page = ("content/README.md", "---\ntitle: 18446744073709551616\n---\nText\n");
+    assert!(Project::of(&[page]).built().text("index.html").contains("<title>18446744073709551616"));
+}
+
+#[test]
 fn a_home_page_that_loses_a_button_or_a_card_gets_a_warning() {
     assert_reports(
         "",

@@ -49,4 +49,13 @@ impl Error {
         let path = path.to_path_buf();
         move |source| Self::Io { action, path, source }
     }
+
+    /// Like [`Error::io`], for an error in walking `folder`, whose own message lacks its cause.
+    pub(crate) fn walk(folder: &Path) -> impl FnOnce(walkdir::Error) -> Self {
+        move |error| {
+            let path = error.path().unwrap_or(folder).to_path_buf();
+            let source = error.into_io_error().unwrap_or_else(|| io::Error::other("its links form a loop"));
+            Self::Io { action: "read", path, source }
+        }
+    }
 }

@@ -72,17 +72,6 @@ fn panic_message(cause: &(dyn Any + Send)) -> &str {
     text.or_else(|| cause.downcast_ref::<String>().map(String::as_str)).unwrap_or("no reason given")
 }
 
-/// Parses YAML. As in most tools, the last of any duplicate keys wins. Alias expansion is limited so that nested
-/// aliases can't inflate a small input.
-pub(crate) fn yaml<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, Box<serde_saphyr::Error>> {
-    let options = serde_saphyr::options! {
-        duplicate_keys: serde_saphyr::DuplicateKeyPolicy::LastWins,
-        non_finite_float_policy: serde_saphyr::NonFiniteFloatPolicy::AsString,
-        alias_limits: serde_saphyr::alias_limits! { max_total_replayed_events: 1_000 + 4 * text.len() },
-    };
-    serde_saphyr::from_str_with_options(text, options).map_err(Box::new)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -2,6 +2,7 @@
 
 use serde_json::{Map, Value};
 
+use super::yaml::{self, AnyValue};
 use crate::base::diagnostic::Diagnostic;
 use crate::base::diagnostic::lookalikes;
 use crate::base::execution::guard;
@@ -91,8 +92,9 @@ pub(crate) fn colon_hint(text: &str, at: usize) -> Option<String> {
 
 /// Parses YAML. On failure, returns the error message and its byte offset.
 fn yaml(text: &str) -> Result<Value, (String, usize)> {
-    let parsed = guard::catch_panic(|| guard::yaml(text)).ok_or(("the parser failed".to_owned(), 0))?;
-    parsed.map_err(|error| {
+    let parsed =
+        guard::catch_panic(|| yaml::parse::<AnyValue>(text)).ok_or(("the parser failed".to_owned(), 0))?;
+    parsed.map(|value| value.0).map_err(|error| {
         let number = |number| usize::try_from(number).unwrap_or(1);
         let at = error.location().map_or(0, |at| offset(text, number(at.line()), number(at.column())));
         (error.without_snippet().to_string(), at)
