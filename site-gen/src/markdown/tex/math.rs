@@ -166,6 +166,26 @@ pub(crate) fn spaced(mathml: &str) -> String {
     Vec::from_iter(text.split_whitespace()).join(" ")
 }
 
+/// The names of TeX's functions and operators, such as `\max`.
+const FUNCTIONS: &str = "Pr arccos arcsin arctan arg cos cosh cot coth csc deg det dim exp gcd hom inf ker lg lim ln log max min sec sin \
+    sinh sup tan tanh";
+
+/// Removes the group and the empty space in which the converter wraps the name of one of the [`FUNCTIONS`].
+fn with_bare_function_names(mathml: &str) -> String {
+    const WRAPPER: &str = "<mrow><mspace/><mi>";
+    let mut parts = mathml.split(WRAPPER);
+    let mut unwrapped = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match part.split_once("</mi></mrow>") {
+            Some((name, rest)) if FUNCTIONS.split(' ').any(|function| function == name) => {
+                unwrapped.extend(["<mi>", name, "</mi>", rest]);
+            }
+            _ => unwrapped.extend([WRAPPER, part]),
+        }
+    }
+    unwrapped
+}
+
 /// An element whose end tag hasn't been reached.
 struct OpenElement {
     name: String,
@@ -181,7 +201,7 @@ struct OpenElement {
 pub(in crate::markdown) fn plain(mathml: &str) -> String {
     let mut text = String::new();
     let mut open: Vec<OpenElement> = Vec::new();
-    for (token, _) in html::tokens(mathml) {
+    for (token, _) in html::tokens(&with_bare_function_names(mathml)) {
         match token {
             // The spaces before a function's name are the converter's, not the author's.
             Token::Text(APPLY_FUNCTION) if let [.., application, _] = &open[..] => {
@@ -307,6 +327,8 @@ mod tests {
             (r"O(n \log n)", "O(nlogn)"),
             (r"\sin^2 x", "sin²x"),
             (r"\frac{\log n}{\log\log n}", "(logn)/(loglogn)"),
+            (r"x_{\max}", "x_max"),
+            (r"2 \operatorname{rank} A", "2rankA"),
             (r"g = \gcd(a, m)", "g=gcd(a,m)"),
         ] {
             assert_eq!(plain(&block(tex).unwrap()), text);
