@@ -43,13 +43,16 @@ fn starts_with_any_case(text: &str, prefix: &str) -> bool {
     text.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix))
 }
 
-/// Removes the `for` before an audience, because `for teachers` and `for-teachers` mean `teachers`.
+/// Removes the `for` before an audience or a private name, because `for teachers` and `for-teachers` mean `teachers`.
 fn without_preposition(name: &str) -> &str {
     if !starts_with_any_case(name, "for") {
         return name;
     }
     let rest = name["for".len()..].trim_start_matches([' ', '-', '_']);
-    if AUDIENCES.iter().any(|audience| starts_with_any_case(rest, audience)) { rest } else { name }
+    // In a title such as "For hidden files", the private word describes something else.
+    let is_whole_header = || is_private(rest.lines().next().unwrap_or_default().trim_end());
+    let is_audience = AUDIENCES.iter().any(|audience| starts_with_any_case(rest, audience));
+    if is_audience || is_whole_header() { rest } else { name }
 }
 
 /// Whether a name or class reserves its text for an audience other than readers.
