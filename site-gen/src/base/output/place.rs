@@ -61,7 +61,7 @@ impl Place {
     pub(super) fn copy_within(&self, beside: &Held) -> Result<Held, Error> {
         let within = self.fresh_within()?;
         for entry in WalkDir::new(beside.path()).min_depth(1) {
-            let entry = entry.map_err(|error| Error::io("read", beside.path())(error.into()))?;
+            let entry = entry.map_err(Error::walk(beside.path()))?;
             let name = entry.path().components().skip(beside.path().components().count());
             let copy = within.path().join(name.collect::<PathBuf>());
             let copied = match entry.file_type().is_dir() {

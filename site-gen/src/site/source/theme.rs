@@ -209,7 +209,7 @@ fn overlay_folder(
 ) -> Result<(), Error> {
     let walk = WalkDir::new(on_disk).sort_by_file_name().into_iter();
     for entry in walk.filter_entry(|entry| entry.depth() == 0 || !is_hidden(entry.file_name())) {
-        let entry = entry.map_err(|problem| Error::Environment(problem.to_string()))?;
+        let entry = entry.map_err(Error::walk(on_disk))?;
         let is_skipped = is_backup(&entry.file_name().to_string_lossy()) || withheld.contains(entry.path());
         if entry.file_type().is_file() && !is_skipped {
             let bytes = read_file(entry.path(), sources).map_err(Error::io("read", entry.path()))?;
