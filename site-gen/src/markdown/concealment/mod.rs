@@ -281,7 +281,7 @@ impl Reason {
                 path.as_str(),
                 "this element is withheld because it is invisible",
             )
-            .hint("to publish its text, remove the attribute, class or option that hides it, or is meant to")
+            .hint("to publish its text, remove the attribute, class or option that marks it as hidden")
             .one_of("invisible elements")
             .note(),
             Self::Comment => Diagnostic::warning("ignored-setting", path.as_str(), "this comment is omitted")
