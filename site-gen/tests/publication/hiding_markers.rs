@@ -202,6 +202,8 @@ fn a_block_with_a_private_name_stops_the_build_unless_something_hides_it() {
         (0, "::: for teachers\n42\n:::"),
         (0, "::: FOR  TEACHERS\n42\n:::"),
         (0, "!!! for confidential\n\n    42"),
+        (0, "::: for staff\n42\n:::"),
+        (0, "::: {.for-staff}\n42\n:::"),
         (0, "::: {.for-teachers}\n42\n:::"),
         (0, "<ForInstructors>42</ForInstructors>"),
         (0, "!!! For staff only\n\n    42"),

@@ -55,6 +55,11 @@ fn without_preposition(name: &str) -> &str {
     if is_audience || is_whole_header() { rest } else { name }
 }
 
+/// Whether a name is private, given whether `for` preceded it. `staff` may list people, but `for staff` reserves a text.
+fn is_private_after(has_preposition: bool, name: &str) -> bool {
+    is_private(name) || has_preposition && name.eq_ignore_ascii_case("staff")
+}
+
 /// Whether a name or class reserves its text for an audience other than readers.
 pub(in crate::markdown) fn is_for_staff(name: &str) -> bool {
     AUDIENCES.iter().any(|audience| {
@@ -86,11 +91,14 @@ fn private_name<'a>(opener: &str, after: &'a str) -> Option<&'a str> {
     let header = after[..after.floor_char_boundary(HEADER_MAX)].trim_start_matches([' ', ':', '+']);
     if opener == ":::" && header.starts_with('{') {
         let attributes = header.split(['}', '\n']).next()?.split(['{', ' ']);
-        let mut classes = attributes.map(|class| without_preposition(class.trim_start_matches('.')));
-        return classes.find(|class| is_private(class));
+        return attributes.map(|class| class.trim_start_matches('.')).find_map(|class| {
+            let name = without_preposition(class);
+            is_private_after(name != class, name).then_some(name)
+        });
     }
 
-    let header = without_preposition(header);
+    let written = header;
+    let header = without_preposition(written);
     let name = block_name(header);
     let rest = header[name.len()..].trim_start_matches(' ');
     let is_block = match opener {
@@ -102,7 +110,7 @@ fn private_name<'a>(opener: &str, after: &'a str) -> Option<&'a str> {
         ":::" => !header[name.len()..].starts_with('.'),
         _ => true,
     };
-    (is_private(name) && is_block).then_some(name)
+    (is_private_after(header.len() < written.len(), name) && is_block).then_some(name)
 }
 
 /// Returns the offset of each opener in a text that is followed by a private name, and that name.
