@@ -39,8 +39,15 @@ pub(super) fn import_with_notes(input: &str) -> Result<(History, Vec<String>), S
         return Err("no operation in this history succeeded".to_owned());
     }
 
+    if let Some(problem) = impossible_read(&log) {
+        return Err(problem);
+    }
+
     let history = convert(&log, &kept).map_err(|(event, reason)| {
-        format!("line {}: {reason}. To check this history, run `demo linearizable FILE`", log.line(event))
+        format!(
+            "line {}: {reason}. Remove that operation to check the rest here. The command-line checker, `demo linearizable`, has no such limit",
+            log.line(event)
+        )
     })?;
 
     let mut notes = log.notes().to_vec();
@@ -50,6 +57,38 @@ pub(super) fn import_with_notes(input: &str) -> Result<(History, Vec<String>), S
         count => notes.push(format!("left out {count} operations that failed or had no visible effect")),
     }
     Ok((history, notes))
+}
+
+/// Describes the first read of a value that was never stored. Such a history can't be drawn, but its verdict is known.
+fn impossible_read(log: &Log<'_>) -> Option<String> {
+    let all = log.history().operations();
+    // A longer history, or one with compare-and-set, is refused for that reason.
+    let reads =
+        all.iter().filter(|operation| matches!(operation.outcome, Outcome::Saw(_))).take(OPERATIONS_MAX);
+    if all.iter().any(|operation| !matches!(operation.kind, Kind::Read | Kind::Write(_))) {
+        return None;
+    }
+
+    for read in reads {
+        let Outcome::Saw(value) = read.outcome else { continue };
+        let mut writes = all.iter().filter(|write| write.key == read.key && write.kind == Kind::Write(value));
+        if value == Value::INITIAL || writes.clone().any(|write| write.outcome != Outcome::Failed) {
+            continue;
+        }
+
+        let (cause, advice) = match writes.next() {
+            Some(write) => (
+                format!("but the write of that value on line {} failed", log.line(write.invoked)),
+                "If the write may have taken effect, mark it `:info` instead of `:fail`",
+            ),
+            None => ("which no client wrote".to_owned(), "If the log is incomplete, add that write"),
+        };
+        let (line, value) = (log.line(read.returned.unwrap_or(read.invoked)), log.value(value));
+        return Some(format!(
+            "line {line}: a read returns {value}, {cause}. No consistency model allows that. {advice}"
+        ));
+    }
+    None
 }
 
 /// Converts the operations in `kept` to a history. On failure, returns the index of the event that can't be drawn, and

@@ -11,6 +11,9 @@
 //! | PRAM (Lipton and Sandberg 1988) | As for causal | Each client's program order |
 //! | Session guarantees (Terry and others 1994) | As for causal | Part of causal order; see [`Model`] |
 //!
+//! Every model keeps one client's writes to an item in program order, because that is what makes one value older than
+//! another. Ordering its writes to different items is the job of *monotonic writes*.
+//!
 //! *Monotonic writes* and *writes follow reads* each order certain pairs of writes. As in Jepsen's definitions, every
 //! client must observe such a pair in that order: after it has read the second write, its reads can't miss the first.
 //! Neither model implies *monotonic reads*, so a history with a single write can't violate them by going back in time.
@@ -114,6 +117,15 @@ impl Model {
 
         if matches!(self, Self::MonotonicWrites | Self::WritesFollowReads) {
             observe_in_order(history, calls, &seen, &mut before);
+        }
+
+        // These come last, because only monotonic writes makes other clients observe them in order.
+        for later in places(calls).filter(|index| all[*index].is_write) {
+            for earlier in places(calls).filter(|index| all[*index].is_write) {
+                if all[earlier].item == all[later].item && in_program_order(&all[earlier], &all[later]) {
+                    before[later] |= 1 << earlier;
+                }
+            }
         }
         before
     }

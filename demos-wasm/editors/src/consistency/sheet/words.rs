@@ -49,7 +49,7 @@ pub(super) fn meaning(model: Model) -> (&'static str, &'static str) {
         ),
         Model::WritesFollowReads => (
             "a client that sees a write also sees what the writer had read beforehand",
-            "a client’s write must come after the writes that the client has read",
+            "a client’s write must come after the writes that the client has read, and its writes to a key must stay in order",
         ),
         Model::MonotonicWrites => (
             "a client that sees a write also sees that writer’s earlier writes",
@@ -57,11 +57,12 @@ pub(super) fn meaning(model: Model) -> (&'static str, &'static str) {
         ),
         Model::MonotonicReads => (
             "a client never reads an older value after a newer one",
-            "each client’s reads must stay in order",
+            "each client’s reads must stay in order, and so must its writes to a key",
         ),
-        Model::ReadYourWrites => {
-            ("a client always sees its own writes", "a client’s writes must come before its later reads")
-        }
+        Model::ReadYourWrites => (
+            "a client always sees its own writes",
+            "a client’s writes to a key must stay in order, and come before its later reads",
+        ),
     }
 }
 

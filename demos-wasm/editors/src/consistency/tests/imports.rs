@@ -107,10 +107,23 @@ fn input_that_cannot_be_drawn_is_refused_with_its_line_and_the_command_to_use() 
         ),
         (log(&["0 write 1", "0 write 1"]), "line 3: 1 is written to x twice"),
         (log(&["0 write \"a\""]), "line 1: the demo draws only values from 0 to"),
-        (log(&["0 read 7"]), "line 1: a read of x returns 7, which no client wrote"),
     ] {
         let error = import(&pasted).unwrap_err();
         assert!(error.starts_with(expected) && error.contains("demo linearizable"), "{error}");
     }
     assert!(import("").unwrap_err().contains("holds no operations"));
+}
+
+#[test]
+fn a_read_of_a_failed_or_missing_write_gets_its_verdict_and_a_way_to_correct_the_log() {
+    let failed = format!("0 :invoke :write 7\n0 :fail :write 7\n{}", log(&["1 read 7"]));
+    for (pasted, cause, advice) in [
+        (failed.clone(), "line 4: a read returns 7, but the write of that value on line 1 failed", "`:info`"),
+        (log(&["0 read 7"]), "line 2: a read returns 7, which no client wrote", "add that write"),
+    ] {
+        let error = import(&pasted).unwrap_err();
+        assert!(error.starts_with(cause) && error.contains(advice), "{error}");
+        assert!(error.contains("No consistency model") && !error.contains("demo linearizable"), "{error}");
+    }
+    assert_eq!(violated(&failed.replace(":fail", ":info")), []);
 }

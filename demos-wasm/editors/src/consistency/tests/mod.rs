@@ -1,5 +1,6 @@
 //! Tests the models against their definitions by brute force, and tests the editor's commands.
 
+mod book;
 mod imports;
 mod verdicts;
 
@@ -107,6 +108,7 @@ fn by_brute_force(history: &History, model: Model) -> bool {
         let is_own = one.client == later.client && one.from < later.from;
         let own_reads = is_own && !one.is_write && !later.is_write;
         match model {
+            _ if is_own && one.is_write && later.is_write && one.item == later.item => true,
             Model::Linearizable => one.to < later.from,
             Model::Sequential | Model::Pram => is_own,
             Model::Causal => causes[a][b],
