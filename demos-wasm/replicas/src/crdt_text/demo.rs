@@ -134,7 +134,7 @@ impl Demo for CrdtText {
         let (key, steps, empty_history_note) = match typing {
             Typing::Value { value, caret, is_new } => {
                 let (commands, fits) = requests::typed(replica, value, caret, is_new);
-                let too_long = "The document is full: it holds at most 250 characters, including deleted ones. To keep editing, start over.";
+                let too_long = "The document is full: it holds at most 250 characters, including deleted ones. To start again, select Reset in the More menu.";
                 return (commands, if fits { "" } else { too_long });
             }
             Typing::Undo => (Key::Undo, replica.undoable(), "There is nothing to undo in this editor."),

@@ -70,10 +70,10 @@ pub(crate) fn typed(replica: &Replica, value: &str, caret: usize, is_new: bool) 
     let starts_gesture = !old.is_empty() && (is_new || (inserted > 1 && !is_replacement));
     let mut at = if starts_gesture || start != replica.caret() { Some(start) } else { None };
 
-    // A deletion frees no room, so in a full document it would remove text that nothing can replace.
+    // A deletion frees no room, so an edit must not remove text whose replacement doesn't fit.
     let room = LETTERS_MAX.saturating_sub(replica.document().elements(replica.config().algorithm).len());
-    if room == 0 {
-        return (Vec::new(), old == new);
+    if deleted > 0 && inserted > room {
+        return (Vec::new(), false);
     }
 
     let mut requests = Vec::new();

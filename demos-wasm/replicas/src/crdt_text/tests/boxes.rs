@@ -122,10 +122,7 @@ fn a_paste_that_is_too_long_is_cut_off_and_says_so() {
 #[test]
 fn a_full_document_keeps_a_selection_that_it_has_no_room_to_replace() {
     let full = replica(&"x".repeat(LETTERS_MAX));
-    // A replacement arrives as the text without the selection, and then with the new letter.
-    for text in ["xx", "xyx"] {
-        assert_eq!(typed(&full, text, 1, true), (Vec::new(), false));
-    }
+    assert_eq!(typed(&full, "xyx", 2, true), (Vec::new(), false));
 }
 
 #[test]
