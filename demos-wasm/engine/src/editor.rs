@@ -220,6 +220,10 @@ pub trait Document {
     /// Serializes the drawing for a link, as `name=value` fields separated by `;` and made of letters, digits, `.` and
     /// `-`. Returns `None` if the drawing is too large for a link.
     fn text(&self) -> Option<String>;
+    /// The reader's selection, as more fields of a link, each after a `;`. Unlike an edit, a selection can't be undone.
+    fn selection(&self) -> String {
+        String::new()
+    }
     /// A sentence about what [`Document::text`] omits, if the reader would miss it.
     fn link_warning(&self) -> Option<&'static str> {
         None

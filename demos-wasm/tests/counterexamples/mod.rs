@@ -93,6 +93,31 @@ fn the_golden_run_plays_in_the_page_and_is_safe_with_the_rule_on() {
 }
 
 #[test]
+fn a_link_opens_a_counterexample_that_can_be_replayed() {
+    for (figure, rule) in rules() {
+        let text = std::fs::read_to_string(golden(figure, rule)).unwrap();
+        let link = text.lines().find_map(|line| line.strip_prefix('#')).unwrap();
+        let open = |link: &str| {
+            let mut player = Player::new(figure, figure.info().id, Settings::default(), None).unwrap();
+            assert!(player.restore(link), "{link}");
+            assert!(player.region("ask").as_str().contains("Counterexample"), "{link}");
+            player
+        };
+
+        let mut player = open(link);
+        while !player.region("bar").as_str().contains("data-do=\"back\" disabled") {
+            player.handle("back", "");
+        }
+        assert!(player.position() <= player.run().interventions()[0].step, "{link}");
+
+        let mut rewound = open(&player.fragment());
+        rewound.handle("play", "");
+        rewound.advance(3_600_000_000);
+        assert!(rewound.region("story").as_str().contains("is violated"), "{link}");
+    }
+}
+
+#[test]
 fn a_reader_can_reproduce_the_violation_that_a_rule_prevents() {
     let mut without: BTreeSet<&str> = rules().map(|(_, rule)| rule).collect();
     for (figure, rule) in rules() {
@@ -118,7 +143,7 @@ fn a_saved_run_draws_its_messages_at_rest_and_a_shared_run_moves_them() {
         let link = text.lines().find_map(|line| line.strip_prefix("#demo:")).unwrap();
         for (prefix, is_moving) in [("run", false), ("demo", true)] {
             let mut player = Player::new(figure, figure.info().id, Settings::default(), None).unwrap();
-            assert!(player.restore(&format!("{prefix}:{link}")), "{link}");
+            assert!(player.restore(&format!("{prefix}:{}", link.trim_suffix(";found"))), "{link}");
             let has_moved = (0..3).any(|_| {
                 let picture = player.region("picture");
                 player.handle("previous", "");

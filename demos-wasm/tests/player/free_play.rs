@@ -85,13 +85,12 @@ fn undo_brings_back_the_run_that_changing_the_option_replaced() {
     let mut player = free_play("crdt");
     player.handle("vary:type", "g-set");
     assert!(!text(&player, "story").contains("restarted the run"));
-    assert!(text(&player, "bar").contains("data-do=\"undo\" disabled"));
     player.handle("crash:1", "");
     let (actions, values) = (player.run().interventions().to_vec(), player.run().values().clone());
     player.handle("vary:type", "or-set");
     assert!(text(&player, "story").contains("Undo brings your run back"));
     player.handle("vary:type", "g-counter");
-    run_commands(&mut player, &["crash:2", "undo", "undo"]);
+    run_commands(&mut player, &["crash:2", "undo", "undo", "undo"]);
     assert_eq!((player.run().interventions(), player.run().values()), (&actions[..], &values));
     assert!(player.fragment().ends_with(";free") && !player.is_playing());
     player.handle("undo", "");
@@ -289,4 +288,49 @@ fn a_cap_client_abandons_only_an_unanswered_write() {
             assert_eq!(story.contains("abandons the €12 write"), is_abandoned, "{story}");
         }
     }
+}
+
+#[test]
+fn only_the_free_play_button_keeps_a_rule_that_the_lesson_turned_off() {
+    let figure = find_run("lock").unwrap();
+    let lessons = figure.scenarios().into_iter().map(|scenario| open(figure, scenario.id));
+    let mut player = lessons.into_iter().find(|it| !it.run().values().is_on("fencing")).unwrap();
+    let link = format!("demo:f:scenario={};free", player.run().scenario());
+
+    player.handle("free-play", "");
+    assert!(!player.run().values().is_on("fencing") && text(&player, "picture").contains("rules-off"));
+    assert!(player.restore(&link) && player.run().values().is_on("fencing"));
+}
+
+#[test]
+fn switching_a_device_on_wakes_no_device_that_is_off() {
+    let settings = demos::player::parse_settings("replicas=3");
+    let mut player = Player::new(find_run("crdt").unwrap(), "f", settings, None).unwrap();
+    run_commands(&mut player, &["free-play", "online:1", "online:2", "online:3"]);
+    let count = player.run().interventions().len();
+
+    player.handle("online:2", "");
+    let added = Vec::from_iter(player.run().interventions()[count..].iter().map(|it| it.what));
+    assert_eq!(added, [Intervention::fire_timer(NodeId(1), None)]);
+}
+
+#[test]
+fn a_full_text_box_can_delete_but_keeps_a_selection_that_it_cannot_replace() {
+    let mut player = free_play("crdt-text");
+    let content = |player: &Player| {
+        let html = text(player, "picture") + &text(player, "bench");
+        let (_, element) = html.split_once("data-do=\"type:1\"").unwrap();
+        element.split_once('>').unwrap().1.split('<').next().unwrap().trim_start_matches('\n').to_owned()
+    };
+    let pasted = content(&player) + &"x".repeat(300);
+    player.handle("type:1", &pasted);
+    let full = content(&player);
+
+    player.handle("type:1:3:0", "new");
+    assert_eq!(content(&player), full);
+    assert!(text(&player, "story").contains("Reset"));
+
+    let shorter = &full[..full.len() - 1];
+    player.handle("type:1", shorter);
+    assert_eq!(content(&player), shorter);
 }

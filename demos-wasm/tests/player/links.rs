@@ -75,7 +75,9 @@ fn a_run_with_a_rule_off_says_so_outside_the_lab() {
     let counterexample = sender.fragment();
     assert!(counterexample.contains("one-vote=false"), "{counterexample}");
 
-    for link in [&counterexample, "demo:raft-election:one-vote=false;free"] {
+    let heading = written(&*received("raft-election", &counterexample), "ask");
+    assert!(heading.contains("Without the rule “One vote per term”"), "{heading}");
+    for link in [counterexample.trim_suffix(";found"), "demo:raft-election:one-vote=false;free"] {
         let picture = written(&*received("raft-election", link), "picture");
         assert!(picture.contains("rules-off\">Rule turned off: “One vote per term”"), "{link}");
     }
@@ -166,4 +168,58 @@ fn a_search_with_invalid_settings_says_why_it_does_not_start() {
     let mut player = election();
     player.handle("find:nodes", "");
     assert!(notice(&player).contains("Invalid setting"), "{}", notice(&player));
+}
+
+#[test]
+fn a_link_to_a_solution_that_was_only_watched_completes_no_mission() {
+    for id in ["raft-election", "consistency"] {
+        let mission = format!("mission:{}", find(id).unwrap().missions()[0].id);
+        let mut sender = widget(id, "");
+        act(&mut *sender, &format!("{mission};show"));
+        assert!(written(&*sender, "story").contains("Mission complete"), "{id}");
+
+        let mut receiver = received(id, &sender.fragment());
+        receiver.handle("help", "");
+        assert_eq!((sender.solved(), receiver.solved()), (String::new(), String::new()), "{id}");
+    }
+}
+
+/// The state of each device's switch.
+fn switches(player: &dyn Widget) -> Vec<bool> {
+    let picture = written(player, "picture");
+    let is_on = |number: usize| {
+        let (before, after) = picture.split_once(&format!("data-do=\"online:{number}\"")).unwrap();
+        let tag = [before.rsplit('<').next().unwrap(), after.split('>').next().unwrap()].concat();
+        tag.contains("\"true\"")
+    };
+    (1..=3).map(is_on).collect()
+}
+
+#[test]
+fn the_switches_are_the_same_after_a_link_a_rewind_or_undo() {
+    let mut sender = widget("crdt", "replicas=3");
+    sender.set_arrangement(demos::scene::Arrangement::Wide);
+    for command in ["free-play", "online:1", "online:2"] {
+        sender.handle(command, "");
+    }
+    let position = sender.position();
+    assert_eq!(switches(&*sender), [false, false, true]);
+    assert_eq!(switches(&*received("crdt", &sender.fragment())), [false, false, true]);
+
+    for command in ["undo", &format!("goto:{position}")] {
+        sender.handle("online:3", "");
+        sender.handle(command, "");
+        assert_eq!(switches(&*sender), [false, false, true], "{command}");
+    }
+}
+
+#[test]
+fn a_link_has_the_selected_pair_of_events_and_the_selected_model() {
+    for (id, steps) in [("clocks", "grow:0;choose:1;pick:0;pick:3"), ("consistency", "grow:0;play;model:1")] {
+        let mut sender = widget(id, "");
+        act(&mut *sender, steps);
+        let why = written(&*sender, "why");
+        assert!(why.contains("<p"), "{id}: {why}");
+        assert_eq!(written(&*received(id, &sender.fragment()), "why"), why, "{id}");
+    }
 }

@@ -5,6 +5,7 @@ mod free_play;
 mod guided;
 mod links;
 mod narration;
+mod properties;
 mod refusals;
 mod skip;
 mod tools;

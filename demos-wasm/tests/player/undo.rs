@@ -96,3 +96,34 @@ fn undo_restores_a_drawing_that_another_has_replaced() {
         }
     }
 }
+
+#[test]
+fn undo_after_a_reset_brings_back_the_run_that_was_reset() {
+    let mut player = free_play("crdt");
+    act(&mut player, "online:1");
+    act(&mut player, "vary:type or-set");
+    for reset in ["reset", "restart-free-play", "new-seed"] {
+        act(&mut player, "online:2");
+        let before = player.fragment();
+        run_commands(&mut player, &[reset, reset, "undo", "undo"]);
+        assert_eq!(player.fragment(), before, "{reset}");
+    }
+}
+
+#[test]
+fn undo_does_not_return_to_a_run_from_before_another_activity() {
+    let mut player = free_play("raft-election");
+    run_commands(&mut player, &["crash:1", "reset", "guided-run", "free-play"]);
+    let before = player.fragment();
+    player.handle("undo", "");
+    assert_eq!(player.fragment(), before);
+}
+
+#[test]
+fn undo_after_a_rewind_stays_at_the_same_point() {
+    let mut player = free_play("raft-election");
+    run_commands(&mut player, &["next", "next"]);
+    let position = player.position();
+    run_commands(&mut player, &["pass", "crash:1", &format!("goto:{position}"), "undo"]);
+    assert_eq!((player.position(), player.run().interventions().len()), (position, 1));
+}

@@ -16,7 +16,7 @@ fn in_lab(editor: &'static dyn Editor, settings: &Settings) -> Result<Box<dyn Wi
     Ok(widget)
 }
 
-/// Opens an editor and makes random edits. The selection is then cleared, because share links don't store it.
+/// Opens an editor and makes random edits. The selection is then cleared, because a link needn't store it.
 fn edited(
     editor: &'static dyn Editor,
     settings: &Settings,

@@ -233,7 +233,7 @@ pub trait Demo: Sized + Clone + 'static {
     fn free_play() -> Option<&'static Scenario<Self::Process, Self::GhostState>> {
         None
     }
-    /// The options that the Free play button keeps from a guided run with these values, besides the main option.
+    /// The options that the Free play button keeps from a guided run with these values, besides the main option and the rules.
     #[doc(hidden)]
     fn free_play_options(_values: &Values) -> &'static [&'static str] {
         &[]

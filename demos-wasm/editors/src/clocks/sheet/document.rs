@@ -191,6 +191,10 @@ impl editor::Document for ClockDocument {
         if self.log.is_some() { Some(LINK_WARNING) } else { None }
     }
 
+    fn selection(&self) -> String {
+        self.selection_to_link()
+    }
+
     fn restore(&mut self, field: &dyn Fn(&str) -> Option<String>) -> bool {
         self.restore_link(field)
     }

@@ -2,6 +2,7 @@
 
 use super::ClockDocument;
 use crate::clocks::cut::Cut;
+use crate::clocks::diagram::EventId;
 use crate::clocks::edit::Document;
 use crate::clocks::text;
 use demos_engine::editor::Document as _;
@@ -27,6 +28,20 @@ impl ClockDocument {
         Some(text)
     }
 
+    /// Encodes the selected events (`s`) and the hidden processes (`h`) as the fields of a link.
+    pub(super) fn selection_to_link(&self) -> String {
+        let mut text = String::new();
+        for (lead, event) in [(";s=", self.first), (".", self.second)] {
+            if let Some(EventId(id)) = event {
+                text.push_str(&format!("{lead}{id}"));
+            }
+        }
+        if self.hidden != 0 {
+            text.push_str(&format!(";h={}", self.hidden));
+        }
+        text
+    }
+
     /// Restores the drawing from the fields of a link. Returns whether they were valid.
     pub(super) fn restore_link(&mut self, field: &dyn Fn(&str) -> Option<String>) -> bool {
         let Some(Ok(diagram)) = field("d").map(|written| text::parse(&written)) else { return false };
@@ -44,6 +59,12 @@ impl ClockDocument {
             let counts: Vec<u32> = counts.split('.').map(|count| count.parse().unwrap_or(0)).collect();
             self.cut = Some(Cut::new(self.diagram(), &counts));
         }
+
+        for event in field("s").unwrap_or_default().split('.').filter_map(|id| id.parse().ok()) {
+            self.choose(EventId(event));
+        }
+        self.hidden = field("h").and_then(|bits| bits.parse().ok()).unwrap_or(0);
+        self.bridge();
         true
     }
 }

@@ -161,6 +161,10 @@ impl editor::Document for HistoryDocument {
         self.to_link()
     }
 
+    fn selection(&self) -> String {
+        self.selection_to_link()
+    }
+
     fn restore(&mut self, field: &dyn Fn(&str) -> Option<String>) -> bool {
         self.restore_link(field)
     }

@@ -2,6 +2,7 @@
 
 use super::HistoryDocument;
 use crate::consistency::history::{History, decode_names, encode_names, parse};
+use crate::consistency::model::Model;
 use demos_engine::editor::Document as _;
 
 impl HistoryDocument {
@@ -18,6 +19,17 @@ impl HistoryDocument {
         Some(text)
     }
 
+    /// Encodes the selected operation (`s`) and the model that is explained (`e`) as the fields of a link.
+    pub(super) fn selection_to_link(&self) -> String {
+        let mut text = String::new();
+        for (field, index) in [("s", self.chosen), ("e", self.model.map(|model| model as usize))] {
+            if let Some(index) = index {
+                text.push_str(&format!(";{field}={index}"));
+            }
+        }
+        text
+    }
+
     /// Restores the drawing from the fields of a link. Returns whether they were valid.
     pub(super) fn restore_link(&mut self, field: &dyn Fn(&str) -> Option<String>) -> bool {
         let shop = History::default();
@@ -30,6 +42,11 @@ impl HistoryDocument {
             return false;
         };
         self.now = (history, field("o").is_some());
+
+        let index = |name: &str| field(name)?.parse::<usize>().ok();
+        self.chosen = index("s");
+        self.focus = self.chosen.unwrap_or(self.focus);
+        self.model = index("e").and_then(|index| Model::ALL.get(index).copied());
         self.update_derived_state();
         true
     }

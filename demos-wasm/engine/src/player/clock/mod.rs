@@ -210,7 +210,7 @@ impl Playback<'_> {
     }
 
     /// Moves to a point, and stops there.
-    fn go_to(&mut self, playhead: Playhead) {
+    pub(crate) fn go_to(&mut self, playhead: Playhead) {
         self.seek(playhead.position);
         self.clock.show(playhead.time);
     }

@@ -88,7 +88,7 @@ impl Playback<'_> {
             follows_note || interventions.iter().any(|action| action.step == *position)
         };
 
-        let opening = run.opening();
+        let opening = self.session.opening();
         let current = run.position().min(records.len());
         let landmark = (opening + 1..current).rfind(is_landmark);
 

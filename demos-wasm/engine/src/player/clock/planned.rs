@@ -167,7 +167,7 @@ impl Playback<'_> {
             records = records.get(..end).unwrap_or(records);
         }
 
-        let is_opening = position == self.session.run().opening();
+        let is_opening = position == self.session.opening();
         let input = PlanInput { records, flights: future.flights(), is_narrated, is_opening };
         self.clock.plan = PlaybackPlan {
             intervals: input.plan(self.session.figure().pace(), position, self.clock.shown_time),

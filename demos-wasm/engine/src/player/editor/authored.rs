@@ -5,8 +5,8 @@ use crate::editor::Editor;
 use crate::figure::{Settings, SettingsError};
 use crate::player::{parse_settings, steps};
 
-/// Ends a link to the author's drawing, with or without the reader's edits.
-pub(super) const LINK_FLAG: &str = ";example";
+/// Marks a link to the author's drawing, with or without the reader's edits.
+pub(super) const AUTHORED_FLAG: &str = "example";
 
 /// Replaces the script in the settings, if there is one, with the scenario and default options of its drawing. Returns the
 /// drawing, as the fields of a link.
@@ -39,7 +39,7 @@ impl EditorPlayer {
             return false;
         }
 
-        // The state ends with `LINK_FLAG` only once this is set.
+        // The state has `AUTHORED_FLAG` only once this is set.
         self.sheet.is_authored = true;
         self.authors_drawing = self.state();
         // `reopen` announced a new drawing, but this is the one that the page opens with.

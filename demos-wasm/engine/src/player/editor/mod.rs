@@ -14,7 +14,7 @@ use crate::editor::{Editor, Reply};
 use crate::figure::{Settings, SettingsError};
 use crate::lesson::MissionStatus;
 use crate::player::input::command::{Command, General, Open, Select, Toggle, Transport};
-use crate::player::link::{export_heading, settings_text};
+use crate::player::link::{export_heading, has_flag, settings_text};
 use crate::player::page::Page;
 use crate::player::preview::stages;
 use crate::player::view::sharing::{image_panel, share_panel};
@@ -23,7 +23,7 @@ use crate::put;
 use crate::scene::Arrangement;
 use crate::time::RealTime;
 use crate::view::Html;
-use authored::{LINK_FLAG, remove_drawing, take_script};
+use authored::{AUTHORED_FLAG, remove_drawing, take_script};
 use sheet::Sheet;
 use solution::SolutionPlayback;
 
@@ -109,7 +109,7 @@ impl EditorPlayer {
                 self.page.say("The diagram in this link is damaged and can’t be opened.");
                 return false;
             }
-            sheet.is_authored = self.authors_drawing.is_some() && state.ends_with(LINK_FLAG);
+            sheet.is_authored = self.authors_drawing.is_some() && has_flag(state, AUTHORED_FLAG);
         }
 
         let has_edits = self.has_readers_edits();
@@ -225,13 +225,9 @@ impl EditorPlayer {
 
     /// The settings and the drawing as the state of a link, or `None` if the drawing is too large.
     fn state(&self) -> Option<String> {
-        Some(format!(
-            "{};scenario={};{}{}",
-            settings_text(&self.sheet.settings),
-            self.sheet.opening.info.id,
-            self.sheet.document.text()?,
-            if self.sheet.is_authored { LINK_FLAG } else { "" }
-        ))
+        let Sheet { settings, opening, document, .. } = &self.sheet;
+        let state = format!("{};scenario={};{}", settings_text(settings), opening.info.id, document.text()?);
+        Some(if self.sheet.is_authored { format!("{state};{AUTHORED_FLAG}") } else { state })
     }
 
     fn load_state(&mut self, state: &str) -> bool {

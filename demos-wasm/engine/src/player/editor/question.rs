@@ -3,7 +3,7 @@
 use super::EditorPlayer;
 use super::sheet::Sheet;
 use crate::lesson::{Choice, Choices, QuestionInfo};
-use crate::player::link::field;
+use crate::player::link::{SOLUTION_FLAG, field, has_flag};
 use crate::player::view::lesson;
 
 /// The outcome of the question when it was answered or skipped. Later edits don't change it.
@@ -166,11 +166,14 @@ impl EditorPlayer {
 
     /// The state of a reader's link, or `None` if the drawing is too large. An unedited example opens with its question.
     pub(super) fn link_state(&self) -> Option<String> {
-        let state = self.state()?;
-        if !self.has_edited_question() {
-            return Some(state);
+        let mut state = self.state()? + &self.sheet.document.selection();
+        if self.has_edited_question() {
+            state += &format!(";a={}", LinkedAnswer::of(&self.sheet).text());
         }
-        Some(format!("{state};a={}", LinkedAnswer::of(&self.sheet).text()))
+        if self.sheet.is_from_solution {
+            state += &format!(";{SOLUTION_FLAG}");
+        }
+        Some(state)
     }
 
     /// Opens a reader's link, with the verdict that its sender saw. Returns `false`, and shows a notice, if it is invalid.
@@ -178,6 +181,8 @@ impl EditorPlayer {
         if !self.load_state(state) {
             return false;
         }
+        self.sheet.has_played_solution = has_flag(state, SOLUTION_FLAG);
+        self.sheet.is_from_solution = self.sheet.has_played_solution;
         if !self.has_edited_question() {
             return true;
         }

@@ -1,7 +1,8 @@
 //! Applies the reader's faults, requests and edits to the run.
 
 use super::command::{Action, parse_intervention};
-use super::refusals::{isolation_warning, refusal};
+use super::connectivity::Wake;
+use super::refusals::refusal;
 use super::tools::Tool;
 use crate::lesson::FaultTool;
 use crate::player::Player;
@@ -34,7 +35,7 @@ impl Player {
             Action::Isolate(id) => self.isolate(id),
             Action::IsolateWith(server, client) => self.isolate_with(server, client)?,
             Action::SwitchSides(id) => self.switch_sides(id),
-            Action::ToggleOnline(id) => self.toggle_online(id),
+            Action::ToggleOnline(id) => self.toggle_online(id, Wake::OnlineNodes),
             Action::PartitionGroups => self.partition(self.input.groups),
             Action::CutLink(a, b) => self.both_ways(Intervention::Cut, a, b),
             Action::RestoreLink(a, b) => self.both_ways(Intervention::Mend, a, b),
@@ -88,24 +89,6 @@ impl Player {
             self.input.event = None;
         }
         is_applied
-    }
-
-    /// The nodes that are offline, followed by one that is about to be. Once its links are cut, a node that has merely lost its
-    /// last peer would seem to be offline too.
-    fn offline_with(&self, id: NodeId) -> Vec<NodeId> {
-        let view = self.view();
-        view.nodes().filter(|other| view.is_offline(*other)).chain([id]).collect()
-    }
-
-    pub(crate) fn isolate(&mut self, id: NodeId) {
-        let offline = self.offline_with(id);
-        self.partition(separating(self.run(), &[id]));
-        self.session.set_switched_off(offline);
-
-        // The reason for a refusal matters more than the warning.
-        if self.page.notice().is_empty() {
-            self.say(&isolation_warning(self.run(), id).unwrap_or_default());
-        }
     }
 
     /// Returns `None` if either node is unknown.
@@ -192,7 +175,7 @@ impl Player {
         self.input.groups = groups;
     }
 
-    /// Reverts the reader's last change, and stops the clock until the next action. A comparison or a change of the main option
+    /// Reverts the reader's last change, and stops the clock until the next action. A comparison or a restart
     /// can be undone only while no action has followed it, so each is then the last change.
     pub(super) fn undo(&mut self) {
         if self.session.can_undo_comparison() {
@@ -201,64 +184,25 @@ impl Player {
             }
             return;
         }
-        if let Some(index) = self.session.run_before_option_change() {
-            return self.open(Destination::EarlierRun(index));
+        if let Some(index) = self.session.run_before_restart() {
+            return self.open(Destination::BeforeRestart(index));
         }
 
         // The reader may have left an example with the Free play button, and have made no action since.
         if !self.session.is_at_bookmark() {
-            let Some(at) = self.session.undo_action() else { return self.say("There is nothing to undo.") };
-            self.clock.stop();
-            self.playback().show_at_least(at.time());
+            let shown = self.playhead();
+            let Some(before) = self.session.undo_action() else {
+                return self.say("There is nothing to undo.");
+            };
+            // A reader who has rewound stays where they are, so the picture can't show what was undone.
+            self.playback().go_to(before.min(shown));
+            if shown.position <= before.position {
+                self.say("Your last action, which came after this point, is undone.");
+            }
         }
         // Undoing the action may have led back to the point at which the reader left an example.
         if self.session.is_at_bookmark() {
             self.open(Destination::Bookmark);
-        }
-    }
-
-    /// Flips a node's online switch. Unlike a partition, it leaves the links between other nodes as they are.
-    fn toggle_online(&mut self, id: NodeId) {
-        if !self.run().roster().has(id) {
-            return;
-        }
-
-        if self.view().is_offline(id) {
-            // A device synchronizes as soon as it is online, but a server's timers may start an election. A scene with
-            // switches is assumed to show devices.
-            let layout = self.picture().layout(Arrangement::Wide);
-            return if layout.has_switches { self.rejoin(id) } else { self.reconnect(id) };
-        }
-
-        let offline = self.offline_with(id);
-        for other in self.run().roster().ids().filter(|other| *other != id) {
-            self.both_ways(Intervention::Cut, id, other);
-        }
-        self.session.set_switched_off(offline);
-    }
-
-    /// Restores a node's links to the nodes that the reader hasn't taken offline.
-    fn reconnect(&mut self, id: NodeId) {
-        let mut switched_off = self.session.switched_off(self.playhead()).to_vec();
-        switched_off.retain(|other| *other != id);
-
-        // Healing the network leaves a node in `switched_off`, so check its links too.
-        let is_off = |other: &NodeId| switched_off.contains(other) && self.run().links().is_isolated(*other);
-        let peers: Vec<NodeId> =
-            self.run().roster().ids().filter(|other| *other != id && !is_off(other)).collect();
-        for other in peers {
-            self.both_ways(Intervention::Mend, id, other);
-        }
-        self.session.set_switched_off(switched_off);
-    }
-
-    /// Reconnects a node, and fires every node's timer so that the nodes synchronize immediately.
-    pub(crate) fn rejoin(&mut self, id: NodeId) {
-        self.reconnect(id);
-        for other in self.run().roster().ids() {
-            if self.run().is_up(other) && !self.run().is_paused(other) {
-                self.intervene(Intervention::fire_timer(other, None));
-            }
         }
     }
 }

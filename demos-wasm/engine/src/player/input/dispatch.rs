@@ -59,8 +59,11 @@ impl Player {
     /// The command that the current activity executes in place of this one, or `None` if it ignores it.
     fn adapt<'a>(&self, command: Command<'a>) -> Option<Command<'a>> {
         match (self.session.activity(), command) {
-            // Restarting an example replays it.
+            // Restarting an example or a saved run replays it.
             (Activity::Example(_), Command::Open(Open::Reset | Open::Again)) => Some(Open::GuidedRun.into()),
+            (Activity::Recorded { is_counterexample: false, .. }, Command::Open(Open::Reset)) => {
+                Some(Open::GuidedRun.into())
+            }
             (Activity::Showcase, Command::Action(Action::PickNode(id))) => {
                 Some(Action::CrashOrRestart(id).into())
             }
@@ -115,9 +118,7 @@ impl Player {
 
         // Close the menu now, so that `update_menu` can tell whether the command has opened one.
         let before = Before { menu: self.input.menu.take(), selection: self.input.selection };
-        // An action replaces the interventions after the current position.
-        let position = self.position();
-        let past_count = self.run().interventions().partition_point(|action| action.step < position);
+        let (position, before_action) = (self.position(), self.session.before_action(self.cursor()));
         let request = self.dispatch(command, value)?;
 
         // Each intervention is a step, and these commands move the run in no other way.
@@ -128,7 +129,7 @@ impl Player {
         let has_acted = can_act && self.position() > position;
         self.update_menu(command, &before, has_acted);
         if has_acted {
-            self.session.record_action(past_count);
+            self.session.record_action(before_action);
             self.play_consequences();
         }
 
@@ -218,7 +219,7 @@ impl Player {
                 return Some(PageRequest::Look);
             }
             General::AllControls if self.session.phase() == Phase::Showcase => {
-                self.open(Destination::Continuation { time: self.cursor(), bookmark: None });
+                self.open(Destination::Continuation(None));
                 return Some(PageRequest::Look);
             }
             General::Share => return Some(self.page.share(self.session.link(self.clock.time()).is_some())),

@@ -3,6 +3,7 @@
 pub(super) mod actions;
 pub(crate) mod command;
 mod comparing;
+pub(super) mod connectivity;
 mod dispatch;
 mod opening;
 pub(super) mod refusals;

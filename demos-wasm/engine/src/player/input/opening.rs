@@ -4,7 +4,7 @@ use super::Selection;
 use super::command::Open;
 use crate::figure::Settings;
 use crate::player::link::Link;
-use crate::player::session::{Destination, SuggestionKind};
+use crate::player::session::{Destination, Kept, SuggestionKind};
 use crate::player::{PageRequest, Player};
 
 impl Player {
@@ -70,8 +70,7 @@ impl Player {
             self.leave_example();
             self.resume();
         } else {
-            let kept_options = self.session.figure().free_play_options(self.run().values());
-            self.open(Destination::FreePlay { kept_options });
+            self.open(Destination::FreePlay(Kept::Lesson));
         }
     }
 
@@ -84,7 +83,7 @@ impl Player {
 
     /// Continues an example as free play from the playhead, which becomes the reader's bookmark.
     pub(super) fn leave_example(&mut self) {
-        self.open(Destination::Continuation { time: self.cursor(), bookmark: self.view().bookmark() });
+        self.open(Destination::Continuation(self.view().bookmark()));
     }
 
     /// Follows the suggestion at the end of a guided run.

@@ -123,9 +123,8 @@ impl Player {
         let Some(found) = self.input.search.as_ref().and_then(|search| search.hunt.found()) else { return };
         self.open(Destination::Counterexample(found.clone()));
 
-        // A counterexample leaves the scenario before its opening, so play it from where each node has taken its first step.
-        let node_count = self.run().roster().len();
-        self.playback().seek(node_count);
+        let opening = self.session.opening();
+        self.playback().seek(opening);
         self.clock.play();
     }
 }

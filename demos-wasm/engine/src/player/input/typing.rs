@@ -1,6 +1,7 @@
 //! Converts the reader's input in a node's text box to requests.
 
 use super::command::Edit;
+use super::connectivity::Wake;
 use super::refusals::refusal;
 use crate::figure::Typing;
 use crate::player::Player;
@@ -31,7 +32,7 @@ impl Player {
             }
             Edit::Undo(_) => self.send_typing(id, Typing::Undo),
             Edit::Redo(_) => self.send_typing(id, Typing::Redo),
-            Edit::Rejoin(_) => self.rejoin(id),
+            Edit::Rejoin(_) => self.rejoin(id, Wake::OnlineNodes),
         }
     }
 
@@ -40,6 +41,11 @@ impl Player {
         let typing = |starts_undo_step| Typing::Value { value, caret, is_new: starts_undo_step };
 
         if let Some(start) = selection_start {
+            let inserted = String::from_iter(value.chars().take(caret).skip(start));
+            if let Some(reason) = self.refusal_to_append(id, &inserted) {
+                return self.page.explain_refusal(reason);
+            }
+
             // Delete the selection first, so that the inserted text reuses none of its characters. Both are one undo step.
             let (before, after) = (value.chars().take(start.min(caret)), value.chars().skip(caret));
             let without_selection: String = before.chain(after).collect();
@@ -56,6 +62,15 @@ impl Player {
         self.input.last_edited_node = Some(id);
         // An input method has finished composing, even if it changed nothing.
         self.clock.end_suspension();
+    }
+
+    /// The demo's reason that a box can't take this much more text. A selection must not be deleted for a replacement that
+    /// is then refused.
+    fn refusal_to_append(&self, id: NodeId, text: &str) -> Option<&'static str> {
+        let value = self.text_in_box(id)? + text;
+        let (_, notice) =
+            self.run().on_text_input(id, Typing::Value { value: &value, caret: usize::MAX, is_new: true });
+        if notice.is_empty() { None } else { Some(notice) }
     }
 
     /// Sends a node the requests that its demo derives from an edit.

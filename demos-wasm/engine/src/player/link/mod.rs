@@ -7,6 +7,7 @@ mod fragment;
 mod legacy;
 mod replay;
 mod saved;
+mod switches;
 mod tally;
 mod trace;
 
@@ -15,6 +16,7 @@ pub use fragment::{Fragment, fragments_in};
 pub use replay::Replay;
 pub(crate) use replay::{Refusal, Replayed, end_of, fingerprint};
 pub use saved::{LinkError, SavedRun, run_of_link, saved_run};
+pub(crate) use switches::SwitchChange;
 pub(crate) use tally::{Tally, matches_solution};
 pub use trace::trace;
 pub(crate) use trace::{export_heading, marked_trace};
@@ -27,6 +29,9 @@ use crate::run::DemoRun;
 use crate::sim::TimedIntervention;
 use crate::time::SimTime;
 use actions::{actions_text, parse_actions};
+
+/// Marks a link to a mission whose solution the sender has asked for. Editors use it too.
+pub(crate) const SOLUTION_FLAG: &str = "shown";
 
 /// What a link to a simulation holds. Each comment begins with the name of the field.
 #[derive(Clone, Default)]
@@ -41,6 +46,10 @@ pub(crate) struct Link {
     pub(crate) fingerprint: Option<String>,
     /// `None` in a link to the opening of a scenario, which has the same meaning in every version.
     pub(crate) recording: Option<Recording>,
+    /// `found`: whether the run is a counterexample that a search has found.
+    pub(crate) is_counterexample: bool,
+    /// [`SOLUTION_FLAG`]: whether the sender has asked for the mission's solution.
+    pub(crate) is_solution_shown: bool,
     /// `try`: whether the reader is following the scenario's suggestion.
     pub(crate) follows_suggestion: bool,
     /// `free`: whether the run is free play.
@@ -61,6 +70,8 @@ pub(crate) struct Recording {
     /// The interventions that begin an action of the reader, although they look like part of the previous one. `do` marks them
     /// by repeating the time.
     pub(crate) action_starts: Vec<TimedIntervention>,
+    /// `off`: the changes of the online switches, by ascending step.
+    pub(crate) switches: Vec<SwitchChange>,
     /// Whether `do` has an intervention that can't be read.
     pub(crate) is_damaged: bool,
 }
@@ -68,7 +79,6 @@ pub(crate) struct Recording {
 impl Link {
     /// Parses the state of a link. Its settings aren't checked until it is [replayed](Link::replay).
     pub(crate) fn parse(state: &str) -> Self {
-        let has_flag = |name: &str| state.split(';').any(|field| field == name);
         let has_recording = ["at", "t", "do"].into_iter().any(|name| field(state, name).is_some());
         Self {
             settings: parse_settings(state),
@@ -77,8 +87,10 @@ impl Link {
             version: field(state, "v").map(|text| text.parse().unwrap_or(0)),
             fingerprint: field(state, "fp").map(str::to_owned),
             recording: if has_recording { Some(Recording::parse(state)) } else { None },
-            follows_suggestion: has_flag("try"),
-            is_free_play: has_flag("free"),
+            is_counterexample: has_flag(state, "found"),
+            is_solution_shown: has_flag(state, SOLUTION_FLAG),
+            follows_suggestion: has_flag(state, "try"),
+            is_free_play: has_flag(state, "free"),
             rival: field(state, "beat").and_then(Tally::read),
         }
     }
@@ -106,6 +118,10 @@ impl Recording {
         Self {
             position: field(state, "at").and_then(|text| text.parse().ok()),
             time: SimTime::from_micros(field(state, "t").and_then(|text| text.parse().ok()).unwrap_or(0)),
+            switches: state
+                .split(';')
+                .filter_map(|field| SwitchChange::parse(field, &interventions))
+                .collect(),
             is_damaged: interventions.len() < written_count,
             interventions,
             action_starts,
@@ -132,6 +148,9 @@ impl fmt::Display for Link {
             write!(formatter, ";fp={fingerprint}")?;
         }
         if let Some(recording) = &self.recording {
+            for change in &recording.switches {
+                change.fmt(formatter)?;
+            }
             if let Some(position) = recording.position {
                 write!(formatter, ";at={position};t={}", recording.time.micros())?;
             }
@@ -144,11 +163,15 @@ impl fmt::Display for Link {
             }
         }
 
-        if self.follows_suggestion {
-            formatter.write_str(";try")?;
-        }
-        if self.is_free_play {
-            formatter.write_str(";free")?;
+        for (is_set, flag) in [
+            (self.is_counterexample, "found"),
+            (self.is_solution_shown, SOLUTION_FLAG),
+            (self.follows_suggestion, "try"),
+            (self.is_free_play, "free"),
+        ] {
+            if is_set {
+                write!(formatter, ";{flag}")?;
+            }
         }
         if let Some(rival) = self.rival {
             write!(formatter, ";beat={}", rival.code())?;
@@ -232,4 +255,9 @@ pub(crate) fn settings_text(settings: &Settings) -> String {
 /// Returns the value of the field `name` in a link's `;`-separated list of fields.
 pub(crate) fn field<'state>(state: &'state str, name: &str) -> Option<&'state str> {
     state.split(';').find_map(|part| part.strip_prefix(name)?.strip_prefix('='))
+}
+
+/// Whether a link has this field without a value.
+pub(crate) fn has_flag(state: &str, name: &str) -> bool {
+    state.split(';').any(|field| field == name)
 }

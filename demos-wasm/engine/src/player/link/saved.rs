@@ -57,6 +57,9 @@ fn saved_state(figure: &dyn Figure, link: &Link, Replayed { run, settings, repla
     }
 
     state.push_str(&actions_text(run.interventions(), &[]));
+    for change in link.recording.iter().flat_map(|recording| &recording.switches) {
+        state.push_str(&change.to_string());
+    }
     if let Some(end) = end_of(run) {
         state.push_str(&format!(";at={end};t={}", link.time().micros()));
     }

@@ -210,7 +210,7 @@ fn write_guided_steps(player: &mut Player, html: &mut Html) -> Option<String> {
 
 /// Writes every step of a recorded run up to its first violation, and returns the description of that.
 fn write_recorded_steps(player: &Player, html: &mut Html) -> Option<String> {
-    for record in &player.run().records()[player.run().opening()..] {
+    for record in &player.run().records()[player.session.opening()..] {
         put!(html, "<li><span class=\"at\">{}</span> {}</li>", record.at, record.sentence);
         if let Some(violation) = &record.violation {
             return Some(player.run().describe_violation(violation, LESSON_NOUN, Evidence::Shown));

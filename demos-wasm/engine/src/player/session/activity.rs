@@ -28,6 +28,7 @@ pub(crate) enum Activity {
     Recorded {
         /// The position at which the run was shared, if that is after its last action.
         end: Option<usize>,
+        is_counterexample: bool,
     },
     /// Watching an author's script or saved free play.
     Example(Rc<Example>),
@@ -45,6 +46,9 @@ pub(crate) struct Mission {
 }
 
 impl Activity {
+    /// A counterexample has no end of its own, because playback pauses at its violation.
+    pub(super) const COUNTEREXAMPLE: Self = Self::Recorded { end: None, is_counterexample: true };
+
     /// The activity that a scenario opens with.
     pub(super) fn initial(run: &DemoRun) -> Self {
         if run.mission().is_some() {
@@ -126,13 +130,13 @@ impl Phase {
 impl Session {
     pub(crate) fn phase(&self) -> Phase {
         let run = &self.run;
-        let is_at_opening = run.position() <= run.opening();
+        let is_at_opening = run.position() <= self.opening();
         let has_acted = run.interventions().first().is_some_and(|action| action.step < run.position());
 
         match self.activity {
             Activity::Guided(_) if self.has_only_free_play() => Phase::Free,
-            Activity::Guided(_) if is_at_opening => Phase::Asking,
             Activity::Guided(_) if has_acted => Phase::Free,
+            Activity::Guided(_) if is_at_opening => Phase::Asking,
             Activity::Guided(_) if run.is_guided() => Phase::Guided,
             Activity::Guided(_) => Phase::Answered,
             // A mission has no question or conclusion, so even a recorded one is presented by its task and its status.
@@ -143,6 +147,17 @@ impl Session {
             Activity::Mission(_) => Phase::Mission,
             Activity::Example(_) => Phase::Example,
             Activity::Showcase => Phase::Showcase,
+        }
+    }
+
+    /// The position from which the run is shown. A counterexample that leaves its scenario before the opening starts where each
+    /// node has taken its first step.
+    pub(crate) fn opening(&self) -> usize {
+        match self.run.interventions().first() {
+            Some(first) if self.is_counterexample() && first.step < self.run.opening() => {
+                first.step.min(self.run.roster().len())
+            }
+            _ => self.run.opening(),
         }
     }
 
@@ -169,9 +184,13 @@ impl Session {
         matches!(self.activity, Activity::Recorded { .. })
     }
 
+    pub(crate) fn is_counterexample(&self) -> bool {
+        matches!(self.activity, Activity::Recorded { is_counterexample: true, .. })
+    }
+
     /// The position at which a recorded run was shared, where playback pauses.
     pub(crate) fn recorded_end(&self) -> Option<usize> {
-        if let Activity::Recorded { end } = self.activity { end } else { None }
+        if let Activity::Recorded { end, .. } = self.activity { end } else { None }
     }
 
     /// The ID of the mission that the reader completed with the last step.

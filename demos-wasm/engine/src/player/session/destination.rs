@@ -3,7 +3,8 @@
 use std::mem::{replace, take};
 use std::rc::Rc;
 
-use super::{Activity, Bookmark, Comparison, EarlierRun, Session, has_actions};
+use super::earlier_runs::{EarlierRun, Transition};
+use super::{Activity, Bookmark, Comparison, Session, has_actions};
 use crate::explore::Counterexample;
 use crate::figure::Settings;
 use crate::player::link::{Link, Refusal};
@@ -13,9 +14,6 @@ use crate::run::DemoRun;
 use crate::sim::Intervention;
 use crate::time::SimTime;
 
-/// The maximum number of earlier runs to keep. Each holds its whole history, and has a button in the Lab.
-const EARLIER_RUNS_MAX: usize = 4;
-
 /// Something that a session can open.
 pub(crate) enum Destination<'a> {
     /// The opening of a guided run or a mission. If the scenario is the current one, the prediction or the challenger stays.
@@ -24,20 +22,14 @@ pub(crate) enum Destination<'a> {
     Replay(Settings),
     /// The start of what the reader is doing, with these settings: free play stays free play.
     Restart(Settings),
-    /// Free play in the demo's scenario for it, or else at the opening of the current scenario. Besides the options in the
-    /// settings, the main option and these keep their values. Links and scripts keep no others, which would change published runs.
-    FreePlay {
-        kept_options: &'a [&'a str],
-    },
+    /// Free play in the demo's scenario for it, or else at the opening of the current scenario.
+    FreePlay(Kept),
     /// Free play from the opening of these settings.
     FreePlayWith(Settings),
-    /// The same, after a change of the main option. If the reader had acted, Undo returns to that run.
+    /// The same, after a change of the main option. It says that Undo brings the reader's run back.
     Variation(Settings),
-    /// The current run as free play from the time shown, without the rest of its example. The reader can return to the bookmark.
-    Continuation {
-        time: SimTime,
-        bookmark: Option<Bookmark>,
-    },
+    /// The current run as free play from its position, without the rest of its example. The reader can return to the bookmark.
+    Continuation(Option<Bookmark>),
     /// The current guided run without its cues, from the time shown. It is presented as free play, until it is rewound.
     TakeOver(SimTime),
     /// The author's example, where the reader left it.
@@ -56,7 +48,19 @@ pub(crate) enum Destination<'a> {
     Counterexample(Counterexample),
     /// The [earlier run](Session::earlier_runs) with this index.
     EarlierRun(usize),
+    /// The [run before the last restart](Session::run_before_restart), which has this index.
+    BeforeRestart(usize),
     Showcase,
+}
+
+/// The options that keep a lesson's values in free play, besides those in the settings.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Kept {
+    /// For links and scripts. Keeping any more would change published runs.
+    MainOption,
+    /// For the Free play button: also the rules that are off, and the options that the demo names, so that repeating the
+    /// lesson gives the same result.
+    Lesson,
 }
 
 /// How the player shows a run that was just opened.
@@ -91,6 +95,22 @@ impl Arrival {
 impl Session {
     /// Goes to a destination. Returns `None` if the current run continues from the same point. After a refusal, nothing has changed.
     pub(crate) fn open(&mut self, destination: Destination<'_>) -> Result<Option<Arrival>, Refusal> {
+        let transition = match destination {
+            Destination::Restart(_) | Destination::FreePlayWith(_) | Destination::Variation(_) => {
+                Transition::Restart
+            }
+            Destination::BeforeRestart(_) => Transition::Undo,
+            _ => Transition::Navigation,
+        };
+        let previous_count = self.earlier_runs.len();
+        let arrival = self.go_to(destination)?;
+        if arrival.is_some() {
+            self.prune_earlier_runs(transition, previous_count);
+        }
+        Ok(arrival)
+    }
+
+    fn go_to(&mut self, destination: Destination<'_>) -> Result<Option<Arrival>, Refusal> {
         let arrival = match destination {
             Destination::Lesson(settings) => self.open_lesson(settings)?,
             Destination::Replay(settings) => self.open_replay(settings)?,
@@ -99,11 +119,11 @@ impl Session {
                 _ if self.experiment().is_some() => self.open_experiment(settings)?,
                 _ => self.open_lesson(settings)?,
             },
-            Destination::FreePlay { kept_options } => self.enter_free_play(kept_options)?,
+            Destination::FreePlay(kept) => self.enter_free_play(kept)?,
             Destination::FreePlayWith(settings) => self.restart_free_play(settings)?,
             Destination::Variation(settings) => self.open_variation(settings)?,
-            Destination::Continuation { time, bookmark } => {
-                self.continue_freely(time, bookmark);
+            Destination::Continuation(bookmark) => {
+                self.continue_freely(bookmark);
                 return Ok(None);
             }
             Destination::TakeOver(time) => {
@@ -123,7 +143,9 @@ impl Session {
             Destination::Link(link) => self.open_shared_link(link)?,
             Destination::Solution => return self.open_solution(),
             Destination::Counterexample(found) => self.open_counterexample(found)?,
-            Destination::EarlierRun(index) => return Ok(self.return_to(index)),
+            Destination::EarlierRun(index) | Destination::BeforeRestart(index) => {
+                return Ok(self.return_to(index));
+            }
             Destination::Showcase => self.take_over(self.settings.clone(), Activity::Showcase)?,
         };
         Ok(Some(arrival))
@@ -149,10 +171,10 @@ impl Session {
         Ok(Arrival { start: Start::Running, ..arrival })
     }
 
-    pub(super) fn enter_free_play(&mut self, kept_options: &[&str]) -> Result<Arrival, Refusal> {
+    pub(super) fn enter_free_play(&mut self, kept: Kept) -> Result<Arrival, Refusal> {
         // A mission's options serve only its goal.
         let guided = if self.run.mission().is_some() { Settings::default() } else { self.settings.clone() };
-        let settings = self.free_play_settings(&guided, kept_options).unwrap_or_else(|| guided.clone());
+        let settings = self.free_play_settings(&guided, kept).unwrap_or_else(|| guided.clone());
         self.take_over(settings, Activity::Free { guided })
     }
 
@@ -166,17 +188,12 @@ impl Session {
         let had_actions = has_actions(&self.run);
         let mut arrival = self.restart_free_play(settings)?;
         if had_actions {
-            // The replaced run had actions, so it is the one that was stored last.
-            if let Some(earlier) = self.earlier_runs.last_mut() {
-                earlier.is_undoable = true;
-            }
             arrival.notice = "The new value restarted the run. Undo brings your run back.".to_owned();
         }
         Ok(arrival)
     }
 
-    fn continue_freely(&mut self, time: SimTime, bookmark: Option<Bookmark>) {
-        self.switched_off = self.switched_off(Playhead { position: self.run.position(), time }).to_vec();
+    fn continue_freely(&mut self, bookmark: Option<Bookmark>) {
         self.run.truncate_future();
         self.bookmark = bookmark;
         self.activity = Activity::Free { guided: self.settings.clone() };
@@ -186,7 +203,7 @@ impl Session {
     /// reverts another of the author's actions.
     pub(super) fn leave_changed_example(&mut self) {
         if self.example().is_some_and(|example| example.interventions != self.run.interventions()) {
-            self.continue_freely(self.run.now().time(), None);
+            self.continue_freely(None);
         }
     }
 
@@ -222,6 +239,7 @@ impl Session {
         self.run.seek(example.end().position);
         self.run.seek(playhead.position);
 
+        self.switches = example.switches.clone();
         self.activity = Activity::Example(Rc::clone(&example));
         self.authored.example = Some(example);
         self.bookmark = None;
@@ -232,21 +250,8 @@ impl Session {
         let arrival = self.open_lesson(found.settings)?;
         self.run.replay(found.deeds);
         self.run.seek(found.events);
-        self.activity = Activity::Recorded { end: None };
+        self.activity = Activity::COUNTEREXAMPLE;
         Ok(Arrival { time: self.run.now().time(), ..arrival })
-    }
-
-    fn return_to(&mut self, index: usize) -> Option<Arrival> {
-        // The index comes from a command's text, so it may be out of range.
-        if index >= self.earlier_runs.len() {
-            return None;
-        }
-        let earlier = self.earlier_runs.remove(index);
-        let notice = self.replace_run(earlier.run, earlier.settings);
-        self.activity = earlier.activity;
-        self.switched_off = earlier.switched_off;
-        self.suggestion = earlier.suggestion;
-        Some(Arrival { notice, ..Arrival::at(self.run.now().time()) })
     }
 
     /// Switches to a run, in its scenario's own activity. Returns a notice if the comparison can't carry over to it.
@@ -259,36 +264,21 @@ impl Session {
             run: replace(&mut self.run, run),
             settings: replace(&mut self.settings, settings),
             activity: replace(&mut self.activity, activity),
-            switched_off: take(&mut self.switched_off),
+            shown_time: self.shown_time,
+            switches: take(&mut self.switches),
+            undo_points: take(&mut self.undo_points),
             suggestion: self.suggestion.take_if(|it| !it.outlasts_run(is_same_scenario, is_same_start)),
+            has_readers_work: false,
             is_undoable: false,
         };
         self.outline.take();
         self.changed_options.take();
 
         let carried_over = self.carry_over_comparison(previous.run.values());
-        self.keep_if_needed(previous);
+        self.keep_run(previous);
         match carried_over {
             Ok(()) => String::new(),
             Err(problem) => self.explain(&problem),
-        }
-    }
-
-    /// Adds a replaced run to the earlier runs, if the reader would otherwise lose actions or branches.
-    fn keep_if_needed(&mut self, previous: EarlierRun) {
-        // The page keeps its example, and Replay returns to it. A showcase has no Lab from which to return.
-        if matches!(previous.activity, Activity::Example(_) | Activity::Showcase) {
-            return;
-        }
-
-        let is_continued = previous.settings == self.settings
-            && self.run.interventions().starts_with(previous.run.interventions());
-        let would_lose_actions = !is_continued && has_actions(&previous.run);
-        if would_lose_actions || !previous.run.branches().is_empty() {
-            self.earlier_runs.push(previous);
-            if self.earlier_runs.len() > EARLIER_RUNS_MAX {
-                self.earlier_runs.remove(0);
-            }
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Converts a session to a [`Link`], and opens one.
 
-use super::{Activity, Arrival, Comparison, Mission, Session, Start, has_actions};
+use super::{Activity, Arrival, Comparison, Kept, Mission, Session, Start, Switches, has_actions};
 use crate::player::link::{
     Link, Recording, Refusal, Replay, Replayed, Tally, end_of, fingerprint, is_too_long, matches_solution,
 };
@@ -21,6 +21,7 @@ impl Session {
             time,
             interventions: interventions.to_vec(),
             action_starts: self.action_starts.clone(),
+            switches: self.switches.in_run(&self.run).cloned().collect(),
             is_damaged: false,
         };
         Some(Link {
@@ -29,6 +30,8 @@ impl Session {
             version: Some(self.figure.version()),
             fingerprint: Some(fingerprint(&self.run)),
             recording: Some(recording),
+            is_counterexample: self.is_counterexample(),
+            is_solution_shown: self.mission().is_solution_shown,
             follows_suggestion: self.can_restore_suggestion(),
             // A page that doesn't have this example opens the same run as free play.
             is_free_play: matches!(self.activity, Activity::Free { .. } | Activity::Example(_)),
@@ -68,14 +71,18 @@ impl Session {
             // For its own interventions, the link decides where an action starts.
             self.action_starts.retain(|start| !recording.interventions.contains(start));
             self.action_starts.extend(&recording.action_starts);
+            self.switches = Switches(recording.switches.clone());
         }
 
         let mut arrival = Arrival::at(self.linked_time(link.time(), replay));
         if link.is_free_play && self.run.interventions().is_empty() {
             // A link such as `#demo:crdt:free` doesn't even have the intervention that takes over.
-            arrival = self.enter_free_play(&[])?;
+            arrival = self.enter_free_play(Kept::MainOption)?;
+        } else if link.is_counterexample && replay != Replay::Guided {
+            self.activity = Activity::COUNTEREXAMPLE;
         } else if self.run.mission().is_some() {
-            self.activity = Activity::Mission(Mission { rival: link.rival, is_solution_shown: false });
+            self.activity =
+                Activity::Mission(Mission { rival: link.rival, is_solution_shown: link.is_solution_shown });
         } else if link.is_free_play {
             self.activity = Activity::Free { guided: self.settings.clone() };
         }
@@ -106,7 +113,7 @@ impl Session {
 
     /// Opens a link that may have been made on this page, and so may continue the author's saved run or example.
     pub(super) fn open_shared_link(&mut self, link: &Link) -> Result<Arrival, Refusal> {
-        let (was_recorded, end) = (self.is_recorded(), self.recorded_end());
+        let (was_recorded, end) = (self.is_recorded() && !self.is_counterexample(), self.recorded_end());
         let previous_settings = self.settings.clone();
         let (arrival, replay) = self.open_link(link)?;
 
@@ -114,7 +121,7 @@ impl Session {
         let continues_recording =
             was_recorded && self.settings == previous_settings && replay != Replay::Guided;
         if continues_recording && !matches!(self.activity, Activity::Free { .. }) {
-            self.activity = Activity::Recorded { end };
+            self.activity = Activity::Recorded { end, is_counterexample: false };
         }
         Ok(self.recognize_example(link.time(), arrival))
     }
@@ -130,15 +137,15 @@ impl Session {
         match self.activity {
             Activity::Free { .. } if has_actions(&self.run) => {
                 let has_text_boxes = self.outline().has_text_boxes;
-                let example = Example::of_link(&mut self.run, &self.settings, arrival.time, has_text_boxes);
+                let example = Example::of_link(self, arrival.time, has_text_boxes);
                 let opening = example.opening();
                 Ok(Arrival { notice: arrival.notice, ..self.start_example(example.into(), opening) })
             }
             // Free play without an action has nothing to replay, so it opens as it does from the address bar.
             Activity::Free { .. } => Ok(arrival),
             _ => {
-                self.activity = Activity::Recorded { end: end_of(&self.run) };
-                self.run.seek(self.run.opening());
+                self.activity = Activity::Recorded { end: end_of(&self.run), is_counterexample: false };
+                self.run.seek(self.opening());
                 Ok(Arrival { time: self.run.now().time(), ..arrival })
             }
         }

@@ -6,12 +6,14 @@ mod activity;
 mod bookmark;
 mod compare;
 mod destination;
+mod earlier_runs;
 mod follower;
 mod links;
 mod outline;
 mod question;
 mod settings;
 mod suggestion;
+mod switches;
 mod undo;
 
 pub use activity::Phase;
@@ -19,23 +21,26 @@ pub(crate) use activity::{Activity, Mission};
 pub(crate) use bookmark::Bookmark;
 pub(crate) use compare::Comparison;
 pub use compare::{COMPARISON_KEY, comparison};
-pub(crate) use destination::{Arrival, Destination, Start};
+pub(crate) use destination::{Arrival, Destination, Kept, Start};
 pub(crate) use outline::{Outline, current_label, nodes_accepting, pauses, play_to_end};
 #[cfg(all(feature = "tools", not(target_arch = "wasm32")))]
 pub(crate) use suggestion::ineffective_change;
 pub(crate) use suggestion::{Suggestion, SuggestionKind};
+pub(crate) use switches::Switches;
 
 use std::cell::OnceCell;
 use std::rc::Rc;
 
 use super::link::Link;
-use super::playhead::{Playhead, opening_time};
+use super::playhead::opening_time;
 use super::script::example::Example;
 use crate::figure::{Figure, OptionSpec, Settings, SettingsError};
 use crate::names::Names;
 use crate::run::DemoRun;
 use crate::sim::{Intervention, NodeId, Tick, TimedIntervention};
 use crate::time::SimTime;
+use earlier_runs::EarlierRun;
+use undo::UndoPoint;
 
 /// What the page's author embedded, which the reader can always return to.
 #[derive(Clone, Default)]
@@ -51,18 +56,6 @@ pub(crate) struct Authored {
     pub(crate) example: Option<Rc<Example>>,
 }
 
-/// A run that another has replaced, kept so that the reader can return to it.
-pub(crate) struct EarlierRun {
-    pub(crate) run: DemoRun,
-    settings: Settings,
-    activity: Activity,
-    switched_off: Vec<NodeId>,
-    /// The suggestion that ended with the run.
-    suggestion: Option<Suggestion>,
-    /// Whether changing the main option replaced the run, so that Undo returns to it.
-    is_undoable: bool,
-}
-
 pub(crate) struct Session {
     figure: &'static dyn Figure,
     authored: Authored,
@@ -74,8 +67,11 @@ pub(crate) struct Session {
     run: DemoRun,
     settings: Settings,
     activity: Activity,
-    /// The nodes that the reader has taken offline with their switches.
-    switched_off: Vec<NodeId>,
+    /// The clock's time at the latest update, which a replaced run keeps.
+    shown_time: SimTime,
+    switches: Switches,
+    /// One for each action in the run and its branches since it was opened.
+    undo_points: Vec<UndoPoint>,
     /// These two need a copy of the run, so they are computed on first use.
     outline: OnceCell<Outline>,
     changed_options: OnceCell<Vec<&'static OptionSpec>>,
@@ -111,7 +107,9 @@ impl Session {
             activity: Activity::initial(&run),
             run,
             settings,
-            switched_off: Vec::new(),
+            shown_time: SimTime::ZERO,
+            switches: Switches::default(),
+            undo_points: Vec::new(),
             outline: OnceCell::new(),
             changed_options: OnceCell::new(),
             comparison,
@@ -155,16 +153,13 @@ impl Session {
         &self.activity
     }
 
-    pub(crate) fn earlier_runs(&self) -> &[EarlierRun] {
-        &self.earlier_runs
-    }
-
     pub(crate) fn outline(&self) -> &Outline {
         self.outline.get_or_init(|| Outline::of(self.figure, &self.settings, &self.run).unwrap_or_default())
     }
 
     /// Catches up with the run's position and the time shown: judges the prediction if it is due, and moves the second run.
     pub(crate) fn reach(&mut self, time: SimTime) {
+        self.shown_time = time;
         self.judge();
         if let Some(comparison) = &mut self.comparison {
             comparison.follow(&self.run, time);
@@ -182,19 +177,27 @@ impl Session {
             }
             self.run.intervene(at, Intervention::TakeOver);
         }
-        self.run.intervene(at, intervention)
-    }
-
-    /// The nodes whose switches are off at a point of the run.
-    pub(crate) fn switched_off(&self, playhead: Playhead) -> &[NodeId] {
-        match &self.activity {
-            Activity::Example(example) => example.step_at(playhead).map_or(&[], |step| &step.switched_off),
-            _ => &self.switched_off,
+        if !self.run.intervene(at, intervention) {
+            return false;
         }
+        if let Some(&applied) = self.run.interventions().last() {
+            self.switches.forget(applied);
+        }
+        true
     }
 
+    pub(crate) fn switches(&self) -> &Switches {
+        &self.switches
+    }
+
+    /// The nodes whose switches are off at the current position.
+    pub(crate) fn switched_off(&self) -> &[NodeId] {
+        self.switches.off(&self.run)
+    }
+
+    /// Records the switches that are off after the action that has just been applied.
     pub(crate) fn set_switched_off(&mut self, nodes: Vec<NodeId>) {
-        self.switched_off = nodes;
+        self.switches.set(&self.run, nodes);
     }
 }
 

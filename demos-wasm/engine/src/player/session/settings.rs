@@ -1,6 +1,6 @@
 //! Chooses the settings with which the next run opens, and explains invalid ones.
 
-use super::{Activity, Session};
+use super::{Activity, Kept, Session};
 use crate::figure::{OptionKind, OptionLabel, OptionSpec, Settings, SettingsError, Value};
 use crate::player::link::find_option;
 
@@ -51,17 +51,21 @@ impl Session {
     }
 
     /// Moves settings to the demo's scenario for free play or manual elections. Returns `None` if there is none, or if it
-    /// rejects them. The main option and the `kept` options keep their values, unless they come from a mission.
-    pub(super) fn free_play_settings(&self, guided: &Settings, kept: &[&str]) -> Option<Settings> {
+    /// rejects them. The `kept` options keep their values, unless they come from a mission.
+    pub(super) fn free_play_settings(&self, guided: &Settings, kept: Kept) -> Option<Settings> {
         let manual = if self.run.has_manual_elections() { self.figure.manual_scenario() } else { None };
         let mut settings = guided.with_scenario(manual.or(self.figure.free_play())?);
 
-        let is_mission = self.run.mission().is_some();
+        let values = self.run.values();
         for spec in self.figure.options() {
-            let is_kept = Some(spec.name) == self.figure.main_option() || kept.contains(&spec.name);
-            // A guided run may disable a rule to show its purpose, but free play opens with a correct protocol.
-            if is_kept && !is_mission && !spec.is_rule() {
-                settings = settings.with_option(spec.name, spec.kind.value(self.run.values().get(spec.name)));
+            let is_kept = if spec.is_rule() {
+                kept == Kept::Lesson && !values.is_on(spec.name)
+            } else {
+                Some(spec.name) == self.figure.main_option()
+                    || (kept == Kept::Lesson && self.figure.free_play_options(values).contains(&spec.name))
+            };
+            if is_kept && self.run.mission().is_none() {
+                settings = settings.with_option(spec.name, spec.kind.value(values.get(spec.name)));
             }
         }
 

@@ -5,7 +5,26 @@
 
 use super::{Activity, Session, has_actions};
 use crate::player::link::follows_directly;
-use crate::sim::{Intervention, Tick, TimedIntervention, uses_cuts};
+use crate::player::playhead::{Playhead, nearest_time};
+use crate::sim::{Intervention, TimedIntervention, uses_cuts};
+use crate::time::SimTime;
+
+/// What an action is about to replace.
+pub(crate) struct BeforeAction {
+    /// The time shown, which is more precise than an intervention's.
+    time: SimTime,
+    /// The number of interventions before the current position.
+    past_count: usize,
+    /// The later interventions, which a run has after a rewind.
+    future: Vec<TimedIntervention>,
+}
+
+/// What Undo restores besides the earlier interventions. A link doesn't hold it.
+pub(super) struct UndoPoint {
+    /// The action's last intervention.
+    end: TimedIntervention,
+    before: BeforeAction,
+}
 
 impl Session {
     /// Whether one action could have made both interventions.
@@ -33,17 +52,25 @@ impl Session {
         self.looks_like_one_action(first, second) && !self.action_starts.contains(second)
     }
 
-    /// Records that the run's interventions from this index onward are a new action.
-    pub(crate) fn record_action(&mut self, first_index: usize) {
-        let (earlier, action) = self.run.interventions().split_at(first_index);
+    pub(crate) fn before_action(&self, time: SimTime) -> BeforeAction {
+        let interventions = self.run.interventions();
+        let past_count = interventions.partition_point(|action| action.step < self.run.position());
+        // Undo returns to an example by its bookmark.
+        let future = if self.example().is_some() { &[] } else { &interventions[past_count..] };
+        BeforeAction { time, past_count, future: future.to_vec() }
+    }
+
+    /// Records that the interventions since `before` are a new action.
+    pub(crate) fn record_action(&mut self, before: BeforeAction) {
+        let (earlier, action) = self.run.interventions().split_at(before.past_count);
+        let (Some(&start), Some(&end)) = (action.first(), action.last()) else { return };
         // An undone action may have begun with one of these.
         self.action_starts.retain(|start| !action.contains(start));
 
-        if let (Some(previous), Some(first)) = (earlier.last(), action.first())
-            && self.looks_like_one_action(previous, first)
-        {
-            self.action_starts.push(*first);
+        if earlier.last().is_some_and(|previous| self.looks_like_one_action(previous, &start)) {
+            self.action_starts.push(start);
         }
+        self.undo_points.push(UndoPoint { end, before });
     }
 
     /// The number of actions among the interventions of a run or a branch. Taking control is not an action.
@@ -57,18 +84,34 @@ impl Session {
         count
     }
 
-    /// Removes the reader's last action, which remains as a branch. Returns its time, or `None` if there is none.
-    pub(crate) fn undo_action(&mut self) -> Option<Tick> {
+    /// Removes the reader's last action, which remains as a branch, and restores the actions that it replaced. Returns the
+    /// point just before it, or `None` if there is no action.
+    pub(crate) fn undo_action(&mut self) -> Option<Playhead> {
         if !has_actions(&self.run) {
             return None;
         }
 
         let interventions = self.run.interventions();
-        let action = interventions.chunk_by(|first, second| self.is_one_action(first, second)).next_back()?;
-        let (kept_count, at) = (interventions.len() - action.len(), action[0].at);
-        self.run.undo(kept_count);
+        let point = self.undo_points.iter().rposition(|point| Some(&point.end) == interventions.last());
+        let playhead = match point {
+            Some(index) => {
+                let BeforeAction { time, past_count, future } = self.undo_points.remove(index).before;
+                let position = self.run.interventions().get(past_count)?.step;
+                self.run.undo(past_count);
+                self.run.replay([self.run.interventions(), &future].concat());
+                Playhead { position, time }
+            }
+            // The action came from a link or a script.
+            None => {
+                let action =
+                    interventions.chunk_by(|first, second| self.is_one_action(first, second)).next_back()?;
+                let (kept_count, start) = (interventions.len() - action.len(), action[0]);
+                self.run.undo(kept_count);
+                Playhead { position: start.step, time: nearest_time(&self.run, start.at.time()) }
+            }
+        };
         self.leave_changed_example();
-        Some(at)
+        Some(playhead)
     }
 
     /// Switches to a future of the run that an action has replaced.
@@ -77,17 +120,11 @@ impl Session {
         self.leave_changed_example();
     }
 
-    /// Whether there is an action, a comparison, a change of the main option, or an exit from an example to undo.
+    /// Whether there is an action, a comparison, a restart, or an exit from an example to undo.
     pub(crate) fn can_undo(&self) -> bool {
         self.can_undo_comparison()
             || has_actions(&self.run)
-            || self.run_before_option_change().is_some()
+            || self.run_before_restart().is_some()
             || self.is_at_bookmark()
-    }
-
-    /// The index of the earlier run that Undo returns to, once the current run has no actions left.
-    pub(crate) fn run_before_option_change(&self) -> Option<usize> {
-        let index = self.earlier_runs.iter().rposition(|earlier| earlier.is_undoable)?;
-        if self.phase().is_free() && !has_actions(&self.run) { Some(index) } else { None }
     }
 }

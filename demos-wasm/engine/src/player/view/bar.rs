@@ -208,7 +208,7 @@ fn recorded_positions(view: &View<'_>) -> RangeInclusive<usize> {
         // Free play begins with the intervention that takes over from the scenario. The range must include the current
         // position, even if the reader has rewound further.
         Some(take_over) if view.phase.is_free() => (take_over.step + 1).min(view.run.position()),
-        _ => view.run.opening(),
+        _ => view.session.opening(),
     };
 
     let mut last = view.run.records().len();

@@ -125,9 +125,10 @@ pub(super) fn branches(view: &View<'_>, html: &mut Html) {
         put!(html, "</p>");
     }
 
-    if !view.session.earlier_runs().is_empty() {
+    let earlier_runs = view.session.earlier_runs();
+    if earlier_runs.iter().any(|earlier| earlier.has_readers_work) {
         put!(html, "<p class=\"branches\">Earlier runs: ");
-        for (index, earlier) in view.session.earlier_runs().iter().enumerate() {
+        for (index, earlier) in earlier_runs.iter().enumerate().filter(|(_, it)| it.has_readers_work) {
             button(
                 html,
                 Open::EarlierRun(index),

@@ -105,7 +105,7 @@ impl<'a> View<'a> {
             is_showcase: phase == Phase::Showcase,
             is_recorded: session.is_recorded(),
             selected_token: input.selected_token,
-            switched_off: session.switched_off(playhead),
+            switched_off: session.switched_off(),
             last_pause: example.map_or(0, |example| example.last_pause(playhead)),
             ..ViewState::NONE
         };

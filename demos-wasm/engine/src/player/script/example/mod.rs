@@ -7,13 +7,15 @@ use crate::names::capital;
 use crate::player::link::follows_directly;
 use crate::player::playhead::Playhead;
 use crate::player::script::steps::finish_step;
+use crate::player::session::{Session, Switches};
 use crate::run::DemoRun;
-use crate::sim::{Beat, Episode, Intervention, NodeId, TimedIntervention, Violation};
+use crate::sim::{Beat, Episode, Intervention, TimedIntervention, Violation};
 use crate::time::SimTime;
 
 pub(crate) struct Example {
     pub(crate) settings: Settings,
     pub(crate) interventions: Vec<TimedIntervention>,
+    pub(crate) switches: Switches,
     steps: Vec<Step>,
     /// Every violation up to the end, in order.
     violations: Vec<Violation>,
@@ -29,8 +31,6 @@ pub(crate) struct Step {
     pub(crate) start: usize,
     pub(crate) actions: Vec<NamedAction>,
     pub(crate) end: Playhead,
-    /// The nodes that the actions so far have taken offline, which the links alone may not show.
-    pub(crate) switched_off: Vec<NodeId>,
 }
 
 pub(crate) struct NamedAction {
@@ -84,11 +84,10 @@ impl Step {
 }
 
 impl Example {
-    /// Records a run up to `end`. `stops` has the author's notes. The example opens at the first, so earlier
+    /// Records the session's run up to `end`. `stops` has the author's notes. The example opens at the first, so earlier
     /// steps only set it up. Without notes, it opens at `start`.
     pub(crate) fn new(
-        run: &DemoRun,
-        settings: &Settings,
+        session: &Session,
         start: Playhead,
         end: Playhead,
         steps: Vec<Step>,
@@ -101,19 +100,17 @@ impl Example {
             stops.push(Stop { at: end, note: String::new() });
         }
 
-        let settings = settings.with_scenario(run.scenario());
+        let run = session.run();
+        let settings = session.settings().with_scenario(run.scenario());
         let violations = run.cluster().violations().to_vec();
-        Self { settings, interventions: run.interventions().to_vec(), steps, violations, stops }
+        let switches = session.switches().clone();
+        Self { settings, interventions: run.interventions().to_vec(), switches, steps, violations, stops }
     }
 
     /// Divides the run that was opened from a link at `time` into steps. It ends where it was shared or, if it had been
     /// rewound past an action, where a script would end.
-    pub(crate) fn of_link(
-        run: &mut DemoRun,
-        settings: &Settings,
-        mut time: SimTime,
-        has_text_boxes: bool,
-    ) -> Self {
+    pub(crate) fn of_link(session: &mut Session, mut time: SimTime, has_text_boxes: bool) -> Self {
+        let run = session.run_mut();
         if let Some(&last) = run.interventions().last()
             && last.step >= run.position()
         {
@@ -131,7 +128,8 @@ impl Example {
             }
             Some(first) => playhead_before(run, first),
         };
-        Self::new(run, settings, start, end, steps_of_link(run, end, has_text_boxes), Vec::new())
+        let steps = steps_of_link(run, end, has_text_boxes);
+        Self::new(session, start, end, steps, Vec::new())
     }
 
     /// The number of notes. They are the first stops, because only an example without notes opens with an empty one.
@@ -188,10 +186,7 @@ fn steps_of_link(run: &DemoRun, end: Playhead, has_text_boxes: bool) -> Vec<Step
         let gestures = series.chunk_by(|a, b| is_one_action(run, a.what, b, has_text_boxes));
         let actions =
             gestures.map(|gesture| NamedAction::ending_at(run, gesture[gesture.len() - 1].step + 1));
-
-        // A link doesn't record which nodes were switched off, so the scene infers that from the links.
-        let switched_off = Vec::new();
-        steps.push(Step { line: 0, start: series[0].step, actions: actions.collect(), end, switched_off });
+        steps.push(Step { line: 0, start: series[0].step, actions: actions.collect(), end });
     }
     steps
 }

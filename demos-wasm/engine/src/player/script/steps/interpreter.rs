@@ -10,10 +10,11 @@ use crate::names::{capital, unguarded};
 use crate::own_words::{self, VALUES_KEY, normalized};
 use crate::player::Player;
 use crate::player::input::actions::separating;
-use crate::player::input::command::Command;
+use crate::player::input::command::{Action, Command};
+use crate::player::input::connectivity::Wake;
 use crate::player::link::is_too_long;
 use crate::player::script::example::{Example, NamedAction, Step, Stop};
-use crate::player::session::Destination;
+use crate::player::session::{Destination, Kept};
 use crate::player::view::node_actions::{CLOCK_OFFSET, CLOCK_RATE, Group, NodeAction};
 use crate::run::Evidence;
 use crate::settings::names;
@@ -108,7 +109,7 @@ impl Player {
                 }
             }
         }
-        Ok(Example::new(self.run(), self.session.settings(), start, self.playhead(), steps, notes))
+        Ok(Example::new(&self.session, start, self.playhead(), steps, notes))
     }
 
     /// A note for the author if the page's script violates an invariant although every rule is on.
@@ -125,7 +126,7 @@ impl Player {
     }
 
     fn start_script(&mut self) {
-        self.open(Destination::FreePlay { kept_options: &[] });
+        self.open(Destination::FreePlay(Kept::MainOption));
         // A run opens between two steps, but a script's times count from a step.
         self.playback().show_last_step();
     }
@@ -151,13 +152,7 @@ impl Player {
             }
             self.check_length()?;
         }
-        Ok(Step {
-            line,
-            start,
-            actions,
-            end: self.playhead(),
-            switched_off: self.session.switched_off(self.playhead()).to_vec(),
-        })
+        Ok(Step { line, start, actions, end: self.playhead() })
     }
 
     /// An example must fit in a share link, which also bounds the time that a page needs to open it.
@@ -247,7 +242,10 @@ impl Player {
         {
             self.replace_text(id, &current, &text, "")?;
         } else if let Some(command) = self.command_meant(id, label) {
-            self.execute(command, "");
+            match command {
+                Command::Action(Action::ToggleOnline(id)) => self.toggle_online(id, Wake::AllNodes),
+                _ => _ = self.execute(command, ""),
+            }
         } else if let Some(rate) = normalized(label).strip_prefix(&*normalized(CLOCK_RATE)) {
             // The menu has a field for the rate, instead of a button with a label.
             self.intervene(Intervention::Rate(id, clock_rate(rate)?));

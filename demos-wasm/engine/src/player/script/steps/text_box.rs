@@ -14,7 +14,7 @@ const ENTITIES: [(&str, &str); 4] = [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;"
 impl Player {
     /// The content of a node's text box, if it has one. By the contract of [`Demo::on_text_input`](crate::figure::Demo::on_text_input),
     /// the box is any `textarea` with the node's command, which a demo writes as its own HTML.
-    pub(super) fn text_in_box(&self, id: NodeId) -> Option<String> {
+    pub(crate) fn text_in_box(&self, id: NodeId) -> Option<String> {
         let mut html = Html::new();
         self.picture().live().draw(Arrangement::Wide, &mut html);
         self.picture().live().write_panel(&mut html);

@@ -6,23 +6,27 @@ use crate::player::view::bar::Bar;
 use crate::player::view::controls::Button;
 use crate::player::view::lesson::heading;
 use crate::put;
+use crate::sim::Intervention;
 use crate::view::Html;
 
-/// The rule that the search disabled, if the current run is that search's counterexample.
+/// The rule that a counterexample does without: the first that is off.
 pub(crate) fn searched_rule(view: &View<'_>) -> Option<&'static str> {
-    let rule = view.input.search.as_ref()?.rule?;
-    let is_counterexample = view.session.is_recorded() && !view.run.values().is_on(rule);
-    if is_counterexample { Some(rule) } else { None }
+    if view.session.is_counterexample() { first_disabled_rule(view) } else { None }
+}
+
+fn first_disabled_rule(view: &View<'_>) -> Option<&'static str> {
+    let mut options = view.figure.options().iter();
+    Some(options.find(|spec| spec.is_rule() && !view.run.values().is_on(spec.name))?.name)
 }
 
 pub(super) fn prompt(view: &View<'_>, html: &mut Html) {
-    let search = view.input.search.as_ref();
-    let has_found_stall = search.is_some_and(|search| search.rule.is_none() && search.hunt.found().is_some());
-
     if let Some(rule) = searched_rule(view) {
         heading("Counterexample", &format!("Without the rule “{}”", view.label(rule)), html);
-    } else if has_found_stall {
-        heading("Counterexample", "A run that stops making progress", html);
+    } else if view.session.is_counterexample() {
+        let is_stall = view.run.interventions().iter().any(|it| it.what == Intervention::Deadline);
+        let title =
+            if is_stall { "A run that stops making progress" } else { "A run that violates an invariant" };
+        heading("Counterexample", title, html);
     } else {
         let kicker = if view.phase.is_opening() { "Predict" } else { "Question" };
         heading(kicker, view.session.authors_question().unwrap_or("What will happen?"), html);
@@ -31,12 +35,9 @@ pub(super) fn prompt(view: &View<'_>, html: &mut Html) {
 
 /// Offers the mission that disables the same rule as this run.
 pub(super) fn offer_mission(view: &View<'_>, html: &mut Html) {
+    let Some(rule) = first_disabled_rule(view) else { return };
     // A rule is a flag, whose value is 0 when it is disabled.
-    let is_off = |name: &str| view.run.values().find(name) == Some(0);
-    let Some(rule) = view.figure.options().iter().find(|spec| spec.is_rule() && is_off(spec.name)) else {
-        return;
-    };
-    if let Some(mission) = view.figure.missions().iter().find(|it| it.options.contains(&(rule.name, 0))) {
+    if let Some(mission) = view.figure.missions().iter().find(|it| it.options.contains(&(rule, 0))) {
         put!(html, "<div class=\"offers\">");
         Button { title: mission.task, ..Button::new(Open::Mission(mission.id), "Find it yourself") }
             .write(html);
