@@ -35,8 +35,20 @@
 
     /** @param {HTMLAnchorElement} link */
     const settings = (link) => link.dataset.run?.split(";") ?? [];
+    /**
+     * Whether a reader of the link's own figure may have changed a setting. They can't remove any, except a comparison.
+     * @param {string} field
+     */
+    const mayBeChanged = (field) => field.startsWith("beside=") || fields.some((other) => other.split("=")[0] === field.split("=")[0]);
     /** @param {HTMLAnchorElement} link */
-    const score = (link) => settings(link).reduce((sum, field) => sum + (fields.includes(field) ? 1 : -1), link === named ? 0.5 : 0);
+    const score = (link) => {
+      let sum = link === named ? 0.5 : 0;
+      for (const field of settings(link)) {
+        if (fields.includes(field)) sum++;
+        else if (link !== named || !mayBeChanged(field)) sum--;
+      }
+      return sum;
+    };
     const scenario = fields.find((field) => field.startsWith("scenario=")) ?? "";
     // The sort is stable, and this page's figures come first.
     const [best] = figures.filter((link) => settings(link).includes(scenario)).sort((one, other) => score(other) - score(one));
