@@ -8,7 +8,7 @@ use foldhash::HashMap;
 use crate::Diagnostic;
 use crate::base::files::media::MediaKind;
 use crate::base::web::allow_list::{AllowList, Blocked, Resource};
-use crate::markdown::{Document, Link, Piece, Value};
+use crate::markdown::{Document, Kind, Link, Value, descendants};
 use crate::site::{Site, Target};
 
 /// Substrings that identify the URLs of badges and buttons.
@@ -162,21 +162,28 @@ enum Role {
 
 /// The roles of a document's nonessential files, by link index.
 fn roles(document: &Document) -> HashMap<usize, Role> {
-    let (mut roles, mut links) = (HashMap::default(), 0usize);
-    for piece in document.pieces() {
-        match piece {
-            Piece::LinkStart(_) => links += 1,
-            Piece::LinkEnd => links = links.saturating_sub(1),
-            Piece::Image { link, attributes, .. } => {
-                let side = attributes.split('"').filter_map(|size| size.parse::<u32>().ok()).max();
-                roles.extend(
-                    (links > 0 || side.is_some_and(|side| side <= ICON_MAX)).then_some((link, Role::Small)),
-                );
+    let mut roles = HashMap::default();
+    for node in descendants(&document.body()) {
+        match &node.kind {
+            Kind::Link { .. } => {
+                for part in node.subtree() {
+                    if let Kind::Image(image) = &part.kind {
+                        roles.insert(image.link, Role::Small);
+                    }
+                }
             }
-            Piece::Media { attributes, .. } => {
-                for (_, value) in attributes {
+            Kind::Image(image) => {
+                let sides = ["width", "height"]
+                    .into_iter()
+                    .filter_map(|name| image.attributes.get(name)?.parse::<u32>().ok());
+                if sides.max().is_some_and(|side| side <= ICON_MAX) {
+                    roles.insert(image.link, Role::Small);
+                }
+            }
+            Kind::Element(element) => {
+                for (_, value) in &element.attributes.0 {
                     let Value::Files(files) = value else { continue };
-                    roles.extend(files.into_iter().map(|(link, _)| (link, Role::Source)));
+                    roles.extend(files.iter().map(|(link, _)| (*link, Role::Source)));
                 }
             }
             _ => {}

@@ -2,7 +2,7 @@
 
 use crate::Diagnostic;
 use crate::base::execution::parallel;
-use crate::markdown::{Document, Piece};
+use crate::markdown::{Document, Kind, descendants};
 use crate::site::Site;
 use crate::site::cache::Cache;
 
@@ -16,11 +16,9 @@ pub(super) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
 }
 
 fn images(document: &Document) -> Vec<Diagnostic> {
-    let pieces = document.pieces();
-    let silent = pieces.iter().filter_map(|piece| match piece {
-        Piece::Image { link, alternative, .. } if alternative.trim().is_empty() => {
-            Some(&document.links[*link])
-        }
+    let body = document.body();
+    let silent = descendants(&body).filter_map(|node| match &node.kind {
+        Kind::Image(image) if image.alternative.trim().is_empty() => Some(&document.links[image.link]),
         _ => None,
     });
     // In HTML, an empty `alt` is intentional and marks the image as decorative. A figure's may have become its caption.

@@ -54,7 +54,7 @@ pub(crate) fn check_reading_times(site: &Site, cache: &Cache) -> (Vec<ModuleTime
 
 fn measured(page: &Page, document: &Document, cache: &Cache) -> (Option<ModuleTime>, Vec<Diagnostic>) {
     let stated = stated_time(document, page.kind);
-    if stated.is_none() && document.summaries.is_empty() {
+    if stated.is_none() && !document.has_summary {
         return (None, Vec::new());
     }
 

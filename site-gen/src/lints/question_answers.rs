@@ -6,7 +6,7 @@ use crate::Diagnostic;
 use crate::base::execution::parallel;
 use crate::base::locale::words::Tables;
 use crate::markdown::grading::{self, Locale, Question, SecondReading, Ungraded};
-use crate::markdown::{Document, Piece, QUESTION, SectionKind};
+use crate::markdown::{Document, Kind, Node, QUESTION, SectionKind, descendants};
 use crate::site::branding::frame::PageLayout;
 use crate::site::cache::Cache;
 use crate::site::config::Config;
@@ -33,13 +33,12 @@ pub(crate) fn check(site: &Site, config: &Config, tables: &Tables, cache: &Cache
 /// A reference page has only the questions that state their answer. Their problems are notes, because the author may
 /// not have meant them to be graded, and such a site must pass `--strict`.
 fn check_page(document: &Document, locale: Locale<'_>, is_reference: bool) -> Vec<Diagnostic> {
-    let pieces = document.pieces();
-    let is_summary = |at: &usize| matches!(&pieces[*at], Piece::Html(html) if html.starts_with("<summary"));
-    let summaries = Vec::from_iter((0..pieces.len()).filter(is_summary));
+    let body = document.body();
+    let summaries = Vec::from_iter(descendants(&body).filter_map(summary_span).map(|span| span.start));
 
     let mut found = Vec::new();
     let mut searched = document.start;
-    for question in grading::questions(&pieces, locale) {
+    for question in grading::questions(&body, locale) {
         let span = label_span(document, &summaries, &question, searched);
         searched = span.end;
         if let Err(reason) = question.key
@@ -52,7 +51,7 @@ fn check_page(document: &Document, locale: Locale<'_>, is_reference: bool) -> Ve
     if is_reference {
         return found.into_iter().map(Diagnostic::note).collect();
     }
-    found.extend(revealed_answers(document, &pieces));
+    found.extend(revealed_answers(document, &body));
     found
 }
 
@@ -64,10 +63,10 @@ fn has_quiz(document: &Document) -> bool {
 }
 
 /// Reports the choices of a quiz that are shown as a checklist, because no `<details>` follows them.
-fn revealed_answers(document: &Document, pieces: &[Piece]) -> impl Iterator<Item = Diagnostic> {
+fn revealed_answers(document: &Document, body: &[Node]) -> impl Iterator<Item = Diagnostic> {
     const CHECKED: &[u8] = b"[x]";
 
-    grading::revealed_answers(pieces).into_iter().map(|answer| {
+    grading::revealed_answers(body).into_iter().map(|answer| {
         let heading = &document.headings[answer.heading].span;
         let windows = document.text.as_bytes().windows(CHECKED.len()).enumerate().skip(heading.end);
         let mark = windows.filter(|(_, bytes)| bytes.eq_ignore_ascii_case(CHECKED)).nth(answer.earlier_tasks);
@@ -82,20 +81,22 @@ fn revealed_answers(document: &Document, pieces: &[Piece]) -> impl Iterator<Item
     })
 }
 
-/// Finds a question's label in the source, after offset `searched`. Pieces have no spans, so the search is limited to
-/// the text between the surrounding summaries, whose indexes among the pieces are `summaries`.
+fn summary_span(node: &Node) -> Option<Range<usize>> {
+    if let Kind::Summary(summary) = &node.kind { Some(summary.span.clone()) } else { None }
+}
+
+/// Finds a question's label in the source, after offset `searched`. Text has no span, so the search runs from the answer's
+/// summary to the next one. `summaries` has the offsets of all, in order.
 fn label_span(
     document: &Document,
     summaries: &[usize],
-    question: &Question,
+    question: &Question<'_>,
     searched: usize,
 ) -> Range<usize> {
-    // Only whitespace can come between a `<details>` and its summary.
-    let next = summaries.partition_point(|at| *at <= question.details + 2);
-    let summary = next.checked_sub(1).and_then(|at| document.summaries.get(at)).cloned();
-    let summary = summary.unwrap_or(searched..searched);
+    let summary = question.details.children.iter().find_map(summary_span).unwrap_or(searched..searched);
     let start = summary.end.max(searched);
-    let end = document.summaries.get(next).map_or(document.text.len(), |span| span.start);
+    let end =
+        summaries.get(summaries.partition_point(|at| *at < start)).map_or(document.text.len(), |next| *next);
     let text = document.text.get(start..end).filter(|_| !question.label.is_empty()).unwrap_or_default();
     let mut labels =
         text.match_indices(&question.label).map(|(at, label)| start + at..start + at + label.len());

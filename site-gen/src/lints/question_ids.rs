@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::markdown::{Document, Piece, QUESTION, QuestionId};
+use crate::markdown::{Document, Node, QUESTION, QuestionId, descendants};
 use crate::site::{Page, Site};
 use crate::{Diagnostic, Severity};
 
@@ -59,8 +59,8 @@ fn check_former_page(
     };
 
     let former = former.document.as_deref().filter(|former| former.question_id(&was.position).is_none())?;
-    let is_at_position = |piece: &Piece| matches!(piece, Piece::Structure(mark) if mark.question().as_ref() == Some(&was.position));
-    if !former.pieces().iter().any(is_at_position) {
+    if !descendants(&former.body()).filter_map(Node::question).any(|place| place.to_string() == was.position)
+    {
         return None;
     }
 

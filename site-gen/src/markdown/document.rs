@@ -3,16 +3,16 @@
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
-use pulldown_cmark::{Event, Tag};
 use serde::{Deserialize, Serialize};
 
 use super::anchors::index::AnchorIndex;
 use super::body::{UnparsedLink, WikiLink};
-use super::packed::Packed;
 use super::structure::fingerprints::Item;
 use super::text::title_of_file;
+use super::tree::{Packed, remove_first};
 use super::{
-    Asked, Caption, Definition, Fence, FrontMatter, Piece, QuestionId, Reference, front_matter, structure,
+    Asked, Caption, Definition, Fence, FrontMatter, Kind, Node, QuestionId, Reference, front_matter,
+    structure,
 };
 use crate::Diagnostic;
 use crate::base::caching::hash::Key;
@@ -29,7 +29,7 @@ pub struct Document {
     /// See [`Document::frozen_title`].
     pub(super) frozen_title: String,
     /// The heading shown above the page: the contents of the title heading, or the title if there is no such heading.
-    pub title_pieces: Vec<Piece>,
+    pub(crate) title_nodes: Vec<Node>,
     /// The anchor of the title heading, which is the first H1 or a heading that repeats the title. Empty if there is
     /// none.
     pub title_id: String,
@@ -82,8 +82,8 @@ pub struct Document {
     pub(crate) parameters: Vec<(Range<usize>, String)>,
     /// The byte ranges in `text` of HTML comments, and of link definitions that serve as comments.
     pub(crate) comments: Vec<Range<usize>>,
-    /// The span of each `<summary>`, in order.
-    pub summaries: Vec<Range<usize>>,
+    /// Whether the body has a `<summary>`, which a lint can ask without decoding the body.
+    pub(crate) has_summary: bool,
     /// The number of words of prose, including the sentences in plain text blocks.
     pub words: usize,
     /// Whether the original generator would add sections whose anchors are unknown.
@@ -117,8 +117,14 @@ pub struct Document {
 impl Document {
     /// Returns the body without its title and metadata. The body is decoded on every call.
     #[must_use]
-    pub fn pieces(&self) -> Vec<Piece> {
-        self.body.pieces()
+    pub(crate) fn body(&self) -> Vec<Node> {
+        self.body.nodes()
+    }
+
+    /// The contents of the title heading in Rust's debug format, for tests.
+    #[must_use]
+    pub fn debug_title(&self) -> String {
+        format!("{:?}", self.title_nodes)
     }
 
     /// Whether the document can be cached on disk. A document with a `demo` block cannot, because the block's settings
@@ -143,28 +149,27 @@ impl Document {
             _ => self.title.as_str(),
         };
 
-        // Check the headings first, because `pieces` decodes the whole body.
+        // Check the headings first, because `body` decodes the whole body.
         let may_repeat = self.title_id.is_empty()
             && self.headings.iter().any(|heading| structure::titles_match(&heading.text, title));
         let repetition =
-            if may_repeat { structure::repeated_title(&self.pieces(), &self.headings, title) } else { None };
+            if may_repeat { structure::repeated_title(&self.body(), &self.headings, title) } else { None };
         if repetition.is_none() && title == self.title {
             return self;
         }
 
         let mut document = Self { title: title.to_owned(), ..Self::clone(&self) };
-        if let Some((heading, range)) = repetition {
-            let heading = &document.headings[heading];
+        if let Some(index) = repetition {
+            let heading = &document.headings[index];
             if is_by_file {
                 document.title.clone_from(&heading.text);
             }
             document.title_id.clone_from(&heading.id);
 
-            let mut body = self.pieces();
-            let pieces: Vec<Piece> = body.drain(range).collect();
+            let mut body = self.body();
+            let removed = remove_first(&mut body, &|node| node.kind == Kind::Heading(index));
+            document.title_nodes = removed.map_or_default(|heading| heading.children);
             document.body = Packed::of(&body);
-            // Omit the pieces that start and end the heading.
-            document.title_pieces = pieces[1..pieces.len() - 1].to_vec();
         }
         Arc::new(document)
     }
@@ -173,7 +178,7 @@ impl Document {
     pub(crate) fn has_logo_above_title(&self) -> bool {
         let heading = self.headings.iter().find(|heading| heading.id == self.title_id);
         let title = heading.map(|heading| heading.span.start).or_else(|| self.text.find("<h1"));
-        let image = structure::opening_image(&self.pieces()).map(|link| self.links[link].span.start);
+        let image = structure::opening_image(&self.body()).map(|link| self.links[link].span.start);
         image.zip(title).is_some_and(|(image, title)| image < title)
     }
 
@@ -204,22 +209,16 @@ impl Document {
             return self;
         }
 
-        let mut body = self.pieces();
-        let position = |piece: Piece| body.iter().position(|other| *other == piece);
-        let Some(start) = position(Piece::HeadingStart(0)) else { return self };
-        let Some(end) = position(Piece::HeadingEnd(0)) else { return self };
-        if has_prose(&body[..start])
-            || end < start
-            || self.headings[1..].iter().any(|other| other.level <= first.level)
-        {
+        let mut body = self.body();
+        let Some(start) = body.iter().position(|block| block.kind == Kind::Heading(0)) else { return self };
+        if has_prose(&body[..start]) || self.headings[1..].iter().any(|other| other.level <= first.level) {
             return self;
         }
 
-        let title_pieces = body[start + 1..end].to_vec();
-        body.drain(start..=end);
+        let title_nodes = body.remove(start).children;
         let title = first.text.clone();
         let title_id = first.id.clone();
-        Arc::new(Self { title, title_id, title_pieces, body: Packed::of(&body), ..Self::clone(&self) })
+        Arc::new(Self { title, title_id, title_nodes, body: Packed::of(&body), ..Self::clone(&self) })
     }
 
     /// Creates a warning for a span of this page.
@@ -230,23 +229,19 @@ impl Document {
     }
 }
 
-/// Whether `pieces` contains words, or a structure other than a paragraph. Links, images, inline code and punctuation
+/// Whether `nodes` contain words, or a structure other than a paragraph. Links, images, inline code and punctuation
 /// don't count.
-fn has_prose(pieces: &[Piece]) -> bool {
-    let mut is_linked = false;
-    for piece in pieces {
-        is_linked = matches!(piece, Piece::LinkStart(_)) || is_linked && *piece != Piece::LinkEnd;
-        let is_prose = match piece {
-            Piece::Markdown(Event::Text(text)) => !is_linked && text.contains(char::is_alphanumeric),
-            Piece::Markdown(Event::Start(tag)) => !is_linked && *tag != Tag::Paragraph,
-            Piece::Markdown(_) | Piece::LinkStart(_) | Piece::LinkEnd | Piece::Image { .. } => false,
-            _ => true,
-        };
-        if is_prose {
-            return true;
+fn has_prose(nodes: &[Node]) -> bool {
+    nodes.iter().any(|node| match &node.kind {
+        Kind::Text(text) => text.contains(char::is_alphanumeric),
+        Kind::Paragraph => has_prose(&node.children),
+        // A bare URL is read like a word.
+        Kind::Link { .. } => {
+            node.subtree().any(|part| matches!(part.kind, Kind::Address(_)) || part.element().is_some())
         }
-    }
-    false
+        Kind::Image(_) | Kind::Code(_) | Kind::SoftBreak | Kind::HardBreak | Kind::Rule => false,
+        _ => true,
+    })
 }
 
 /// A heading.
@@ -293,7 +288,7 @@ pub struct Field {
     /// The value's plain text, without the square brackets of `[MEDIUM]`.
     pub value: String,
     /// The value with its links and code.
-    pub pieces: Vec<Piece>,
+    pub(crate) nodes: Vec<Node>,
     /// The span of the value. Empty if the value is empty.
     pub span: Range<usize>,
 }

@@ -9,10 +9,10 @@
 //! | Remove comments and invisible elements | `concealment::markers` | load |
 //! | Expand the site's own components | `components` | load |
 //! | Insert includes, and rewrite other generators' syntax as CommonMark | `prepare`, `foreign` | parse |
-//! | Run pulldown-cmark, and convert its events to [`Piece`]s | `body`, `inline`, `fences`, `html` | parse |
-//! | Recognize questions and other sections | `structure` | parse |
+//! | Run pulldown-cmark, and build a tree of [`Node`]s from its events | `body`, `inline`, `fences`, `html`, `tree` | parse |
+//! | Run the tree's passes, which recognize footnotes, questions and sections | `structure` | parse |
 //!
-//! The first five steps are the passes, which `passes::order` lists. Each takes a `Source`, and finds code and tags with
+//! The first five steps are the text passes, which `passes::order` lists. Each takes a `Source`, and finds code and tags with
 //! `source`. Between the two stages, `site::source` reads the included files and collects the `PageInputs`.
 //! `parse_for_site` then reads the front matter and runs the remaining steps. Every span in a document is a byte range of
 //! the text that the load stage returns.
@@ -21,6 +21,7 @@
 //! |---|---|
 //! | Inline syntax, such as `==text==` or `:name:` | `inline` |
 //! | Block syntax, such as an admonition | `prepare`, at `Scanner::markdown_line` |
+//! | A kind of node | `tree::Kind`, and `render::body`, whose `match` lists every kind |
 //! | An option of code blocks | `fences::info` |
 //! | A setting | `SiteSettings` |
 
@@ -42,10 +43,8 @@ mod include;
 mod inline;
 mod inputs;
 mod mapped_text;
-mod packed;
 mod parser;
 mod passes;
-mod piece;
 mod prepare;
 mod problem;
 mod published;
@@ -54,6 +53,7 @@ mod structure;
 mod syntax;
 mod tex;
 mod text;
+mod tree;
 
 pub(crate) use abbreviations::definition as abbreviation_definition;
 pub(crate) use body::words;
@@ -79,7 +79,7 @@ pub(crate) use front_matter::values as front_matter_values;
 pub(crate) use front_matter::{FrontMatter, is_plain};
 pub(crate) use header::{flags, keys};
 pub(crate) use hidden::{BodyVisibility, commented_includes, has_noindex_tag};
-pub(crate) use html::{PlainText, Request, is_safe_url, requests_in, rewrite_attributes, unescaped};
+pub(crate) use html::{PlainText, Request, is_safe_url, is_void, requests_in, rewrite_attributes, unescaped};
 pub(crate) use include::Included;
 pub(crate) use include::{active_directives, includes, inline_directives, shortcode_includes};
 pub(crate) use include_tag::REQUIRED_INCLUDE;
@@ -91,17 +91,18 @@ pub(crate) use original_ids::{IdStyle, dashed_slug};
 pub use parser::{ParseOptions, parse};
 pub(crate) use parser::{key, parse_for_site};
 pub(crate) use passes::{Passes, Rewritten};
-pub(crate) use piece::{AlertKind, Piece, Value};
-pub(crate) use piece::{LINK_CLASS, SELECTED_TAB, TAB_LINK};
 pub(crate) use question_ids::{QUESTION, QuestionId};
 pub(crate) use slug::authors_id;
 pub use slug::slug;
 pub(crate) use source::Source;
 pub(crate) use structure::glossary::Definition;
 pub(crate) use structure::grading;
-pub(crate) use structure::{Asked, Fold, Mark, SectionKind, Work, way};
+pub(crate) use structure::{Asked, Fold, QuestionPlace, SectionKind, Work, way};
 pub(crate) use syntax::Syntax;
 pub(crate) use text::{as_markdown, link_definition, shortened, title_of_name};
+pub(crate) use tree::{
+    AlertKind, Attributes, Element, Formula, Kind, Node, Step, Table, Value, descendants, edit, walk,
+};
 pub(crate) use values::Wanted;
 pub(crate) use widget_fence::{WIDGET, WidgetFence};
 

@@ -5,16 +5,14 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
-use pulldown_cmark::Event;
-
 use super::anchors::{figure_ids, question_ids};
 use super::header::{description, hero};
-use super::packed::Packed;
 use super::source::code::{Code, Nesting};
 use super::text::title_of_file;
+use super::tree::{Packed, descendants};
 use super::{
-    DEPTH_MAX, Dialect, Document, Fence, FrontMatter, IdStyle, Included, Link, Mark, PageInputs, Piece,
-    Problem, Source, body, foreign, front_matter, passes, prepare, structure, unescaped, with_emoji,
+    DEPTH_MAX, Dialect, Document, Fence, FrontMatter, IdStyle, Included, Kind, Link, PageInputs, Problem,
+    Source, body, foreign, front_matter, passes, prepare, structure, unescaped, with_emoji,
 };
 use crate::base::caching::hash::{Key, Parts};
 use crate::base::catalog::Catalog;
@@ -105,33 +103,39 @@ pub(crate) fn parse_for_site(
     let definitions = glossary_definitions(&front_matter, &body);
 
     let original_ids = body.aliases(options.dialect.syntax().heading_ids.unwrap_or(IdStyle::Trimmed));
-    let fields = body.metadata.iter_mut().map(|field| &mut field.pieces);
-    let mut header = Vec::from_iter(std::iter::once(&mut body.title_pieces).chain(fields));
-    let mut pieces = structure::structured(body.pieces, &mut header, &body.headings);
+    let fields = body.metadata.iter_mut().map(|field| &mut field.nodes);
+    let mut header = Vec::from_iter(std::iter::once(&mut body.title_nodes).chain(fields));
+    let mut nodes = body.nodes;
+    structure::run_passes(&mut nodes, &mut header, &body.headings);
     let mut misplaced = Vec::new();
-    let question_ids = question_ids::attach(&mut pieces, &body.question_ids, &mut misplaced);
+    let question_ids = question_ids::attach(&nodes, &body.question_ids, &mut misplaced);
     problems.extend(misplaced.iter().map(|problem| problem.diagnostic(path, place)));
+
+    let has_formula = descendants(&nodes)
+        .chain(descendants(&body.title_nodes))
+        .any(|node| matches!(node.kind, Kind::Math(_)));
 
     Document {
         path: path.clone(),
         title,
         frozen_title,
-        has_formula: pieces.iter().chain(&body.title_pieces).any(|piece| matches!(piece, Piece::Math { .. })),
-        title_pieces: body.title_pieces,
+        has_formula,
+        has_summary: descendants(&nodes).any(|node| matches!(node.kind, Kind::Summary(_))),
+        title_nodes: body.title_nodes,
         title_id: body.title_id,
         has_html_title,
         has_late_h1,
         description: front_matter.description.clone().unwrap_or(body.description),
-        body: Packed::of(&pieces),
-        questions: structure::questions(&pieces),
+        body: Packed::of(&nodes),
+        questions: structure::questions(&nodes),
         question_ids,
-        items: structure::fingerprints::items(&pieces, &body.headings, &body.fences),
+        items: structure::fingerprints::items(&nodes, &body.headings, &body.fences),
         headings: body.headings,
         links: body.links,
         captions: body.captions,
         references: body.references,
         definitions,
-        has_footnotes: pieces.last() == Some(&Piece::Structure(Mark::NotesEnd)),
+        has_footnotes: nodes.last().is_some_and(|last| last.kind == Kind::Notes),
         unparsed_links: body.unparsed_links,
         wiki_links: body.wiki_links,
         fences: body.fences,
@@ -143,7 +147,6 @@ pub(crate) fn parse_for_site(
         inclusions: copy.inclusions,
         parameters: prepared.parameters(markdown_start).collect(),
         comments: copy.comments,
-        summaries: body.summaries,
         words: body.words,
         is_incomplete: is_incomplete || body.is_incomplete,
         lists_pages,
@@ -183,8 +186,8 @@ impl Title {
         let hero = || hero::title(&shown_keys(front_matter, dialect)).map(with_emoji);
         let chosen = front_matter.title.clone().map(with_emoji).or(written).or_else(hero);
         let (text, frozen_text) = chosen.unwrap_or_else(|| (title_of_file(path), title_of_file(path)));
-        if body.title_pieces.is_empty() {
-            body.title_pieces.push(Piece::Markdown(Event::Text(text.clone().into())));
+        if body.title_nodes.is_empty() {
+            body.title_nodes.push(Kind::Text(text.clone()).into());
         }
         Self { text, frozen_text, has_html_title, has_late_h1 }
     }
@@ -197,7 +200,7 @@ fn glossary_definitions(
 ) -> Vec<structure::glossary::Definition> {
     let is_glossary = front_matter.extra.get("glossary").is_some_and(|value| *value == true);
     if is_glossary {
-        structure::glossary::definitions(&body.pieces, &body.fences, &body.unsearchable)
+        structure::glossary::definitions(&body.nodes, &body.fences, &body.unsearchable)
     } else {
         Vec::new()
     }
@@ -226,7 +229,7 @@ fn written_title(body: &mut body::Body, has_raw_title: bool) -> Option<(String, 
     if heading.is_some() && !has_raw_title {
         return heading;
     }
-    let raw = structure::take_raw_title(&mut body.pieces);
+    let raw = structure::take_raw_title(&mut body.nodes);
     raw.map(|html| (with_emoji(&unescaped(&html)), html)).or(heading)
 }
 

@@ -1,17 +1,15 @@
 //! Collects the text that a parsed page publishes, including the text of its includes.
 
 use foldhash::HashSet;
-use pulldown_cmark::{Event, Tag};
 
 use super::body::Body;
 use super::html::unescaped;
-use super::piece::Value;
 use super::prepare::{Marker, Prepared};
 use super::source::blocks::Delimiter;
 use super::source::lines::prefix_length;
-use super::{Document, Fence, Field, Link, Piece};
+use super::{Document, Fence, Field, Kind, Link, Node, descendants};
 
-/// The words of the Markdown and HTML syntax that the parser turns into pieces without text.
+/// The words of the Markdown and HTML syntax that the parser turns into nodes without text.
 const SYNTAX: &str =
     "a href title target blank rel noopener noreferrer img src alt x note tip important warning caution";
 
@@ -27,7 +25,7 @@ pub(super) struct PublishedWords {
 
 impl PublishedWords {
     pub(super) fn of(body: &Body, prepared: &Prepared<'_>) -> Self {
-        let shown = texts([&body.title_pieces, &body.pieces], &body.metadata, &body.links, &body.fences);
+        let shown = texts([&body.title_nodes, &body.nodes], &body.metadata, &body.links, &body.fences);
         let ids = body.headings.iter().map(|heading| &heading.id).chain(&body.ids);
         let markup = ids.chain(&body.markup).map(String::as_str).chain([SYNTAX]);
         // A container's keyword is the first word of its line, unless that word is part of the title.
@@ -35,8 +33,8 @@ impl PublishedWords {
             let Marker::Start { title, .. } = marker else { return None };
             words(line).into_iter().next().filter(|word| !words(title).contains(word))
         });
-        let footnotes = body.pieces.iter().filter_map(|piece| match piece {
-            Piece::Markdown(Event::Start(Tag::FootnoteDefinition(label))) => Some(label.to_string()),
+        let footnotes = descendants(&body.nodes).filter_map(|node| match &node.kind {
+            Kind::FootnoteDefinition(label) => Some(label.clone()),
             _ => None,
         });
         let code_lines = body.fences.iter().flat_map(|fence| fence.code().lines());
@@ -65,8 +63,8 @@ impl PublishedWords {
 impl Document {
     /// Returns the page's published text and URLs as lines, in no particular order.
     pub(crate) fn published_text(&self) -> String {
-        let pieces = self.pieces();
-        Vec::from_iter(texts([&self.title_pieces, &pieces], &self.metadata, &self.links, &self.fences))
+        let body = self.body();
+        Vec::from_iter(texts([&self.title_nodes, &body], &self.metadata, &self.links, &self.fences))
             .join("\n")
     }
 }
@@ -80,36 +78,34 @@ fn words(text: &str) -> Vec<String> {
 }
 
 fn texts<'a>(
-    pieces: [&'a [Piece]; 2],
+    parts: [&'a [Node]; 2],
     metadata: &'a [Field],
     links: &'a [Link],
     fences: &'a [Fence],
 ) -> impl Iterator<Item = &'a str> {
-    let pieces = pieces.into_iter().flatten().chain(metadata.iter().flat_map(|field| &field.pieces));
-    pieces
+    let parts = parts.into_iter().chain(metadata.iter().map(|field| &field.nodes[..]));
+    parts
+        .flat_map(descendants)
         .flat_map(texts_of)
         .chain(metadata.iter().map(|field| field.label.as_str()))
         .chain(links.iter().flat_map(|link| [link.destination.as_str(), link.title.as_str()]))
         .chain(fences.iter().map(Fence::code))
 }
 
-fn texts_of(piece: &Piece) -> Vec<&str> {
-    match piece {
-        Piece::Markdown(
-            Event::Text(text)
-            | Event::Code(text)
-            | Event::FootnoteReference(text)
-            | Event::Start(Tag::FootnoteDefinition(text)),
-        ) => vec![&**text],
-        Piece::Html(text) | Piece::Address(text) | Piece::Word(text) => vec![text.as_str()],
-        Piece::Math { tex, .. } => tex.lines().map(|line| super::hidden::split_tex_comment(line).0).collect(),
-        Piece::Image { alternative, attributes, .. } => vec![alternative.as_str(), attributes.as_str()],
-        Piece::Media { name, attributes } => {
-            let attributes = attributes.iter().flat_map(|(name, value)| {
-                [name.as_str(), if let Value::Text(text) = value { text.as_str() } else { "" }]
-            });
-            attributes.chain([name.as_str()]).collect()
+/// The texts of a node, without its children.
+fn texts_of(node: &Node) -> Vec<&str> {
+    let (text, attributes) = match (&node.kind, node.element()) {
+        (_, Some(element)) => (element.name.as_str(), &element.attributes),
+        (Kind::Image(image), _) => (image.alternative.as_str(), &image.attributes),
+        (Kind::Math(formula), _) => {
+            return formula.tex.lines().map(|line| super::hidden::split_tex_comment(line).0).collect();
         }
-        _ => Vec::new(),
-    }
+        (Kind::FootnoteReference(text) | Kind::FootnoteDefinition(text) | Kind::Raw(text), _) => {
+            return vec![text];
+        }
+        (Kind::Link { class: Some(class), .. }, _) => return vec!["class", class],
+        _ if node.own_text().is_empty() => return Vec::new(),
+        _ => return vec![node.own_text()],
+    };
+    attributes.0.iter().flat_map(|(name, value)| [name.as_str(), value.as_str()]).chain([text]).collect()
 }

@@ -121,11 +121,11 @@ pub(crate) fn check_in(
     assert!(has_messages, "{messages:?}");
 }
 
-/// Parses a page, and returns the debug representation of its title heading's pieces, and its plain title.
+/// Parses a page, and returns the debug representation of its title heading's nodes, and its plain title.
 pub(crate) fn heading(markdown: &str, has_macros: bool) -> (String, String) {
     use site_gen::internal::{ParseOptions, parse};
     let mut options = ParseOptions::default();
     options.dialect.has_macros = has_macros;
     let document = parse(&site_gen::internal::SourcePath::new("page.md"), markdown, options);
-    (format!("{:?}", document.title_pieces), document.title)
+    (document.debug_title(), document.title)
 }

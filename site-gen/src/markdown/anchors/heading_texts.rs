@@ -1,41 +1,36 @@
-//! Takes the text of each heading from its finished pieces, so that the navigation shows what the page shows.
+//! Takes the text of each heading from its finished nodes, so that the navigation shows what the page shows.
 
-use pulldown_cmark::Event;
+use crate::markdown::{Document, Heading, Kind, Node, Reference, descendants, math};
 
-use crate::markdown::{Document, Heading, Piece, Reference, math};
-
-/// Sets the text of `headings`. `title` is the ID and the contents of the title heading, which `pieces` lacks.
+/// Sets the text of `headings`. `title` is the ID and the contents of the title heading, which `body` lacks.
 pub(in crate::markdown) fn read(
     headings: &mut [Heading],
-    title: (&str, &[Piece]),
-    pieces: &[Piece],
+    title: (&str, &[Node]),
+    body: &[Node],
     references: &[Reference],
 ) {
-    let (title_id, title_pieces) = title;
-    let title = headings.iter().position(|heading| heading.id == title_id).map(|index| (index, title_pieces));
-    let others = pieces.iter().enumerate().filter_map(|(at, piece)| match piece {
-        Piece::HeadingStart(index) => Some((*index, &pieces[at + 1..])),
+    let (title_id, title_nodes) = title;
+    let title = headings.iter().position(|heading| heading.id == title_id).map(|index| (index, title_nodes));
+    let others = descendants(body).filter_map(|node| match node.kind {
+        Kind::Heading(index) => Some((index, &node.children[..])),
         _ => None,
     });
-    for (index, following) in title.into_iter().chain(others) {
+    for (index, contents) in title.into_iter().chain(others) {
         if !headings[index].has_badge {
-            headings[index].text = text(following, references);
+            headings[index].text = text(contents, references);
         }
     }
 }
 
-/// Returns the text of a heading, given the pieces after its start.
-fn text(pieces: &[Piece], references: &[Reference]) -> String {
+fn text(contents: &[Node], references: &[Reference]) -> String {
     let mut text = String::new();
-    for piece in pieces {
-        match piece {
-            Piece::HeadingEnd(_) => break,
-            Piece::Markdown(Event::Text(words) | Event::Code(words)) => text.push_str(words),
-            Piece::Address(words) => text.push_str(words),
-            Piece::Math { mathml, .. } => text.push_str(&math::plain(mathml)),
-            Piece::LinkStart(link) => text.push_str(Reference::text_of(references, *link)),
-            Piece::Markdown(Event::SoftBreak | Event::HardBreak) => text.push(' '),
-            Piece::Html(tag) if tag.starts_with("<br") && !text.ends_with(' ') => text.push(' '),
+    for node in descendants(contents) {
+        match &node.kind {
+            Kind::Text(words) | Kind::Code(words) | Kind::Address(words) => text.push_str(words),
+            Kind::Math(formula) => text.push_str(&math::plain(&formula.mathml)),
+            Kind::Link { index, .. } => text.push_str(Reference::text_of(references, *index)),
+            Kind::SoftBreak | Kind::HardBreak => text.push(' '),
+            _ if node.element_name() == "br" && !text.ends_with(' ') => text.push(' '),
             _ => {}
         }
     }
@@ -45,7 +40,7 @@ fn text(pieces: &[Piece], references: &[Reference]) -> String {
 impl Document {
     /// Reads the headings again after the texts of their references have changed.
     pub(crate) fn update_heading_texts(&mut self) {
-        let pieces = self.pieces();
-        read(&mut self.headings, (&self.title_id, &self.title_pieces), &pieces, &self.references);
+        let body = self.body();
+        read(&mut self.headings, (&self.title_id, &self.title_nodes), &body, &self.references);
     }
 }

@@ -1,7 +1,7 @@
 //! Stable ids for questions: `<details data-question-id="charged" data-was="payments/#quiz-2">`.
 //!
-//! Questions are recognized only after the body is complete, so the walker leaves a marker after each such tag, and
-//! [`attach`] replaces the markers with the positions of their questions.
+//! Questions are recognized only after the body is complete, so [`attach`] then gives each id the position of its
+//! question.
 
 use std::ops::Range;
 
@@ -10,14 +10,10 @@ use serde::{Deserialize, Serialize};
 use crate::Severity;
 use crate::markdown::body::Walker;
 use crate::markdown::html::Tag;
-use crate::markdown::{Document, Mark, Piece, Problem};
+use crate::markdown::{Document, Kind, Node, Problem, descendants};
 
 /// The rule name for diagnostics about question ids.
 pub(crate) const QUESTION: &str = "question";
-
-/// The prefix of the marker that is inserted after a `<details>` tag with an id. The id's index and `-->` complete the
-/// marker.
-const MARKER: &str = "<!--question id ";
 
 /// The maximum length of a question ID, in bytes. This matches the longest key that the progress-tracking script
 /// stores.
@@ -75,8 +71,7 @@ impl Document {
 }
 
 impl Walker<'_> {
-    /// Validates and records the `data-question-id` of the tag that was just emitted, and inserts a marker after the
-    /// tag.
+    /// Validates and records the `data-question-id` of the element that was just opened.
     pub(in crate::markdown) fn read_question_id(&mut self, tag: &Tag<'_>, span: Range<usize>) {
         let Some(id) = tag.attribute("data-question-id") else {
             if tag.name == "details" && tag.attribute("data-was").is_some() {
@@ -96,50 +91,43 @@ impl Walker<'_> {
                         page's URL from the site's root first, as in `payments/#quiz-2`";
             self.body.problems.push(error(span, "`data-was` does not name a question's position", hint));
         } else {
-            self.piece(Piece::Html(format!("{MARKER}{}-->", self.body.question_ids.len())));
+            if tag.name == "details"
+                && let Some(Node { kind: Kind::Details(details), .. }) = self.tree.open_nodes_mut().last_mut()
+            {
+                details.question_id = Some(self.body.question_ids.len());
+            }
             let (id, position) = (id.to_owned(), String::new());
             self.body.question_ids.push(QuestionId { id, position, was: was.flatten(), span });
         }
     }
 }
 
-/// Removes the question ID markers from `pieces`, and returns the IDs with the positions of their questions. Misplaced
-/// IDs are reported in `problems`.
+/// Returns the IDs with the positions of their questions. Misplaced IDs are reported in `problems`.
 pub(in crate::markdown) fn attach(
-    pieces: &mut Vec<Piece>,
+    body: &[Node],
     ids: &[QuestionId],
     problems: &mut Vec<Problem>,
 ) -> Vec<QuestionId> {
-    let marked = |piece: &Piece| match piece {
-        Piece::Html(html) => ids.get(html.strip_circumfix(MARKER, "-->")?.parse::<usize>().ok()?),
-        _ => None,
-    };
+    let mut attached = Vec::new();
+    let mut unplaced = Vec::from_iter(ids.iter().map(Some));
+    for question in descendants(body) {
+        let Some(place) = question.question() else { continue };
+        let mut own_ids = question.children.iter().filter_map(|block| match &block.kind {
+            Kind::Details(details) if details.is_answer => unplaced[details.question_id?].take(),
+            _ => None,
+        });
 
-    let mut attached: Vec<QuestionId> = Vec::new();
-    if ids.is_empty() {
-        return attached;
-    }
-
-    let mut position = String::new();
-    for (index, piece) in pieces.iter().enumerate() {
-        if let Piece::Structure(mark) = piece {
-            position = mark.question().unwrap_or(position);
-        }
-
-        let Some(id) = marked(piece) else { continue };
-        let before_tag = index.checked_sub(2).map(|index| &pieces[index]);
-        if before_tag != Some(&Piece::Structure(Mark::Answer)) {
-            let hint = "put the id on the `<details>` tag of an answer; outside a quiz, the answer must follow a \
-                        question and start with `**Correct answer: …**`";
-            problems.push(error(id.span.clone(), "this element is not the answer to a question", hint));
-        } else if attached.last().is_some_and(|last| last.position == position) {
+        attached.extend(own_ids.next().map(|id| QuestionId { position: place.to_string(), ..id.clone() }));
+        for id in own_ids {
             problems.push(error(id.span.clone(), "this question already has an id", "remove one of the ids"));
-        } else {
-            attached.push(QuestionId { position: position.clone(), ..id.clone() });
         }
     }
 
-    pieces.retain(|piece| marked(piece).is_none());
+    for id in unplaced.into_iter().flatten() {
+        let hint = "put the id on the `<details>` tag of an answer; outside a quiz, the answer must follow a \
+                    question and start with `**Correct answer: …**`";
+        problems.push(error(id.span.clone(), "this element is not the answer to a question", hint));
+    }
     attached
 }
 

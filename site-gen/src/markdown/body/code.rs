@@ -11,14 +11,14 @@ use crate::markdown::fences::info::Info;
 use crate::markdown::fences::package_managers::{MANAGERS, translated};
 use crate::markdown::hidden::diagram_comment;
 use crate::markdown::mapped_text::MappedText;
-use crate::markdown::metadata::ProjectPaths;
-use crate::markdown::{CaptionKind, EXERCISE, Fence, Piece, Problem, TAB_LINK, WIDGET};
+use crate::markdown::metadata::SpannedEvent;
+use crate::markdown::{CaptionKind, EXERCISE, Fence, Kind, Problem, WIDGET};
 
 /// The labels of the fenced blocks that may contain prose.
 const PLAIN_LABELS: [&str; 6] = ["", "none", "plain", "plaintext", "text", "txt"];
 
 impl Walker<'_> {
-    pub(super) fn fence(&mut self, kind: &CodeBlockKind<'_>, inside: &[ProjectPaths], span: &Range<usize>) {
+    pub(super) fn fence(&mut self, kind: &CodeBlockKind<'_>, inside: &[SpannedEvent], span: &Range<usize>) {
         let written = match kind {
             CodeBlockKind::Fenced(info) => info,
             CodeBlockKind::Indented => "",
@@ -58,19 +58,23 @@ impl Walker<'_> {
         info.title().filter(|_| !is_tab).unwrap_or_default().clone_into(&mut fence.title);
         self.body.fences.push(fence);
         if is_tab {
-            let title = info.title().unwrap_or(written.split_whitespace().next().unwrap_or("…"));
-            self.tab_start();
-            self.piece(Piece::Markdown(Event::Text(title.to_owned().into())));
-            self.piece(Piece::TabTitleEnd);
-        }
-        self.piece(Piece::Fence(self.body.fences.len() - 1));
-        if is_tab {
-            self.body.pieces.extend([Piece::TabEnd, Piece::TabsEnd]);
+            self.code_tab(info.title().unwrap_or(written.split_whitespace().next().unwrap_or("…")), None);
+        } else {
+            self.tree.push(Kind::Fence(self.body.fences.len() - 1));
         }
     }
 
+    /// Adds a tab with the latest code block. `link` is as for [`Walker::tab_start`].
+    fn code_tab(&mut self, title: &str, link: Option<&str>) {
+        let depth = self.tree.depth();
+        self.tab_start(false, link);
+        self.tree.push(Kind::TabTitle.with(vec![Kind::Text(title.to_owned()).into()]));
+        self.tree.push(Kind::Fence(self.body.fences.len() - 1));
+        self.tree.close_to(depth);
+    }
+
     /// Returns a block's text without its hidden lines and a diagram's comments, and the parts that it omits.
-    fn shown_code(&self, info: &Info<'_>, inside: &[ProjectPaths]) -> (MappedText, Omitted) {
+    fn shown_code(&self, info: &Info<'_>, inside: &[SpannedEvent]) -> (MappedText, Omitted) {
         let is_rust = matches!(info.label(), "rust" | "rs");
         let is_diagram = info.label().trim_matches(['{', '}']).eq_ignore_ascii_case("mermaid");
         let hiding = info
@@ -168,20 +172,12 @@ impl Walker<'_> {
             (name, text.within(span))
         });
         let others: Vec<_> = others.collect();
-        self.piece(Piece::TabsStart);
         for (name, text) in std::iter::once(("npm", npm)).chain(others) {
             let mut fence = Fence::new(info, span.clone(), self.source, text);
             info.title().unwrap_or_default().clone_into(&mut fence.title);
             self.body.fences.push(fence);
-            self.body.pieces.extend([
-                Piece::TabStart,
-                Piece::Markdown(Event::Text(name.into())),
-                Piece::TabTitleEnd,
-                Piece::Fence(self.body.fences.len() - 1),
-                Piece::TabEnd,
-            ]);
+            self.code_tab(name, (name == "npm").then_some("npm2yarn"));
         }
-        self.body.pieces.extend([Piece::Html(format!("{TAB_LINK}npm2yarn-->")), Piece::TabsEnd]);
     }
 
     /// Reports a fence that another tool's plugin would render or fill in. Returns `true` if the fence should not be

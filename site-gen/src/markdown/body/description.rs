@@ -9,18 +9,18 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 use super::Body;
 use super::events::contents;
 use crate::markdown::inline::emoji;
-use crate::markdown::metadata::ProjectPaths;
-use crate::markdown::{Piece, attributes, math, name, shortened};
+use crate::markdown::metadata::SpannedEvent;
+use crate::markdown::{Kind, Node, attributes, descendants, math, name, shortened};
 
 /// The maximum length of a description, in characters.
 const MAX_LENGTH: usize = 180;
 
 /// Returns the first top-level paragraph that is more than a link or a few words, truncated if necessary. Returns an
 /// empty string if there is none. `body` is the result of converting `events`.
-pub(super) fn description(events: &[ProjectPaths], body: &Body) -> String {
-    let formulas = LazyCell::new(|| formulas(&body.pieces));
+pub(super) fn description(events: &[SpannedEvent], body: &Body) -> String {
+    let formulas = LazyCell::new(|| formulas(&body.nodes));
     let generated = generated_spans(body);
-    let readable = |(event, _): &ProjectPaths| match event {
+    let readable = |(event, _): &SpannedEvent| match event {
         Event::InlineMath(tex) if let Some(mathml) = formulas.get(tex.trim_matches('`').trim()) => {
             Event::Text(math::spaced(mathml).into())
         }
@@ -66,10 +66,14 @@ fn contains_any(paragraph: &Range<usize>, spans: &[&Range<usize>]) -> bool {
 }
 
 /// Maps the source of each inline formula to the MathML of its first use.
-fn formulas(pieces: &[Piece]) -> HashMap<&str, &str> {
-    let formulas = pieces.iter().rev().filter_map(|piece| match piece {
-        Piece::Math { tex, mathml, is_block: false } => Some((tex.as_str(), mathml.as_str())),
-        _ => None,
-    });
-    formulas.collect()
+fn formulas(body: &[Node]) -> HashMap<&str, &str> {
+    let mut formulas = HashMap::default();
+    for node in descendants(body) {
+        if let Kind::Math(formula) = &node.kind
+            && !formula.is_block
+        {
+            formulas.entry(formula.tex.as_str()).or_insert(formula.mathml.as_str());
+        }
+    }
+    formulas
 }

@@ -10,7 +10,7 @@ use super::wiki_links::with_labels;
 use crate::markdown::emphasis::without_flanking_marks;
 use crate::markdown::inline::literal_lists;
 use crate::markdown::marks::with_marks;
-use crate::markdown::metadata::ProjectPaths;
+use crate::markdown::metadata::SpannedEvent;
 use crate::markdown::{Dialect, PageInputs, Problem, literal_chars};
 
 /// Parses `markdown`, merging adjacent text events. `place` maps a range in `markdown` to a range in the source file.
@@ -21,8 +21,8 @@ pub(super) fn events(
     inputs: &PageInputs,
     place: impl Fn(Range<usize>) -> Range<usize>,
     problems: &mut Vec<Problem>,
-) -> Vec<ProjectPaths> {
-    let mut events: Vec<ProjectPaths> = Vec::new();
+) -> Vec<SpannedEvent> {
+    let mut events: Vec<SpannedEvent> = Vec::new();
     let read = match inputs.settings.wiki_links {
         true => with_labels(
             markdown,
@@ -59,7 +59,7 @@ pub(super) fn events(
 }
 
 /// The events between `events[0]`, which must be a start event, and its matching end event.
-pub(super) fn contents(events: &[ProjectPaths]) -> &[ProjectPaths] {
+pub(super) fn contents(events: &[SpannedEvent]) -> &[SpannedEvent] {
     let mut depth = 0usize;
     for (index, (event, _)) in events.iter().enumerate() {
         match event {

@@ -8,14 +8,17 @@ use super::Walker;
 use super::events::contents;
 use crate::base::locale::words::Words;
 use crate::markdown::image_layout::ImageLayout;
-use crate::markdown::metadata::ProjectPaths;
+use crate::markdown::metadata::SpannedEvent;
 use crate::markdown::text::{has_markup, markup_note};
-use crate::markdown::{Caption, CaptionKind, Piece, Problem, attributes, plain_text, unescaped, with_emoji};
+use crate::markdown::tree::Image;
+use crate::markdown::{
+    Caption, CaptionKind, Kind, Node, Problem, attributes, edit, plain_text, unescaped, with_emoji,
+};
 
 /// The contents of a paragraph that has only images and a label. Several images may be one figure's light and dark
 /// versions.
 struct ImageFigure<'e> {
-    events: &'e [ProjectPaths],
+    events: &'e [SpannedEvent],
     /// The attribute lists, each with the index of its event.
     lists: Vec<(usize, &'e str)>,
     /// The index of the event that starts the last image.
@@ -24,7 +27,7 @@ struct ImageFigure<'e> {
 }
 
 impl<'e> ImageFigure<'e> {
-    fn read(events: &'e [ProjectPaths]) -> Option<Self> {
+    fn read(events: &'e [SpannedEvent]) -> Option<Self> {
         let (mut lists, mut last_image, mut label) = (Vec::new(), None, None);
         let mut at = 0;
         while let Some((event, _)) = events.get(at) {
@@ -51,7 +54,7 @@ impl<'e> ImageFigure<'e> {
     }
 
     /// Returns Quarto's `fig-cap`, or else the last image's title, or else its alternative text.
-    fn caption(&self) -> Vec<ProjectPaths> {
+    fn caption(&self) -> Vec<SpannedEvent> {
         match &self.events[self.last_image] {
             (_, span) if let Some(caption) = self.value("fig-cap") => {
                 vec![(Event::Text(caption.into()), span.clone())]
@@ -75,12 +78,19 @@ impl<'e> ImageFigure<'e> {
     }
 }
 
+fn last_image(nodes: &mut [Node]) -> Option<&mut Image> {
+    nodes.iter_mut().rev().find_map(|node| match &mut node.kind {
+        Kind::Image(image) => Some(&mut **image),
+        _ => last_image(&mut node.children),
+    })
+}
+
 fn label_in(list: &str, kind: CaptionKind) -> Option<&str> {
     attributes::id(list).filter(|label| CaptionKind::of(label) == Some(kind))
 }
 
 /// Adds the paragraph that the parser omits around a figure in a tight list, a definition or a table cell.
-pub(super) fn with_figure_paragraphs(events: Vec<ProjectPaths>) -> Vec<ProjectPaths> {
+pub(super) fn with_figure_paragraphs(events: Vec<SpannedEvent>) -> Vec<SpannedEvent> {
     let mut figures = Vec::new();
     let mut start = 0;
     for run in events.split(|(event, _)| is_block_edge(event)) {
@@ -126,7 +136,7 @@ fn is_block_edge(event: &Event<'_>) -> bool {
 /// A paragraph such as `: Votes {#tbl-votes}`.
 struct TableCaption<'e> {
     /// The paragraph's contents.
-    events: &'e [ProjectPaths],
+    events: &'e [SpannedEvent],
     span: Range<usize>,
     /// A caption without a label stays a paragraph, but its table doesn't take another one.
     label: Option<&'e str>,
@@ -134,12 +144,12 @@ struct TableCaption<'e> {
 
 impl<'e> TableCaption<'e> {
     /// Reads the paragraph that `events` start with.
-    fn leading(events: &'e [ProjectPaths]) -> Option<Self> {
+    fn leading(events: &'e [SpannedEvent]) -> Option<Self> {
         let (Event::Start(Tag::Paragraph), _) = events.first()? else { return None };
         Self::read(contents(events))
     }
 
-    fn read(events: &'e [ProjectPaths]) -> Option<Self> {
+    fn read(events: &'e [SpannedEvent]) -> Option<Self> {
         let ((Event::Text(first), start), (last, end)) = (events.first()?, events.last()?) else {
             return None;
         };
@@ -158,7 +168,7 @@ impl<'e> TableCaption<'e> {
     }
 
     /// Returns the caption without its marker and its label.
-    fn text(&self) -> Vec<ProjectPaths> {
+    fn text(&self) -> Vec<SpannedEvent> {
         let mut events = self.events.to_vec();
         if let Some((Event::Text(last), _)) = events.last_mut()
             && let Some((text, _)) = attributes::split_trailing_list(last.trim_end())
@@ -173,7 +183,7 @@ impl<'e> TableCaption<'e> {
 }
 
 /// Returns the events of the table that `events` start with, if they do.
-fn leading_table(events: &[ProjectPaths]) -> Option<&[ProjectPaths]> {
+fn leading_table(events: &[SpannedEvent]) -> Option<&[SpannedEvent]> {
     let (Event::Start(Tag::Table(_)), _) = events.first()? else { return None };
     events.get(..contents(events).len() + 2)
 }
@@ -196,7 +206,7 @@ impl Walker<'_> {
     /// Adds a paragraph that is a figure, or a caption together with the table below it. `inside` is the paragraph's
     /// contents, and `following` starts after its end. Returns the number of `following` events that were consumed, or
     /// `None` if the paragraph is neither.
-    pub(super) fn figure(&mut self, inside: &[ProjectPaths], following: &[ProjectPaths]) -> Option<usize> {
+    pub(super) fn figure(&mut self, inside: &[SpannedEvent], following: &[SpannedEvent]) -> Option<usize> {
         if let Some(figure) = ImageFigure::read(inside) {
             self.image_figure(&figure);
             return Some(0);
@@ -219,7 +229,7 @@ impl Walker<'_> {
 
     /// Adds the table that `events` start with, if a caption follows it. As in Pandoc, a caption between two tables belongs
     /// to the first, unless that table already has one above it. Returns the number of events consumed.
-    pub(super) fn table_with_caption_below(&mut self, events: &[ProjectPaths]) -> Option<usize> {
+    pub(super) fn table_with_caption_below(&mut self, events: &[SpannedEvent]) -> Option<usize> {
         let table = leading_table(events)?;
         let caption = TableCaption::leading(&events[table.len()..])?;
 
@@ -240,15 +250,12 @@ impl Walker<'_> {
         Some(length)
     }
 
-    fn paragraph(&mut self, inside: &[ProjectPaths]) {
-        self.html.enter();
-        self.piece(Piece::Markdown(Event::Start(Tag::Paragraph)));
-        self.walk(inside);
-        self.end(&TagEnd::Paragraph);
+    fn paragraph(&mut self, inside: &[SpannedEvent]) {
+        self.within(Kind::Paragraph, |walker| walker.walk(inside));
     }
 
     /// Adds a table with its caption, if that has a label. Returns whether it has.
-    fn numbered_table(&mut self, table: &[ProjectPaths], caption: &TableCaption<'_>) -> bool {
+    fn numbered_table(&mut self, table: &[SpannedEvent], caption: &TableCaption<'_>) -> bool {
         let Some(label) = caption.label else {
             // A caption with another kind of label is reported with its text.
             if !matches!(caption.events.last(), Some((Event::Text(last), _)) if last.ends_with('}')) {
@@ -261,24 +268,29 @@ impl Walker<'_> {
         };
         // An include that has the word `Table:` is still fully published.
         self.body.markup.push("Table".to_owned());
-        let index = self.start_figure(CaptionKind::Table, label, &caption.span);
-        self.walk(table);
-        self.end_figure(index, &caption.text());
+        self.numbered(CaptionKind::Table, label, &caption.span, &caption.text(), |walker| walker.walk(table));
         true
     }
 
     fn image_figure(&mut self, figure: &ImageFigure<'_>) {
         let events = figure.events;
         let span = events[0].1.start..events[events.len() - 1].1.end;
-        let index = self.start_figure(CaptionKind::Figure, figure.label, &span);
-        let first_piece = self.body.pieces.len();
+        let caption = figure.caption();
+        self.numbered(CaptionKind::Figure, figure.label, &span, &caption, |walker| {
+            walker.figure_images(figure, &span);
+            let plain = plain_text(caption.iter().map(|(event, _)| event));
+            walker.remove_repetitions(&plain, &figure.description());
+        });
+    }
 
+    fn figure_images(&mut self, figure: &ImageFigure<'_>, span: &Range<usize>) {
+        let events = figure.events;
         let mut walked = 0;
         for (at, list) in figure.lists.iter().copied() {
             self.walk(&events[walked..at]);
             walked = at + 1;
             self.body.markup.push(list.to_owned());
-            self.lay_out_image(first_piece, list, &events[at].1);
+            self.lay_out_image(list, &events[at].1);
             if let Some(id) = attributes::id(list).filter(|id| *id != figure.label) {
                 self.anchor(id);
             }
@@ -290,16 +302,12 @@ impl Walker<'_> {
             self.body.problems.push(markup_note("an image's title", span.clone()));
         }
         if figure.value("fig-cap").is_some_and(|caption| has_markup(&caption)) {
-            self.body.problems.push(markup_note("`fig-cap`", span));
+            self.body.problems.push(markup_note("`fig-cap`", span.clone()));
         }
-        let caption = figure.caption();
-        let plain = plain_text(caption.iter().map(|(event, _)| event));
-        self.remove_repetitions(first_piece, &plain, &figure.description());
-        self.end_figure(index, &caption);
     }
 
-    /// Applies an attribute list to the last image among the pieces from `first_piece` on.
-    fn lay_out_image(&mut self, first_piece: usize, list: &str, span: &Range<usize>) {
+    /// Applies an attribute list to the figure's last image so far.
+    fn lay_out_image(&mut self, list: &str, span: &Range<usize>) {
         let mut layout = ImageLayout::read(&attributes::pairs(list));
         if let Some(side) = layout.take_float() {
             let message =
@@ -307,41 +315,44 @@ impl Walker<'_> {
             self.body.problems.push(Problem::warning("ignored-setting", span.clone(), message).note());
         }
         self.body.problems.extend(layout.problem(span));
-        let image = self.body.pieces[first_piece..].iter_mut().rfind(|it| matches!(it, Piece::Image { .. }));
-        if let Some(Piece::Image { attributes, .. }) = image
-            && attributes.is_empty()
+
+        // The list may be inside the link around its image, or after it.
+        if let Some(image) = last_image(self.tree.siblings_mut())
+            && image.attributes.is_empty()
         {
-            *attributes = layout.attributes();
+            image.attributes = layout.attributes();
         }
     }
 
-    /// Removes a `caption` from the images among the pieces from `first_piece` on, so that it is shown and spoken once.
-    fn remove_repetitions(&mut self, first_piece: usize, caption: &str, description: &str) {
-        for piece in &mut self.body.pieces[first_piece..] {
-            let Piece::Image { link, alternative, .. } = piece else { continue };
-            if !description.is_empty() || alternative == caption {
-                description.clone_into(alternative);
+    /// Removes a `caption` from the figure's images, so that it is shown and spoken once.
+    fn remove_repetitions(&mut self, caption: &str, description: &str) {
+        edit(self.tree.siblings_mut(), &mut |node| {
+            let Kind::Image(image) = &mut node.kind else { return };
+            if !description.is_empty() || image.alternative == caption {
+                description.clone_into(&mut image.alternative);
             }
-            if self.body.links[*link].title == caption {
-                self.body.links[*link].title.clear();
+            if self.body.links[image.link].title == caption {
+                self.body.links[image.link].title.clear();
             }
-        }
+        });
     }
 
-    fn start_figure(&mut self, kind: CaptionKind, label: &str, span: &Range<usize>) -> usize {
+    /// Adds a figure with the contents that `fill` adds, and then its `caption`.
+    fn numbered(
+        &mut self,
+        kind: CaptionKind,
+        label: &str,
+        span: &Range<usize>,
+        caption: &[SpannedEvent],
+        fill: impl FnOnce(&mut Self),
+    ) {
         self.close_implied_by("figure");
         let id = self.label(label, span);
-        let caption = self.caption(kind, id, span);
-        self.piece(Piece::FigureStart(caption));
-        self.html.enter();
-        caption
-    }
-
-    fn end_figure(&mut self, caption: usize, text: &[ProjectPaths]) {
-        self.piece(Piece::CaptionStart(caption));
-        self.walk(text);
-        self.close_html();
-        self.piece(Piece::FigureEnd);
+        let index = self.caption(kind, id, span);
+        self.within(Kind::Figure(index), |walker| {
+            fill(walker);
+            walker.within(Kind::Caption(index), |walker| walker.walk(caption));
+        });
     }
 
     /// Reports an image's attribute list whose ID asks for a number, although the image is no figure.
@@ -364,9 +375,7 @@ impl Walker<'_> {
             return;
         };
         let Some(label) = attributes::id(list) else { return };
-        let starts_paragraph =
-            self.body.pieces.last() == Some(&Piece::Markdown(Event::Start(Tag::Paragraph)));
-        let is_table_caption = starts_paragraph && Caption::after_table_marker(text).is_some();
+        let is_table_caption = self.tree.starts_paragraph() && Caption::after_table_marker(text).is_some();
         let message = match CaptionKind::of(label) {
             _ if self.is_verbatim() => return,
             None | Some(CaptionKind::Figure) if is_table_caption => {

@@ -1,28 +1,28 @@
 //! Omits the footnotes that no visible text refers to. They may belong to a passage that was deleted or is hidden.
 
 use foldhash::{HashMap, HashSet};
-use pulldown_cmark::{Event, Tag, TagEnd};
+use pulldown_cmark::{Event, Tag};
 
 use super::Body;
-use crate::markdown::metadata::ProjectPaths;
-use crate::markdown::{Piece, Problem};
+use crate::markdown::metadata::SpannedEvent;
+use crate::markdown::{Kind, Node, Problem, Step, walk};
 
 impl Body {
     /// Returns the lowercase labels of the footnotes that can't be reached from the page's text.
     pub(super) fn uncited_footnotes(&self) -> HashSet<String> {
-        let header = self.title_pieces.iter().chain(self.metadata.iter().flat_map(|field| &field.pieces));
+        let header = walk(&self.title_nodes).chain(self.metadata.iter().flat_map(|field| walk(&field.nodes)));
 
         // The references in the text, and those in each footnote.
         let mut cited = Vec::new();
         let mut footnotes = HashMap::<String, Vec<String>>::default();
         let mut open_footnote = None;
-        for piece in header.chain(&self.pieces) {
-            match piece {
-                Piece::Markdown(Event::Start(Tag::FootnoteDefinition(label))) => {
+        for step in header.chain(walk(&self.nodes)) {
+            match step {
+                Step::Enter(Node { kind: Kind::FootnoteDefinition(label), .. }) => {
                     open_footnote = Some(footnotes.entry(label.to_lowercase()).or_default());
                 }
-                Piece::Markdown(Event::End(TagEnd::FootnoteDefinition)) => open_footnote = None,
-                Piece::Markdown(Event::FootnoteReference(label)) => {
+                Step::Leave(Node { kind: Kind::FootnoteDefinition(_), .. }) => open_footnote = None,
+                Step::Enter(Node { kind: Kind::FootnoteReference(label), .. }) => {
                     open_footnote.as_deref_mut().unwrap_or(&mut cited).push(label.to_lowercase());
                 }
                 _ => {}
@@ -37,7 +37,7 @@ impl Body {
     }
 
     /// Removes the footnotes with these lowercase labels from `events`, and reports each.
-    pub(super) fn omit_footnotes(&mut self, labels: &HashSet<String>, events: &mut Vec<ProjectPaths>) {
+    pub(super) fn omit_footnotes(&mut self, labels: &HashSet<String>, events: &mut Vec<SpannedEvent>) {
         if labels.is_empty() {
             return;
         }

@@ -2,11 +2,11 @@
 
 use std::ops::Range;
 
-use pulldown_cmark::{Event, Tag};
+use pulldown_cmark::Event;
 
 use super::Walker;
-use crate::markdown::metadata::ProjectPaths;
-use crate::markdown::{CaptionKind, Piece, Problem, attributes};
+use crate::markdown::metadata::SpannedEvent;
+use crate::markdown::{CaptionKind, Problem, attributes};
 
 /// The maximum number of bytes that are read on either side of a delimiter.
 const CONTEXT_MAX: usize = 200;
@@ -93,11 +93,10 @@ impl Walker<'_> {
         &mut self,
         text: &str,
         span: &Range<usize>,
-        following: &[ProjectPaths],
+        following: &[SpannedEvent],
     ) {
-        let starts_paragraph =
-            self.body.pieces.last() == Some(&Piece::Markdown(Event::Start(Tag::Paragraph)));
-        let block = starts_paragraph.then(|| Foreign::block(text)).flatten().map(|syntax| (0, syntax));
+        let block =
+            self.tree.starts_paragraph().then(|| Foreign::block(text)).flatten().map(|syntax| (0, syntax));
         let inline = || {
             memchr::memchr3_iter(b'^', b'@', b']', text.as_bytes()).find_map(|at| {
                 let before = &text[text.floor_char_boundary(at.saturating_sub(CONTEXT_MAX))..at];
@@ -114,7 +113,7 @@ impl Walker<'_> {
 
         let start = span.end.min(span.start + at);
         let is_escaped = self.source.get(..start).is_some_and(|before| before.ends_with('\\'));
-        if is_escaped || self.links > 0 || self.is_verbatim() {
+        if is_escaped || self.is_in_link() || self.is_verbatim() {
             return;
         }
         let (name, replacement) = syntax.describe();

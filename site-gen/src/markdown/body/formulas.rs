@@ -7,8 +7,8 @@ use pulldown_cmark::Event;
 use super::Walker;
 use crate::markdown::hidden::split_tex_comment;
 use crate::markdown::math::Converter;
-use crate::markdown::metadata::ProjectPaths;
-use crate::markdown::{Brackets, Piece, Problem, dollars, math, name};
+use crate::markdown::metadata::SpannedEvent;
+use crate::markdown::{Brackets, Formula, Kind, Node, Problem, dollars, edit, math, name};
 
 /// Parts of the names of LaTeX's math environments.
 const ENVIRONMENTS: [&str; 8] =
@@ -20,12 +20,14 @@ impl Walker<'_> {
     }
 
     /// Resolves the equation references in the finished page, and reports references that have no target.
-    pub(super) fn resolve_equation_references(&mut self) {
-        let metadata = self.body.metadata.iter_mut().flat_map(|field| &mut field.pieces);
-        for piece in self.body.pieces.iter_mut().chain(&mut self.body.title_pieces).chain(metadata) {
-            if let Piece::Math { mathml, .. } = piece {
-                self.labels.resolve(mathml);
-            }
+    pub(super) fn resolve_equation_references(&mut self, body: &mut Vec<Node>) {
+        let metadata = self.body.metadata.iter_mut().map(|field| &mut field.nodes);
+        for nodes in [body, &mut self.body.title_nodes].into_iter().chain(metadata) {
+            edit(nodes, &mut |node| {
+                if let Kind::Math(formula) = &mut node.kind {
+                    self.labels.resolve(&mut formula.mathml);
+                }
+            });
         }
         self.body.problems.extend(self.labels.undefined().map(|(label, span)| {
             Problem::warning("math", span, format!("no equation on this page has the label `{label}`"))
@@ -76,7 +78,7 @@ impl Walker<'_> {
     pub(super) fn math(&mut self, tex: &str, is_block: bool, span: &Range<usize>) {
         if tex.trim().is_empty() {
             let written = self.written(span).to_owned();
-            return self.piece(Piece::Markdown(Event::Text(written.into())));
+            return self.tree.push(Kind::Text(written));
         }
 
         match self.converter().mathml(tex, is_block) {
@@ -84,7 +86,11 @@ impl Walker<'_> {
             Ok(mathml) => {
                 self.body.ids.extend(self.labels.record(&mathml, span));
                 self.record_comments(tex, span);
-                self.piece(Piece::Math { tex: tex.trim().to_owned(), mathml, is_block });
+                self.tree.push(Kind::Math(Box::new(Formula {
+                    tex: tex.trim().to_owned(),
+                    mathml,
+                    is_block,
+                })));
             }
             // In a project without formulas, `${…}` with no TeX command is probably a shell variable, so keep it as
             // text.
@@ -94,7 +100,7 @@ impl Walker<'_> {
                     && tex.starts_with('{')
                     && !tex.contains('\\') =>
             {
-                self.piece(Piece::Markdown(Event::Text(format!("${tex}$").into())));
+                self.tree.push(Kind::Text(format!("${tex}$")));
             }
             Err(message) => {
                 let hint = match message.contains("Unknown command") {
@@ -108,13 +114,13 @@ impl Walker<'_> {
                     Problem::warning("math", span.clone(), format!("cannot render this formula: {message}"))
                         .hint(hint),
                 );
-                self.piece(Piece::Markdown(Event::Code(tex.trim().to_owned().into())));
+                self.tree.push(Kind::Code(tex.trim().to_owned()));
             }
         }
     }
 
     /// A heading's text with its formulas converted to plain text, for outlines and titles.
-    pub(super) fn text_with_plain_formulas(&mut self, inside: &[ProjectPaths]) -> String {
+    pub(super) fn text_with_plain_formulas(&mut self, inside: &[SpannedEvent]) -> String {
         let events = inside.iter().map(|(event, _)| {
             let Event::InlineMath(tex) = event else { return event.clone() };
             let tex = tex.trim_matches('`');

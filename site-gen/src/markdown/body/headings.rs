@@ -9,8 +9,10 @@ use super::Walker;
 use super::events::contents;
 use super::word_count::words;
 use crate::markdown::inline::emoji;
-use crate::markdown::metadata::{self, ProjectPaths};
-use crate::markdown::{Heading, Piece, Problem, attributes, authors_id, foreign, name, plain_text, slug};
+use crate::markdown::metadata::{self, SpannedEvent};
+use crate::markdown::{
+    Element, Heading, Kind, Node, Problem, attributes, authors_id, descendants, edit, foreign, name, slug,
+};
 
 /// The maximum number of words above a title.
 const REMARK_WORDS_MAX: usize = 25;
@@ -34,7 +36,7 @@ fn is_h1(event: &Event<'_>) -> bool {
 }
 
 /// Returns the range of events for the H1 that may serve as the page's title.
-pub(super) fn title_events(events: &[ProjectPaths], position: TitlePosition) -> Option<Range<usize>> {
+pub(super) fn title_events(events: &[SpannedEvent], position: TitlePosition) -> Option<Range<usize>> {
     let start = events.iter().position(|(event, _)| is_h1(event))?;
     let is_first = || {
         let mut before = events[..start].iter();
@@ -45,7 +47,7 @@ pub(super) fn title_events(events: &[ProjectPaths], position: TitlePosition) -> 
 }
 
 /// Whether the H1 at `heading` is the page's first heading, but follows too much text to be its title.
-pub(super) fn is_late(events: &[ProjectPaths], heading: &Range<usize>) -> bool {
+pub(super) fn is_late(events: &[SpannedEvent], heading: &Range<usize>) -> bool {
     let mut words_above = 0;
     let mut links_above = 0;
     let mut open_links = 0usize;
@@ -75,7 +77,7 @@ pub(super) fn is_late(events: &[ProjectPaths], heading: &Range<usize>) -> bool {
 }
 
 /// Whether any heading among the events has text under it.
-fn has_section(events: &[ProjectPaths]) -> bool {
+fn has_section(events: &[SpannedEvent]) -> bool {
     let parts = events.split(|(event, _)| matches!(event, Event::End(TagEnd::Heading(_))));
     parts.skip(1).any(|part| {
         let content = part.iter().map(|(event, _)| event);
@@ -103,17 +105,17 @@ impl IdIndex {
 
 impl Walker<'_> {
     /// Records the heading that is the page's title.
-    pub(super) fn title(&mut self, events: &[ProjectPaths]) {
+    pub(super) fn title(&mut self, events: &[SpannedEvent]) {
         let Some((Event::Start(tag), span)) = events.first() else { return };
         let inside = contents(events);
         self.body.title_id = self.heading(tag, inside, span.clone());
         self.open_heading = Some(0);
-        self.body.title_pieces = self.apart(inside);
+        self.body.title_nodes = self.apart(inside);
         self.open_heading = None;
     }
 
     /// Records a heading and returns its id.
-    pub(super) fn heading(&mut self, tag: &Tag<'_>, inside: &[ProjectPaths], span: Range<usize>) -> String {
+    pub(super) fn heading(&mut self, tag: &Tag<'_>, inside: &[SpannedEvent], span: Range<usize>) -> String {
         let Tag::Heading { level, id: explicit_id, .. } = tag else { return String::new() };
         let level = *level as u8;
         let text = name(inside.iter().map(|(event, _)| event));
@@ -171,13 +173,21 @@ impl Walker<'_> {
     /// Adds a link target with the given ID. In `[](){#id}`, the empty link exists only to carry the ID, so it is
     /// removed.
     pub(super) fn anchor(&mut self, id: &str) {
-        if let [.., Piece::LinkStart(link), Piece::LinkEnd] = self.body.pieces[..] {
-            self.body.references.pop_if(|reference| reference.link == link);
-            self.body.pieces.truncate(self.body.pieces.len() - 2);
+        if let Some(Node { kind: Kind::Link { index, class: None }, children }) = self.tree.siblings().last()
+            && children.is_empty()
+        {
+            self.body.references.pop_if(|reference| reference.link == *index);
+            self.tree.siblings_mut().pop();
         }
+        let anchor = self.new_anchor(id);
+        self.tree.push(anchor);
+    }
+
+    fn new_anchor(&mut self, id: &str) -> Node {
         let id = self.slugs.explicit(id);
-        self.piece(Piece::Html(format!("<span id=\"{id}\"></span>")));
+        let anchor = Kind::from(Element::with_attribute("span", "id", &id));
         self.body.ids.push(id);
+        anchor.into()
     }
 
     /// Records the label of the figure at `span`, and returns its unique form. Reports a label that is already in use.
@@ -196,23 +206,30 @@ impl Walker<'_> {
     }
 
     /// Gives tabs and defined terms the ids that MkDocs and mdBook use, unless a heading has the same id.
-    pub(super) fn name_tabs_and_terms(&mut self) {
-        let pieces = std::mem::take(&mut self.body.pieces);
+    pub(super) fn name_tabs_and_terms(&mut self, body: &mut [Node]) {
         let mut taken: HashSet<String> = self.body.ids.iter().cloned().collect();
-        for (place, piece) in pieces.iter().enumerate() {
-            self.piece(piece.clone());
-            if !matches!(piece, Piece::TabStart | Piece::Markdown(Event::Start(Tag::DefinitionListTitle))) {
-                continue;
+        edit(body, &mut |node| {
+            if !matches!(node.kind, Kind::TabTitle | Kind::Term) {
+                return;
             }
-            let words = pieces[place + 1..].iter().map_while(|piece| match piece {
-                Piece::Markdown(Event::End(TagEnd::DefinitionListTitle)) => None,
-                Piece::Markdown(event) => Some(event),
-                _ => None,
-            });
-            let id = authors_id(&slug(&plain_text(words)));
+
+            // The name ends at anything but text and emphasis.
+            let is_plain = |part: &&Node| {
+                matches!(
+                    part.kind,
+                    Kind::Text(_)
+                        | Kind::Code(_)
+                        | Kind::SoftBreak
+                        | Kind::HardBreak
+                        | Kind::FootnoteReference(_)
+                ) || matches!(part.kind, Kind::Emphasis | Kind::Strong | Kind::Strikethrough)
+            };
+            let name =
+                String::from_iter(descendants(&node.children).take_while(is_plain).map(Node::own_text));
+            let id = authors_id(&slug(&name));
             if !id.is_empty() && !self.slugs.has(&id) && taken.insert(id.clone()) {
-                self.anchor(&id);
+                node.children.insert(0, self.new_anchor(&id));
             }
-        }
+        });
     }
 }

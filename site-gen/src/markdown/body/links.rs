@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::Walker;
-use crate::markdown::metadata::ProjectPaths;
+use crate::markdown::metadata::SpannedEvent;
 use crate::markdown::{Link, Problem, foreign};
 
 impl Walker<'_> {
@@ -46,7 +46,7 @@ impl Walker<'_> {
     }
 
     /// Reports a reference link without a definition, and adds its text.
-    pub(super) fn undefined_link(&mut self, inside: &[ProjectPaths], span: &Range<usize>) {
+    pub(super) fn undefined_link(&mut self, inside: &[SpannedEvent], span: &Range<usize>) {
         let message = "the reference link `[…][name]` has no definition, so only its text is shown";
         let problem = Problem::warning("unsupported", span.clone(), message.to_owned());
         self.body.problems.push(problem.hint("define it on this page: `[name]: URL`"));

@@ -1,4 +1,4 @@
-//! Turns the events of pulldown-cmark into [`Piece`]s. Each submodule handles one kind of content.
+//! Turns the events of pulldown-cmark into a tree. Each submodule handles one kind of content.
 
 mod alerts;
 mod code;
@@ -21,7 +21,7 @@ mod word_count;
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
-use std::ops::{Range, RangeInclusive};
+use std::ops::Range;
 
 use foldhash::{HashMap, HashSet};
 use pulldown_cmark::{CodeBlockKind, Event, LinkType, Tag, TagEnd};
@@ -41,25 +41,26 @@ use super::equations::Labels;
 use super::foreign::GAP;
 use super::mapped_text::MappedText;
 use super::math::Converter;
-use super::metadata::{self, ProjectPaths, RawField};
+use super::metadata::{self, RawField, SpannedEvent};
 use super::prepare::{self, Prepared};
 use super::raw_html::RawHtml;
 use super::slug::Slugs;
 use super::source::closing_tags::ClosingTags;
+use super::tree::{Table, TreeBuilder};
 use super::{
-    Caption, Fence, Field, Heading, IdStyle, Link, PageInputs, ParseOptions, Piece, Problem, Reference,
-    image_layout, plain_text, shortcode,
+    Attributes, Caption, DEPTH_MAX, Fence, Field, Heading, IdStyle, Kind, Link, Node, PageInputs,
+    ParseOptions, Problem, Reference, image_layout, plain_text, shortcode,
 };
 
 /// The parsed content of a page's Markdown.
 #[derive(Debug, Default)]
 pub(super) struct Body {
-    pub(super) title_pieces: Vec<Piece>,
+    pub(super) title_nodes: Vec<Node>,
     pub(super) title_id: String,
     /// Whether the first heading is an H1 that follows too much text to be the title.
     pub(super) has_late_h1: bool,
     pub(super) description: String,
-    pub(super) pieces: Vec<Piece>,
+    pub(super) nodes: Vec<Node>,
     pub(super) headings: Vec<Heading>,
     pub(super) links: Vec<Link>,
     pub(super) captions: Vec<Caption>,
@@ -80,12 +81,11 @@ pub(super) struct Body {
     /// The level of the outermost enclosing heading that is excluded from search, if any. The exclusion also covers
     /// that heading's subsections.
     unsearchable_level: Option<u8>,
-    pub(super) summaries: Vec<Range<usize>>,
     /// The source ranges of the footnotes that are omitted because nothing refers to them, in order.
     pub(super) uncited: Vec<Range<usize>>,
     /// The source ranges of the comments in formulas.
     pub(super) formula_comments: Vec<Range<usize>>,
-    /// The labels of reference links and the info strings of code blocks, which the pieces don't keep.
+    /// The labels of reference links and the info strings of code blocks, which the nodes don't keep.
     pub(super) markup: Vec<String>,
     pub(super) words: usize,
     /// Whether any paragraph consists only of a macro, which might have generated whole sections.
@@ -194,18 +194,15 @@ impl Body {
     }
 }
 
-/// The kind of an open block quote.
-enum Quote {
-    Plain,
-    Alert,
-}
-
 pub(super) struct Walker<'a> {
     pub(super) source: &'a str,
     pub(super) options: ParseOptions,
     pub(super) inputs: &'a PageInputs,
     pub(super) body: Body,
+    pub(super) tree: TreeBuilder,
     pub(super) html: RawHtml,
+    /// The open Markdown elements, each with the event that ends it and the depth of the tree before it.
+    open_tags: Vec<(TagEnd, usize)>,
     /// The container markers that preprocessing inserted into the text, each with the source line that it replaces.
     pub(super) boxes: &'a [(prepare::Marker, String)],
     /// The folder of each included Markdown file, keyed by the offset of its include directive. Borrowed from
@@ -220,16 +217,13 @@ pub(super) struct Walker<'a> {
     known_labels: &'a [String],
     id_index: headings::IdIndex,
     pub(super) slugs: Slugs,
-    quotes: Vec<Quote>,
-    /// The heading levels of each table of contents in the text.
-    outlines: Vec<RangeInclusive<u8>>,
+    /// The number of tables of contents in the text.
+    outline_count: usize,
     /// The prepared text. Its closing tags are collected in `closing_tags` on first use.
     text: &'a str,
     closing_tags: OnceCell<ClosingTags>,
     /// The index of the heading that encloses the current event.
     open_heading: Option<usize>,
-    /// The number of links that enclose the current event.
-    links: usize,
     /// The labels of the footnotes seen so far, in lowercase.
     notes: HashSet<String>,
     prepared: &'a Prepared<'a>,
@@ -249,18 +243,18 @@ impl<'a> Walker<'a> {
             options,
             inputs: prepared.inputs,
             body: Body::default(),
+            tree: TreeBuilder::default(),
             html: RawHtml::default(),
+            open_tags: Vec::new(),
             converter: None,
             labels: Labels::default(),
             known_labels,
             id_index: headings::IdIndex::default(),
             slugs: Slugs::default(),
-            quotes: Vec::new(),
-            outlines: Vec::new(),
+            outline_count: 0,
             text: &prepared.text,
             closing_tags: OnceCell::new(),
             open_heading: None,
-            links: 0,
             notes: HashSet::default(),
             prepared,
             abbreviations: Abbreviations::new(prepared.abbreviations.lines().chain(shared)),
@@ -273,27 +267,27 @@ impl<'a> Walker<'a> {
         let inside = plain.trim().strip_circumfix('[', ']');
         let bracketed = inside.filter(|inside| !inside.contains(['[', ']', ',']));
         let value = bracketed.unwrap_or(&plain).trim().to_owned();
-        let pieces = if bracketed.is_some() {
-            vec![Piece::Markdown(Event::Text(value.clone().into()))]
+        let nodes = if bracketed.is_some() {
+            vec![Kind::Text(value.clone()).into()]
         } else {
             self.apart(&field.value)
         };
-        let place = |event: Option<&ProjectPaths>| event.map_or(0..0, |(_, span)| span.clone());
+        let place = |event: Option<&SpannedEvent>| event.map_or(0..0, |(_, span)| span.clone());
         let span = place(field.value.first()).start..place(field.value.last()).end;
-        Field { label: field.label, value, pieces, span }
+        Field { label: field.label, value, nodes, span }
     }
 
-    /// Converts events to pieces without adding them to the body.
-    fn apart(&mut self, events: &[ProjectPaths]) -> Vec<Piece> {
-        let before = std::mem::take(&mut self.body.pieces);
+    /// Converts events to nodes without adding them to the body.
+    fn apart(&mut self, events: &[SpannedEvent]) -> Vec<Node> {
+        let body = std::mem::take(&mut self.tree);
         self.html.enter();
         self.walk(events);
         self.close_html();
-        std::mem::replace(&mut self.body.pieces, before)
+        std::mem::replace(&mut self.tree, body).finish()
     }
 
-    /// Converts events to pieces and appends them to the body.
-    pub(super) fn walk(&mut self, events: &[ProjectPaths]) {
+    /// Converts events to nodes and appends them to the body.
+    pub(super) fn walk(&mut self, events: &[SpannedEvent]) {
         let mut index = 0;
         while index < events.len() {
             index += self.step(&events[index..]).max(1);
@@ -302,7 +296,7 @@ impl<'a> Walker<'a> {
 
     /// Handles the first event, together with any following events that belong to the same element. Returns the number
     /// of events consumed.
-    fn step(&mut self, events: &[ProjectPaths]) -> usize {
+    fn step(&mut self, events: &[SpannedEvent]) -> usize {
         let (event, span) = &events[0];
         if self.html.is_swallowing()
             && !matches!(event, Event::InlineHtml(_) | Event::End(_) | Event::Start(_))
@@ -312,7 +306,7 @@ impl<'a> Walker<'a> {
 
         match event {
             Event::Start(tag) => return self.start(tag, events, span),
-            Event::End(tag) => self.end(tag),
+            Event::End(tag) => self.end(*tag),
             Event::Text(text) => {
                 self.body.words += words(text);
                 self.report_macro(text, span);
@@ -332,20 +326,23 @@ impl<'a> Walker<'a> {
                     self.options.dialect.syntax().code_language_prefix
                         && name.chars().all(char::is_alphanumeric)
                 });
-                let code = named.map_or_else(|| code.clone(), |(_, code)| code.to_owned().into());
-                self.piece(Piece::Markdown(Event::Code(code)));
+                self.tree.push(Kind::Code(named.map_or(&**code, |(_, code)| code).to_owned()));
             }
             Event::InlineHtml(html) | Event::Html(html) => {
                 let mut raw = MappedText::default();
                 raw.push(html, span.start);
                 self.raw_html(&raw.within(span), false);
             }
-            other => self.piece(Piece::Markdown(other.clone())),
+            Event::SoftBreak => self.tree.push(Kind::SoftBreak),
+            Event::HardBreak => self.tree.push(Kind::HardBreak),
+            Event::Rule => self.tree.push(Kind::Rule),
+            Event::TaskListMarker(is_checked) => self.tree.push(Kind::Task(*is_checked)),
+            Event::FootnoteReference(label) => self.tree.push(Kind::FootnoteReference(label.to_string())),
         }
         1
     }
 
-    fn start(&mut self, tag: &Tag<'static>, events: &[ProjectPaths], span: &Range<usize>) -> usize {
+    fn start(&mut self, tag: &Tag<'static>, events: &[SpannedEvent], span: &Range<usize>) -> usize {
         // Don't search for the end of an element that can nest deeply, because the searches would take quadratic time.
         let is_walked = matches!(
             tag,
@@ -377,7 +374,7 @@ impl<'a> Walker<'a> {
                 let alternative = plain_text(inside.iter().map(|(event, _)| event));
                 self.body.problems.extend(image_layout::size_in_text(&alternative, title, span));
                 let link = self.link(dest_url, title, true, span);
-                self.piece(Piece::Image { link, alternative, attributes: String::new() });
+                self.tree.push(Kind::image(link, alternative, Attributes::default()));
             }
             Tag::Paragraph if let Some(list) = self.attribute_list(inside, span) => {
                 self.apply_attributes(list, span);
@@ -395,12 +392,11 @@ impl<'a> Walker<'a> {
             Tag::BlockQuote(_) => return self.quote(events, span),
             Tag::Heading { .. } => {
                 self.heading(tag, inside, span.clone());
-                self.html.enter();
-                self.piece(Piece::HeadingStart(self.body.headings.len() - 1));
+                self.open(tag.to_end(), Kind::Heading(self.body.headings.len() - 1));
                 self.open_heading = Some(self.body.headings.len() - 1);
                 self.walk(inside);
                 self.open_heading = None;
-                self.end(&tag.to_end());
+                self.end(tag.to_end());
             }
             Tag::Link { link_type: LinkType::ReferenceUnknown | LinkType::CollapsedUnknown, .. } => {
                 self.undefined_link(inside, span)
@@ -411,14 +407,14 @@ impl<'a> Walker<'a> {
             }
             Tag::Table(alignments) => {
                 self.close_implied_by("table");
-                self.html.enter();
-                let label = table_label(inside);
-                self.piece(Piece::TableStart { alignments: alignments.clone(), label });
+                let table = Table { alignments: alignments.clone(), label: table_label(inside) };
+                self.open(TagEnd::Table, Kind::Table(Box::new(table)));
                 return 1;
             }
             other => {
-                self.html.enter();
-                self.piece(Piece::Markdown(Event::Start(other.clone())));
+                if let Some(kind) = plain_kind(other) {
+                    self.open(other.to_end(), kind);
+                }
                 return 1;
             }
         }
@@ -426,7 +422,7 @@ impl<'a> Walker<'a> {
     }
 
     /// Opens a link, and returns the number of events that it has read. A link without text is a reference.
-    fn start_link(&mut self, url: &str, title: &str, inside: &[ProjectPaths], span: &Range<usize>) -> usize {
+    fn start_link(&mut self, url: &str, title: &str, inside: &[SpannedEvent], span: &Range<usize>) -> usize {
         let link = self.link(url, title, false, span);
         let is_blank =
             inside.iter().all(|(event, _)| matches!(event, Event::Text(text) if text.trim().is_empty()));
@@ -434,9 +430,7 @@ impl<'a> Walker<'a> {
         if is_reference {
             self.reference(link, None, span);
         }
-        self.links += 1;
-        self.html.enter();
-        self.piece(Piece::LinkStart(link));
+        self.open(TagEnd::Link, Kind::link(link));
         1 + if is_reference { inside.len() } else { 0 }
     }
 
@@ -457,27 +451,45 @@ impl<'a> Walker<'a> {
         }
     }
 
-    fn end(&mut self, tag: &TagEnd) {
+    /// Opens a Markdown element, which lasts until `end`.
+    fn open(&mut self, end: TagEnd, kind: Kind) {
+        self.html.enter();
+        self.open_tags.push((end, self.tree.depth()));
+        self.tree.open(kind);
+    }
+
+    /// Closes a Markdown element, with whatever is still open inside it. An end without a start is ignored: that start was in
+    /// the first line of an alert, which is read separately.
+    fn end(&mut self, tag: TagEnd) {
+        if let Some(index) = self.open_tags.iter().rposition(|(end, _)| *end == tag) {
+            self.close_tags(index);
+        }
+    }
+
+    /// Closes the Markdown elements after the first `count`.
+    fn close_tags(&mut self, count: usize) {
+        while self.open_tags.len() > count
+            && let Some((_, depth)) = self.open_tags.pop()
+        {
+            self.close_html();
+            self.tree.close_to(depth);
+        }
+    }
+
+    /// Adds a node whose contents `fill` adds. Whatever that leaves open is closed with the node.
+    pub(super) fn within(&mut self, kind: impl Into<Kind>, fill: impl FnOnce(&mut Self)) {
+        let (depth, tag_count) = (self.tree.depth(), self.open_tags.len());
+        self.html.enter();
+        self.tree.open(kind.into());
+        fill(self);
+        self.close_tags(tag_count);
         self.close_html();
-        let piece = match tag {
-            TagEnd::Heading(_) => {
-                let index = self.body.pieces.iter().rev().find_map(|piece| match piece {
-                    Piece::HeadingStart(index) => Some(*index),
-                    _ => None,
-                });
-                Piece::HeadingEnd(index.unwrap_or_default())
-            }
-            TagEnd::Link => {
-                self.links = self.links.saturating_sub(1);
-                Piece::LinkEnd
-            }
-            TagEnd::BlockQuote(kind) => match self.quotes.pop() {
-                Some(Quote::Alert) => Piece::AlertEnd,
-                _ => Piece::Markdown(Event::End(TagEnd::BlockQuote(*kind))),
-            },
-            other => Piece::Markdown(Event::End(*other)),
-        };
-        self.piece(piece);
+        self.tree.close_to(depth);
+    }
+
+    fn is_in_link(&self) -> bool {
+        self.open_tags.iter().rev().take(DEPTH_MAX).any(|(end, _)| *end == TagEnd::Link)
+            || self.is_inside("a")
     }
 
     /// The source text in a range; empty for included text.
@@ -492,21 +504,38 @@ impl<'a> Walker<'a> {
         self.closing_tags.get_or_init(|| ClosingTags::of(&Vec::from_iter(texts).join("\n"))).has_element(name)
     }
 
-    pub(super) fn piece(&mut self, piece: Piece) {
-        self.body.pieces.push(piece);
-    }
-
     fn finish(mut self) -> Body {
         self.close_html();
-        self.resolve_equation_references();
+        let mut nodes = std::mem::take(&mut self.tree).finish();
+        self.resolve_equation_references(&mut nodes);
         self.resolve_own_references();
-        let Body { title_id, title_pieces, pieces, headings, references, .. } = &mut self.body;
-        heading_texts::read(headings, (title_id, title_pieces), pieces, references);
-        self.name_raw_headings();
-        self.fill_outlines();
+        let Body { title_id, title_nodes, headings, references, .. } = &mut self.body;
+        heading_texts::read(headings, (title_id, title_nodes), &nodes, references);
+        self.name_raw_headings(&mut nodes);
+        self.fill_outlines(&mut nodes);
         if self.options.dialect.syntax().tab_and_term_ids {
-            self.name_tabs_and_terms();
+            self.name_tabs_and_terms(&mut nodes);
         }
-        self.body
+        Body { nodes, ..self.body }
     }
+}
+
+/// The kind of a Markdown element that needs nothing but its tag.
+fn plain_kind(tag: &Tag<'_>) -> Option<Kind> {
+    Some(match tag {
+        Tag::Paragraph => Kind::Paragraph,
+        Tag::List(first) => Kind::List(*first),
+        Tag::Item => Kind::Item(None),
+        Tag::FootnoteDefinition(label) => Kind::FootnoteDefinition(label.to_string()),
+        Tag::DefinitionList => Kind::DefinitionList,
+        Tag::DefinitionListTitle => Kind::Term,
+        Tag::DefinitionListDefinition => Kind::Definition,
+        Tag::TableHead => Kind::TableHead,
+        Tag::TableRow => Kind::TableRow,
+        Tag::TableCell => Kind::TableCell,
+        Tag::Emphasis => Kind::Emphasis,
+        Tag::Strong => Kind::Strong,
+        Tag::Strikethrough => Kind::Strikethrough,
+        _ => return None,
+    })
 }

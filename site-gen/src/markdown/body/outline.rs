@@ -2,62 +2,51 @@
 
 use std::ops::RangeInclusive;
 
-use pulldown_cmark::{Event, Tag, TagEnd};
-
 use super::Walker;
-use crate::markdown::Piece;
-
-/// Holds the place of a table of contents until all headings are known.
-const PLACEHOLDER: &str = "<!--outline-->";
+use crate::markdown::{Heading, Kind, Node, edit};
 
 /// The maximum number of tables of contents on a page. Each repeats all headings.
 const MAX_OUTLINES: usize = 8;
 
 impl Walker<'_> {
     pub(in crate::markdown) fn outline_placeholder(&mut self, levels: RangeInclusive<u8>) {
-        if self.outlines.len() < MAX_OUTLINES {
-            self.outlines.push(levels);
-            self.piece(Piece::Html(PLACEHOLDER.to_owned()));
+        if self.outline_count < MAX_OUTLINES {
+            self.outline_count += 1;
+            self.tree.push(Kind::Outline(levels));
         }
     }
 
     /// Replaces each placeholder with a nested list of links.
-    pub(super) fn fill_outlines(&mut self) {
-        for levels in std::mem::take(&mut self.outlines) {
-            let is_placeholder = |piece: &Piece| matches!(piece, Piece::Html(html) if html == PLACEHOLDER);
-            if let Some(at) = self.body.pieces.iter().position(is_placeholder) {
-                let list = self.outline(&levels);
-                self.body.pieces.splice(at..=at, list);
-            }
+    pub(super) fn fill_outlines(&mut self, body: &mut [Node]) {
+        if self.outline_count == 0 {
+            return;
         }
+        edit(body, &mut |node| {
+            let Kind::Outline(levels) = &node.kind else { return };
+            let mut headings = self.body.headings.clone();
+            headings.retain(|heading| levels.contains(&heading.level));
+            if !headings.is_empty() {
+                *node = self.outline(&headings);
+            }
+        });
     }
 
-    fn outline(&mut self, levels: &RangeInclusive<u8>) -> Vec<Piece> {
-        let end_item = Piece::Markdown(Event::End(TagEnd::Item));
-        let end_list = [end_item.clone(), Piece::Markdown(Event::End(TagEnd::List(false)))];
-        let (mut pieces, mut open) = (Vec::new(), Vec::<u8>::new());
-        for heading in
-            self.body.headings.clone().into_iter().filter(|heading| levels.contains(&heading.level))
-        {
-            while matches!(open[..], [.., outer, _] if outer >= heading.level) {
-                open.pop();
-                pieces.extend(end_list.clone());
-            }
-            if open.pop_if(|level| *level >= heading.level).is_some() {
-                pieces.push(end_item.clone());
-            } else {
-                pieces.push(Piece::Markdown(Event::Start(Tag::List(None))));
-            }
-            open.push(heading.level);
+    /// Lists some headings. Each has the deeper ones that follow it in a list of its own.
+    fn outline(&mut self, mut headings: &[Heading]) -> Node {
+        let mut items = Vec::new();
+        while let Some((heading, following)) = headings.split_first() {
+            let (below, rest) =
+                following.split_at(following.iter().take_while(|it| it.level > heading.level).count());
             let at = heading.span.start;
-            pieces.extend([
-                Piece::Markdown(Event::Start(Tag::Item)),
-                Piece::LinkStart(self.link(&format!("#{}", heading.id), "", false, &(at..at))),
-                Piece::Markdown(Event::Text(heading.text.into())),
-                Piece::LinkEnd,
-            ]);
+            let link = self.link(&format!("#{}", heading.id), "", false, &(at..at));
+
+            let mut contents = vec![Kind::link(link).with(vec![Kind::Text(heading.text.clone()).into()])];
+            if !below.is_empty() {
+                contents.push(self.outline(below));
+            }
+            items.push(Kind::Item(None).with(contents));
+            headings = rest;
         }
-        pieces.extend(open.iter().flat_map(|_| end_list.clone()));
-        pieces
+        Kind::List(None).with(items)
     }
 }

@@ -5,7 +5,7 @@ use std::ops::Range;
 use foldhash::HashMap;
 
 use super::Walker;
-use crate::markdown::{CaptionKind, Piece, Problem, Reference};
+use crate::markdown::{CaptionKind, Kind, Problem, Reference};
 
 impl Walker<'_> {
     pub(super) fn reference(&mut self, link: usize, mention: Option<&str>, span: &Range<usize>) {
@@ -43,7 +43,7 @@ impl Walker<'_> {
             self.with_abbreviations(&text[written..range.start]);
             let link = self.link(&format!("#{label}"), "", false, &place);
             self.reference(link, Some(mention), &place);
-            self.body.pieces.extend([Piece::LinkStart(link), Piece::LinkEnd]);
+            self.tree.push(Kind::link(link));
             written = range.end;
         }
         self.with_abbreviations(&text[written..]);

@@ -4,11 +4,11 @@ use std::ops::Range;
 
 use pulldown_cmark::{Event, Tag, TagEnd};
 
-use crate::markdown::metadata::ProjectPaths;
+use crate::markdown::metadata::SpannedEvent;
 use crate::markdown::{Problem, attributes};
 
 /// Returns a table's accessible name, which is the text of its header cells.
-pub(super) fn table_label(inside: &[ProjectPaths]) -> String {
+pub(super) fn table_label(inside: &[SpannedEvent]) -> String {
     let head = inside.iter().take_while(|(event, _)| !matches!(event, Event::End(TagEnd::TableHead)));
     let mut cells: Vec<String> = Vec::new();
     for (event, _) in head {
@@ -31,7 +31,7 @@ pub(super) fn table_label(inside: &[ProjectPaths]) -> String {
 /// The ranges of `events` refer to `markdown`; `place` maps them to the source file.
 pub(super) fn dropped_cells(
     markdown: &str,
-    events: &[ProjectPaths],
+    events: &[SpannedEvent],
     place: impl Fn(Range<usize>) -> Range<usize>,
 ) -> Vec<Problem> {
     const SHOWN_MAX: usize = 40;

@@ -9,14 +9,14 @@ use crate::base::locale::language::is_ideograph;
 use crate::base::web::html::escaped;
 use crate::markdown::image_layout::{self, ImageLayout};
 use crate::markdown::inline::{autolinks, emoji};
-use crate::markdown::metadata::ProjectPaths;
-use crate::markdown::{Piece, Problem, attributes, equations, foreign};
+use crate::markdown::metadata::SpannedEvent;
+use crate::markdown::{Element, Kind, Node, Problem, attributes, equations, foreign};
 
 impl<'a> Walker<'a> {
     /// Returns the text of a paragraph that consists only of an attribute list, as in kramdown, Hugo and VitePress.
     pub(super) fn attribute_list<'e>(
         &self,
-        inside: &'e [ProjectPaths],
+        inside: &'e [SpannedEvent],
         span: &Range<usize>,
     ) -> Option<&'e str>
     where
@@ -55,29 +55,27 @@ impl<'a> Walker<'a> {
 
     /// Adds text, applying a leading attribute list and turning bare URLs into links.
     pub(super) fn text(&mut self, text: &str, span: &Range<usize>) {
-        let follows_element = matches!(
-            self.body.pieces.last(),
-            Some(Piece::Image { .. } | Piece::LinkEnd | Piece::Markdown(Event::Code(_) | Event::End(_)))
-        );
-        let is_own_line =
-            self.body.pieces.last() == Some(&Piece::Markdown(Event::SoftBreak)) && attributes::is_line(text);
+        let previous = self.tree.previous();
+        let follows_element = previous.is_some_and(takes_attributes);
+        let follows_image = matches!(previous, Some(Kind::Image(_)));
+        let is_own_line = previous == Some(&Kind::SoftBreak) && attributes::is_line(text);
         // VitePress allows a space before an attribute list that ends the line.
         let text = Some(text.trim_start())
             .filter(|list| follows_element && attributes::is_line(list))
             .unwrap_or(text);
 
-        let follows_image = matches!(self.body.pieces.last(), Some(Piece::Image { .. }));
         let list = &text[..if follows_element || is_own_line { attributes::length(text) } else { 0 }];
         // In `**up**{job="api"}`, the braces are text, unless another generator reads them as attributes.
         let is_list =
             follows_image || self.options.dialect.tool.is_some() || attributes::is_unmistakable(list);
         let taken = if is_list { list.len() } else { 0 };
 
-        if let Some(Piece::Image { attributes, .. }) = self.body.pieces.last_mut().filter(|_| taken > 0)
-            && attributes.is_empty()
+        if taken > 0
+            && let Some(Node { kind: Kind::Image(image), .. }) = self.tree.siblings_mut().last_mut()
+            && image.attributes.is_empty()
         {
             let layout = ImageLayout::read(&attributes::pairs(&text[..taken]));
-            *attributes = layout.attributes();
+            image.attributes = layout.attributes();
             self.body.problems.extend(layout.problem(span));
         }
         if self.options.dialect.syntax().search_attributes
@@ -112,7 +110,7 @@ impl<'a> Walker<'a> {
         self.report_attribute_list(text, span);
         self.report_stray_label(text, span);
 
-        if self.links > 0 || self.is_inside("a") {
+        if self.is_in_link() {
             return self.plain(text);
         }
 
@@ -133,10 +131,8 @@ impl<'a> Walker<'a> {
         for (range, url) in autolinks::bare_urls(text) {
             self.text_with_mentions(&text[at..range.start], span);
             let link = self.link(&url, "", false, span);
-            self.piece(Piece::LinkStart(link));
             // Typographic replacements must not change the dashes in a URL.
-            self.piece(Piece::Address(text[range.clone()].to_owned()));
-            self.piece(Piece::LinkEnd);
+            self.tree.push(Kind::link(link).with(vec![Kind::Address(text[range.clone()].to_owned()).into()]));
             at = range.end;
         }
         self.text_with_mentions(&text[at..], span);
@@ -148,9 +144,10 @@ impl<'a> Walker<'a> {
         for (range, meaning) in self.abbreviations.find(text) {
             let title = escaped(meaning);
             self.plain(&text[at..range.start]);
-            self.piece(Piece::Html(format!("<abbr title=\"{title}\">")));
+            let depth = self.tree.depth();
+            self.tree.open(Kind::from(Element::with_attribute("abbr", "title", &title)));
             self.plain(&text[range.clone()]);
-            self.piece(Piece::Html("</abbr>".to_owned()));
+            self.tree.close_to(depth);
             at = range.end;
         }
         self.plain(&text[at..]);
@@ -160,19 +157,15 @@ impl<'a> Walker<'a> {
     pub(super) fn plain(&mut self, text: &str) {
         if !text.is_empty() {
             let text = if self.is_inside("code") { text.to_owned() } else { emoji::with_emoji(text) };
-            self.piece(Piece::Markdown(Event::Text(text.into())));
+            self.tree.push(Kind::Text(text));
         }
     }
 
     /// Whether a soft break is between two ideographs, where it must not become a space. Inline markup around the break
     /// is ignored.
-    pub(super) fn is_break_between_ideographs(&self, events: &[ProjectPaths]) -> bool {
-        let before = self.body.pieces.iter().rev().find_map(|piece| match piece {
-            Piece::Markdown(event) => edge(event),
-            Piece::Html(html) if html.starts_with('<') => None,
-            Piece::LinkEnd | Piece::LinkStart(_) => None,
-            _ => Some(""),
-        });
+    pub(super) fn is_break_between_ideographs(&self, events: &[SpannedEvent]) -> bool {
+        // The search continues in the parent only if that is inline markup too.
+        let before = self.tree.open_nodes().iter().rev().find_map(text_at_end);
         let after = events[1..].iter().find_map(|(event, _)| edge(event));
         joins_without_space(before.unwrap_or_default(), after.unwrap_or_default())
     }
@@ -193,6 +186,39 @@ impl<'a> Walker<'a> {
     /// Whether an offset is between `{% raw %}` and `{% endraw %}`, where braces are literal.
     pub(super) fn is_raw(&self, at: usize) -> bool {
         self.source.get(at..).is_some_and(|rest| self.prepared.is_raw(rest))
+    }
+}
+
+/// Whether an attribute list that directly follows a node of this kind belongs to it.
+fn takes_attributes(kind: &Kind) -> bool {
+    let is_inline = matches!(
+        kind,
+        Kind::Image(_)
+            | Kind::Link { .. }
+            | Kind::Code(_)
+            | Kind::Emphasis
+            | Kind::Strong
+            | Kind::Strikethrough
+    );
+    is_inline
+        || matches!(
+            kind,
+            Kind::Paragraph | Kind::Quote | Kind::List(_) | Kind::DefinitionList | Kind::Table(_)
+        )
+}
+
+/// Returns the text that a node puts before a line break, or `None` if it has only inline markup.
+fn text_at_end(node: &Node) -> Option<&str> {
+    let inside = || node.children.iter().rev().find_map(text_at_end);
+    match &node.kind {
+        Kind::Text(text) | Kind::Code(text) => Some(text),
+        Kind::Emphasis
+        | Kind::Strong
+        | Kind::Strikethrough
+        | Kind::Link { .. }
+        | Kind::FootnoteReference(_) => inside(),
+        _ if node.element().is_some() => inside(),
+        _ => inside().or(Some("")),
     }
 }
 

@@ -9,8 +9,8 @@ use super::Walker;
 use super::events::contents;
 use crate::markdown::emphasis::FLANKING_MARK;
 use crate::markdown::image_layout::ImageLayout;
-use crate::markdown::metadata::ProjectPaths;
-use crate::markdown::{PageInputs, Piece};
+use crate::markdown::metadata::SpannedEvent;
+use crate::markdown::{Kind, PageInputs};
 
 /// A wiki link in a page.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -72,9 +72,9 @@ impl WikiTarget {
 /// Gives each wiki link its label as content, and its source text as `id`. Titles and anchors are derived afterward.
 pub(super) fn with_labels(
     markdown: &str,
-    mut rest: &[ProjectPaths],
+    mut rest: &[SpannedEvent],
     inputs: &PageInputs,
-) -> Vec<ProjectPaths> {
+) -> Vec<SpannedEvent> {
     let mut events = Vec::with_capacity(rest.len());
     while let Some((event, range)) = rest.first() {
         let Event::Start(
@@ -112,7 +112,7 @@ pub(super) fn with_labels(
 
 impl Walker<'_> {
     /// Adds a wiki link, or only its label if the target is dead.
-    pub(super) fn wiki_link(&mut self, written: &str, label: &[ProjectPaths], span: &Range<usize>) {
+    pub(super) fn wiki_link(&mut self, written: &str, label: &[SpannedEvent], span: &Range<usize>) {
         let mut resolved = None;
         let target = self.inputs.wiki_targets.get(written);
         let fault = target.and_then(|target| target.fault.clone());
@@ -132,7 +132,7 @@ impl Walker<'_> {
     fn resolved_wiki_link(
         &mut self,
         target: &WikiTarget,
-        label: &[ProjectPaths],
+        label: &[SpannedEvent],
         span: &Range<usize>,
     ) -> usize {
         let link = self.link(&target.destination, "", target.is_image, span);
@@ -142,13 +142,11 @@ impl Walker<'_> {
         if target.is_image {
             let size = Vec::from_iter(["width", "height"].into_iter().zip(target.size.split('x')));
             let attributes = ImageLayout::read(&size).attributes();
-            self.piece(Piece::Image { link, alternative: target.label.clone(), attributes });
+            self.tree.push(Kind::image(link, target.label.clone(), attributes));
         } else {
-            self.links += 1;
-            self.html.enter();
-            self.piece(Piece::LinkStart(link));
+            self.open(TagEnd::Link, Kind::link(link));
             self.walk(label);
-            self.end(&TagEnd::Link);
+            self.end(TagEnd::Link);
         }
         link
     }

@@ -11,13 +11,13 @@ use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 use crate::markdown::plain_text;
 
 /// An event and its span in the file.
-pub(in crate::markdown) type ProjectPaths = (Event<'static>, Range<usize>);
+pub(in crate::markdown) type SpannedEvent = (Event<'static>, Range<usize>);
 
-/// A field whose value has not yet been converted to pieces.
+/// A field whose value has not yet been converted to nodes.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::markdown) struct RawField {
     pub(in crate::markdown) label: String,
-    pub(in crate::markdown) value: Vec<ProjectPaths>,
+    pub(in crate::markdown) value: Vec<SpannedEvent>,
 }
 
 const LABELS: &[&str] = &[
@@ -59,7 +59,7 @@ const LABEL_WORDS_MAX: usize = 4;
 /// Parses the metadata block that starts at `events[start]`, if there is one. Returns its fields and the range of
 /// events that it covers.
 pub(in crate::markdown) fn find(
-    events: &[ProjectPaths],
+    events: &[SpannedEvent],
     start: usize,
 ) -> Option<(Vec<RawField>, Range<usize>)> {
     // A horizontal rule may precede the block.
@@ -92,7 +92,7 @@ pub(in crate::markdown) fn find(
 /// The events of one field, before they are split into label and value.
 #[derive(Debug, Default)]
 struct Segment {
-    events: Vec<ProjectPaths>,
+    events: Vec<SpannedEvent>,
     /// Whether only a line break separates this segment from the previous one, so that it may continue the previous
     /// field.
     continues: bool,
@@ -105,7 +105,7 @@ impl Segment {
 }
 
 /// Returns the index after the end of the element that starts at `events[start]`.
-fn end_of(events: &[ProjectPaths], start: usize) -> Option<usize> {
+fn end_of(events: &[SpannedEvent], start: usize) -> Option<usize> {
     let mut depth = 0usize;
     for (index, (event, _)) in events.iter().enumerate().skip(start) {
         match event {
@@ -122,7 +122,7 @@ fn end_of(events: &[ProjectPaths], start: usize) -> Option<usize> {
 
 /// Returns a block quote's segments and the index after its end. Returns `None` if it has more than paragraphs of text,
 /// or is an alert such as `[!NOTE]`.
-fn quote(events: &[ProjectPaths], start: usize) -> Option<(Vec<Segment>, usize)> {
+fn quote(events: &[SpannedEvent], start: usize) -> Option<(Vec<Segment>, usize)> {
     let end = end_of(events, start)?;
     let inside = &events[start + 1..end - 1];
     let only_lines = inside.iter().all(|(event, _)| match event {
@@ -136,14 +136,14 @@ fn quote(events: &[ProjectPaths], start: usize) -> Option<(Vec<Segment>, usize)>
     Some((split(inside), end))
 }
 
-fn paragraph(events: &[ProjectPaths], start: usize) -> Option<(Vec<Segment>, usize)> {
+fn paragraph(events: &[SpannedEvent], start: usize) -> Option<(Vec<Segment>, usize)> {
     let end = end_of(events, start)?;
     let starts_bold = matches!(events.get(start + 1), Some((Event::Start(Tag::Strong), _)));
     if starts_bold { Some((split(&events[start + 1..end - 1]), end)) } else { None }
 }
 
 /// Returns a segment for each consecutive H2 with a known label, such as `## Time: 1 hour`, and the index after them.
-fn headings(events: &[ProjectPaths], start: usize) -> Option<(Vec<Segment>, usize)> {
+fn headings(events: &[SpannedEvent], start: usize) -> Option<(Vec<Segment>, usize)> {
     let mut segments = Vec::new();
     let mut end = start;
     while let Some((Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }), _)) = events.get(end) {
@@ -160,8 +160,8 @@ fn headings(events: &[ProjectPaths], start: usize) -> Option<(Vec<Segment>, usiz
 }
 
 /// Groups the events of a table by row, then by cell.
-fn table_cells(events: &[ProjectPaths]) -> Option<Vec<Vec<Vec<ProjectPaths>>>> {
-    let mut rows: Vec<Vec<Vec<ProjectPaths>>> = Vec::new();
+fn table_cells(events: &[SpannedEvent]) -> Option<Vec<Vec<Vec<SpannedEvent>>>> {
+    let mut rows: Vec<Vec<Vec<SpannedEvent>>> = Vec::new();
     for (event, span) in events {
         match event {
             Event::Start(Tag::TableHead | Tag::TableRow) => rows.push(Vec::new()),
@@ -176,12 +176,12 @@ fn table_cells(events: &[ProjectPaths]) -> Option<Vec<Vec<Vec<ProjectPaths>>>> {
 }
 
 /// Like [`find`], for a table whose labels are in its first row or its first column.
-fn table(events: &[ProjectPaths], start: usize) -> Option<(Vec<RawField>, Range<usize>)> {
+fn table(events: &[SpannedEvent], start: usize) -> Option<(Vec<RawField>, Range<usize>)> {
     let end = end_of(events, start)?;
     let rows = table_cells(&events[start..end])?;
 
-    let label = |cell: &Vec<ProjectPaths>| text(cell).trim().trim_end_matches(':').to_owned();
-    let named = |label: String, value: &Vec<ProjectPaths>| RawField { label, value: without_strong(value) };
+    let label = |cell: &Vec<SpannedEvent>| text(cell).trim().trim_end_matches(':').to_owned();
+    let named = |label: String, value: &Vec<SpannedEvent>| RawField { label, value: without_strong(value) };
     let fields: Vec<RawField> = match rows.as_slice() {
         // A row of labels above a row of values.
         // A 2×2 table fits both forms, so its lower left cell decides.
@@ -193,7 +193,7 @@ fn table(events: &[ProjectPaths], start: usize) -> Option<(Vec<RawField>, Range<
             // Skip the header row if it only names the columns. Every other row must become a field, or the table is
             // not treated as metadata.
             let is_name =
-                |cell: &Vec<ProjectPaths>| label(cell).is_empty() || has_word(&label(cell), COLUMN_NAMES);
+                |cell: &Vec<SpannedEvent>| label(cell).is_empty() || has_word(&label(cell), COLUMN_NAMES);
             let head = rows.first()?;
             let has_names = !is_known(&label(&head[0]));
             if has_names && !head.iter().all(is_name) {
@@ -211,14 +211,14 @@ fn table(events: &[ProjectPaths], start: usize) -> Option<(Vec<RawField>, Range<
     let are_most_known = known * 2 > fields.len();
     let labels_known = if rows.len() > 2 { are_most_known } else { known == fields.len() };
     let lists_modules = fields.iter().any(|field| {
-        let is_link = |(event, _): &ProjectPaths| matches!(event, Event::Start(Tag::Link { .. }));
+        let is_link = |(event, _): &SpannedEvent| matches!(event, Event::Start(Tag::Link { .. }));
         field.label.to_lowercase().contains("module") && field.value.iter().any(is_link)
     });
     if labels_known && !lists_modules && is_metadata(&fields) { Some((fields, start..end)) } else { None }
 }
 
 /// Splits a block's events at paragraphs, line breaks and the separators between fields.
-fn split(events: &[ProjectPaths]) -> Vec<Segment> {
+fn split(events: &[SpannedEvent]) -> Vec<Segment> {
     let mut segments = vec![Segment::default()];
     let mut depth = 0;
     let start_segment =
@@ -364,13 +364,13 @@ fn is_inline(tag: &Tag<'_>) -> bool {
     matches!(tag, Tag::Emphasis | Tag::Strong | Tag::Strikethrough | Tag::Link { .. })
 }
 
-fn without_strong(events: &[ProjectPaths]) -> Vec<ProjectPaths> {
+fn without_strong(events: &[SpannedEvent]) -> Vec<SpannedEvent> {
     let is_strong =
         |event: &Event<'_>| matches!(event, Event::Start(Tag::Strong) | Event::End(TagEnd::Strong));
     events.iter().filter(|(event, _)| !is_strong(event)).cloned().collect()
 }
 
-fn text(events: &[ProjectPaths]) -> String {
+fn text(events: &[SpannedEvent]) -> String {
     plain_text(events.iter().map(|(event, _)| event))
 }
 

@@ -234,7 +234,7 @@ pub(in crate::markdown) fn is_heading(name: &str) -> bool {
 }
 
 /// Whether an element has no content and no end tag.
-pub(in crate::markdown) fn is_void(name: &str) -> bool {
+pub(crate) fn is_void(name: &str) -> bool {
     VOID.contains(&name)
 }
 

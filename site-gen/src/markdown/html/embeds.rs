@@ -6,7 +6,7 @@ use std::ops::Range;
 use crate::base::web::allow_list::{Origin, Resource};
 use crate::markdown::body::Walker;
 use crate::markdown::html::{self, Request, Tag};
-use crate::markdown::{Piece, Problem, Value};
+use crate::markdown::{Kind, Problem, Value};
 
 impl Walker<'_> {
     /// The URL in an attribute's value, if its host is allowed. A URL on any other host is reported.
@@ -27,7 +27,7 @@ impl Walker<'_> {
         let Some(url) = source.and_then(|value| self.allowed_url(Resource::Frames, value, span)) else {
             return false;
         };
-        self.piece(Piece::Html(html::frame(tag, &url)));
+        self.tree.push(Kind::from(html::frame(tag, &url)));
         true
     }
 
@@ -37,7 +37,7 @@ impl Walker<'_> {
         if Origin::of(&html::unescaped(value)).is_none() {
             return Some(Value::Files(vec![(self.link(value, "", true, span), String::new())]));
         }
-        Some(Value::Text(self.allowed_url(Resource::Media, value, span)?.replace('&', "&amp;")))
+        Some(Value::of(&self.allowed_url(Resource::Media, value, span)?.replace('&', "&amp;")))
     }
 
     /// Reports the resources that the Content Security Policy blocks in a tag that `trust_raw_html` publishes

@@ -1,7 +1,8 @@
-//! Writes the `<iframe>` that embeds a page from an allowed host.
+//! Builds the `<iframe>` that embeds a page from an allowed host.
 
 use super::{Tag, unescaped};
 use crate::base::web::html::escaped;
+use crate::markdown::{Attributes, Element, Value};
 
 /// The browser features that an `<iframe>` may request. These are the features that video players use; camera,
 /// microphone and location access are never granted.
@@ -16,8 +17,8 @@ const FEATURES: [&str; 8] = [
     "web-share",
 ];
 
-/// Serializes an `<iframe>` element that shows `url`, keeping only the safe attributes of `tag`.
-pub(in crate::markdown) fn frame(tag: &Tag<'_>, url: &str) -> String {
+/// Returns an `<iframe>` element that shows `url`, keeping only the safe attributes of `tag`.
+pub(in crate::markdown) fn frame(tag: &Tag<'_>, url: &str) -> Element {
     let size = |name| {
         let value = tag.attribute(name)?.trim().trim_end_matches("px");
         value.trim_end_matches('%').parse::<u16>().is_ok().then(|| value.to_owned())
@@ -37,11 +38,10 @@ pub(in crate::markdown) fn frame(tag: &Tag<'_>, url: &str) -> String {
         ("sandbox", tag.attribute("sandbox").map(unescaped)),
         ("loading", Some("lazy".to_owned())),
     ];
-    let written = attributes.into_iter().filter_map(|(name, value)| {
-        let value = escaped(&value?);
-        Some(format!(" {name}=\"{value}\""))
-    });
-    format!("<iframe{}></iframe>", written.collect::<String>())
+    let given = attributes
+        .into_iter()
+        .filter_map(|(name, value)| Some((name.to_owned(), Value::Text(escaped(&value?)))));
+    Element::new("iframe", Attributes(given.collect()))
 }
 
 /// Whether a frame should fill the text column with a 16:9 aspect ratio. This applies if its dimensions are close to

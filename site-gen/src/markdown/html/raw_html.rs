@@ -4,14 +4,14 @@
 use std::ops::Range;
 
 use foldhash::HashSet;
-use pulldown_cmark::Event;
 
 use crate::markdown::admonitions::ContainerKind;
 use crate::markdown::body::{Walker, words};
 use crate::markdown::html::{self, Tag, Token, Verdict};
 use crate::markdown::mapped_text::MappedText;
 use crate::markdown::prepare::{self, Marker};
-use crate::markdown::{Piece, Problem, TAB_LINK};
+use crate::markdown::structure::layout;
+use crate::markdown::{Kind, Node, Problem, Value, descendants, edit};
 
 /// The placeholder name that represents an admonition, collapsible section or tab on the stack of open HTML elements.
 const CONTAINER: &str = "\u{1}";
@@ -37,29 +37,48 @@ pub(in crate::markdown) struct RawHtml {
     pub(super) holds_paragraphs: bool,
     /// Whether a tag in this block has declared that its text is Markdown.
     pub(super) holds_markdown: bool,
-    /// The span of an invisible element's start tag, if no tag has followed it yet, and the number of pieces at that point.
+    /// The span of an invisible element's start tag, if no tag has followed it yet, and the number of nodes at that point.
     invisible: Option<(Range<usize>, usize)>,
 }
 
+/// An element or a container that has not been closed yet.
 #[derive(Debug)]
 pub(super) struct Open {
     pub(super) name: String,
+    /// The number of Markdown containers around it.
     pub(super) depth: usize,
+    /// The depth to which the tree returns when it is closed.
+    pub(super) tree_depth: usize,
     pub(super) span: Range<usize>,
-    /// The pieces that close the element.
-    pub(super) end: Vec<Piece>,
-    pub(super) placeholder: Option<Placeholder>,
+    /// Whether it is published as written. Its author is then in charge of closing it, and of its contents.
+    pub(super) is_trusted: bool,
+    /// The source of a start tag in a sentence, such as `<time>`, which is shown as text unless it has an end tag.
+    pub(super) placeholder: Option<String>,
 }
 
-/// A start tag in a sentence, such as `<time>`, which is shown as text unless it has an end tag.
-#[derive(Debug)]
-pub(super) struct Placeholder {
-    /// The index of the tag's piece.
-    pub(super) piece: usize,
-    pub(super) written: String,
+impl Open {
+    pub(super) fn new(name: &str, span: Range<usize>, html: &RawHtml, tree_depth: usize) -> Self {
+        Self {
+            name: name.to_owned(),
+            depth: html.depth,
+            tree_depth,
+            span,
+            is_trusted: false,
+            placeholder: None,
+        }
+    }
+
+    pub(super) fn trusted(self) -> Self {
+        Self { is_trusted: true, ..self }
+    }
 }
 
 impl RawHtml {
+    /// The open containers and sanitized elements, outermost first.
+    fn checked(&self) -> impl DoubleEndedIterator<Item = &Open> {
+        self.open.iter().filter(|open| !open.is_trusted)
+    }
+
     /// Records the start of a Markdown container.
     pub(in crate::markdown) fn enter(&mut self) {
         self.depth += 1;
@@ -80,7 +99,7 @@ impl Walker<'_> {
             if self.show_as_placeholder(&open) {
                 continue;
             }
-            if !html::end_is_optional(&open.name) && !open.name.starts_with(CONTAINER) {
+            if !open.is_trusted && !html::end_is_optional(&open.name) && !open.name.starts_with(CONTAINER) {
                 let effect =
                     if html::hides_content(&open.name) { ", so it hides the text after it" } else { "" };
                 let message = format!("`<{}>` is never closed{effect}", open.name);
@@ -90,7 +109,7 @@ impl Walker<'_> {
                 // `<details>`, which would hide everything after it.
                 self.body.problems.push(if open.name == "details" { problem } else { problem.advice() });
             }
-            self.body.pieces.extend(open.end);
+            self.tree.close_to(open.tree_depth);
         }
 
         self.html.skipped_element = None;
@@ -100,15 +119,14 @@ impl Walker<'_> {
     /// Replaces the start tag of an element that was never closed with its text, if it is a placeholder. Returns whether
     /// it was.
     fn show_as_placeholder(&mut self, open: &Open) -> bool {
-        let Some(Placeholder { piece, written }) = &open.placeholder else { return false };
-        let Some([start, content @ ..]) = self.body.pieces.get_mut(*piece..) else { return false };
+        let Some(written) = &open.placeholder else { return false };
         // A table that has cells is a real one.
-        let is_cell = |piece: &Piece| matches!(piece, Piece::Html(tag) if tag == "</td>" || tag == "</th>");
-        if content.iter().any(is_cell) {
+        let contents = self.tree.open_nodes().get(open.tree_depth..).unwrap_or_default();
+        if descendants(contents).any(|node| matches!(node.element_name(), "td" | "th")) {
             return false;
         }
 
-        *start = Piece::Markdown(Event::Text(written.clone().into()));
+        self.tree.dissolve(open.tree_depth, Kind::Text(written.clone()));
         self.report_placeholder(written, open.span.clone());
         true
     }
@@ -151,15 +169,18 @@ impl Walker<'_> {
             self.html.holds_markdown = false;
         }
 
-        let start = self.body.pieces.len();
-        let is_row = is_block && self.html.depth == 0 && self.html.open.is_empty() && is_image_row(&tokens);
+        let is_top_level = |walker: &Self| walker.html.depth == 0 && walker.html.checked().next().is_none();
+        let is_row = is_block && is_top_level(self) && is_image_row(&tokens);
+        let (depth, start) = (self.tree.depth(), self.tree.siblings().len());
         for (token, range) in tokens {
             self.token(token, raw, range, is_block);
         }
+
         // Without a wrapper, each image would be a row of the page's grid.
-        if is_row && self.html.open.is_empty() {
-            self.body.pieces.insert(start, Piece::Html("<div data-flow=\"text\">".to_owned()));
-            self.piece(Piece::Html("</div>\n".to_owned()));
+        if is_row && is_top_level(self) && self.tree.depth() == depth {
+            let siblings = self.tree.siblings_mut();
+            let row = siblings.split_off(start.min(siblings.len()));
+            siblings.push(layout::wrapper("text").with(row));
         }
     }
 
@@ -176,12 +197,17 @@ impl Walker<'_> {
         let span = raw.in_file(&range);
         match token {
             Token::Comment => self.comment(&raw.text[range], span),
-            Token::RawText(text) if self.options.trust_raw_html => self.piece(Piece::Html(text.to_owned())),
+            Token::RawText(text) if self.options.trust_raw_html && text.contains('<') => {
+                self.tree.push(Kind::Raw(text.to_owned()))
+            }
+            Token::RawText(text) if self.options.trust_raw_html => {
+                self.tree.push(Kind::HtmlText(text.to_owned()))
+            }
             Token::Text(text) if is_block && self.is_markdown() => self.markdown_line(text, span.start),
             Token::Text(text) | Token::RawText(text) => {
                 self.body.words += words(text);
                 self.report_macro(text, &span);
-                self.piece(Piece::Html(text.replace('<', "&lt;")));
+                self.tree.push(Kind::HtmlText(text.replace('<', "&lt;")));
             }
             Token::Open(tag) => {
                 self.open_tag(&tag, span.clone(), is_block);
@@ -190,7 +216,7 @@ impl Walker<'_> {
                     && matches!(html::verdict(&tag.name), Verdict::Keep | Verdict::Unwrap);
                 let has_content = !html::is_void(&tag.name) && !tag.source.ends_with("/>");
                 if is_sanitized && has_content && tag.invisibility().is_some() {
-                    self.html.invisible = Some((span, self.body.pieces.len()));
+                    self.html.invisible = Some((span, self.tree.count()));
                 }
             }
             Token::Close(name) => self.close_tag(&name, &raw.text[range], span),
@@ -200,8 +226,8 @@ impl Walker<'_> {
     /// Stops the build if the last start tag was invisible, unless `next` closes it at once. Invisible elements are
     /// removed when a page is loaded, so this one is in an included file that isn't Markdown, or has a malformed tag.
     fn report_invisible_content(&mut self, next: Option<&Token<'_>>) {
-        let Some((span, pieces)) = self.html.invisible.take() else { return };
-        if !matches!(next, Some(Token::Close(_))) || self.body.pieces.len() > pieces {
+        let Some((span, count)) = self.html.invisible.take() else { return };
+        if !matches!(next, Some(Token::Close(_))) || self.tree.count() > count {
             let message = "cannot omit the text of this invisible element".to_owned();
             let hint = "write the element as `<div hidden>…</div>` in a Markdown file, or remove it";
             self.body.problems.push(Problem::broken_marker(span, message, hint));
@@ -230,13 +256,13 @@ impl Walker<'_> {
 
     /// Whether an element or container with this name is open.
     pub(in crate::markdown) fn is_inside(&self, name: &str) -> bool {
-        self.html.open.iter().any(|open| open.name == name)
+        self.html.checked().any(|open| open.name == name)
     }
 
     /// Whether the current position is inside `<code>` or a `v-pre` element, where braces are literal text rather than
     /// macros.
     pub(in crate::markdown) fn is_verbatim(&self) -> bool {
-        self.html.open.iter().any(|open| {
+        self.html.checked().any(|open| {
             let start = self.source.get(open.span.start..).unwrap_or_default();
             let searched = &start[..start.floor_char_boundary(V_PRE_SEARCH_BYTES)];
             open.name == "code" || searched.split(['>', '\n']).next().is_some_and(|tag| tag.contains("v-pre"))
@@ -245,7 +271,7 @@ impl Walker<'_> {
 
     /// Whether a code block at this position is a tab.
     pub(in crate::markdown) fn is_code_tab(&self) -> bool {
-        self.html.open.last().is_some_and(|open| open.name == CODE_TABS)
+        self.html.checked().next_back().is_some_and(|open| open.name == CODE_TABS)
     }
 
     /// Opens or closes the admonition, collapsible section or tab that the marker with this number represents.
@@ -255,58 +281,40 @@ impl Walker<'_> {
             None => {}
             Some((Marker::Outline(levels), _)) => self.outline_placeholder(levels.clone()),
             Some((Marker::Start { kind, title, title_at, link }, _)) => {
-                // The tab joins this empty group instead of the group before it, which may have another key.
-                if link.is_some() {
-                    self.body.pieces.extend([Piece::TabsStart, Piece::TabsEnd]);
-                }
-                let mut end = self.container_start(kind, title, *title_at);
-                if let Some(key) = link {
-                    end.insert(0, Piece::Html(format!("{TAB_LINK}{key}-->")));
-                }
-
                 let name = if *kind == ContainerKind::CodeTabs { CODE_TABS } else { CONTAINER };
-                let depth = self.html.depth;
-                self.html.open.push(Open { name: name.to_owned(), depth, span, end, placeholder: None });
+                let open = Open::new(name, span, &self.html, self.tree.depth());
+                self.container_start(kind, title, *title_at, link.as_deref());
+                self.html.open.push(open);
             }
             Some((Marker::End, _)) => {
                 let depth = self.html.depth;
                 let is_container = |open: &Open| open.depth == depth && open.name.starts_with(CONTAINER);
                 let Some(opened) = self.html.open.iter().rposition(is_container) else { return };
-                for open in self.html.open.split_off(opened).into_iter().rev() {
-                    self.body.pieces.extend(open.end);
-                }
+                self.tree.close_to(self.html.open[opened].tree_depth);
+                self.html.open.truncate(opened);
             }
         }
     }
 
     /// Gives each `<h2>` to `<h6>` without an id the same id as GitHub and mdBook do, so that links to it resolve.
-    pub(in crate::markdown) fn name_raw_headings(&mut self) {
-        let is_heading_tag = |html: &str, start: &str| {
-            html.strip_prefix(start).and_then(|rest| rest.get(..2)).is_some_and(html::is_heading)
-        };
-
-        // The index of the start tag of an open heading that needs an id, and its text so far.
-        let mut open: Option<(usize, String)> = None;
-        for index in 0..self.body.pieces.len() {
-            match (&self.body.pieces[index], &mut open) {
-                (Piece::Html(html), _) if is_heading_tag(html, "<") && !html.starts_with("<h1") => {
-                    open = if html.contains(" id=") { None } else { Some((index, String::new())) };
-                }
-                (Piece::Html(html), Some((start, text))) if is_heading_tag(html, "</") => {
-                    let id = self.slugs.next(text);
-                    if let Piece::Html(tag) = &mut self.body.pieces[*start] {
-                        tag.insert_str("<h2".len(), &format!(" id=\"{id}\""));
-                    }
-                    self.body.ids.push(id);
-                    open = None;
-                }
-                (Piece::Html(html), Some((_, text))) if !html.starts_with('<') => text.push_str(html),
-                (Piece::Markdown(Event::Text(more) | Event::Code(more)), Some((_, text))) => {
-                    text.push_str(more)
-                }
-                _ => {}
+    pub(in crate::markdown) fn name_raw_headings(&mut self, body: &mut [Node]) {
+        edit(body, &mut |node| {
+            let Kind::Element(heading) = &mut node.kind else { return };
+            if !html::is_heading(&heading.name)
+                || heading.name == "h1"
+                || heading.attributes.get("id").is_some()
+            {
+                return;
             }
-        }
+
+            let is_text =
+                |part: &&Node| matches!(part.kind, Kind::Text(_) | Kind::Code(_) | Kind::HtmlText(_));
+            let id = self
+                .slugs
+                .next(&String::from_iter(descendants(&node.children).filter(is_text).map(Node::own_text)));
+            heading.prepend("id", Value::Text(id.clone()));
+            self.body.ids.push(id);
+        });
     }
 
     /// Adds the text at `offset` as inline Markdown. Whitespace at either end becomes one space.
@@ -314,24 +322,25 @@ impl Walker<'_> {
         let trimmed = text.trim();
         let indent = text.len() - text.trim_start().len();
         if trimmed.is_empty() {
-            return self.piece(Piece::Html(" ".to_owned()));
+            return self.tree.push(Kind::HtmlText(" ".to_owned()));
         }
 
         if indent > 0 {
-            self.piece(Piece::Html(" ".to_owned()));
+            self.tree.push(Kind::HtmlText(" ".to_owned()));
         }
         self.inline_fragment(trimmed, offset + indent);
         if text.ends_with(char::is_whitespace) {
-            self.piece(Piece::Html(" ".to_owned()));
+            self.tree.push(Kind::HtmlText(" ".to_owned()));
         }
     }
 
     /// Closes the elements that a browser would implicitly close at a start tag with this name.
     pub(in crate::markdown) fn close_implied_by(&mut self, name: &str) {
         let depth = self.html.depth;
-        let is_ended = |open: &mut Open| open.depth == depth && html::ends(name, &open.name);
+        let is_ended =
+            |open: &mut Open| !open.is_trusted && open.depth == depth && html::ends(name, &open.name);
         while let Some(open) = self.html.open.pop_if(is_ended) {
-            self.body.pieces.extend(open.end);
+            self.tree.close_to(open.tree_depth);
         }
     }
 
@@ -341,11 +350,11 @@ impl Walker<'_> {
         match html::verdict(name) {
             Verdict::Text => {
                 if !self.html.components.contains(name) {
-                    self.piece(Piece::Markdown(Event::Text(written.to_owned().into())));
+                    self.tree.push(Kind::Text(written.to_owned()));
                 }
                 return;
             }
-            _ if self.options.trust_raw_html => return self.piece(Piece::Html(written.to_owned())),
+            _ if self.options.trust_raw_html => return self.trusted_end_tag(name, written),
             Verdict::Drop | Verdict::Unwrap => return,
             Verdict::Keep => {}
         }
@@ -370,7 +379,7 @@ impl Walker<'_> {
             if open.name != name && self.show_as_placeholder(&open) {
                 continue;
             }
-            self.body.pieces.extend(open.end);
+            self.tree.close_to(open.tree_depth);
             if open.name == name {
                 break;
             }

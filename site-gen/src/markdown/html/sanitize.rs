@@ -1,7 +1,7 @@
 //! The allowlist of attributes and URL schemes.
 
 use super::{Tag, unescaped};
-use crate::markdown::authors_id;
+use crate::markdown::{Attributes, Element, Value, authors_id};
 
 /// The allowlist of attributes.
 const ATTRIBUTES: &[&str] = &[
@@ -92,22 +92,15 @@ const IGNORED: &[&str] = &[
     "xmlns",
 ];
 
-/// Serializes a start tag with its allowed attributes. Also returns the names of the removed attributes.
-pub(in crate::markdown) fn clean(tag: &Tag<'_>) -> (String, Vec<String>) {
-    let mut html = format!("<{}", tag.name);
+/// Returns a tag's element with its allowed attributes, and the names of the removed attributes.
+pub(in crate::markdown) fn clean(tag: &Tag<'_>) -> (Element, Vec<String>) {
+    let mut attributes = Attributes::default();
     let (allowed, refused) = allowed_attributes(tag);
     for (name, value) in allowed {
-        html.push(' ');
-        html.push_str(name);
-        if !value.is_empty() || is_url_attribute(name) || name == "alt" {
-            html.push_str("=\"");
-            // `&` is not escaped, so that existing character references are preserved.
-            html.push_str(&value.replace('"', "&quot;").replace('<', "&lt;"));
-            html.push('"');
-        }
+        let needs_value = is_url_attribute(name) || name == "alt";
+        attributes.push(name, if needs_value { Value::Text(value) } else { Value::of(&value) });
     }
-    html.push('>');
-    (html, refused)
+    (Element::new(&tag.name, attributes), refused)
 }
 
 /// Returns a tag's allowed attributes, and the names of the removed attributes that should be reported.

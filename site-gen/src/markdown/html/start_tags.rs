@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use pulldown_cmark::{Event, Parser};
 
-use super::raw_html::{Open, Placeholder};
+use super::raw_html::Open;
 use crate::base::web::allow_list::Resource;
 use crate::base::web::url::is_address;
 use crate::markdown::body::Walker;
@@ -12,7 +12,8 @@ use crate::markdown::components::KEEPS_CLASS;
 use crate::markdown::html::{self, Tag, Token, Verdict};
 use crate::markdown::image_layout::ImageLayout;
 use crate::markdown::{
-    DEPTH_MAX, LINK_CLASS, Piece, Problem, Value, admonitions, attributes, authors_id, embeds, foreign,
+    Attributes, DEPTH_MAX, Element, Kind, Problem, Value, admonitions, attributes, authors_id, embeds,
+    foreign,
 };
 
 /// The maximum distance from a player's start tag at which its end tag is found.
@@ -31,17 +32,9 @@ impl Walker<'_> {
             return self.component(tag, span, is_block);
         }
 
-        if tag.name == "summary" {
-            self.body.summaries.push(span.clone());
-        }
-
         if self.options.trust_raw_html && html::verdict(&tag.name) != Verdict::Text {
             self.check_trusted(tag, &span);
-            self.trusted_tag(tag, &span);
-            if self.is_self_closed_embed(tag, &span) {
-                self.piece(Piece::Html(format!("</{}>", tag.name)));
-            }
-            return;
+            return self.trusted_tag(tag, &span, self.is_self_closed_embed(tag, &span));
         }
 
         // In these elements, `<source>`, `<track>` and `<area>` are real, although they have no end tags.
@@ -53,11 +46,11 @@ impl Walker<'_> {
             Verdict::Text => {
                 self.unknown_tag(tag.source, span);
                 self.body.words += 1;
-                self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
+                self.tree.push(Kind::Text(tag.source.to_owned()));
             }
             _ if may_be_placeholder && !self.has_end_tag(&tag.name) && tag.name != "table" => {
                 self.report_placeholder(tag.source, span);
-                self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
+                self.tree.push(Kind::Text(tag.source.to_owned()));
             }
             // `<template>` marks a component's slot. Omit the tag but render its content, like the rest of the
             // component's content.
@@ -94,11 +87,11 @@ impl Walker<'_> {
     fn component(&mut self, tag: &Tag<'_>, span: Range<usize>, is_block: bool) {
         self.html.components.insert(tag.name.clone());
         let words = foreign::words(tag);
-        if !words.is_empty() {
-            let (start, end) = if is_block { ("<p>", "</p>\n") } else { ("", "") };
-            self.piece(Piece::Html(start.to_owned()));
+        if is_block && !words.is_empty() {
+            let paragraph = Element::new("p", Attributes::default()).ending_line();
+            self.within(paragraph, |walker| walker.inline_fragment(&words, span.start));
+        } else if !words.is_empty() {
             self.inline_fragment(&words, span.start);
-            self.piece(Piece::Html(end.to_owned()));
         }
 
         let following = self.source.get(span.end..).unwrap_or_default();
@@ -152,13 +145,11 @@ impl Walker<'_> {
 
     fn link_to(&mut self, url: &str, words: Option<&str>, span: &Range<usize>) {
         let link = self.link(&html::unescaped(url), "", false, span);
-        self.piece(Piece::LinkStart(link));
         let words = words.filter(|words| !words.trim().is_empty()).unwrap_or(url);
-        self.piece(Piece::Address(html::unescaped(words)));
-        self.piece(Piece::LinkEnd);
+        self.tree.push(Kind::link(link).with(vec![Kind::Address(html::unescaped(words)).into()]));
     }
 
-    /// Adds the sanitized start tag of an allowed element, and records the pieces that will close it.
+    /// Adds an allowed element, which stays open unless it has no content.
     fn keep(&mut self, tag: &Tag<'_>, span: Range<usize>, may_be_placeholder: bool) {
         self.close_implied_by(&tag.name);
         // Skip a nested heading, because a browser would close the outer heading and then match its end tag to an
@@ -167,73 +158,48 @@ impl Walker<'_> {
             return;
         }
         if self.html.open.len() >= DEPTH_MAX {
-            return self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
+            return self.tree.push(Kind::Text(tag.source.to_owned()));
         }
 
-        let (written, mut removed) = html::clean(tag);
+        let (element, mut removed) = html::clean(tag);
         // The `image` method converts the style, and reports the declarations that it can't convert.
         removed.retain(|name| tag.name != "img" || name != "style");
         let classes: Vec<&str> = tag.attribute("class").unwrap_or_default().split_whitespace().collect();
         self.report_removed_styling(tag, &removed, &classes, &span);
         self.body.ids.extend(tag.attribute("id").or_else(|| tag.attribute("name")).map(authors_id));
 
-        let placeholder = may_be_placeholder
-            .then(|| Placeholder { piece: self.body.pieces.len(), written: tag.source.to_owned() });
-        let Some(end) = self.write_element_start(tag, written, &classes, &span) else { return };
+        if matches!(tag.name.as_str(), "video" | "audio") && self.link_to_external_video(tag, &span) {
+            return;
+        }
+
+        let open = Open::new(&tag.name, span.clone(), &self.html, self.tree.depth());
+        self.open_element(tag, element, &classes, &span);
         let is_empty_wrapper = matches!(tag.name.as_str(), "div" | "span") && tag.source.ends_with("/>");
-        if is_empty_wrapper || self.is_self_closed_embed(tag, &span) {
-            self.body.pieces.extend(end);
-        } else if !html::is_void(&tag.name) {
-            let depth = self.html.depth;
-            self.html.open.push(Open { name: tag.name.clone(), depth, span, end, placeholder });
+        if is_empty_wrapper || html::is_void(&tag.name) || self.is_self_closed_embed(tag, &span) {
+            self.tree.close_to(open.tree_depth);
+        } else {
+            self.html
+                .open
+                .push(Open { placeholder: may_be_placeholder.then(|| tag.source.to_owned()), ..open });
         }
     }
 
-    /// Adds the pieces that start an element, and returns those that will close it. `written` is the sanitized start
-    /// tag. Returns `None` if the element is external video or audio that is replaced with a link.
-    fn write_element_start(
-        &mut self,
-        tag: &Tag<'_>,
-        written: String,
-        classes: &[&str],
-        span: &Range<usize>,
-    ) -> Option<Vec<Piece>> {
+    /// Opens the node that stands for a tag, if there is one. `element` is the tag after sanitizing.
+    fn open_element(&mut self, tag: &Tag<'_>, mut element: Element, classes: &[&str], span: &Range<usize>) {
         let url = tag.attribute("href").or_else(|| tag.attribute("src"));
         let safe_url = url.filter(|url| html::is_safe_url(&html::unescaped(url)));
 
-        // The arms that don't return early are closed by the element's plain end tag.
-        match (tag.name.as_str(), safe_url) {
+        let kind = match (tag.name.as_str(), safe_url) {
             // Part of the URL could not be resolved, which has already been reported, so show only the text.
             ("a" | "img", Some(url)) if url.contains(foreign::GAP) => {
-                let alternative = html::unescaped(tag.attribute("alt").unwrap_or_default());
-                self.piece(Piece::Markdown(Event::Text(alternative.into())));
-                return Some(Vec::new());
+                return self.tree.push(Kind::Text(html::unescaped(tag.attribute("alt").unwrap_or_default())));
             }
-            ("a", Some(url)) => {
-                let link = self.link_of(tag, url, span);
-                self.piece(Piece::LinkStart(link));
-                if let Some(class) = kept_class(tag) {
-                    self.body.pieces.push(Piece::Html(format!("{LINK_CLASS}{class}-->")));
-                }
-                return Some(vec![Piece::LinkEnd]);
-            }
+            ("a", Some(url)) => Kind::Link {
+                index: self.link_of(tag, url, span),
+                class: kept_class(tag).map(String::into_boxed_str),
+            },
             ("img", Some(url)) => self.image(tag, url, span),
-            ("video" | "audio", _) if self.link_to_external_video(tag, span) => return None,
-            ("video" | "audio" | "source" | "track", _) => self.media(tag, span),
-            // Wrap the summary's content in one `<span>`, because the style sheet lays it out as a single item beside
-            // the disclosure marker.
-            ("summary", _) => {
-                self.piece(Piece::Html(written + "<span>"));
-                return Some(vec![Piece::Html("</span></summary>".to_owned())]);
-            }
-            ("table", _) => {
-                self.piece(Piece::Html(format!("{}{written}", Piece::RAW_TABLE)));
-                return Some(vec![Piece::Html("</table></div>".to_owned())]);
-            }
-            ("p", _) if self.html.holds_paragraphs => {
-                self.piece(Piece::Html(format!("<div data-raw{}", &written["<p".len()..])));
-                return Some(vec![Piece::Html("</div>".to_owned())]);
-            }
+            _ if element.is_media() => self.media(tag, span).into(),
             // Convert the `<div>` to an admonition, because the original generator's style sheet renders these classes
             // as one.
             ("div", _)
@@ -241,17 +207,20 @@ impl Walker<'_> {
                     && tag.attributes.iter().all(|(name, _)| name != "id")
                     && let Some(style) = admonitions::style_of_classes(classes) =>
             {
-                self.piece(Piece::AlertStart(style));
-                return Some(vec![Piece::AlertEnd]);
+                Kind::Alert(style)
             }
-            // Add `data-raw`, so that style sheets can distinguish the author's element from generated containers.
-            ("div" | "section" | "center" | "article" | "aside", _) => {
-                let (start, rest) = written.split_at(1 + tag.name.len());
-                self.piece(Piece::Html(format!("{start} data-raw{rest}")));
+            (name, _) => {
+                if name == "p" && self.html.holds_paragraphs {
+                    "div".clone_into(&mut element.name);
+                }
+                // Add `data-raw`, so that style sheets can distinguish the author's element from generated containers.
+                if matches!(element.name.as_str(), "div" | "section" | "center" | "article" | "aside") {
+                    element.prepend("data-raw", Value::Flag);
+                }
+                Kind::of_element(element, span)
             }
-            _ => self.piece(Piece::Html(written)),
-        }
-        Some(vec![Piece::Html(format!("</{}>", tag.name))])
+        };
+        self.tree.open(kind);
     }
 
     /// Whether a tag such as `<video />` has no end tag. Browsers ignore the slash, and would hide the rest of the page.
@@ -334,8 +303,7 @@ impl Walker<'_> {
         true
     }
 
-    /// Adds an `<img>`.
-    fn image(&mut self, tag: &Tag<'_>, url: &str, span: &Range<usize>) {
+    fn image(&mut self, tag: &Tag<'_>, url: &str, span: &Range<usize>) -> Kind {
         let link = self.link_of(tag, url, span);
         let alternative = html::unescaped(tag.attribute("alt").unwrap_or_default());
         let attributes: Vec<_> = tag.attributes.iter().map(|(name, value)| (name.as_str(), *value)).collect();
@@ -347,9 +315,9 @@ impl Walker<'_> {
         if !url.contains('#')
             && let Some(class) = kept_class(tag)
         {
-            attributes.push_str(&format!(" class=\"{class}\""));
+            attributes.push("class", Value::Text(class));
         }
-        self.piece(Piece::Image { link, alternative, attributes });
+        Kind::image(link, alternative, attributes)
     }
 
     /// Records the link of an `<a>` or an `<img>`, and returns its index. The renderer writes a new tag for the link,
@@ -358,16 +326,16 @@ impl Walker<'_> {
         let id = tag.attribute("id").or_else(|| if tag.name == "a" { tag.attribute("name") } else { None });
         if let Some(id) = id.filter(|id| !id.is_empty()) {
             let anchor = Tag { name: "span".to_owned(), attributes: vec![("id".to_owned(), id)], source: "" };
-            self.piece(Piece::Html(html::clean(&anchor).0 + "</span>"));
+            self.tree.push(Kind::from(html::clean(&anchor).0));
         }
 
         let title = html::unescaped(tag.attribute("title").unwrap_or_default());
         self.link(&html::unescaped(url), &title, tag.name == "img", span)
     }
 
-    /// Adds a media element, and records the files that it refers to as links so that they are resolved and checked.
-    fn media(&mut self, tag: &Tag<'_>, span: &Range<usize>) {
-        let mut attributes = Vec::new();
+    /// Returns a media element, and records the files that it refers to as links so that they are resolved and checked.
+    fn media(&mut self, tag: &Tag<'_>, span: &Range<usize>) -> Element {
+        let mut attributes = Attributes::default();
         for (name, value) in html::allowed_attributes(tag).0 {
             let value = match name {
                 "src" if let Some(source) = self.media_source(&value, span) => source,
@@ -380,16 +348,16 @@ impl Walker<'_> {
                     });
                     Value::Files(files.collect())
                 }
-                _ => Value::Text(value),
+                _ => Value::of(&value),
             };
-            attributes.push((name.to_owned(), value));
+            attributes.push(name, value);
         }
 
         // Autoplay is removed, so the player needs controls.
         if tag.attribute("autoplay").is_some() && tag.attribute("controls").is_none() {
-            attributes.push(("controls".to_owned(), Value::Text(String::new())));
+            attributes.push("controls", Value::Flag);
         }
-        self.piece(Piece::Media { name: tag.name.clone(), attributes });
+        Element::new(&tag.name, attributes)
     }
 }
 

@@ -7,6 +7,10 @@ fn tag(html: &str) -> Tag<'_> {
     }
 }
 
+fn start_tag(element: &crate::markdown::Element) -> String {
+    format!("<{}{}>", element.name, element.attributes.written())
+}
+
 #[test]
 fn tags_comments_and_text_are_distinguished() {
     let html = "<b>a < b</b><!-- <i> -->c<kbd/>";
@@ -24,8 +28,8 @@ fn tags_comments_and_text_are_distinguished() {
 
 #[test]
 fn script_attributes_are_removed_and_the_rest_of_the_tag_is_kept() {
-    let (html, refused) = clean(&tag("<a href='java\tscript:alert(1)' title=\"t\" onclick=x>"));
-    assert_eq!(html, "<a title=\"t\">");
+    let (element, refused) = clean(&tag("<a href='java\tscript:alert(1)' title=\"t\" onclick=x>"));
+    assert_eq!(start_tag(&element), "<a title=\"t\">");
     assert_eq!(refused, ["href", "onclick"]);
     for url in ["javascript:x", " JaVaScRiPt:x", "data:text/html,x", "&#106;avascript:x", "vbscript:x"] {
         assert!(!is_safe_url(url), "{url}");
@@ -45,7 +49,7 @@ fn author_names_and_ids_do_not_collide_with_reserved_ids() {
         ("<details name=\"one-of-these\">", "<details name=\"one-of-these\">"),
         ("<b title=a aria-label=b aria-\"'=c title=d>", "<b title=\"a\" aria-label=\"b\">"),
     ] {
-        assert_eq!(clean(&tag(written)).0, expected);
+        assert_eq!(start_tag(&clean(&tag(written)).0), expected);
     }
 }
 

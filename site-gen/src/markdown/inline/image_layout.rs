@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use crate::markdown::Problem;
+use crate::markdown::{Attributes, Problem, Value};
 
 /// The supported length units, each with its size in CSS pixels.
 const UNITS: [(&str, f64); 8] = [
@@ -82,13 +82,19 @@ impl ImageLayout {
         self.align.take_if(|side| matches!(*side, "left" | "right"))
     }
 
-    /// The HTML attributes, each preceded by a space.
-    pub(in crate::markdown) fn attributes(&self) -> String {
-        let values =
-            [("width", self.width.as_deref()), ("height", self.height.as_deref()), ("align", self.align)];
-        let html: String =
-            values.into_iter().filter_map(|(name, value)| Some(format!(" {name}=\"{}\"", value?))).collect();
-        html + if self.is_centered { " data-centered" } else { "" }
+    pub(in crate::markdown) fn attributes(&self) -> Attributes {
+        let mut attributes = Attributes::default();
+        for (name, value) in
+            [("width", self.width.as_deref()), ("height", self.height.as_deref()), ("align", self.align)]
+        {
+            if let Some(value) = value {
+                attributes.push(name, Value::of(value));
+            }
+        }
+        if self.is_centered {
+            attributes.push("data-centered", Value::Flag);
+        }
+        attributes
     }
 
     /// The note about the settings that are ignored, if there are any.

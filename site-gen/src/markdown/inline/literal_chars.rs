@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use pulldown_cmark::{BrokenLink, Event, LinkType, Options, Parser, Tag, TagEnd};
 
-use crate::markdown::metadata::ProjectPaths;
+use crate::markdown::metadata::SpannedEvent;
 use crate::markdown::source::lines::{is_rule, prefix_length};
 use crate::markdown::{CaptionKind, Dialect, attributes, dollars};
 
@@ -35,7 +35,7 @@ pub(in crate::markdown) fn events(
     markdown: &str,
     dialect: Dialect,
     extensions: Options,
-) -> Vec<ProjectPaths> {
+) -> Vec<SpannedEvent> {
     read(markdown, &[], dialect, OPTIONS | extensions, MAX_REPARSES)
 }
 
@@ -47,11 +47,11 @@ fn read(
     dialect: Dialect,
     options: Options,
     again: usize,
-) -> Vec<ProjectPaths> {
+) -> Vec<SpannedEvent> {
     let undefined = |link: BrokenLink<'_>| is_reference(markdown, &link).then(|| ("".into(), "".into()));
     let undefined = dialect.has_shared_references.then_some(undefined);
     let parser = Parser::new_with_broken_link_callback(markdown, options, undefined).into_offset_iter();
-    let mut events: Vec<ProjectPaths> = parser.map(|(event, range)| (event.into_static(), range)).collect();
+    let mut events: Vec<SpannedEvent> = parser.map(|(event, range)| (event.into_static(), range)).collect();
 
     if again == 0 {
         for (event, range) in &mut events {
@@ -115,7 +115,7 @@ fn is_reference(markdown: &str, link: &BrokenLink<'_>) -> bool {
 fn corrections(
     markdown: &str,
     escapes: &[usize],
-    events: &[ProjectPaths],
+    events: &[SpannedEvent],
     dialect: Dialect,
 ) -> Vec<Insertion> {
     let escape = |offset| (offset, '\\');
@@ -183,7 +183,7 @@ fn literal_brackets(markdown: &str, link: &Range<usize>) -> Vec<usize> {
 
 /// Returns the offset of a definition's colon, if no space follows it, or if it starts a table's caption. `following` has
 /// the events after the definition's start.
-fn literal_colon(markdown: &str, definition: &Range<usize>, following: &[ProjectPaths]) -> Option<usize> {
+fn literal_colon(markdown: &str, definition: &Range<usize>, following: &[SpannedEvent]) -> Option<usize> {
     let colon = definition.start + markdown.get(definition.clone())?.find(':')?;
     let is_caption = || {
         let [(Event::Start(Tag::Paragraph), paragraph), ..] = following else { return false };

@@ -4,14 +4,14 @@ use pulldown_cmark::{Event, TagEnd};
 
 use super::attributes;
 use crate::markdown::CaptionKind;
-use crate::markdown::metadata::ProjectPaths;
+use crate::markdown::metadata::SpannedEvent;
 
 /// The maximum length of such a list, in bytes.
 const LIST_MAX: usize = 4_096;
 
 /// Restores the lists that follow an image, or that have the label of a figure or a table. The ranges of `events` are in
 /// `markdown`.
-pub(in crate::markdown) fn restore(markdown: &str, mut events: Vec<ProjectPaths>) -> Vec<ProjectPaths> {
+pub(in crate::markdown) fn restore(markdown: &str, mut events: Vec<SpannedEvent>) -> Vec<SpannedEvent> {
     let (mut read, mut written) = (0, 0);
     let mut is_code = false;
     while read < events.len() {
@@ -39,9 +39,9 @@ pub(in crate::markdown) fn restore(markdown: &str, mut events: Vec<ProjectPaths>
 /// the number of events that it replaces.
 fn as_one_text(
     markdown: &str,
-    events: &[ProjectPaths],
+    events: &[SpannedEvent],
     follows_image: bool,
-) -> Option<(ProjectPaths, usize)> {
+) -> Option<(SpannedEvent, usize)> {
     let [(Event::Text(first), span), ..] = events else { return None };
     let (at, _) = first.match_indices('{').find(|(at, _)| {
         let rest = &first[*at..];

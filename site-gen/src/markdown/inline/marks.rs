@@ -6,7 +6,7 @@ use std::ops::Range;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::markdown::Dialect;
-use crate::markdown::metadata::ProjectPaths;
+use crate::markdown::metadata::SpannedEvent;
 
 /// A pair of inline delimiters, such as `==…==`, and the HTML element that it produces.
 #[derive(Debug, Clone, Copy)]
@@ -37,7 +37,7 @@ pub(crate) const MARKS: [Mark; 8] = [
 type Delimiter = (usize, Range<usize>, String);
 
 /// Replaces paired delimiters in the events with HTML tags.
-pub(in crate::markdown) fn with_marks(events: Vec<ProjectPaths>, dialect: Dialect) -> Vec<ProjectPaths> {
+pub(in crate::markdown) fn with_marks(events: Vec<SpannedEvent>, dialect: Dialect) -> Vec<SpannedEvent> {
     let marks: Vec<&Mark> =
         MARKS.iter().zip(dialect.marks).filter(|(_, is_on)| *is_on).map(|(mark, _)| mark).collect();
     if marks.is_empty() {
@@ -62,7 +62,7 @@ pub(in crate::markdown) fn with_marks(events: Vec<ProjectPaths>, dialect: Dialec
 }
 
 /// Returns all matched delimiters, in order.
-fn pairs(events: &[ProjectPaths], marks: &[&Mark]) -> Vec<Delimiter> {
+fn pairs(events: &[SpannedEvent], marks: &[&Mark]) -> Vec<Delimiter> {
     let mut delimiters = Vec::new();
     let mut open: Option<(&Mark, Delimiter)> = None;
     let mut is_code = false;

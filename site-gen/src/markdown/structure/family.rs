@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// The purpose of a section in a lesson.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum SectionKind {
+pub(crate) enum SectionKind {
     /// Motivation for the topic.
     WhyMatters,
     /// Learning objectives.
@@ -111,7 +111,7 @@ impl SectionKind {
 
     /// Returns the name used in CSS classes.
     #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::WhyMatters => "why-matters",
             Self::Learn => "learn",

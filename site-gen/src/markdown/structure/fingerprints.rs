@@ -10,15 +10,12 @@
 //! | `PLACE` | What tells identical items apart: the heading, the author's numbering, and their order |
 //! | `WORD…` | The wording. The words of a graded answer follow, each after `=` |
 
-use std::ops::Range;
-
 use foldhash::HashMap;
-use pulldown_cmark::{Event, Tag, TagEnd};
 use serde::{Deserialize, Serialize};
 
-use super::blocks::{Block, blocks, end_of_question, text};
-use super::{grading, quiz};
-use crate::markdown::{Fence, Heading, Piece};
+use super::grading::{self, Extent};
+use super::quiz;
+use crate::markdown::{Fence, Heading, Kind, Node, Step, walk};
 
 /// The number of words that a fingerprint has, at most. A rewording must keep the rest unchanged.
 const WORDS_MAX: usize = 120;
@@ -62,23 +59,27 @@ enum Answer {
 }
 
 /// Returns a page's questions and tasks, in order.
-pub(in crate::markdown) fn items(pieces: &[Piece], headings: &[Heading], fences: &[Fence]) -> Vec<Item> {
+pub(in crate::markdown) fn items(body: &[Node], headings: &[Heading], fences: &[Fence]) -> Vec<Item> {
     let mut found = Vec::new();
     let (mut heading, mut tasks) = ("", 0);
-    for (at, piece) in pieces.iter().enumerate() {
-        match piece {
-            // A heading that starts a question is not above the next one.
-            Piece::HeadingStart(index) if !pieces[..at].last().is_some_and(starts_question) => {
-                heading = &headings[*index].frozen_text;
-            }
-            Piece::Markdown(Event::TaskListMarker(_)) => {
-                tasks += 1;
-                found.push((format!("_task-{tasks}"), heading, task(pieces, at + 1)));
-            }
-            Piece::Structure(mark) if let Some(position) = mark.question() => {
-                found.push((position, heading, question(pieces, at + 1, fences)));
-            }
-            _ => {}
+    let mut previous = None;
+    for step in walk(body) {
+        let previous = previous.replace(step);
+        let Step::Enter(node) = step else { continue };
+
+        // A heading that starts a question is not above the next one.
+        let starts_question = matches!(previous, Some(Step::Enter(Node { kind: Kind::Question(_), .. })));
+        if let Kind::Heading(index) = node.kind
+            && !starts_question
+        {
+            heading = &headings[index].frozen_text;
+        }
+        if let Some(place) = node.question() {
+            found.push((place.to_string(), heading, question(node, previous, fences)));
+        }
+        if let [Node { kind: Kind::Task(_), .. }, text @ ..] = &node.children[..] {
+            tasks += 1;
+            found.push((format!("_task-{tasks}"), heading, task(text)));
         }
     }
 
@@ -109,10 +110,6 @@ pub(in crate::markdown) fn items(pieces: &[Piece], headings: &[Heading], fences:
     items
 }
 
-fn starts_question(piece: &Piece) -> bool {
-    matches!(piece, Piece::Structure(mark) if mark.question().is_some())
-}
-
 impl Content {
     /// Returns `TEXT ANSWER`.
     fn hashes(&self) -> String {
@@ -138,35 +135,51 @@ impl Content {
         }
     }
 
-    /// Adds the text and the code of some pieces, except for those in `skipped`.
-    fn add(&mut self, pieces: &[Piece], block: &Block, skipped: &Range<usize>, fences: &[Fence]) {
-        let mut line = String::new();
-        for at in (block.start..block.end).filter(|at| !skipped.contains(at)) {
-            match &pieces[at] {
-                Piece::Fence(index) => self.code += fences[*index].code(),
-                Piece::Image { alternative, .. } => line += alternative,
-                Piece::HeadingEnd(_)
-                | Piece::Markdown(Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableCell)) => {
-                    self.add_line(&std::mem::take(&mut line));
+    /// Adds the text and the code of some blocks, except for the `choices`.
+    fn add<'a>(
+        &mut self,
+        blocks: impl IntoIterator<Item = &'a Node>,
+        choices: Option<Extent<'_>>,
+        fences: &[Fence],
+    ) {
+        let mut is_in_choices = Extent::tracker(choices);
+        for block in blocks {
+            let mut line = String::new();
+            for step in walk(std::slice::from_ref(block)).filter(|step| !is_in_choices(*step)) {
+                match step {
+                    Step::Enter(Node { kind: Kind::Fence(index), .. }) => self.code += fences[*index].code(),
+                    Step::Enter(Node { kind: Kind::Image(image), .. }) => line += &image.alternative,
+                    Step::Enter(node) => line += node.own_text(),
+                    Step::Leave(node)
+                        if matches!(
+                            node.kind,
+                            Kind::Heading(_) | Kind::Paragraph | Kind::Item(_) | Kind::TableCell
+                        ) =>
+                    {
+                        self.add_line(&std::mem::take(&mut line));
+                    }
+                    Step::Leave(_) => {}
                 }
-                _ => line += &text(&pieces[at..=at]),
             }
+            self.add_line(&line);
         }
-        self.add_line(&line);
     }
 }
 
-/// Reads the task whose text starts at `start`. Nested lists and later paragraphs are not part of it.
-fn task(pieces: &[Piece], start: usize) -> Content {
-    let is_end = |piece: &Piece| {
-        matches!(
-            piece,
-            Piece::Markdown(Event::Start(Tag::List(_)) | Event::End(TagEnd::Paragraph | TagEnd::Item))
-        )
-    };
-    let length = pieces[start..].iter().position(is_end).unwrap_or_default();
+/// Reads a task from the nodes after its checkbox. Nested lists and later paragraphs are not part of it.
+fn task(nodes: &[Node]) -> Content {
+    let mut text = String::new();
+    for step in walk(nodes) {
+        match step {
+            Step::Enter(Node { kind: Kind::List(_), .. })
+            | Step::Leave(Node { kind: Kind::Paragraph, .. }) => break,
+            Step::Enter(node) => text += node.own_text(),
+            Step::Leave(_) => {}
+        }
+    }
+
     let mut content = Content::default();
-    content.add_line(&text(&pieces[start..start + length]));
+    content.add_line(&text);
     // "Exercise 3" is not numbering if the task says nothing else.
     if content.wording.is_empty() {
         content.wording = std::mem::take(&mut content.label);
@@ -174,44 +187,33 @@ fn task(pieces: &[Piece], start: usize) -> Content {
     content
 }
 
-/// Reads the question that starts at `start`.
-fn question(pieces: &[Piece], start: usize, fences: &[Fence]) -> Content {
+/// Reads a question. `previous` is the step of the walk that precedes it.
+fn question(question: &Node, previous: Option<Step<'_>>, fences: &[Fence]) -> Content {
     let mut content = Content { answer: Answer::Open(String::new()), ..Content::default() };
-    let Some((prompt, details)) = grading::prompt_and_answer(pieces, start) else {
-        for block in blocks(pieces, start..end_of_question(pieces, start)) {
-            content.add(pieces, &block, &(0..0), fences);
-        }
+    let Some((prompt, details)) = grading::prompt_and_answer(question) else {
+        content.add(&question.children, None, fences);
         return content;
     };
 
     // Choices can be reordered and improved, so only the correct ones count.
-    let (key, choices) = grading::key_as_text(pieces, &prompt, &details).unzip();
-    let choices = choices.unwrap_or_default();
-    for block in prompt.iter().filter(|block| !block.is_details(pieces)) {
-        content.add(pieces, block, &choices, fences);
-    }
-    if quiz::is_asked_by_summary(pieces, &details) {
-        content.add_line(&quiz::summary(pieces, &details));
+    let (key, choices) = grading::key_as_text(prompt, details).unzip();
+    content.add(prompt.iter().filter(|block| !block.is_details()), choices.flatten(), fences);
+    if quiz::is_asked_by_summary(details) {
+        content.add_line(&quiz::summary(details));
     }
     // A quiz also has a question for an answer that follows a plain statement, such as "Explain quorums."
-    if content.wording.is_empty() && prompt.is_empty() {
-        content.add_line(&paragraph_before(pieces, start - 1));
+    if content.wording.is_empty()
+        && prompt.is_empty()
+        && let Some(Step::Leave(paragraph @ Node { kind: Kind::Paragraph, .. })) = previous
+    {
+        content.add_line(&paragraph.text());
     }
-    let answer = details.text(pieces);
+
+    let answer = details.text();
     // Without words, only the answer can identify the question.
     let key = key.or_else(|| content.wording.is_empty().then(|| answer.clone()));
     content.answer = key.map_or(Answer::Open(answer), Answer::Graded);
     content
-}
-
-/// Returns the text of the paragraph that ends right before `end`, if there is one.
-fn paragraph_before(pieces: &[Piece], end: usize) -> String {
-    let before = &pieces[..end];
-    if before.last() != Some(&Piece::Markdown(Event::End(TagEnd::Paragraph))) {
-        return String::new();
-    }
-    let start = before.iter().rposition(|piece| *piece == Piece::Markdown(Event::Start(Tag::Paragraph)));
-    text(&before[start.unwrap_or(end)..])
 }
 
 /// Splits off the numbering that a text starts with, such as `3.`, `Q3)`, `Step 2:` or `Question 3`.

@@ -1,219 +1,147 @@
 //! Recognizes the structure of a course page: standard sections such as quizzes, questions with answers, and footnotes.
 //!
-//! This pass over finished [`Piece`]s only adds marks and wrappers between them. Pieces are never changed, moved or
-//! dropped, except that footnotes move to the end. A page without any of these structures is unchanged.
+//! These passes only add nodes around others, and mark some. No text is changed or dropped, and only footnotes move. A page
+//! without any of these structures is unchanged.
 
-mod blocks;
 mod family;
 pub(super) mod fingerprints;
 pub(super) mod glossary;
 pub(crate) mod grading;
-mod layout;
+pub(super) mod layout;
 mod notes;
 mod quiz;
 mod reading_path;
+mod titles;
 
+use std::fmt;
 use std::ops::Range;
 
-use foldhash::HashMap;
-use pulldown_cmark::Event;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use family::SectionKind;
 pub(crate) use reading_path::{Fold, Work, way};
+pub(super) use titles::{opening_image, repeated_title, take_raw_title, titles_match};
 
-use super::{Heading, Piece};
-use blocks::{Block, blocks};
+use super::tree::{descendants, group};
+use super::{Heading, Kind, Node};
+use quiz::QuestionBlocks;
 
-/// A marker between pieces that delimits a section, question or footnote. Marks are balanced and properly nested within
-/// the enclosing elements.
+/// The position of a question on its page. Each kind is numbered from 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Mark {
-    /// The start of a recognized section, with its family and the index of its heading. The heading follows this mark.
-    SectionStart(SectionKind, usize),
-    /// The end of a section.
-    SectionEnd,
-    /// The start of a question, with its 1-based number on the page.
-    QuestionStart(usize),
-    /// The start of an inline question outside a quiz, with its 1-based number on the page.
-    AskStart(usize),
-    /// The end of a question.
-    QuestionEnd,
-    /// Marks the next list item as a question, with its 1-based number on the page.
-    QuestionItem(usize),
-    /// The `<details>` that follows is a question's answer.
-    Answer,
-    /// A footnote reference: the number of the footnote and the number of this reference to it, both 1-based.
-    NoteReference(usize, usize),
-    /// The start of the footnotes.
-    NotesStart,
-    /// The start of a footnote, with its 1-based number.
-    NoteStart(usize),
-    /// The links from a footnote back to its references. The fields are the footnote's number and its reference count.
-    NoteBack(usize, usize),
-    /// The end of a footnote.
-    NoteEnd,
-    /// The end of the footnotes.
-    NotesEnd,
+pub(crate) enum QuestionPlace {
+    InQuiz(usize),
+    Inline(usize),
 }
 
-/// Adds marks for the structures recognized in `pieces`. `header` has the title and the metadata, which may refer to
-/// footnotes.
-#[must_use]
-pub(super) fn structured(
-    pieces: Vec<Piece>,
-    header: &mut [&mut Vec<Piece>],
-    headings: &[Heading],
-) -> Vec<Piece> {
-    let (pieces, notes) = notes::split_footnotes(pieces, header);
-    let pieces = layout::wrap_for_grid(pieces);
-    let mut pending_marks = PendingMarks::default();
-    sections(&pieces, headings, &mut pending_marks);
-    let mut merged = pending_marks.merge_into(pieces);
-    merged.extend(notes);
-    merged
-}
-
-/// Returns the text of an `<h1>` written in HTML, if it is the page's first heading. The heading is removed from the
-/// body if it contains only text.
-pub(super) fn take_raw_title(pieces: &mut Vec<Piece>) -> Option<String> {
-    let is_heading = |piece: &Piece| matches!(piece, Piece::HeadingStart(_));
-    let start = pieces
-        .iter()
-        .take_while(|piece| !is_heading(piece))
-        .position(|piece| matches!(piece, Piece::Html(html) if html.starts_with("<h1")))?;
-    let end = blocks::end_of(pieces, start);
-    let title = blocks::text(&pieces[start..end]);
-    let title = title.split_whitespace().collect::<Vec<_>>().join(" ");
-    if title.is_empty() {
-        // If the heading is only a logo, use the logo's alt text as the title, and leave the logo in the body.
-        return pieces[start..end].iter().find_map(|piece| match piece {
-            Piece::Image { alternative, .. } => Some(alternative.clone()).filter(|text| !text.is_empty()),
-            _ => None,
-        });
-    }
-    if !pieces[start..end].iter().any(|piece| matches!(piece, Piece::Image { .. })) {
-        pieces.drain(start..end);
-    }
-    Some(title)
-}
-
-/// Returns the link of the first image, if the first block has images but no text.
-pub(super) fn opening_image(pieces: &[Piece]) -> Option<usize> {
-    let block = &pieces[..blocks::end_of(pieces, 0)];
-    let link = block.iter().find_map(|piece| match piece {
-        Piece::Image { link, .. } => Some(*link),
-        _ => None,
-    });
-    link.filter(|_| blocks::text(block).trim().is_empty())
-}
-
-/// Returns the index and piece range of the first heading, if it merely repeats the page's title. An H1 may appear
-/// anywhere; any other heading must start the page.
-pub(super) fn repeated_title(
-    pieces: &[Piece],
-    headings: &[Heading],
-    title: &str,
-) -> Option<(usize, Range<usize>)> {
-    let (start, index) = pieces.iter().enumerate().find_map(|(at, piece)| match piece {
-        Piece::HeadingStart(index) => Some((at, *index)),
-        _ => None,
-    })?;
-    let is_first = match &pieces[..start] {
-        [] => true,
-        // Keep the heading of a quiz or exercise, because the score appears under it.
-        [Piece::Structure(Mark::SectionStart(family, _))] => {
-            !matches!(family, SectionKind::Quiz | SectionKind::Exercise)
+/// Writes the name under which readers' answers are stored, such as `quiz-2` or `ask-1`.
+impl fmt::Display for QuestionPlace {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::InQuiz(number) => write!(formatter, "quiz-{number}"),
+            Self::Inline(number) => write!(formatter, "ask-{number}"),
         }
-        _ => false,
-    };
-    let heading = &headings[index];
-    let repeats_title = (is_first || heading.level == 1) && titles_match(&heading.text, title);
-    repeats_title.then(|| (index, start..blocks::end_of(pieces, start)))
-}
-
-/// Whether two titles have the same letters and digits, ignoring case.
-pub(super) fn titles_match(one: &str, other: &str) -> bool {
-    let [one, other] = [one, other]
-        .map(|text| text.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase));
-    one.eq(other)
-}
-
-/// The marks to insert, keyed by the index of the piece that they precede.
-#[derive(Debug, Default)]
-struct PendingMarks {
-    before: HashMap<usize, Vec<Mark>>,
-}
-
-impl PendingMarks {
-    /// Adds a mark before a piece, after any existing marks. A question's end goes before the end of its section.
-    fn mark(&mut self, piece: usize, mark: Mark) {
-        let marks = self.before.entry(piece).or_default();
-        let around = marks.iter().position(|other| *other == Mark::SectionEnd);
-        marks.insert(around.filter(|_| mark == Mark::QuestionEnd).unwrap_or(marks.len()), mark);
-    }
-
-    fn merge_into(self, pieces: Vec<Piece>) -> Vec<Piece> {
-        let end = pieces.len();
-        let mut before = self.before;
-        let mut merged = Vec::with_capacity(end + before.len() * 2);
-        for (index, piece) in pieces.into_iter().enumerate() {
-            merged.extend(before.remove(&index).into_iter().flatten().map(Piece::Structure));
-            merged.push(piece);
-        }
-        merged.extend(before.remove(&end).into_iter().flatten().map(Piece::Structure));
-        merged
     }
 }
 
-/// Marks the recognized sections of a page, and the questions in and between them. A section runs from an H2 to the
-/// next heading of the same or a higher level, or to a horizontal rule, because the text after a rule is usually a
-/// story or a closing remark. Quizzes and exercises may have rules between their parts, so only their trailing rules
-/// are excluded.
-fn sections(pieces: &[Piece], headings: &[Heading], pending_marks: &mut PendingMarks) {
-    let blocks = blocks(pieces, 0..pieces.len());
-    let level = |block: &Block| match pieces[block.start] {
-        Piece::HeadingStart(index) => Some((index, headings.get(index)?.level)),
-        _ => None,
-    };
+/// Runs the passes over a page's tree, in order. `header` has the title and the metadata, which may refer to footnotes.
+pub(super) fn run_passes(body: &mut Vec<Node>, header: &mut [&mut Vec<Node>], headings: &[Heading]) {
+    let notes = notes::take_footnotes(body, header);
+    layout::wrap_for_grid(body);
+    let sections = sections(body, headings);
+    let questions = mark_questions(body, headings, &sections);
+    group_sections(body, sections, questions);
+    body.extend(notes);
+}
 
-    let mut questions = 0;
-    // The block range of each quiz. Questions outside these ranges are numbered separately.
-    let mut quizzes = Vec::new();
+/// A standard section among a page's top-level blocks.
+struct Section {
+    family: SectionKind,
+    heading: usize,
+    /// The blocks, of which the first is the heading.
+    blocks: Range<usize>,
+}
+
+/// Finds the standard sections of a page. A section runs from an H2 to the next heading of the same or a higher level, or
+/// to a horizontal rule, because the text after a rule is usually a story or a closing remark. Quizzes and exercises may
+/// have rules between their parts, so only their trailing rules are excluded.
+fn sections(blocks: &[Node], headings: &[Heading]) -> Vec<Section> {
+    let mut sections = Vec::new();
     for (at, block) in blocks.iter().enumerate() {
-        let Some((index, 2)) = level(block) else { continue };
-        let Some(family) = SectionKind::of(&headings[index].frozen_text) else { continue };
+        let Kind::Heading(heading) = block.kind else { continue };
+        if headings[heading].level != 2 {
+            continue;
+        }
+        let Some(family) = SectionKind::of(&headings[heading].frozen_text) else { continue };
 
-        let following = &blocks[at + 1..];
-        let end = following.iter().position(|block| level(block).is_some_and(|(_, level)| level <= 2));
-        let mut inside = &following[..end.unwrap_or(following.len())];
         let has_parts = matches!(family, SectionKind::Quiz | SectionKind::Exercise);
-        let rule =
-            inside.iter().position(|block| matches!(pieces[block.start], Piece::Markdown(Event::Rule)));
-        if let Some(rule) = rule.filter(|_| !has_parts) {
-            inside = &inside[..rule];
-        }
-        while let Some((last, rest)) = inside.split_last()
-            && last.is_rule(pieces)
-        {
-            inside = rest;
-        }
-
-        pending_marks.mark(block.start, Mark::SectionStart(family, index));
-        if family == SectionKind::Quiz {
-            quiz::questions(pieces, headings, inside, &mut questions, pending_marks);
-            quizzes.push(at..at + 1 + inside.len());
-        }
-        pending_marks.mark(inside.last().unwrap_or(block).end, Mark::SectionEnd);
+        let is_end = |block: &Node| {
+            heading_level(block, headings).is_some_and(|level| level <= 2)
+                || block.kind == Kind::Rule && !has_parts
+        };
+        let following = &blocks[at + 1..];
+        let inside = without_trailing_separators(
+            &following[..following.iter().position(is_end).unwrap_or(following.len())],
+        );
+        sections.push(Section { family, heading, blocks: at..at + 1 + inside.len() });
     }
+    sections
+}
 
-    let mut inline_questions = Vec::new();
-    let mut from = 0;
-    for quiz in quizzes.into_iter().chain(std::iter::once(blocks.len()..blocks.len())) {
-        inline_questions.extend(quiz::inline_questions(pieces, &blocks[from..quiz.start], true));
-        from = quiz.end;
+/// Marks the questions in the quizzes and between them, and returns those that consist of top-level blocks, in order.
+fn mark_questions(blocks: &mut [Node], headings: &[Heading], sections: &[Section]) -> Vec<QuestionBlocks> {
+    let (mut questions, mut inline_questions) = (Vec::new(), Vec::new());
+    let (mut count, mut after_quiz) = (0, 0);
+    for quiz in sections.iter().filter(|section| section.family == SectionKind::Quiz) {
+        inline_questions.extend(quiz::inline_questions(blocks, after_quiz..quiz.blocks.start, None));
+        after_quiz = quiz.blocks.end;
+
+        let first = quiz.blocks.start + 1;
+        for (range, kind) in quiz::questions(&mut blocks[first..after_quiz], headings, &mut count) {
+            questions.push((first + range.start..first + range.end, kind));
+        }
     }
-    quiz::mark_inline_questions(inline_questions, pending_marks);
+    inline_questions.extend(quiz::inline_questions(blocks, after_quiz..blocks.len(), None));
+
+    questions.extend(quiz::mark_inline_questions(blocks, inline_questions));
+    questions.sort_by_key(|(range, _)| range.start);
+    questions
+}
+
+/// Makes a node of each question, and then of each section. A section takes all of a question that it overlaps.
+fn group_sections(blocks: &mut Vec<Node>, sections: Vec<Section>, questions: Vec<QuestionBlocks>) {
+    // The index that each block, or the question around it, will have.
+    let mut grouped_index = Vec::new();
+    let mut merged = 0;
+    for (range, _) in &questions {
+        grouped_index.extend((grouped_index.len()..range.start).map(|at| at - merged));
+        grouped_index.resize(range.end, range.start - merged);
+        merged += range.len() - 1;
+    }
+    grouped_index.extend((grouped_index.len()..blocks.len()).map(|at| at - merged));
+    group(blocks, questions);
+
+    let mut groups: Vec<(Range<usize>, Kind)> = Vec::new();
+    for Section { family, heading, blocks } in sections {
+        let start = grouped_index[blocks.start].max(groups.last().map_or(0, |(previous, _)| previous.end));
+        let end = grouped_index[blocks.end - 1] + 1;
+        if start < end {
+            groups.push((start..end, Kind::Section(family, heading)));
+        }
+    }
+    group(blocks, groups);
+}
+
+fn heading_level(block: &Node, headings: &[Heading]) -> Option<u8> {
+    if let Kind::Heading(index) = block.kind { Some(headings[index].level) } else { None }
+}
+
+/// Whether a block is a horizontal rule, or only whitespace between tags.
+fn is_separator(block: &Node) -> bool {
+    block.kind == Kind::Rule || block.is_blank()
+}
+
+fn without_trailing_separators(blocks: &[Node]) -> &[Node] {
+    &blocks[..blocks.iter().rposition(|block| !is_separator(block)).map_or(0, |last| last + 1)]
 }
 
 /// A page's question, as listed in an index.
@@ -227,55 +155,40 @@ pub struct Asked {
 
 /// The questions of a page, in order.
 #[must_use]
-pub(super) fn questions(pieces: &[Piece]) -> Vec<Asked> {
-    let asked = pieces.iter().enumerate().filter_map(|(at, piece)| {
-        let Piece::Structure(mark) = piece else { return None };
-        let name = mark.question()?;
-        let blocks = blocks(pieces, at + 1..blocks::end_of_question(pieces, at + 1));
-        let text = blocks.iter().map(|block| quiz::wording(pieces, block)).find(|text| !text.is_empty())?;
+pub(super) fn questions(body: &[Node]) -> Vec<Asked> {
+    let asked = descendants(body).filter_map(|node| {
+        let name = node.question()?.to_string();
+        let blocks = if let Kind::Item(_) = node.kind { std::slice::from_ref(node) } else { &node.children };
+        let text = blocks.iter().map(quiz::wording).find(|text| !text.is_empty())?;
         Some(Asked { name, text })
     });
     asked.collect()
-}
-
-impl Mark {
-    /// Whether the mark belongs to a course's sections or questions rather than to a footnote.
-    pub(crate) fn is_for_course(self) -> bool {
-        self.question().is_some()
-            || matches!(self, Self::SectionStart(..) | Self::SectionEnd | Self::QuestionEnd | Self::Answer)
-    }
-
-    /// Returns the identifier of the question that starts at this mark, if any.
-    #[must_use]
-    pub fn question(self) -> Option<String> {
-        match self {
-            Self::QuestionStart(number) | Self::QuestionItem(number) => Some(format!("quiz-{number}")),
-            Self::AskStart(number) => Some(format!("ask-{number}")),
-            _ => None,
-        }
-    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::base::files::path::SourcePath;
-    use crate::markdown::{ParseOptions, parse};
+    use crate::markdown::tree::text;
+    use crate::markdown::{ParseOptions, Step, parse, walk};
 
-    /// Parses a page and returns a short text label for each of its structure marks.
+    /// Parses a page, and returns a short label for the start and the end of each recognized structure.
     fn marks(markdown: &str) -> Vec<String> {
-        let document = parse(&SourcePath::new("a.md"), markdown, ParseOptions::default());
-        let pieces = document.pieces();
-        let marks = pieces.iter().filter_map(|piece| match piece {
-            Piece::Structure(Mark::SectionStart(family, _)) => Some(format!("<{}", family.name())),
-            Piece::Structure(Mark::SectionEnd) => Some(">".to_owned()),
-            Piece::Structure(Mark::QuestionStart(number)) => Some(format!("[{number}")),
-            Piece::Structure(Mark::QuestionItem(number)) => Some(format!("item {number}")),
-            Piece::Structure(Mark::AskStart(number)) => Some(format!("({number}")),
-            Piece::Structure(Mark::QuestionEnd) => Some("]".to_owned()),
-            Piece::Structure(Mark::Answer) => Some("answer".to_owned()),
-            Piece::Structure(other) => Some(format!("{other:?}")),
-            _ => None,
+        let body = parse(&SourcePath::new("a.md"), markdown, ParseOptions::default()).body();
+        let marks = walk(&body).filter_map(|step| match step {
+            Step::Enter(node) => match &node.kind {
+                Kind::Section(family, _) => Some(format!("<{}", family.name())),
+                Kind::Question(QuestionPlace::InQuiz(number)) => Some(format!("[{number}")),
+                Kind::Item(Some(QuestionPlace::InQuiz(number))) => Some(format!("item {number}")),
+                Kind::Question(QuestionPlace::Inline(number)) => Some(format!("({number}")),
+                Kind::NoteReference { note, nth } => Some(format!("reference {note}.{nth}")),
+                Kind::Note(note) => Some(format!("note {note}")),
+                Kind::NoteBacklinks { note, count } => Some(format!("{count} back from {note}")),
+                _ => node.is_answer().then(|| "answer".to_owned()),
+            },
+            Step::Leave(Node { kind: Kind::Section(..), .. }) => Some(">".to_owned()),
+            Step::Leave(Node { kind: Kind::Question(_), .. }) => Some("]".to_owned()),
+            Step::Leave(_) => None,
         });
         marks.collect()
     }
@@ -290,12 +203,8 @@ mod tests {
     #[test]
     fn a_rule_ends_a_section_but_not_a_quiz() {
         let document = |text: &str| parse(&SourcePath::new("a.md"), text, ParseOptions::default());
-        let behind_section = |text: &str| {
-            let pieces = document(text).pieces();
-            let end = pieces.iter().position(|piece| *piece == Piece::Structure(Mark::SectionEnd)).unwrap();
-            pieces.len() - end - 1
-        };
-        assert_eq!(behind_section("## Prerequisites\n\n- one\n\n---\n\nOnce upon a time.\n"), 4);
+        let behind_section = |text: &str| document(text).body().len() - 1;
+        assert_eq!(behind_section("## Prerequisites\n\n- one\n\n---\n\nOnce upon a time.\n"), 2);
         assert_eq!(behind_section("## Quiz\n\n**One?**\n\n---\n\n**Two?**\n"), 0);
         assert_eq!(behind_section("## Quiz\n\n**One?**\n\n---\n"), 1);
     }
@@ -370,7 +279,7 @@ mod tests {
             "{choices}\n## Quiz\n\n**Why?**\n\n{answer}\n## Next Steps\n\nx\n\n**And now?**\n\n{answer}"
         );
         let document = parse(&SourcePath::new("a.md"), &all, ParseOptions::default());
-        let asked: Vec<_> = questions(&document.pieces())
+        let asked: Vec<_> = questions(&document.body())
             .into_iter()
             .map(|asked| format!("{} {}", asked.name, asked.text))
             .collect();
@@ -396,49 +305,39 @@ mod tests {
     fn footnotes_appear_at_the_end_in_reference_order() {
         let found = marks("a[^b] c[^a] d[^b]\n\n[^a]: First written.\n[^b]: First said.\n\n## Next\n\nend\n");
         let expected = [
-            "NoteReference(1, 1)",
-            "NoteReference(2, 1)",
-            "NoteReference(1, 2)",
+            "reference 1.1",
+            "reference 2.1",
+            "reference 1.2",
             "<next",
             ">",
-            "NotesStart",
-            "NoteStart(1)",
-            "NoteBack(1, 2)",
-            "NoteEnd",
-            "NoteStart(2)",
-            "NoteBack(2, 1)",
-            "NoteEnd",
-            "NotesEnd",
+            "note 1",
+            "2 back from 1",
+            "note 2",
+            "1 back from 2",
         ];
         assert_eq!(found, expected);
     }
 
     #[test]
     fn a_duplicate_footnote_label_is_reported_and_the_first_definition_wins() {
-        let text = "a[^a] b[^A]\n\n[^a]: First.\n\n[^A]: Second.\n";
-        let document = parse(&SourcePath::new("a.md"), text, ParseOptions::default());
-        let words: String = document
-            .pieces()
-            .iter()
-            .filter_map(|piece| match piece {
-                Piece::Markdown(Event::Text(text)) => Some(&**text),
-                _ => None,
-            })
-            .collect();
-        assert_eq!(words, "a bFirst.");
+        let page = "a[^a] b[^A]\n\n[^a]: First.\n\n[^A]: Second.\n";
+        let document = parse(&SourcePath::new("a.md"), page, ParseOptions::default());
+        assert_eq!(text(&document.body()), "a bFirst.");
         let [problem] = document.problems.as_slice() else { panic!("{:?}", document.problems) };
         let place = problem.place.as_ref().unwrap();
         assert_eq!((problem.rule, place.line, place.column, place.length), ("duplicate-id", 5, 1, 4));
-        let found = marks(text);
-        assert_eq!(found.iter().filter(|mark| mark.starts_with("NoteStart")).count(), 1, "{found:?}");
+        let found = marks(page);
+        assert_eq!(found.iter().filter(|mark| mark.starts_with("note")).count(), 1, "{found:?}");
     }
 
     #[test]
-    fn marks_are_the_only_thing_that_is_added() {
-        let text = "# T\n\n## Quiz\n\n1. Why?\n   <details><summary>A</summary>x</details>\n\n---\n\n## Next\n\n[a](b.md)\n";
-        let document = parse(&SourcePath::new("a.md"), text, ParseOptions::default());
-        let without: Vec<_> =
-            document.pieces().iter().filter(|piece| !matches!(piece, Piece::Structure(_))).cloned().collect();
-        assert_eq!(structured(without, &mut [], &document.headings), document.pieces());
+    fn a_section_takes_all_of_a_question_that_it_overlaps() {
+        let answer = "<details>\n<summary>Answer</summary>\n\n**Correct answer: 2**\n\n</details>\n";
+        for page in [
+            format!("## Key Takeaways\n\nWhy?\n\n---\n\n{answer}"),
+            format!("Why?\n\n## Key Takeaways\n\n{answer}"),
+        ] {
+            assert_eq!(marks(&page), ["<takeaways", "(1", "answer", "]", ">"], "{page}");
+        }
     }
 }

@@ -1,56 +1,45 @@
 //! Footnotes, numbered by their first reference and collected at the end of the page.
 
 use foldhash::HashMap;
-use pulldown_cmark::{Event, Tag};
 
-use super::Mark;
-use super::blocks::{end_of, ends_paragraph};
-use crate::markdown::Piece;
+use crate::markdown::{Kind, Node, descendants, edit};
 
-/// Splits pieces into the text and a section of footnote definitions, which is empty if there are none. Also numbers the
-/// references in `header`, the parts of the page that are shown above the text.
-pub(super) fn split_footnotes(
-    pieces: Vec<Piece>,
-    header: &mut [&mut Vec<Piece>],
-) -> (Vec<Piece>, Vec<Piece>) {
-    let is_definition =
-        |piece: &Piece| matches!(piece, Piece::Markdown(Event::Start(Tag::FootnoteDefinition(_))));
-    if !pieces.iter().any(is_definition) {
-        return (pieces, Vec::new());
-    }
+/// Removes the footnote definitions from a body, numbers the references, and returns the list of footnotes if there are
+/// any. `header` has the parts of the page that are shown above the text.
+pub(super) fn take_footnotes(body: &mut Vec<Node>, header: &mut [&mut Vec<Node>]) -> Option<Node> {
+    descendants(body).find(|node| matches!(node.kind, Kind::FootnoteDefinition(_)))?;
 
     let mut notes = Notes::default();
-    let text = notes.extract_definitions(&pieces);
+    notes.take_definitions(body);
     for part in header {
-        **part = notes.number_references(std::mem::take(*part));
+        notes.number_references(part);
     }
-    let text = notes.number_references(text);
+    notes.number_references(body);
 
     // Footnotes may refer to further footnotes. Unreferenced footnotes come last.
-    let mut written: Vec<(usize, Vec<Piece>)> = Vec::new();
-    while let Some((number, definition)) = notes.next() {
-        let definition = notes.number_references(definition);
+    let mut written: Vec<(usize, Vec<Node>)> = Vec::new();
+    while let Some((number, mut definition)) = notes.next() {
+        notes.number_references(&mut definition);
         written.push((number, definition));
     }
 
-    let mut section = vec![Piece::Structure(Mark::NotesStart)];
-    for (number, mut definition) in written {
-        section.push(Piece::Structure(Mark::NoteStart(number)));
-        let back = Piece::Structure(Mark::NoteBack(number, notes.references(number)));
-        let at = definition.len() - usize::from(definition.last().is_some_and(ends_paragraph));
-        definition.insert(at, back);
-        section.append(&mut definition);
-        section.push(Piece::Structure(Mark::NoteEnd));
+    let mut list = Vec::new();
+    for (note, mut definition) in written {
+        let backlinks = Kind::NoteBacklinks { note, count: notes.references(note) }.into();
+        match definition.last_mut() {
+            Some(Node { kind: Kind::Paragraph, children }) => children.push(backlinks),
+            _ => definition.push(backlinks),
+        }
+        list.push(Kind::Note(note).with(definition));
     }
-    section.push(Piece::Structure(Mark::NotesEnd));
-    (text, section)
+    Some(Kind::Notes.with(list))
 }
 
 #[derive(Debug, Default)]
 struct Notes {
     /// The lowercase label and contents of each footnote definition, in source order. The contents become `None` once
     /// they have been added to the footnote section.
-    definitions: Vec<(String, Option<Vec<Piece>>)>,
+    definitions: Vec<(String, Option<Vec<Node>>)>,
     /// The index in `definitions` for each footnote label.
     places: HashMap<String, usize>,
     /// The index in `definitions` at which to start looking for unreferenced footnotes. All earlier definitions have
@@ -67,39 +56,29 @@ struct Notes {
 }
 
 impl Notes {
-    /// Extracts the definitions and returns the remaining pieces.
-    fn extract_definitions(&mut self, pieces: &[Piece]) -> Vec<Piece> {
-        let mut left = Vec::with_capacity(pieces.len());
-        let mut at = 0;
-        while at < pieces.len() {
-            let Piece::Markdown(Event::Start(Tag::FootnoteDefinition(label))) = &pieces[at] else {
-                left.push(pieces[at].clone());
-                at += 1;
-                continue;
+    /// Moves the definitions out of `nodes`. They don't nest in Markdown, so their contents are not searched.
+    fn take_definitions(&mut self, nodes: &mut Vec<Node>) {
+        nodes.retain_mut(|node| {
+            let Kind::FootnoteDefinition(label) = &node.kind else {
+                self.take_definitions(&mut node.children);
+                return true;
             };
-            let end = end_of(pieces, at);
-            // Footnote definitions don't nest in Markdown, so the contents are not searched for further definitions.
-            let contents = pieces[at + 1..end - 1].to_vec();
             let label = label.to_lowercase();
             self.places.entry(label.clone()).or_insert(self.definitions.len());
-            self.definitions.push((label, Some(contents)));
-            at = end;
-        }
-        left
+            self.definitions.push((label, Some(std::mem::take(&mut node.children))));
+            false
+        });
     }
 
-    /// Numbers the footnote references in `pieces`.
-    fn number_references(&mut self, pieces: Vec<Piece>) -> Vec<Piece> {
-        let numbered = pieces.into_iter().map(|piece| match piece {
-            Piece::Markdown(Event::FootnoteReference(label)) => {
-                let number = self.number(&label.to_lowercase());
-                let count = self.counts.entry(number).or_default();
+    fn number_references(&mut self, nodes: &mut [Node]) {
+        edit(nodes, &mut |node| {
+            if let Kind::FootnoteReference(label) = &node.kind {
+                let note = self.number(&label.to_lowercase());
+                let count = self.counts.entry(note).or_default();
                 *count += 1;
-                Piece::Structure(Mark::NoteReference(number, *count))
+                node.kind = Kind::NoteReference { note, nth: *count };
             }
-            other => other,
         });
-        numbered.collect()
     }
 
     fn number(&mut self, label: &str) -> usize {
@@ -113,7 +92,7 @@ impl Notes {
 
     /// Removes and returns the next footnote's number and contents. Referenced footnotes come first, followed by
     /// unreferenced footnotes.
-    fn next(&mut self) -> Option<(usize, Vec<Piece>)> {
+    fn next(&mut self) -> Option<(usize, Vec<Node>)> {
         if self.written == self.order.len() {
             let left = &self.definitions[self.unwritten..];
             self.unwritten += left.iter().position(|(_, contents)| contents.is_some())?;

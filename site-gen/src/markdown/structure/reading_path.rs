@@ -3,12 +3,10 @@
 
 use std::ops::Range;
 
-use pulldown_cmark::Event;
 use serde::{Deserialize, Serialize};
 
-use super::blocks::text;
 use crate::markdown::duration::minutes_at_end;
-use crate::markdown::{Document, Piece, words};
+use crate::markdown::{Document, Kind, Node, Step, descendants, walk, words};
 
 /// The amount of reading, demos and questions in a part of a page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -50,23 +48,19 @@ impl Work {
             words: document.words
                 + code.iter().map(|(_, fence)| words(fence.code()) - fence.prose_words).sum::<usize>(),
             demos: demos.into_iter().map(|(index, _)| index).collect(),
-            questions: document.pieces().iter().filter(|piece| is_question(piece)).count(),
+            questions: descendants(&document.body()).filter_map(Node::question).count(),
         }
     }
 
-    fn add(&mut self, piece: &Piece, document: &Document) {
-        match piece {
-            Piece::Fence(index) if document.fences[*index].is_demo() => self.demos.push(*index),
-            Piece::Fence(index) => self.words += document.fences[*index].prose_words,
-            _ if is_question(piece) => self.questions += 1,
-            Piece::Markdown(Event::Text(text)) => self.words += words(text),
-            _ => self.words += words(&text(std::slice::from_ref(piece))),
+    /// Adds a node, without its children.
+    fn add(&mut self, node: &Node, document: &Document) {
+        match node.kind {
+            Kind::Fence(index) if document.fences[index].is_demo() => self.demos.push(index),
+            Kind::Fence(index) => self.words += document.fences[index].prose_words,
+            _ if node.question().is_some() => self.questions += 1,
+            _ => self.words += words(node.own_text()),
         }
     }
-}
-
-fn is_question(piece: &Piece) -> bool {
-    matches!(piece, Piece::Structure(mark) if mark.question().is_some())
 }
 
 /// Returns the workload of a page's visible content, and its collapsed sections.
@@ -77,45 +71,43 @@ pub(crate) fn way(document: &Document) -> (Work, Vec<Fold>) {
     // For each enclosing `<details>`, the index in `folds` of the section that its content counts toward. A `<details>`
     // that is open by default counts as part of its parent.
     let mut enclosing: Vec<Option<usize>> = Vec::new();
-    let mut summaries = document.summaries.iter();
     let mut awaits_summary = false;
-    let mut is_summary = false;
     // The level of the enclosing heading that states its own duration, if any. Its section is excluded from the visible
     // workload.
     let mut timed: Option<u8> = None;
 
-    for piece in &document.pieces() {
+    for step in walk(&document.body()) {
         let fold = enclosing.last().copied().flatten();
-        match piece {
-            Piece::Html(html) if html.starts_with("<details") => {
-                awaits_summary = !html.split([' ', '>', '=']).any(|word| word == "open");
+        let node = match step {
+            Step::Enter(node) => node,
+            Step::Leave(node) => {
+                enclosing.pop_if(|_| node.is_details());
+                continue;
+            }
+        };
+
+        match &node.kind {
+            Kind::Details(details) => {
+                awaits_summary = details.element.attributes.get("open").is_none();
                 enclosing.push(if awaits_summary { Some(folds.len()) } else { fold });
                 folds.extend(awaits_summary.then(Fold::default));
             }
-            Piece::Html(html) if html.starts_with("</details") => drop(enclosing.pop()),
-            Piece::Html(html) if html.starts_with("<summary") => {
-                let span = summaries.next().cloned().unwrap_or_default();
-                is_summary = std::mem::take(&mut awaits_summary);
-                if let Some(fold) = fold.filter(|_| is_summary) {
-                    folds[fold].span = span;
+            Kind::Summary(summary) => {
+                if std::mem::take(&mut awaits_summary)
+                    && let Some(fold) = fold
+                {
+                    (folds[fold].span, folds[fold].summary) = (summary.span.clone(), node.text());
                 }
             }
-            Piece::Html(html) if html.ends_with("</summary>") => is_summary = false,
-            Piece::HeadingStart(index) if fold.is_none() => {
+            Kind::Heading(index) if fold.is_none() => {
                 let heading = &document.headings[*index];
                 if timed.is_none_or(|level| heading.level <= level) {
                     timed = minutes_at_end(&heading.text).map(|_| heading.level);
                 }
             }
             _ => match fold {
-                Some(fold) => {
-                    let fold = &mut folds[fold];
-                    fold.work.add(piece, document);
-                    if is_summary {
-                        fold.summary.push_str(&text(std::slice::from_ref(piece)));
-                    }
-                }
-                None if timed.is_none() => open.add(piece, document),
+                Some(fold) => folds[fold].work.add(node, document),
+                None if timed.is_none() => open.add(node, document),
                 None => {}
             },
         }

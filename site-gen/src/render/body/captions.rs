@@ -1,15 +1,13 @@
 //! The numbered captions of figures and tables.
 
-use pulldown_cmark::Event;
-
 use super::Writer;
 use crate::base::web::html::escaped;
-use crate::markdown::{Caption, Piece};
+use crate::markdown::{Caption, CaptionKind, Node};
 
 /// The styles of numbered images, diagrams and tables.
 pub(in crate::render) const FIGURE_SHEET: &str = "numbered-figures.css";
 
-pub(super) const FIGURE_END: &str = "</figcaption></figure>\n";
+const FIGURE_END: &str = "</figcaption></figure>\n";
 
 impl<'a> Writer<'a> {
     /// Returns the `<link>` to the figures' styles, unless it has been written.
@@ -18,32 +16,25 @@ impl<'a> Writer<'a> {
         url.map_or(String::new(), |url| format!("<link rel=\"stylesheet\" href=\"{url}\">"))
     }
 
-    pub(super) fn figure_start(&mut self, caption: usize) {
+    pub(super) fn figure(&mut self, caption: usize, contents: &'a [Node]) {
         self.close_task_label();
-        let (id, style) = (escaped(&self.sheet.document.captions[caption].id), self.figure_style());
-        self.block(format!("<figure class=\"numbered\" id=\"{id}\">{style}"));
+        let caption = &self.sheet.document.captions[caption];
+        let style = self.figure_style();
+        self.block(format!("<figure class=\"numbered\" id=\"{}\">{style}", escaped(&caption.id)));
+
+        self.figure_name = (caption.kind == CaptionKind::Figure).then_some(&caption.name);
+        self.nodes(contents);
+        self.block(FIGURE_END.to_owned());
     }
 
-    /// Writes the start of a caption, given the pieces after it.
-    pub(super) fn caption_start(&mut self, caption: usize, following: &[Piece]) {
-        let has_text = following.first() != Some(&Piece::FigureEnd);
-        self.block(format!("<figcaption>{}", number(&self.sheet.document.captions[caption], has_text)));
-    }
-
-    /// Returns the name of the figure that an image is in, given the pieces after the image. It replaces an alternative
-    /// text that became the caption, because screen readers skip an image without one.
-    pub(super) fn figure_name(&self, following: &[Piece]) -> Option<&'a str> {
-        let ends_images = |piece: &&Piece| {
-            matches!(
-                piece,
-                Piece::Markdown(Event::End(_))
-                    | Piece::CaptionStart(_)
-                    | Piece::FigureStart(_)
-                    | Piece::FigureEnd
-            )
-        };
-        let Piece::CaptionStart(caption) = following.iter().find(ends_images)? else { return None };
-        Some(&self.sheet.document.captions[*caption].name)
+    /// Writes a caption, which its figure closes.
+    pub(super) fn caption(&mut self, caption: usize, text: &'a [Node]) {
+        self.figure_name = None;
+        self.block(format!(
+            "<figcaption>{}",
+            number(&self.sheet.document.captions[caption], !text.is_empty())
+        ));
+        self.nodes(text);
     }
 
     /// Makes a numbered figure of a rendered code block or diagram. Without a `title`, a Mermaid diagram keeps its own.

@@ -7,7 +7,7 @@ use super::{captions, columns};
 use crate::Diagnostic;
 use crate::base::catalog::Demo;
 use crate::base::web::html::escaped;
-use crate::markdown::{DemoFence, Document, Fence, WidgetFence};
+use crate::markdown::{Attributes, DemoFence, Document, Fence, WidgetFence};
 use crate::render::interactive::{demo, exercise, widget};
 use crate::render::theme::tokens;
 use crate::render::{diagram, highlight, mermaid};
@@ -92,7 +92,7 @@ impl Writer<'_> {
         let id = self.next_figure_id(&format!("widget-{}", fence.id));
         self.block(widget::start(fence, &id, &site.widgets));
         match fence.fallback {
-            Some(link) => self.image(link, &fence.description, ""),
+            Some(link) => self.image(link, &fence.description, &Attributes::default()),
             None => self.inline(format!("<p>{}</p>", escaped(&fence.description))),
         }
         self.block(widget::end(fence));

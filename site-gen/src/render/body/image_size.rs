@@ -1,5 +1,6 @@
 //! The dimensions of images. They reserve an image's space, so that the text below it doesn't move when it loads.
 
+use crate::markdown::Attributes;
 use crate::site::{Site, Target};
 
 /// The number of bytes at the start of a file that are searched for an SVG's root tag or a JPEG's orientation.
@@ -34,9 +35,9 @@ pub(crate) fn of(site: &Site, target: &Target) -> Option<Size> {
 
 impl Size {
     /// Returns the attributes that complete `given`, which has the author's own `width` and `height`, if any.
-    pub(crate) fn missing_attributes(self, given: &str) -> String {
+    pub(crate) fn missing_attributes(self, given: &Attributes) -> String {
         let Self { width, height, fluid_width } = self;
-        let pixels = |name| attribute(given, name).map(str::parse::<f64>);
+        let pixels = |name| given.get(name).map(str::parse::<f64>);
         let shown_width = match (pixels("width"), pixels("height")) {
             (Some(Ok(given)), _) => given,
             (None, Some(Ok(given))) => given * width / height,

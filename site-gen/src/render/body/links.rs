@@ -7,7 +7,7 @@ use super::{image_backdrop, image_size};
 use crate::base::files::media::MediaKind;
 use crate::base::web::html::escaped;
 use crate::base::web::url;
-use crate::markdown::{LINK_CLASS, Link, Piece, Value};
+use crate::markdown::{Attributes, Kind, Link, Node, Reference, descendants};
 use crate::site::{AnchorState, Target, relative_url};
 
 enum Url {
@@ -18,19 +18,28 @@ enum Url {
     Broken,
 }
 
-impl Writer<'_> {
-    /// Writes the start tag of the link at `index`, and pushes its end tag on `self.links`. `following` has the pieces
-    /// after the link's start, which give its class and text.
-    pub(super) fn link_start(&mut self, index: usize, following: &[Piece]) {
-        let own_class = match following.first() {
-            Some(Piece::Html(html)) => html.strip_circumfix(LINK_CLASS, "-->"),
-            _ => None,
-        };
+impl<'a> Writer<'a> {
+    pub(super) fn link(&mut self, index: usize, class: Option<&str>, contents: &'a [Node]) {
+        let (start, end) = self.link_tags(index, class, &link_text(contents));
+        self.inline(start);
+        match Reference::text_of(self.sheet.references, index) {
+            "" => {}
+            text => self.events.push(Event::Text(text.into())),
+        }
+
+        let was_in_link = std::mem::replace(&mut self.is_in_link, true);
+        self.nodes(contents);
+        self.is_in_link = was_in_link;
+        self.inline(end.to_owned());
+    }
+
+    /// Returns the start and the end tag of the link at `index`, which shows `text`.
+    fn link_tags(&self, index: usize, own_class: Option<&str>, text: &str) -> (String, &'static str) {
         let class = own_class.map_or(String::new(), |class| format!(" class=\"{class}\""));
         let title = &self.sheet.document.links[index].title;
         let title = if title.is_empty() { String::new() } else { format!(" title=\"{}\"", escaped(title)) };
 
-        let (start, end) = match self.url(index) {
+        match self.url(index) {
             Url::Internal(url) => {
                 let term = self.sheet.page.targets.get(index).and_then(|target| self.sheet.site.term(target));
                 let preview =
@@ -39,7 +48,7 @@ impl Writer<'_> {
             }
             Url::External(url) | Url::Blocked(url) => {
                 let class = own_class.unwrap_or("external");
-                let bare = bare_attribute(&link_text(following), &url);
+                let bare = bare_attribute(text, &url);
                 (
                     format!("<a class=\"{class}\" href=\"{}\" rel=\"external\"{title}{bare}>", escaped(&url)),
                     "</a>",
@@ -47,17 +56,14 @@ impl Writer<'_> {
             }
             // A broken link is shown as text.
             Url::Broken => (format!("<span class=\"dead-link\"{title}>"), "</span>"),
-        };
-
-        self.links.push(end);
-        self.inline(start);
+        }
     }
 
     /// Writes a file that is in image syntax as an image, a player or a link.
     ///
     /// A broken or blocked target counts as an image, whatever its extension. A broken one is then shown as its
     /// alternative text, and a blocked one as a link, or as text inside another link.
-    pub(super) fn image(&mut self, index: usize, alternative: &str, attributes: &str) {
+    pub(super) fn image(&mut self, index: usize, alternative: &str, attributes: &Attributes) {
         let kind = match self.sheet.page.targets.get(index) {
             Some(Target::File(path)) => MediaKind::of(path),
             // An image service may have the name of a document in its URL.
@@ -72,13 +78,13 @@ impl Writer<'_> {
         match kind {
             MediaKind::Image => self.image_element(index, alternative, attributes),
             MediaKind::Video => self.player("video", index, alternative, attributes),
-            MediaKind::Audio => self.player("audio", index, alternative, ""),
+            MediaKind::Audio => self.player("audio", index, alternative, &Attributes::default()),
             MediaKind::Download => self.file_link(index, alternative),
         }
     }
 
     /// Writes a `<video>` or `<audio>` with a link as its fallback. Writes nothing if the URL is blocked or broken.
-    fn player(&mut self, element: &str, index: usize, alternative: &str, attributes: &str) {
+    fn player(&mut self, element: &str, index: usize, alternative: &str, attributes: &Attributes) {
         let (Url::Internal(url) | Url::External(url)) = self.url(index) else { return };
         let Link { title, destination, .. } = &self.sheet.document.links[index];
         let class = scheme(destination).unwrap_or_default();
@@ -87,6 +93,7 @@ impl Writer<'_> {
         let values = values.into_iter().filter(|(_, value)| !value.is_empty());
         let values = String::from_iter(values.map(|(name, value)| format!(" {name}=\"{}\"", escaped(value))));
 
+        let attributes = attributes.written();
         self.inline(format!("<{element}{values}{attributes} controls preload=\"metadata\">"));
         self.file_link(index, alternative);
         self.inline(format!("</{element}>"));
@@ -96,17 +103,17 @@ impl Writer<'_> {
     fn file_link(&mut self, index: usize, text: &str) {
         let destination = &self.sheet.document.links[index].destination;
         let text = if text.trim().is_empty() { escaped(&url::decoded(destination)) } else { escaped(text) };
-        if !self.links.is_empty() {
+        if self.is_in_link {
             return self.inline(text);
         }
 
-        self.link_start(index, &[Piece::Html(text.clone())]);
-        let end = self.links.pop().unwrap_or_default();
+        let (start, end) = self.link_tags(index, None, &text);
+        self.inline(start);
         self.inline(text + end);
     }
 
     /// Writes an `<img>`. A blocked image becomes a link, and a missing one becomes its alternative text.
-    fn image_element(&mut self, index: usize, alternative: &str, attributes: &str) {
+    fn image_element(&mut self, index: usize, alternative: &str, attributes: &Attributes) {
         let Link { title, destination, .. } = &self.sheet.document.links[index];
         let scheme = scheme(destination);
         let class = scheme.map_or(String::new(), |scheme| format!(" class=\"{scheme}\""));
@@ -118,6 +125,7 @@ impl Writer<'_> {
         let size =
             self.sheet.page.targets.get(index).and_then(|target| image_size::of(self.sheet.site, target));
         let size = size.map_or(String::new(), |size| size.missing_attributes(attributes));
+        let attributes = attributes.written();
 
         self.inline(match self.url(index) {
             Url::Internal(url) | Url::External(url) => {
@@ -130,7 +138,7 @@ impl Writer<'_> {
                 let words = if alternative.trim().is_empty() { escaped(&url) } else { alternative };
                 let bare = bare_attribute(&words, &escaped(&url));
                 // Links can't be nested, so an image inside a link, such as a badge, becomes plain text.
-                if self.links.is_empty() {
+                if !self.is_in_link {
                     format!(
                         "<a class=\"external{scheme}\" href=\"{}\" rel=\"external\"{title}{bare}>{words}</a>",
                         escaped(&url)
@@ -143,33 +151,18 @@ impl Writer<'_> {
         });
     }
 
-    /// Writes the start tag of a media element, omitting the URLs of blocked or missing files.
-    pub(super) fn media(&mut self, name: &str, attributes: &[(String, Value)]) {
-        let mut html = format!("<{name}");
-        for (name, value) in attributes {
-            let value = match value {
-                Value::Text(text) if text.is_empty() => {
-                    html.push_str(&format!(" {name}"));
-                    continue;
-                }
-                // `&` is not escaped, so that the author's character references are preserved.
-                Value::Text(text) => text.replace('"', "&quot;").replace('<', "&lt;"),
-                Value::Files(files) => {
-                    let files = files.iter().filter_map(|(link, size)| match self.url(*link) {
-                        Url::Internal(url) | Url::External(url) => {
-                            Some(format!("{} {size}", escaped(&url)).trim_end().to_owned())
-                        }
-                        Url::Blocked(_) | Url::Broken => None,
-                    });
-                    files.collect::<Vec<_>>().join(", ")
-                }
-            };
-
-            if !value.is_empty() {
-                html.push_str(&format!(" {name}=\"{value}\""));
+    /// Returns an attribute with the URLs of the files that are neither blocked nor missing. It is empty if there are none.
+    pub(super) fn files_attribute(&self, name: &str, files: &[(usize, String)]) -> String {
+        let urls = files.iter().filter_map(|(link, size)| match self.url(*link) {
+            Url::Internal(url) | Url::External(url) => {
+                Some(format!("{} {size}", escaped(&url)).trim_end().to_owned())
             }
+            Url::Blocked(_) | Url::Broken => None,
+        });
+        match urls.collect::<Vec<_>>().join(", ").as_str() {
+            "" => String::new(),
+            urls => format!(" {name}=\"{urls}\""),
         }
-        self.inline(html + ">");
     }
 
     /// Returns the URL of the link at `index`. That of a page or file is relative to the current page.
@@ -206,14 +199,11 @@ impl Writer<'_> {
     }
 }
 
-/// Returns the text of a link, given the pieces after its start.
-fn link_text(pieces: &[Piece]) -> String {
-    let inside = pieces.iter().take_while(|piece| **piece != Piece::LinkEnd);
-    String::from_iter(inside.map(|piece| match piece {
-        Piece::Markdown(Event::Text(text) | Event::Code(text)) => &**text,
-        Piece::Address(text) | Piece::Html(text) if !text.starts_with('<') => text.as_str(),
-        _ => "",
-    }))
+fn link_text(contents: &[Node]) -> String {
+    let is_text = |node: &&Node| {
+        matches!(node.kind, Kind::Text(_) | Kind::Code(_) | Kind::Address(_) | Kind::HtmlText(_))
+    };
+    descendants(contents).filter(is_text).map(Node::own_text).collect()
 }
 
 /// Returns the attribute of a link whose text is its URL, which then isn't repeated in print.

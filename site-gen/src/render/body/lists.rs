@@ -1,22 +1,42 @@
-//! List items, including tasks and quiz questions.
+//! Lists and their items, including tasks and quiz questions.
 
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::Writer;
-use crate::markdown::Piece;
+use crate::markdown::{Node, QuestionPlace};
 
-impl Writer<'_> {
-    pub(super) fn item(&mut self, is_task: bool) {
-        self.close_task_label();
-        let choice = std::mem::take(&mut self.choice_attributes);
-        match self.question_item.take() {
-            Some(number) => {
-                self.block(format!("<li {}>", self.question_attributes(&format!("quiz-{number}"))));
-            }
-            None if is_task => self.block(format!("<li class=\"task\"{choice}>")),
-            None if !choice.is_empty() => self.block(format!("<li{choice}>")),
-            None => self.events.push(Event::Start(Tag::Item)),
+impl<'a> Writer<'a> {
+    pub(super) fn list(&mut self, first: Option<u64>, items: &'a [Node]) {
+        // In a mixed list, the other items keep their numbers or bullets.
+        if !items.iter().all(|item| item.checkbox().is_some()) {
+            return self.tagged_block(Tag::List(first), items);
         }
+
+        self.close_task_label();
+        self.block(match first {
+            None => "<ul class=\"tasks\">\n".to_owned(),
+            Some(1) => "<ol class=\"tasks\">\n".to_owned(),
+            Some(first) => format!("<ol class=\"tasks\" start=\"{first}\">\n"),
+        });
+        self.nodes(items);
+        self.events.push(Event::End(TagEnd::List(first.is_some())));
+    }
+
+    pub(super) fn item(&mut self, item: &'a Node, question: Option<QuestionPlace>) {
+        self.close_task_label();
+        if let Some(place) = question {
+            self.block(format!("<li {}>", self.question_attributes(place)));
+            self.with_markup_of(item, |writer| writer.nodes(&item.children));
+        } else {
+            let class = if item.checkbox().is_some() { " class=\"task\"" } else { "" };
+            match format!("{class}{}", self.question.choice_attribute(item)).as_str() {
+                "" => self.events.push(Event::Start(Tag::Item)),
+                attributes => self.block(format!("<li{attributes}>")),
+            }
+            self.nodes(&item.children);
+        }
+        self.close_task_label();
+        self.events.push(Event::End(TagEnd::Item));
     }
 
     /// Writes a checkbox and a label for the rest of its line, so that it is clickable and has a name for screen
@@ -36,30 +56,4 @@ impl Writer<'_> {
             self.inline("</label>".to_owned());
         }
     }
-}
-
-pub(super) fn is_task(item: &[Piece]) -> bool {
-    let inside = match item {
-        [Piece::Markdown(Event::Start(Tag::Paragraph)), inside @ ..] => inside,
-        inside => inside,
-    };
-    matches!(inside.first(), Some(Piece::Markdown(Event::TaskListMarker(_))))
-}
-
-/// Whether the list that starts with these pieces has only task items. In a mixed list, the other items keep their
-/// numbers or bullets.
-pub(super) fn has_only_tasks(list: &[Piece]) -> bool {
-    let mut depth = 0usize;
-    for (index, piece) in list.iter().enumerate() {
-        match piece {
-            Piece::Markdown(Event::Start(Tag::Item)) if depth == 0 && !is_task(&list[index + 1..]) => {
-                return false;
-            }
-            Piece::Markdown(Event::Start(Tag::Item | Tag::List(_))) => depth += 1,
-            Piece::Markdown(Event::End(TagEnd::List(_))) if depth == 0 => return true,
-            Piece::Markdown(Event::End(TagEnd::Item | TagEnd::List(_))) => depth -= 1,
-            _ => {}
-        }
-    }
-    false
 }

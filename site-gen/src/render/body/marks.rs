@@ -1,58 +1,60 @@
 //! The elements around sections, questions and footnotes.
 
+use super::questions::QuestionMarkup;
 use super::{Sheet, Writer};
 use crate::base::locale::words::say;
 use crate::base::web::html::escaped;
-use crate::markdown::Mark;
+use crate::markdown::grading::Locale;
+use crate::markdown::{Kind, Node, QuestionPlace, SectionKind};
 
-impl Writer<'_> {
-    pub(super) fn mark(&mut self, mark: Mark) {
-        let html = match mark {
-            Mark::QuestionItem(number) => {
-                self.question_item = Some(number);
-                return;
-            }
-            Mark::Answer => {
-                self.is_answer = true;
-                return;
-            }
-            Mark::NoteReference(note, nth) => {
-                return self.inline(format!(
-                    "<sup class=\"footnote-reference\"><a id=\"_note-{note}-{nth}\" href=\"#_note-{note}\" data-preview=\"_note-{note}\">{note}</a></sup>"
-                ));
-            }
-            Mark::NoteBack(note, references) => {
-                return self.inline(footnote_backlinks(
-                    note,
-                    references,
-                    say(self.sheet.words, "Back to the text"),
-                ));
-            }
-            Mark::SectionStart(family, heading) => format!(
-                "<section class=\"family family-{}\" aria-labelledby=\"{}\">\n",
-                family.name(),
-                escaped(&self.sheet.document.headings[heading].id)
-            ),
-            Mark::SectionEnd => "</section>\n".to_owned(),
-            Mark::QuestionStart(_) | Mark::AskStart(_) => {
-                format!("<div {}>\n", self.question_attributes(&mark.question().unwrap_or_default()))
-            }
-            Mark::QuestionEnd => "</div>\n".to_owned(),
-            Mark::NotesStart => format!(
-                "<section class=\"footnotes\" role=\"doc-endnotes\" aria-label=\"{}\">\n<ol>\n",
-                escaped(say(self.sheet.words, "Footnotes"))
-            ),
-            Mark::NoteStart(note) => format!("<li id=\"_note-{note}\">\n"),
-            Mark::NoteEnd => "</li>\n".to_owned(),
-            Mark::NotesEnd => "</ol>\n</section>\n".to_owned(),
-        };
-
-        self.close_task_label();
-        self.block(html);
+impl<'a> Writer<'a> {
+    pub(super) fn section(&mut self, family: SectionKind, heading: usize, children: &'a [Node]) {
+        let id = escaped(&self.sheet.document.headings[heading].id);
+        let start = format!("<section class=\"family family-{}\" aria-labelledby=\"{id}\">\n", family.name());
+        self.container(start, children, "</section>\n");
     }
 
-    /// The attributes of the element around the question at `position`.
-    pub(super) fn question_attributes(&self, position: &str) -> String {
+    pub(super) fn question_block(&mut self, question: &'a Node, place: QuestionPlace) {
+        self.close_task_label();
+        self.block(format!("<div {}>\n", self.question_attributes(place)));
+        self.with_markup_of(question, |writer| match &question.children[..] {
+            [Node { kind: Kind::Heading(index), children }, rest @ ..] => {
+                writer.heading(*index, children, true);
+                writer.nodes(rest);
+            }
+            blocks => writer.nodes(blocks),
+        });
+        self.end_block("</div>\n");
+    }
+
+    /// Adds a question's key and choices to what `write` writes.
+    pub(super) fn with_markup_of(&mut self, question: &'a Node, write: impl FnOnce(&mut Self)) {
+        let locale = Locale { language: &self.sheet.page.language, words: self.sheet.words };
+        self.question = QuestionMarkup::of(question, locale);
+        write(self);
+        self.question = QuestionMarkup::default();
+    }
+
+    pub(super) fn note_reference(&mut self, note: usize, nth: usize) {
+        self.inline(format!(
+            "<sup class=\"footnote-reference\"><a id=\"_note-{note}-{nth}\" href=\"#_note-{note}\" data-preview=\"_note-{note}\">{note}</a></sup>"
+        ));
+    }
+
+    pub(super) fn notes(&mut self, notes: &'a [Node]) {
+        let label = escaped(say(self.sheet.words, "Footnotes"));
+        let start =
+            format!("<section class=\"footnotes\" role=\"doc-endnotes\" aria-label=\"{label}\">\n<ol>\n");
+        self.container(start, notes, "</ol>\n</section>\n");
+    }
+
+    pub(super) fn note_backlinks(&mut self, note: usize, count: usize) {
+        self.inline(footnote_backlinks(note, count, say(self.sheet.words, "Back to the text")));
+    }
+
+    /// The attributes of the element around the question at `place`.
+    pub(super) fn question_attributes(&self, place: QuestionPlace) -> String {
+        let position = &place.to_string();
         let Sheet { site, page, document, .. } = self.sheet;
         let mut html = format!("class=\"question\" id=\"_{position}\" data-question=\"{position}\"");
         html += &self.label_attribute("Question");

@@ -1,15 +1,15 @@
-//! Renders a document's pieces as HTML.
+//! Renders a document's tree as HTML.
 //!
 //! Read this file first, and then the module for the element that you need:
 //!
 //! 1. Inline content: `links`, with `image_size` and `image_backdrop`, and `line_breaks`.
-//! 2. Blocks: `fences`, with `columns`, and `lists`, `tables`, `captions`, `tabs`, and `folds`.
+//! 2. Blocks: `fences`, with `columns`, and `lists`, `tables`, `captions`, `tabs`, and `elements`.
 //! 3. The parts of a course: `marks`, `questions`, and `modules`.
 
 pub(super) mod captions;
 pub(super) mod columns;
+mod elements;
 mod fences;
-mod folds;
 pub(super) mod image_backdrop;
 pub(super) mod image_size;
 mod line_breaks;
@@ -22,23 +22,22 @@ mod tables;
 mod tabs;
 
 use foldhash::HashMap;
-use pulldown_cmark::{Alignment, Event, Tag, TagEnd, TextMergeStream, html};
+use pulldown_cmark::{Event, Tag, TextMergeStream, html};
 
 pub(super) use self::fences::check_diagrams;
-use self::lists::{has_only_tasks, is_task};
-use self::tabs::TabGroup;
+use self::questions::QuestionMarkup;
 use super::assets::AssetUrls;
 use super::theme::tokens::Tokens;
 use crate::base::locale::typography::Typography;
 use crate::base::locale::words::{Words, say};
 use crate::base::web::html::escaped;
-use crate::markdown::grading::Locale;
-use crate::markdown::{AlertKind, Document, FigureIds, LINK_CLASS, Piece, Reference, SELECTED_TAB, TAB_LINK};
+use crate::markdown::grading::Position;
+use crate::markdown::{AlertKind, Document, FigureIds, Formula, Kind, Node, Reference};
 use crate::site::cache::Cache;
 use crate::site::config::project::CodeRules;
 use crate::site::{Page, Site, relative_url};
 
-/// The context for rendering pieces.
+/// The context for rendering nodes.
 #[derive(Clone, Copy)]
 pub(super) struct Sheet<'a> {
     /// The site, used to resolve links.
@@ -47,7 +46,7 @@ pub(super) struct Sheet<'a> {
     pub(super) page: &'a Page,
     /// The URL at which the HTML is shown. It is that of `page`, except in a preview on another page.
     pub(super) url: &'a str,
-    /// The document that the pieces belong to.
+    /// The document that the nodes belong to.
     pub(super) document: &'a Document,
     /// The document's references, with the texts that they have at `url`.
     pub(super) references: &'a [Reference],
@@ -72,43 +71,27 @@ pub(super) struct Sheet<'a> {
     pub(super) stage_style: Option<&'a str>,
 }
 
-impl<'a> Sheet<'a> {
-    /// Renders some of the document's pieces as HTML.
+impl Sheet<'_> {
+    /// Renders some of the document's nodes as HTML.
     #[must_use]
-    pub(super) fn html(self, pieces: &[Piece]) -> String {
-        let locale = Locale { language: &self.page.language, words: self.words };
-        let pieces = questions::with_keys(pieces, locale);
-        Sheet::write(self, &pieces)
-    }
-
-    fn write(self, pieces: &'a [Piece]) -> String {
+    pub(super) fn html(self, nodes: &[Node]) -> String {
         let mut writer = Writer {
             sheet: self,
-            events: Vec::with_capacity(pieces.len()),
-            links: Vec::new(),
+            events: Vec::new(),
+            is_in_link: false,
             tabs: 0,
-            open_tabs: Vec::new(),
             tasks: 0,
             task_label_open: false,
-            alignments: Vec::new(),
-            is_table_head: false,
-            column: 0,
             table_labels: HashMap::default(),
-            is_header: false,
             cells_before_description: None,
-            is_question_heading: false,
-            question_item: None,
-            choice_attributes: "",
-            is_answer: false,
+            figure_name: None,
+            question: QuestionMarkup::default(),
             has_widget: false,
             has_exercise: false,
             linked_assets: Vec::new(),
             figure_ids: None,
         };
-        let mut index = 0;
-        while let Some(piece) = pieces.get(index) {
-            index += 1 + writer.piece(piece, &pieces[index + 1..]);
-        }
+        writer.nodes(nodes);
 
         let mut events: Vec<_> = TextMergeStream::new(writer.events.into_iter()).collect();
         if let Some(marks) = self.marks {
@@ -125,31 +108,18 @@ impl<'a> Sheet<'a> {
 struct Writer<'a> {
     sheet: Sheet<'a>,
     events: Vec<Event<'a>>,
-    /// The end tag of each open link.
-    links: Vec<&'static str>,
+    is_in_link: bool,
     /// The number of tab groups so far.
     tabs: usize,
-    open_tabs: Vec<TabGroup>,
     tasks: usize,
     task_label_open: bool,
-    /// The column alignments of the current table.
-    alignments: Vec<Alignment>,
-    is_table_head: bool,
-    column: usize,
     /// The number of tables with each label so far.
     table_labels: HashMap<&'a str, usize>,
-    /// Whether the current table cell is a header cell. An empty cell is never treated as a header.
-    is_header: bool,
     /// The number of cells that remain before the current table's longest description, if that is still to come.
     cells_before_description: Option<usize>,
-    /// Whether the next heading starts a question.
-    is_question_heading: bool,
-    /// The question number of the next list item, if it is a question.
-    question_item: Option<usize>,
-    /// The attributes of the next list item, if it is a question's choice.
-    choice_attributes: &'a str,
-    /// Whether the next `<details>` is a question's answer.
-    is_answer: bool,
+    /// The name of the figure whose images are being written.
+    figure_name: Option<&'a str>,
+    question: QuestionMarkup<'a>,
     /// Whether a widget has been written on this page. The assets that all widgets share are written with the first
     /// widget.
     has_widget: bool,
@@ -164,134 +134,129 @@ struct Writer<'a> {
 }
 
 impl<'a> Writer<'a> {
-    /// Writes a piece, and returns the number of following pieces that it consumed.
-    fn piece(&mut self, piece: &'a Piece, following: &'a [Piece]) -> usize {
-        match piece {
-            Piece::Markdown(event) => self.event(event, following),
-            Piece::Html(html)
-                if [SELECTED_TAB, TAB_LINK, LINK_CLASS].iter().any(|marker| html.starts_with(marker)) => {}
-            Piece::Html(html) if let Some(attributes) = html.strip_prefix(questions::CHOICE) => {
-                self.choice_attributes = attributes;
+    fn nodes(&mut self, nodes: &'a [Node]) {
+        for (index, node) in nodes.iter().enumerate() {
+            self.question_tags(|position| matches!(position, Position::Before(other) if other.is(node)));
+            if node.kind == Kind::SoftBreak
+                && nodes.get(index + 1).is_some_and(|next| self.question.starts_choice(next))
+            {
+                self.events.push(Event::HardBreak);
+            } else {
+                self.node(node);
             }
-            Piece::Html(html) if tables::is_raw_table(html) => {
-                self.cells_before_description = tables::longest_description(following);
-                self.html(html);
-            }
-            Piece::Html(html) if tables::is_raw_cell(html) => self.raw_cell(html),
-            Piece::Html(html) if folds::lacks_summary(html, following) => {
-                self.html(html);
-                self.inline(format!("<summary>{}</summary>", escaped(say(self.sheet.words, "Details"))));
-            }
-            Piece::Html(html) => self.html(html),
-            Piece::HeadingStart(index) => self.heading_start(*index),
-            Piece::HeadingEnd(index) => self.heading_end(*index),
-            Piece::LinkStart(index) => {
-                self.link_start(*index, following);
-                match Reference::text_of(self.sheet.references, *index) {
-                    "" => {}
-                    text => self.events.push(Event::Text(text.into())),
-                }
-            }
-            Piece::LinkEnd => {
-                let end = self.links.pop().unwrap_or_default();
-                self.inline(end.to_owned());
-            }
-            Piece::Image { link, alternative, attributes } => {
-                let name = alternative.is_empty().then(|| self.figure_name(following)).flatten();
-                self.image(*link, name.unwrap_or(alternative), attributes);
-            }
-            Piece::FigureStart(index) => self.figure_start(*index),
-            Piece::CaptionStart(index) => self.caption_start(*index, following),
-            Piece::FigureEnd => self.block(captions::FIGURE_END.to_owned()),
-            Piece::Fence(index) => self.fence(&self.sheet.document.fences[*index]),
-            Piece::TableStart { alignments, label } => {
-                self.close_task_label();
-                if let Some((cards, taken)) = modules::cards(self.sheet, following) {
-                    self.block(cards);
-                    return taken;
-                }
-                self.cells_before_description = tables::longest_description(following);
-                self.table(alignments, label);
-            }
-            Piece::Media { name, attributes } => self.media(name, attributes),
-            Piece::Address(text) => self.inline(escaped(text)),
-            Piece::Word(word) => self.inline(escaped(say(self.sheet.words, word))),
-            Piece::Math { mathml, is_block: true, .. } => {
-                self.inline(format!("<span class=\"formula\" tabindex=\"0\">{mathml}</span>"));
-            }
-            // A formula can't wrap, so put a long one in its own element in case it is wider than a phone screen.
-            Piece::Math { mathml, tex, .. } if tex.len() > 30 => {
-                self.inline(format!("<span class=\"formula inline\">{mathml}</span>"))
-            }
-            Piece::Math { mathml, .. } => self.inline(mathml.clone()),
-            Piece::AlertStart(kind) => self.alert(*kind),
-            Piece::TabsStart => self.tab_group(following),
-            Piece::TabStart => self.tab(),
-            Piece::TabTitleEnd => self.inline("</label>\n<div class=\"tab\">\n".to_owned()),
-            Piece::AlertEnd | Piece::TabEnd | Piece::TabsEnd => {
-                self.open_tabs.pop_if(|_| *piece == Piece::TabsEnd);
-                self.close_task_label();
-                self.block("</div>\n".to_owned());
-            }
-            Piece::Structure(mark) => {
-                self.is_question_heading =
-                    mark.question().is_some() && matches!(following.first(), Some(Piece::HeadingStart(_)));
-                self.mark(*mark);
-            }
+            self.question_tags(|position| matches!(position, Position::After(other) if other.is(node)));
         }
-        0
     }
 
-    fn html(&mut self, html: &str) {
-        let answer = html.strip_prefix("<details").filter(|_| std::mem::take(&mut self.is_answer));
-        self.inline(match answer {
-            None => html.to_owned(),
-            // Keep the author's classes alongside `answer`.
-            Some(rest) if rest.contains(" class=\"") => {
-                format!("<details{}", rest.replacen(" class=\"", " class=\"answer ", 1))
+    fn node(&mut self, node: &'a Node) {
+        let children = &node.children[..];
+        match &node.kind {
+            Kind::Text(text) => self.text(node, text),
+            Kind::Code(code) => self.events.push(Event::Code(code.as_str().into())),
+            Kind::Address(text) => self.inline(escaped(text)),
+            Kind::Word(word) => self.inline(escaped(say(self.sheet.words, word))),
+            Kind::Math(formula) => self.formula(formula),
+            Kind::Image(image) => {
+                // The figure's name replaces an alternative text that became the caption, because screen readers skip an
+                // image without one.
+                let name = self.figure_name.filter(|_| image.alternative.is_empty());
+                self.image(image.link, name.unwrap_or(&image.alternative), &image.attributes);
             }
-            Some(rest) => format!("<details class=\"answer\"{rest}"),
-        });
+            Kind::SoftBreak => self.events.push(Event::SoftBreak),
+            Kind::HardBreak => self.events.push(Event::HardBreak),
+            Kind::Task(is_checked) => self.task(*is_checked),
+
+            Kind::Emphasis => self.tagged(Tag::Emphasis, children),
+            Kind::Strong => self.tagged(Tag::Strong, children),
+            Kind::Strikethrough => self.tagged(Tag::Strikethrough, children),
+            Kind::Link { index, class } => self.link(*index, class.as_deref(), children),
+
+            Kind::Paragraph => self.tagged_block(Tag::Paragraph, children),
+            Kind::Heading(index) => self.heading(*index, children, false),
+            Kind::Fence(index) => self.fence(&self.sheet.document.fences[*index]),
+            Kind::Rule => self.events.push(Event::Rule),
+            Kind::Quote => self.tagged_block(Tag::BlockQuote(None), children),
+            Kind::List(first) => self.list(*first, children),
+            Kind::Item(question) => self.item(node, *question),
+            Kind::DefinitionList => self.tagged_block(Tag::DefinitionList, children),
+            Kind::Term => self.tagged_block(Tag::DefinitionListTitle, children),
+            Kind::Definition => self.tagged_block(Tag::DefinitionListDefinition, children),
+            Kind::Table(table) => self.table(node, table),
+            Kind::Figure(caption) => self.figure(*caption, children),
+            Kind::Caption(caption) => self.caption(*caption, children),
+            Kind::Alert(kind) => self.alert(*kind, children),
+            Kind::Tabs(key) => self.tab_group(key.as_deref(), children),
+            // The table or the group writes the markup of these. An outline without headings has none.
+            Kind::TableHead
+            | Kind::TableRow
+            | Kind::TableCell
+            | Kind::Tab { .. }
+            | Kind::TabTitle
+            | Kind::Outline(_) => {
+                self.nodes(children);
+            }
+
+            Kind::Element(element) => self.element(node, element),
+            Kind::Details(details) => self.element(node, &details.element),
+            Kind::Summary(summary) => self.element(node, &summary.element),
+            Kind::HtmlText(html) | Kind::Raw(html) => {
+                self.events.push(Event::InlineHtml(html.as_str().into()))
+            }
+
+            Kind::Section(family, heading) => self.section(*family, *heading, children),
+            Kind::Question(place) => self.question_block(node, *place),
+
+            Kind::FootnoteReference(label) => {
+                self.events.push(Event::FootnoteReference(label.as_str().into()))
+            }
+            Kind::FootnoteDefinition(label) => {
+                self.tagged_block(Tag::FootnoteDefinition(label.as_str().into()), children)
+            }
+            Kind::NoteReference { note, nth } => self.note_reference(*note, *nth),
+            Kind::Notes => self.notes(children),
+            Kind::Note(note) => self.container(format!("<li id=\"_note-{note}\">\n"), children, "</li>\n"),
+            Kind::NoteBacklinks { note, count } => self.note_backlinks(*note, *count),
+        }
     }
 
-    fn event(&mut self, event: &'a Event<'static>, following: &'a [Piece]) {
-        match event {
-            Event::Start(Tag::Item) => self.item(is_task(following)),
-            Event::Start(Tag::List(first)) if has_only_tasks(following) => {
-                self.close_task_label();
-                self.block(match first {
-                    None => "<ul class=\"tasks\">\n".to_owned(),
-                    Some(1) => "<ol class=\"tasks\">\n".to_owned(),
-                    Some(first) => format!("<ol class=\"tasks\" start=\"{first}\">\n"),
-                });
-            }
-            Event::TaskListMarker(done) => self.task(*done),
-            Event::Start(Tag::TableCell) => {
-                let is_empty = matches!(following.first(), Some(Piece::Markdown(Event::End(_))));
-                self.is_header = self.is_table_head && !is_empty;
-                self.cell();
-            }
-            Event::End(TagEnd::TableCell) => {
-                let name = self.cell_name();
-                self.inline(format!("</{name}>"));
-            }
-            Event::Start(tag) if !is_inline(tag) => {
-                self.close_task_label();
-                if matches!(tag, Tag::TableHead | Tag::TableRow) {
-                    self.is_table_head = *tag == Tag::TableHead;
-                    self.column = 0;
-                }
-                self.events.push(event.clone());
-            }
-            Event::End(TagEnd::Item | TagEnd::Paragraph) => {
-                self.close_task_label();
-                self.events.push(event.clone());
-            }
-            Event::End(TagEnd::Table) => {
-                self.events.push(event.clone());
-                self.block("</div>\n".to_owned());
-            }
-            other => self.events.push(other.clone()),
+    /// Writes an element that pulldown-cmark's own writer can render.
+    fn tagged(&mut self, tag: Tag<'a>, children: &'a [Node]) {
+        let end = tag.to_end();
+        self.events.push(Event::Start(tag));
+        self.nodes(children);
+        self.events.push(Event::End(end));
+    }
+
+    fn tagged_block(&mut self, tag: Tag<'a>, children: &'a [Node]) {
+        let end = tag.to_end();
+        self.close_task_label();
+        self.events.push(Event::Start(tag));
+        self.nodes(children);
+        self.close_task_label();
+        self.events.push(Event::End(end));
+    }
+
+    /// Writes blocks between two pieces of HTML.
+    fn container(&mut self, start: String, children: &'a [Node], end: &str) {
+        self.close_task_label();
+        self.block(start);
+        self.nodes(children);
+        self.end_block(end);
+    }
+
+    fn end_block(&mut self, end: &str) {
+        self.close_task_label();
+        self.block(end.to_owned());
+    }
+
+    fn formula(&mut self, Formula { tex, mathml, is_block }: &'a Formula) {
+        if *is_block {
+            self.inline(format!("<span class=\"formula\" tabindex=\"0\">{mathml}</span>"));
+        } else if tex.len() > 30 {
+            // A formula can't wrap, so put a long one in its own element in case it is wider than a phone screen.
+            self.inline(format!("<span class=\"formula inline\">{mathml}</span>"));
+        } else {
+            self.events.push(Event::InlineHtml(mathml.as_str().into()));
         }
     }
 
@@ -303,21 +268,19 @@ impl<'a> Writer<'a> {
         self.events.push(Event::Html(html.into()));
     }
 
-    fn heading_start(&mut self, index: usize) {
+    fn heading(&mut self, index: usize, contents: &'a [Node], starts_question: bool) {
         self.close_task_label();
         let heading = &self.sheet.document.headings[index];
-        let is_prompt = std::mem::take(&mut self.is_question_heading) && !questions::is_label(&heading.text);
+        let is_prompt = starts_question && !questions::is_label(&heading.text);
         let prompt = if is_prompt { " data-prompt" } else { "" };
         self.block(format!("<h{} id=\"{}\"{prompt}>", heading.level, escaped(&heading.id)));
         if !self.sheet.document.original_ids.is_empty() {
             self.block(original_anchors(self.sheet.document, index));
         }
-    }
+        self.nodes(contents);
 
-    /// Closes a heading with a link to it. The link is hidden from screen readers, which would otherwise include it in
-    /// the heading's name, so it must not be a tab stop either.
-    fn heading_end(&mut self, index: usize) {
-        let heading = &self.sheet.document.headings[index];
+        // This link is hidden from screen readers, which would otherwise include it in the heading's name, so it must not be a
+        // tab stop either.
         self.block(format!(
             "<a class=\"anchor\" href=\"#{}\" title=\"{}\" aria-hidden=\"true\" tabindex=\"-1\">#</a></h{}>\n",
             escaped(&heading.id),
@@ -337,16 +300,15 @@ impl<'a> Writer<'a> {
         self.figure_ids.get_or_insert_with(|| self.sheet.page.figure_ids()).next(name)
     }
 
-    fn alert(&mut self, kind: AlertKind) {
-        self.close_task_label();
+    fn alert(&mut self, kind: AlertKind, children: &'a [Node]) {
         let name = kind.title().to_lowercase();
         let label = self.label_attribute(kind.title());
-        self.block(format!("<div class=\"markdown-alert-{name}\" role=\"note\"{label}>\n"));
+        self.container(
+            format!("<div class=\"markdown-alert-{name}\" role=\"note\"{label}>\n"),
+            children,
+            "</div>\n",
+        );
     }
-}
-
-fn is_inline(tag: &Tag<'_>) -> bool {
-    matches!(tag, Tag::Emphasis | Tag::Strong | Tag::Strikethrough | Tag::Superscript | Tag::Subscript)
 }
 
 /// Empty elements that carry the ids that the project's original generator gave to a heading.

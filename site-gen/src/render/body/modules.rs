@@ -1,19 +1,11 @@
 //! The module list of an index page. A table that mainly lists sibling modules becomes a list of cards.
 
 use foldhash::HashSet;
-use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::Sheet;
 use crate::base::web::html::escaped;
-use crate::markdown::Piece;
+use crate::markdown::{Kind, Node, descendants};
 use crate::site::{Page, PageIndex, PageKind, Site, Target, module_number, relative_url};
-
-/// A table's cells by row, starting with the header. Each cell is a slice of pieces.
-struct Table<'a> {
-    rows: Vec<Vec<&'a [Piece]>>,
-    /// The number of pieces that follow the table's start tag, up to and including its end tag.
-    length: usize,
-}
 
 /// The property of a module that a column contains.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -43,16 +35,18 @@ impl Column {
     }
 }
 
-/// Renders a table of modules as a list of cards. `following` holds the pieces after the table's start tag. Returns the
-/// HTML and the number of pieces consumed, or `None` for an ordinary table.
+/// Renders a table of modules as a list of cards. Returns `None` for an ordinary table.
 #[must_use]
-pub(crate) fn cards(sheet: Sheet<'_>, following: &[Piece]) -> Option<(String, usize)> {
+pub(crate) fn cards(sheet: Sheet<'_>, table: &Node) -> Option<String> {
     let Sheet { site, page, .. } = sheet;
     if !page.is_index() {
         return None;
     }
-    let table = table(following)?;
-    let (header, rows) = table.rows.split_first()?;
+    // The contents of each cell, by row.
+    let cells = Vec::from_iter(
+        table.children.iter().map(|row| Vec::from_iter(row.children.iter().map(|cell| &cell.children[..]))),
+    );
+    let (header, rows) = cells.split_first()?;
     let headers: Vec<String> = header.iter().map(|cell| plain(cell)).collect();
 
     let titles = Vec::from_iter(rows.iter().map(|row| title_cell(site, page, row)));
@@ -76,46 +70,29 @@ pub(crate) fn cards(sheet: Sheet<'_>, following: &[Piece]) -> Option<(String, us
         let title = column.or((usual_column < row.len()).then_some(usual_column))?;
         html.push_str(&Card { sheet, headers: &headers, row, title, module }.html());
     }
-    Some((html + "</ul>\n", table.length))
+    Some(html + "</ul>\n")
 }
 
 /// Whether a row links to a module that is not published yet.
-fn awaits_module(page: &Page, row: &[&[Piece]]) -> bool {
-    row.iter().copied().flatten().any(|piece| match piece {
-        Piece::LinkStart(link) if let Some(Target::Dead(path)) = page.targets.get(*link) => {
-            path.rsplit('/').next().and_then(module_number).is_some()
-        }
+fn awaits_module(page: &Page, row: &[&[Node]]) -> bool {
+    row.iter().flat_map(|cell| links(cell)).any(|link| match page.targets.get(link) {
+        Some(Target::Dead(path)) => path.rsplit('/').next().and_then(module_number).is_some(),
         _ => false,
     })
 }
 
-/// Splits the pieces that follow a table's start tag into rows and cells. Returns `None` if the table is incomplete.
-fn table(following: &[Piece]) -> Option<Table<'_>> {
-    let mut rows: Vec<Vec<&[Piece]>> = Vec::new();
-    let mut cell_start = 0;
-    for (index, piece) in following.iter().enumerate() {
-        match piece {
-            Piece::Markdown(Event::Start(Tag::TableHead | Tag::TableRow)) => rows.push(Vec::new()),
-            Piece::Markdown(Event::Start(Tag::TableCell)) => cell_start = index + 1,
-            Piece::Markdown(Event::End(TagEnd::TableCell)) => {
-                rows.last_mut()?.push(&following[cell_start..index]);
-            }
-            Piece::Markdown(Event::End(TagEnd::Table)) => return Some(Table { rows, length: index + 1 }),
-            _ => {}
-        }
-    }
-    None
+/// The indexes of the links in a cell.
+fn links(cell: &[Node]) -> impl Iterator<Item = usize> {
+    descendants(cell)
+        .filter_map(|node| if let Kind::Link { index, .. } = node.kind { Some(index) } else { None })
 }
 
 /// Finds the cell in `row` that links to a module in the page's folder, and returns its column and the module. If
 /// several cells have such a link, the cell with the most text is used.
-fn title_cell(site: &Site, page: &Page, row: &[&[Piece]]) -> Option<(usize, PageIndex)> {
+fn title_cell(site: &Site, page: &Page, row: &[&[Node]]) -> Option<(usize, PageIndex)> {
     let linking = row.iter().enumerate().filter_map(|(column, cell)| {
-        let module = cell.iter().find_map(|piece| match piece {
-            Piece::LinkStart(link) => match page.targets.get(*link) {
-                Some(Target::Page { page, .. }) => Some(*page),
-                _ => None,
-            },
+        let module = links(cell).find_map(|link| match page.targets.get(link) {
+            Some(Target::Page { page, .. }) => Some(*page),
             _ => None,
         })?;
         Some((column, module))
@@ -131,7 +108,7 @@ fn title_cell(site: &Site, page: &Page, row: &[&[Piece]]) -> Option<(usize, Page
 struct Card<'a> {
     sheet: Sheet<'a>,
     headers: &'a [String],
-    row: &'a [&'a [Piece]],
+    row: &'a [&'a [Node]],
     /// The index of the column that contains the link to the module.
     title: usize,
     /// `None` for a row without a published module.
@@ -167,7 +144,7 @@ impl Card<'_> {
     }
 
     /// Returns the nonempty cells of one kind with their column indexes, excluding the title.
-    fn cells(&self, kind: Column) -> impl Iterator<Item = (usize, &[Piece])> {
+    fn cells(&self, kind: Column) -> impl Iterator<Item = (usize, &[Node])> {
         let cells = self.row.iter().copied().enumerate();
         cells.filter(move |(index, cell)| {
             let header = self.headers.get(*index).map_or("", String::as_str);
@@ -196,38 +173,32 @@ impl Card<'_> {
     /// Renders the title: just the link, or the whole cell if it contains other text too.
     fn title(&self) -> String {
         let cell = self.row[self.title];
-        let start = cell.iter().position(|piece| matches!(piece, Piece::LinkStart(_)));
-        let end = cell.iter().rposition(|piece| matches!(piece, Piece::LinkEnd));
-        let whole = || format!("<span class=\"module-title\">{}</span>\n", self.rendered(cell));
-        let (Some(start), Some(end), Some(module)) = (start, end, self.module) else { return whole() };
-
-        let is_markup = |piece: &Piece| {
-            matches!(piece, Piece::Markdown(Event::Start(Tag::Strong | Tag::Emphasis) | Event::End(_)))
-        };
-        let links = cell.iter().filter(|piece| matches!(piece, Piece::LinkStart(_))).count();
-        if links > 1 || !cell[..start].iter().chain(&cell[end + 1..]).all(is_markup) {
-            return whole();
+        let mut unwrapped = cell;
+        while let [Node { kind: Kind::Strong | Kind::Emphasis, children }] = unwrapped {
+            unwrapped = children;
         }
+        let ([Node { kind: Kind::Link { index, .. }, children: text }], Some(module)) =
+            (unwrapped, self.module)
+        else {
+            return format!("<span class=\"module-title\">{}</span>\n", self.rendered(cell));
+        };
 
-        let anchor = match &cell[start] {
-            Piece::LinkStart(link) => match self.sheet.page.targets.get(*link) {
-                Some(Target::Page { anchor: Some(anchor), .. }) => format!("#{}", anchor.id),
-                _ => String::new(),
-            },
+        let anchor = match self.sheet.page.targets.get(*index) {
+            Some(Target::Page { anchor: Some(anchor), .. }) => format!("#{}", anchor.id),
             _ => String::new(),
         };
         let url = relative_url(self.sheet.url, &self.sheet.site.pages[module].url) + &anchor;
-        let words = self.rendered(&cell[start + 1..end]);
+        let words = self.rendered(text);
         format!("<a class=\"module-title\" href=\"{}\">{words}</a>\n", escaped(&url))
     }
 
-    fn rendered(&self, pieces: &[Piece]) -> String {
-        self.sheet.html(pieces).trim().to_owned()
+    fn rendered(&self, nodes: &[Node]) -> String {
+        self.sheet.html(nodes).trim().to_owned()
     }
 
     /// Renders a cell without its enclosing square brackets, so `[MEDIUM]` becomes `MEDIUM` even if it is formatted as
     /// code.
-    fn unbracketed(&self, column: usize, cell: &[Piece]) -> String {
+    fn unbracketed(&self, column: usize, cell: &[Node]) -> String {
         let text = plain(self.row[column]);
         match text.trim().strip_circumfix('[', ']') {
             Some(inner) => escaped(inner.trim()),
@@ -236,12 +207,12 @@ impl Card<'_> {
     }
 }
 
-fn plain(pieces: &[Piece]) -> String {
+fn plain(cell: &[Node]) -> String {
     let mut text = String::new();
-    for piece in pieces {
-        match piece {
-            Piece::Markdown(Event::Text(words) | Event::Code(words)) => text.push_str(words),
-            Piece::Image { alternative, .. } => text.push_str(alternative),
+    for node in descendants(cell) {
+        match &node.kind {
+            Kind::Text(words) | Kind::Code(words) => text.push_str(words),
+            Kind::Image(image) => text.push_str(&image.alternative),
             _ => {}
         }
     }

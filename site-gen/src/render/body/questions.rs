@@ -1,39 +1,77 @@
 //! Adds the attributes with which `progress.js` grades a question.
 //!
-//! Only attributes, line breaks and `<span>`s are added, because a theme's older copy of that script reads the answer's text itself.
-
-use std::borrow::Cow;
+//! Only attributes, line breaks and `<span>`s are added, so that the script can read the answer's text itself.
 
 use pulldown_cmark::Event;
 
+use super::Writer;
 use crate::base::web::html::escaped;
-use crate::markdown::Piece;
 use crate::markdown::grading::{self, ChoicePlace, Key, Locale, Position};
+use crate::markdown::{Node, Value};
 
-/// The start of a marker, stored as a [`Piece::Html`] before a list item, that has the item's attributes as a choice. It
-/// never appears in the output.
-pub(super) const CHOICE: &str = "<!--choice";
+/// The markup to add to the question that is being written. It is empty outside a question.
+#[derive(Default)]
+pub(super) struct QuestionMarkup<'a> {
+    /// The answer's `<details>`, and the key of a graded question.
+    graded: Option<(&'a Node, Key<'a>)>,
+    /// The first node of each lettered choice.
+    choice_lines: Vec<&'a Node>,
+    /// The tags around lettered choices and their explanations. Those at the same node are in order.
+    tags: Vec<(Position<'a>, String)>,
+}
 
-/// Returns the pieces with each question's key on its `<details>`, and with its choices and their explanations marked.
-pub(super) fn with_keys<'a>(pieces: &'a [Piece], locale: Locale<'_>) -> Cow<'a, [Piece]> {
-    let mut pieces = Cow::Borrowed(pieces);
-    for at in grading::choice_breaks(&pieces) {
-        pieces.to_mut()[at] = Piece::Markdown(Event::HardBreak);
+impl<'a> QuestionMarkup<'a> {
+    pub(super) fn of(question: &'a Node, locale: Locale<'_>) -> Self {
+        let graded = grading::question(question, locale).and_then(|it| Some((it.details, it.key.ok()?)));
+        let tags = graded.as_ref().map_or_default(|(_, key)| tags(key));
+        Self { graded, choice_lines: grading::choice_lines(question), tags }
     }
 
-    let mut insertions = Vec::new();
-    for question in grading::questions(&pieces, locale) {
-        let Ok(key) = question.key else { continue };
-        if let Piece::Html(tag) = &mut pieces.to_mut()[question.details] {
-            tag.insert_str("<details".len(), &attributes(&key));
+    /// The attributes that hold the key, if `details` is the answer of a graded question.
+    pub(super) fn key_attributes(&self, details: &Node) -> Vec<(&'static str, Value)> {
+        match &self.graded {
+            Some((answer, key)) if answer.is(details) => attributes(key),
+            _ => Vec::new(),
         }
-        insertions.extend(markup(&key));
     }
-    if insertions.is_empty() {
-        return pieces;
+
+    /// The attribute that numbers a list item as a choice, or an empty string.
+    pub(super) fn choice_attribute(&self, item: &Node) -> String {
+        let Some((_, Key::Choices { places, .. })) = &self.graded else { return String::new() };
+        let is_item = |place: &ChoicePlace<'_>| matches!(place, ChoicePlace::Item(choice) if choice.is(item));
+        places.iter().position(is_item).map_or_default(choice_attribute)
     }
-    insertions.sort_by_key(|(position, _)| *position);
-    Cow::Owned(inserted(pieces.into_owned(), insertions))
+
+    /// Whether a node starts a lettered choice, so that a line break before it must be kept.
+    pub(super) fn starts_choice(&self, node: &Node) -> bool {
+        self.choice_lines.iter().any(|first| first.is(node))
+    }
+}
+
+impl<'a> Writer<'a> {
+    /// Writes the question's tags at the positions that `is_here` accepts.
+    pub(super) fn question_tags(&mut self, is_here: impl Fn(Position<'_>) -> bool) {
+        for (_, tag) in self.question.tags.iter().filter(|(position, _)| is_here(*position)) {
+            self.events.push(Event::InlineHtml(tag.clone().into()));
+        }
+    }
+
+    /// Writes a text, split by the question's tags within it.
+    pub(super) fn text(&mut self, node: &Node, text: &'a str) {
+        let mut written = 0;
+        for (position, tag) in &self.question.tags {
+            if let Position::Within(split, offset) = *position
+                && split.is(node)
+            {
+                self.events.extend([
+                    Event::Text(text[written..offset].into()),
+                    Event::InlineHtml(tag.clone().into()),
+                ]);
+                written = offset;
+            }
+        }
+        self.events.push(Event::Text(text[written..].into()));
+    }
 }
 
 /// Whether a question's heading only numbers it, as "Question 1" and "Frage 2:" do.
@@ -42,71 +80,54 @@ pub(super) fn is_label(heading: &str) -> bool {
     number.split('.').all(|part| part.parse::<usize>().is_ok())
 }
 
-fn attributes(key: &Key) -> String {
+fn choice_attribute(index: usize) -> String {
+    format!(" data-choice=\"{}\"", index + 1)
+}
+
+fn attributes(key: &Key<'_>) -> Vec<(&'static str, Value)> {
+    let mut attributes = Vec::new();
     match key {
         Key::Choices { correct, .. } => {
             let numbers = Vec::from_iter(correct.choices.iter().map(|choice| (choice + 1).to_string()));
-            format!(
-                " data-correct=\"{}\"{}",
-                numbers.join(" "),
-                if correct.is_any { " data-any" } else { "" }
-            )
+            attributes.push(("data-correct", Value::Text(numbers.join(" "))));
+            if correct.is_any {
+                attributes.push(("data-any", Value::Flag));
+            }
         }
         Key::Number(accepted) => {
-            let unit = match accepted.unit.as_str() {
-                "" => String::new(),
-                unit => format!(" data-unit=\"{}\"", escaped(unit)),
-            };
-            let group = match accepted.group_separator {
-                ',' => String::new(),
-                separator => format!(" data-group=\"{separator}\""),
-            };
-            format!(" data-min=\"{}\" data-max=\"{}\"{unit}{group}", accepted.min, accepted.max)
+            attributes.push(("data-min", Value::Text(accepted.min.to_string())));
+            attributes.push(("data-max", Value::Text(accepted.max.to_string())));
+            if !accepted.unit.is_empty() {
+                attributes.push(("data-unit", Value::Text(escaped(&accepted.unit))));
+            }
+            if accepted.group_separator != ',' {
+                attributes.push(("data-group", Value::Text(accepted.group_separator.to_string())));
+            }
         }
     }
+    attributes
 }
 
-fn markup(key: &Key) -> Vec<(Position, String)> {
+fn tags<'a>(key: &Key<'a>) -> Vec<(Position<'a>, String)> {
     let Key::Choices { places, reasons, .. } = key else { return Vec::new() };
     let span = |start, end, attributes: String| {
         [(start, format!("<span{attributes}>")), (end, "</span>".to_owned())]
     };
-    let mut markup = Vec::new();
-    for (place, number) in places.iter().zip(1..) {
-        let attribute = format!(" data-choice=\"{number}\"");
-        match place {
-            ChoicePlace::Item(item) => markup.push((Position::before(*item), format!("{CHOICE}{attribute}"))),
-            ChoicePlace::Lines(lines) => {
-                markup.extend(span(Position::before(lines.start), Position::before(lines.end), attribute));
-            }
+
+    let mut tags = Vec::new();
+    for (index, place) in places.iter().enumerate() {
+        if let ChoicePlace::Lines(lines) = place {
+            tags.extend(span(
+                Position::Before(lines.first),
+                Position::After(lines.last),
+                choice_attribute(index),
+            ));
         }
     }
     for reason in reasons {
         let attributes =
             format!(" data-reason=\"{}\" data-skip=\"{}\"", reason.choice + 1, reason.opening_words);
-        markup.extend(span(reason.range.start, reason.range.end, attributes));
+        tags.extend(span(reason.range.start, reason.range.end, attributes));
     }
-    markup
-}
-
-/// Inserts HTML at sorted positions, splitting pieces of text where necessary.
-fn inserted(pieces: Vec<Piece>, insertions: Vec<(Position, String)>) -> Vec<Piece> {
-    let mut merged = Vec::with_capacity(pieces.len() + 2 * insertions.len());
-    let mut insertions = insertions.into_iter().peekable();
-    let text_piece = |text: &str| Piece::Markdown(Event::Text(text.to_owned().into()));
-    for (index, piece) in pieces.into_iter().enumerate() {
-        let mut written = 0;
-        while let Some((position, html)) = insertions.next_if(|(position, _)| position.piece == index) {
-            if let Piece::Markdown(Event::Text(text)) = &piece {
-                merged.push(text_piece(&text[written..position.offset]));
-                written = position.offset;
-            }
-            merged.push(Piece::Html(html));
-        }
-        merged.push(match &piece {
-            Piece::Markdown(Event::Text(text)) if written > 0 => text_piece(&text[written..]),
-            _ => piece,
-        });
-    }
-    merged
+    tags
 }

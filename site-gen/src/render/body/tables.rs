@@ -2,17 +2,23 @@
 
 use pulldown_cmark::{Alignment, Event, Tag, TagEnd};
 
-use super::Writer;
+use super::{Writer, modules};
 use crate::base::locale::words::say;
 use crate::base::web::html::escaped;
-use crate::markdown::Piece;
+use crate::markdown::{Kind, Node, Table, descendants};
 
 /// The length, in bytes, from which a cell's text counts as a description.
 const MIN_DESCRIPTION_BYTES: usize = 30;
 
 impl<'a> Writer<'a> {
-    /// Starts a table in its own ARIA region. Each region needs a unique name.
-    pub(super) fn table(&mut self, alignments: &[Alignment], label: &'a str) {
+    /// Writes a table in its own ARIA region. Each region needs a unique name.
+    pub(super) fn table(&mut self, node: &'a Node, Table { alignments, label }: &'a Table) {
+        self.close_task_label();
+        if let Some(cards) = modules::cards(self.sheet, node) {
+            return self.block(cards);
+        }
+
+        self.cells_before_description = longest_description(node);
         let label = if label.is_empty() { say(self.sheet.words, "Table") } else { label };
         let count = self.table_labels.entry(label).or_default();
         *count += 1;
@@ -21,67 +27,53 @@ impl<'a> Writer<'a> {
             "<div class=\"table\" role=\"region\" tabindex=\"0\" aria-label=\"{}{number}\">\n",
             escaped(label)
         ));
-        alignments.clone_into(&mut self.alignments);
+
         self.events.push(Event::Start(Tag::Table(Vec::new())));
+        for row in &node.children {
+            let is_head = row.kind == Kind::TableHead;
+            self.events.push(Event::Start(if is_head { Tag::TableHead } else { Tag::TableRow }));
+            for (column, cell) in row.children.iter().enumerate() {
+                // An empty cell is never a header.
+                self.cell(cell, alignments.get(column), is_head && !cell.children.is_empty());
+            }
+            self.events.push(Event::End(if is_head { TagEnd::TableHead } else { TagEnd::TableRow }));
+        }
+        self.events.push(Event::End(TagEnd::Table));
+        self.block("</div>\n".to_owned());
     }
 
-    /// Starts a cell, aligned by a class. pulldown-cmark's writer would use a `style` attribute, which the content
+    /// Writes a cell, aligned by a class. pulldown-cmark's writer would use a `style` attribute, which the content
     /// security policy forbids.
-    pub(super) fn cell(&mut self) {
-        let class = match self.alignments.get(self.column) {
+    fn cell(&mut self, cell: &'a Node, alignment: Option<&Alignment>, is_header: bool) {
+        let class = match alignment {
             Some(Alignment::Left) => " class=\"align-left\"",
             Some(Alignment::Center) => " class=\"align-center\"",
             Some(Alignment::Right) => " class=\"align-right\"",
             Some(Alignment::None) | None => "",
         };
-        self.column += 1;
-        let scope = if self.is_header { " scope=\"col\"" } else { "" };
-        let name = self.cell_name();
-        let description = self.description_attribute();
-        self.inline(format!("<{name}{scope}{class}{description}>"));
+        let (name, scope) = if is_header { ("th", " scope=\"col\"") } else { ("td", "") };
+        let description = if self.count_cell() { " data-description" } else { "" };
+        self.between(format!("<{name}{scope}{class}{description}>"), cell, &format!("</{name}>"));
     }
 
-    /// Starts a cell that is written in HTML.
-    pub(super) fn raw_cell(&mut self, tag: &str) {
-        let (name, rest) = tag.split_at("<td".len());
-        let description = self.description_attribute();
-        self.inline(format!("{name}{description}{rest}"));
-    }
-
-    /// Counts a cell. If it has the longest description, returns the attribute that gives its column a readable width.
-    fn description_attribute(&mut self) -> &'static str {
+    /// Counts a cell, and returns whether it has the longest description. Its column then gets a readable width.
+    pub(super) fn count_cell(&mut self) -> bool {
         let remaining = self.cells_before_description;
         self.cells_before_description = remaining.and_then(|count| count.checked_sub(1));
-        if remaining == Some(0) { " data-description" } else { "" }
-    }
-
-    pub(super) fn cell_name(&self) -> &'static str {
-        if self.is_header { "th" } else { "td" }
+        remaining == Some(0)
     }
 }
 
-pub(super) fn is_raw_table(html: &str) -> bool {
-    html.starts_with(Piece::RAW_TABLE)
-}
-
-pub(super) fn is_raw_cell(html: &str) -> bool {
-    matches!(html.get(.."<td>".len()), Some("<td>" | "<td " | "<th>" | "<th "))
-}
-
-/// Returns the position of the cell with the most prose, given the pieces after a table's start. Only one column is
-/// widened, because a table with several columns of prose would otherwise no longer fit.
-pub(super) fn longest_description(pieces: &[Piece]) -> Option<usize> {
+/// Returns the position of a table's cell with the most prose, before any nested table. Only one column is widened, because
+/// a table with several columns of prose would otherwise no longer fit.
+pub(super) fn longest_description(table: &Node) -> Option<usize> {
     let mut lengths = Vec::new();
-    for piece in pieces {
-        match (piece, lengths.last_mut()) {
-            (Piece::Markdown(Event::End(TagEnd::Table)), _) => break,
-            (Piece::Html(html), _) if html.starts_with("</table") || is_raw_table(html) => break,
-            (Piece::Markdown(Event::Start(Tag::TableCell)), _) => lengths.push(0),
-            (Piece::Html(html), _) if is_raw_cell(html) => lengths.push(0),
-            (Piece::Markdown(Event::Text(text)), Some(length)) => *length += wrapping_length(text),
-            (Piece::Html(text), Some(length)) if !text.starts_with('<') => {
-                *length += wrapping_length(text.trim())
-            }
+    for node in descendants(&table.children) {
+        match (&node.kind, node.element_name(), lengths.last_mut()) {
+            (Kind::Table(_), ..) | (_, "table", _) => break,
+            (Kind::TableCell, ..) | (_, "td" | "th", _) => lengths.push(0),
+            (Kind::Text(text), _, Some(length)) => *length += wrapping_length(text),
+            (Kind::HtmlText(text), _, Some(length)) => *length += wrapping_length(text.trim()),
             _ => {}
         }
     }

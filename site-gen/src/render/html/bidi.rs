@@ -3,17 +3,15 @@
 
 use std::borrow::Cow;
 
-use pulldown_cmark::Event;
-
 use crate::base::locale::language;
-use crate::markdown::Piece;
+use crate::markdown::{Kind, Node, descendants};
 use crate::site::Page;
 
-/// Surrounds each code span of `pieces` in their plain `text` with Unicode's left-to-right isolate characters.
-pub(crate) fn isolate_code<'a>(text: &str, pieces: impl IntoIterator<Item = &'a Piece>) -> String {
+/// Surrounds each code span of `nodes` in their plain `text` with Unicode's left-to-right isolate characters.
+pub(crate) fn isolate_code(text: &str, nodes: &[Node]) -> String {
     let (mut isolated, mut rest) = (String::new(), text);
-    for piece in pieces {
-        if let Piece::Markdown(Event::Code(code)) = piece
+    for node in descendants(nodes) {
+        if let Kind::Code(code) = &node.kind
             && let Some((before, after)) = rest.split_once(&**code)
         {
             isolated.extend([before, "\u{2066}", code, "\u{2069}"]);
@@ -26,7 +24,7 @@ pub(crate) fn isolate_code<'a>(text: &str, pieces: impl IntoIterator<Item = &'a 
 /// Prepares the title or label of `page` for a link to it.
 pub(crate) fn page_name<'a>(page: &Page, name: &'a str) -> Cow<'a, str> {
     match page.document.as_ref().filter(|_| language::direction(&page.language).is_some()) {
-        Some(document) => isolate_code(name, &document.title_pieces).into(),
+        Some(document) => isolate_code(name, &document.title_nodes).into(),
         None => name.into(),
     }
 }

@@ -45,7 +45,7 @@ pub(crate) fn html(sheet: Sheet<'_>, fence: &ExerciseFence, id: &str) -> String 
     let exercise = &fence.exercise;
     let word = |english| escaped(say(sheet.words, english));
     let mut texts = texts(fence, sheet.page).map(|(document, page)| {
-        Sheet { page: &page, document, references: &document.references, ..sheet }.html(&document.pieces())
+        Sheet { page: &page, document, references: &document.references, ..sheet }.html(&document.body())
     });
     let task = texts.next().unwrap_or_default();
 

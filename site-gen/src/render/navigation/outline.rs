@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::locale::language;
-use crate::markdown::{Document, Piece};
+use crate::markdown::{Document, Kind, descendants};
 use crate::render::html::bidi;
 use crate::site::config::Config;
 
@@ -26,11 +26,10 @@ pub(crate) fn outline(document: &Document, config: &Config, language: &str) -> V
     let title = document.title_id.as_str();
     let mut top: Vec<Entry> = Vec::new();
     let mut texts: Vec<_> = document.headings.iter().map(|heading| heading.text.clone()).collect();
-    let pieces = language::direction(language).map(|_| document.pieces()).unwrap_or_default();
-    for (position, piece) in pieces.iter().enumerate() {
-        if let Piece::HeadingStart(index) = *piece {
-            let inside = pieces[position..].iter().take_while(|piece| **piece != Piece::HeadingEnd(index));
-            texts[index] = bidi::isolate_code(&texts[index], inside);
+    let body = language::direction(language).map_or_default(|_| document.body());
+    for node in descendants(&body) {
+        if let Kind::Heading(index) = node.kind {
+            texts[index] = bidi::isolate_code(&texts[index], &node.children);
         }
     }
     for (heading, text) in document.headings.iter().zip(texts).filter(|(heading, _)| heading.id != title) {

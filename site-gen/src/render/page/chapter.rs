@@ -81,7 +81,7 @@ impl Chapter<'_> {
         let Self { shared, page, document, demo_style, .. } = *self;
         shared.cache.result(self.key, || {
             let text = if has_demo(page) {
-                Sheet { demo_style, ..shared.sheet(page, document) }.html(&shared.pieces(page, document))
+                Sheet { demo_style, ..shared.sheet(page, document) }.html(&shared.nodes(page, document))
             } else {
                 shared.text(page, document, self.page_key)
             };

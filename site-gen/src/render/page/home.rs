@@ -1,8 +1,6 @@
 //! Recognizes the hero and the cards in the Markdown of a home page.
 
-use pulldown_cmark::{Event, Tag, TagEnd};
-
-use crate::markdown::Piece;
+use crate::markdown::{Element, Kind, Node, descendants};
 
 const HERO: &str = "<div class=\"hero\">";
 
@@ -27,183 +25,115 @@ enum Role {
     Image,
 }
 
-/// Marks the paragraphs at the start of `pieces` as the hero, and each list of titled items as cards.
-pub(super) fn decorated(pieces: &[Piece]) -> Vec<Piece> {
-    let (mut result, mut rest) = hero(pieces);
-    while let Some((first, after)) = rest.split_first() {
-        if matches!(first, Piece::Markdown(Event::Start(Tag::List(_)))) {
-            let (list, after) = rest.split_at(element_length(rest));
-            result.extend(cards(list).unwrap_or_else(|| list.to_vec()));
-            rest = after;
-        } else {
-            result.push(first.clone());
-            rest = after;
-        }
-    }
-    result
-}
-
-/// Returns the hero, and the pieces after it.
-fn hero(mut rest: &[Piece]) -> (Vec<Piece>, &[Piece]) {
-    let mut text = vec![html(HERO)];
-    let mut image = Vec::new();
+/// Marks the paragraphs at the start of a body as the hero, and each list of titled items as cards.
+pub(super) fn decorated(body: Vec<Node>) -> Vec<Node> {
+    let mut blocks = body.into_iter().peekable();
+    let (mut text, mut image) = (Vec::new(), None);
     let mut last = None;
 
     loop {
-        let (invisible, visible) = rest.split_at(invisible_length(rest));
-        text.extend_from_slice(invisible);
-        rest = visible;
-
-        let Some(Piece::Markdown(Event::Start(Tag::Paragraph))) = rest.first() else { break };
-        let (paragraph, after) = rest.split_at(element_length(rest));
-        let inside = inner(paragraph);
-        let role = role(inside);
-        let (target, class) = match role {
-            Role::Image if image.is_empty() => (&mut image, "hero-image"),
+        text.extend(std::iter::from_fn(|| blocks.next_if(is_invisible)));
+        let Some(Node { kind: Kind::Paragraph, children }) = blocks.peek() else { break };
+        let role = role(children);
+        let class = match role {
+            Role::Image if image.is_none() => "hero-image",
             Role::Image => break,
             _ if last >= Some(role) => break,
-            Role::Subtitle => (&mut text, "hero-subtitle"),
-            Role::Tagline => (&mut text, "hero-tagline"),
-            Role::Actions => (&mut text, "hero-actions"),
+            Role::Subtitle => "hero-subtitle",
+            Role::Tagline => "hero-tagline",
+            Role::Actions => "hero-actions",
         };
 
-        target.push(html(&format!("<p class=\"{class}\">")));
-        match role {
-            Role::Actions => {
-                let links = with_link_state(inside).filter(|(_, is_in_link)| *is_in_link);
-                target.extend(links.map(|(piece, _)| piece.clone()));
-            }
-            _ => target.extend_from_slice(inside),
+        let mut contents = blocks.next().map_or_default(|paragraph| paragraph.children);
+        contents.retain(|node| role != Role::Actions || is_link(node));
+        let paragraph = Kind::from(Element::block("p", class)).with(contents);
+        if role == Role::Image {
+            image = Some(paragraph);
+        } else {
+            text.push(paragraph);
+            last = Some(role);
         }
-        target.push(html("</p>\n"));
-
-        last = Some(role).filter(|role| *role != Role::Image).or(last);
-        rest = after;
     }
 
-    text.push(html("</div>\n"));
-    text.extend(image);
-    (text, rest)
+    let mut rest = Vec::from_iter(blocks);
+    make_cards(&mut rest);
+    [Kind::from(Element::block("div", "hero")).with(text)].into_iter().chain(image).chain(rest).collect()
 }
 
-/// Returns the number of pieces at the start of `pieces` that show nothing: white space, scripts and style sheets.
-fn invisible_length(pieces: &[Piece]) -> usize {
-    let mut end_tag = None;
-    let invisible = pieces.iter().take_while(|piece| {
-        let Piece::Html(text) = piece else {
-            return matches!(piece, Piece::Markdown(Event::Text(text)) if text.trim().is_empty());
-        };
-        let text = text.trim();
-        let mut elements = [("<script", "</script>"), ("<style", "</style>")].into_iter();
-        let open =
-            end_tag.or_else(|| elements.find(|(start, _)| text.starts_with(start)).map(|(_, end)| end));
-        end_tag = open.filter(|end| !text.ends_with(end));
-        open.is_some() || text.is_empty()
-    });
-    invisible.count()
+/// Whether a node shows nothing: it is white space, a script or a style sheet.
+fn is_invisible(node: &Node) -> bool {
+    matches!(&node.kind, Kind::Text(text) | Kind::HtmlText(text) if text.trim().is_empty())
+        || matches!(node.element_name(), "script" | "style")
 }
 
-fn role(inside: &[Piece]) -> Role {
-    let is_image = |piece: &Piece| matches!(piece, Piece::Image { .. });
-    let is_link =
-        |(piece, is_linked): (&Piece, bool)| if is_linked { !is_image(piece) } else { is_separator(piece) };
-    if inside.iter().any(is_image) && inside.iter().all(|piece| is_image(piece) || is_separator(piece)) {
+fn role(contents: &[Node]) -> Role {
+    let is_image = |node: &Node| matches!(node.kind, Kind::Image(_));
+    let is_text_link = |node: &Node| is_link(node) && !node.subtree().any(is_image);
+    let has_only = |is_wanted: &dyn Fn(&Node) -> bool| {
+        contents.iter().any(is_wanted) && contents.iter().all(|node| is_wanted(node) || is_separator(node))
+    };
+
+    if has_only(&is_image) {
         Role::Image
-    } else if inside.contains(&Piece::LinkEnd) && with_link_state(inside).all(is_link) {
+    } else if has_only(&is_text_link) {
         Role::Actions
-    } else if inside.first().is_some_and(is_bold) && element_length(inside) == inside.len() {
+    } else if matches!(contents, [Node { kind: Kind::Strong, .. }]) {
         Role::Subtitle
     } else {
         Role::Tagline
     }
 }
 
-/// Converts a bulleted list to cards. Returns `None` unless every item starts with bold text.
-fn cards(list: &[Piece]) -> Option<Vec<Piece>> {
-    let start = list.first().filter(|first| **first == Piece::Markdown(Event::Start(Tag::List(None))))?;
-    let mut result = vec![html("<div class=\"cards\">"), start.clone()];
-    let mut items = inner(list);
-    while !items.is_empty() {
-        let (item, after) = items.split_at(element_length(items));
-        result.extend(card(item)?);
-        items = after;
+/// Converts each outermost list to cards, if it is bulleted and every item starts with bold text.
+fn make_cards(nodes: &mut [Node]) {
+    for node in nodes {
+        match node.kind {
+            Kind::List(None) if let Some(cards) = node.children.iter().map(card).collect() => {
+                *node = Kind::from(Element::block("div", "cards")).with(vec![Kind::List(None).with(cards)]);
+            }
+            Kind::List(_) => {}
+            _ => make_cards(&mut node.children),
+        }
     }
-    result.extend([list.last()?.clone(), html("</div>\n")]);
-    Some(result)
 }
 
 /// Marks the icon and the title of a list item, and removes the punctuation after the title.
-fn card(item: &[Piece]) -> Option<Vec<Piece>> {
-    let opens = |piece: &&Piece| matches!(piece, Piece::Markdown(Event::Start(Tag::Item | Tag::Paragraph)));
-    let (tags, rest) = item.split_at(item.iter().take_while(opens).count());
-    let (icon, rest) = rest.split_at(rest.iter().position(is_bold)?);
-    let is_icon = |piece: &Piece| match piece {
-        Piece::Markdown(Event::Text(text)) => !text.contains(char::is_alphabetic),
-        piece => matches!(piece, Piece::Image { .. } | Piece::Media { .. } | Piece::Html(_)),
+fn card(item: &Node) -> Option<Node> {
+    let mut card = item.question().is_none().then(|| item.clone())?;
+    let is_loose = card.children.first()?.kind == Kind::Paragraph;
+    let line = if is_loose { &mut card.children[0].children } else { &mut card.children };
+
+    let mut rest = line.split_off(line.iter().position(|node| node.kind == Kind::Strong)?);
+    let (icon, title) = (std::mem::take(line), rest.remove(0));
+    let is_icon = |node: &Node| match &node.kind {
+        Kind::Text(text) => !text.contains(char::is_alphabetic),
+        kind => matches!(kind, Kind::Image(_) | Kind::Element(_) | Kind::HtmlText(_) | Kind::Raw(_)),
     };
-    if !icon.iter().all(is_icon) {
+    if !descendants(&icon).all(is_icon) {
         return None;
     }
-    let (title, rest) = rest.split_at(element_length(rest));
-    let mut result = tags.to_vec();
+
     if !icon.is_empty() {
-        result.extend([&[html("<span class=\"card-icon\">")][..], icon, &[html("</span>")]].concat());
+        line.push(Kind::from(Element::with_attribute("span", "class", "card-icon")).with(icon));
     }
-    result
-        .extend([&[html("<strong class=\"card-title\">")][..], inner(title), &[html("</strong> ")]].concat());
-    let details = result.len();
-    result.extend_from_slice(rest);
-    if let Some(Piece::Markdown(Event::Text(text))) = result.get_mut(details) {
+    line.push(Kind::from(Element::with_attribute("strong", "class", "card-title")).with(title.children));
+    line.push(Kind::HtmlText(" ".to_owned()).into());
+    if let Some(Node { kind: Kind::Text(text), .. }) = rest.first_mut() {
         let trimmed = text.trim_start();
         let after = [":", "- ", "–", "—"].into_iter().find_map(|mark| trimmed.strip_prefix(mark));
-        *text = after.unwrap_or(trimmed).trim_start().to_owned().into();
+        *text = after.unwrap_or(trimmed).trim_start().to_owned();
     }
-    Some(result)
+    line.append(&mut rest);
+    Some(card)
 }
 
-/// Returns the number of pieces in the Markdown element that starts `pieces`, which is at least 1.
-fn element_length(pieces: &[Piece]) -> usize {
-    let Some(Piece::Markdown(Event::Start(tag))) = pieces.first() else { return 1 };
-    let (end, mut depth): (TagEnd, usize) = (tag.to_end(), 0);
-    let last = pieces.iter().position(|piece| {
-        match piece {
-            Piece::Markdown(Event::Start(other)) if other.to_end() == end => depth += 1,
-            Piece::Markdown(Event::End(other)) if *other == end => depth -= 1,
-            _ => {}
-        }
-        depth == 0
-    });
-    last.map_or(pieces.len(), |last| last + 1)
+fn is_link(node: &Node) -> bool {
+    matches!(node.kind, Kind::Link { .. })
 }
 
-/// Returns an element's pieces without its start and end.
-fn inner(element: &[Piece]) -> &[Piece] {
-    match element {
-        [_, inside @ .., _] => inside,
-        _ => &[],
+fn is_separator(node: &Node) -> bool {
+    match &node.kind {
+        Kind::Text(text) => text.chars().all(|c| c.is_whitespace() || "·|•".contains(c)),
+        kind => matches!(kind, Kind::SoftBreak | Kind::HardBreak),
     }
-}
-
-/// Pairs each piece with whether it belongs to a link.
-fn with_link_state(pieces: &[Piece]) -> impl Iterator<Item = (&Piece, bool)> {
-    pieces.iter().scan(false, |is_open, piece| {
-        let is_linked = *is_open || matches!(piece, Piece::LinkStart(_));
-        *is_open = is_linked && *piece != Piece::LinkEnd;
-        Some((piece, is_linked))
-    })
-}
-
-fn is_separator(piece: &Piece) -> bool {
-    match piece {
-        Piece::Markdown(Event::Text(text)) => text.chars().all(|c| c.is_whitespace() || "·|•".contains(c)),
-        piece => matches!(piece, Piece::Markdown(Event::SoftBreak | Event::HardBreak)),
-    }
-}
-
-fn is_bold(piece: &Piece) -> bool {
-    matches!(piece, Piece::Markdown(Event::Start(Tag::Strong)))
-}
-
-fn html(text: &str) -> Piece {
-    Piece::Html(text.to_owned())
 }

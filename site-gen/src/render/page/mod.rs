@@ -39,7 +39,7 @@ use crate::base::locale::words::{Tables, say};
 use crate::base::web::html::escaped;
 use crate::demos::Bundle;
 use crate::markdown::grading::{self, Locale};
-use crate::markdown::{Asked, DemoFence, Document, Piece};
+use crate::markdown::{Asked, DemoFence, Document, Node};
 use crate::site::branding::frame::PageLayout;
 use crate::site::cache::Cache;
 use crate::site::config::Config;
@@ -209,7 +209,7 @@ impl RenderContext<'_> {
             .into_iter()
             .flat_map(|document| document.metadata.iter().map(move |field| (document, field)));
         let values = fields.map(|(document, field)| {
-            let value = self.sheet(page, document).html(&field.pieces);
+            let value = self.sheet(page, document).html(&field.nodes);
             object(vec![
                 ("label", Value::from(field.label.as_str())),
                 ("text", Value::from(field.value.as_str())),
@@ -228,7 +228,7 @@ impl RenderContext<'_> {
         let mut context = self.any("404.html", &root, &self.config.language);
         let own = self.site.not_found_at(&root);
         let text = own.as_ref().and_then(|page| {
-            page.document.as_deref().map(|document| self.sheet(page, document).html(&document.pieces()))
+            page.document.as_deref().map(|document| self.sheet(page, document).html(&document.body()))
         });
         context.insert("own_title", own.as_ref().map_or("", |page| page.title.as_str()));
         context.insert_value("own_text", Value::safe_string(text.unwrap_or_default().trim()));
@@ -347,19 +347,19 @@ impl RenderContext<'_> {
         context
     }
 
-    /// Returns the pieces of a page's body that the site's layout shows.
-    fn pieces(&self, page: &Page, document: &Document) -> Vec<Piece> {
-        let mut pieces = document.pieces();
+    /// Returns a page's body as the site's layout shows it.
+    fn nodes(&self, page: &Page, document: &Document) -> Vec<Node> {
+        let mut body = document.body();
         if self.config.frame.layout == PageLayout::Reference && page.kind != PageKind::Module {
             let locale = Locale { language: &page.language, words: self.tables.of(self.site.language(page)) };
-            grading::keep_only_stated_questions(&mut pieces, locale);
+            grading::keep_only_stated_questions(&mut body, locale);
         }
-        if frame::is_home(self.config, page) { home::decorated(&pieces) } else { pieces }
+        if frame::is_home(self.config, page) { home::decorated(body) } else { body }
     }
 
     /// Renders the text of the page whose key is `key`. The result is cached if printable pages need it too.
     fn text(&self, page: &Page, document: &Document, key: Key) -> String {
-        let render = || self.sheet(page, document).html(&self.pieces(page, document));
+        let render = || self.sheet(page, document).html(&self.nodes(page, document));
         if self.printables.is_empty() { render() } else { self.cache.result(key, render) }
     }
 
@@ -383,8 +383,8 @@ impl RenderContext<'_> {
     fn page_values(&self, page: &Page, card: Option<&str>, html: &str) -> Fields {
         let card = card.and_then(|file| site_files::published(self.config, file));
         let document = page.document.as_deref();
-        let pieces = |pieces: &[Piece]| {
-            document.map_or_else(String::new, |document| self.sheet(page, document).html(pieces))
+        let rendered = |nodes: &[Node]| {
+            document.map_or_else(String::new, |document| self.sheet(page, document).html(nodes))
         };
 
         let heading = document.and_then(|document| {
@@ -400,7 +400,7 @@ impl RenderContext<'_> {
             Some(document) if !document.title_id.is_empty() => {
                 let index = document.headings.iter().position(|heading| heading.id == document.title_id);
                 index.map(|index| original_anchors(document, index)).unwrap_or_default()
-                    + &pieces(&document.title_pieces)
+                    + &rendered(&document.title_nodes)
             }
             _ => escaped(&page.title),
         };

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::RenderContext;
 use crate::base::locale::language;
 use crate::base::web::html::escaped;
-use crate::markdown::{Piece, Reference, shortened};
+use crate::markdown::{Kind, Reference, descendants, shortened};
 use crate::render::body::Sheet;
 use crate::site::pages::figure_names::TITLE_MAX;
 use crate::site::pages::glossary::Term;
@@ -33,8 +33,8 @@ impl RenderContext<'_> {
         let words = self.tables.of(&glossary.language);
 
         let mut references = Vec::new();
-        for piece in &definition.pieces {
-            if let Piece::LinkStart(link) = piece
+        for node in descendants(&definition.blocks) {
+            if let Kind::Link { index: link, .. } = &node.kind
                 && let Ok(position) = document.references.binary_search_by_key(link, |it| it.link)
             {
                 let reference = &document.references[position];
@@ -54,7 +54,7 @@ impl RenderContext<'_> {
         let sheet = Sheet { url, references: &references, ..self.sheet(glossary, document) };
 
         // The page may have no formula of its own. A link in a template is loaded when the preview opens.
-        let has_formula = definition.pieces.iter().any(|piece| matches!(piece, Piece::Math { .. }));
+        let has_formula = descendants(&definition.blocks).any(|node| matches!(node.kind, Kind::Math(_)));
         let style = self.assets.get("formula.css").filter(|_| has_formula).map_or(String::new(), |sheet| {
             format!("<link rel=\"stylesheet\" href=\"{}\">", escaped(&relative_url(url, sheet)))
         });
@@ -63,7 +63,7 @@ impl RenderContext<'_> {
             "<div lang=\"{}\" dir=\"{}\">{style}{}<p><a href=\"{}#{}\">{}: {}</a></p></div>",
             escaped(&glossary.language.replace('_', "-")),
             language::direction(&glossary.language).unwrap_or("ltr"),
-            sheet.html(&definition.pieces).trim(),
+            sheet.html(&definition.blocks).trim(),
             escaped(&relative_url(url, &glossary.url)),
             escaped(&heading.id),
             escaped(&shortened(&glossary.title, TITLE_MAX)),

@@ -1,11 +1,12 @@
 //! Extracts the visible text of a page's sections.
 
 use foldhash::HashSet;
-use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::base::catalog::Demo;
 use crate::base::locale::language::is_letter;
-use crate::markdown::{DemoFence, Document, Exercise, Mark, Piece, SectionKind, formula_text, unescaped};
+use crate::markdown::{
+    DemoFence, Document, Element, Exercise, Kind, Node, SectionKind, edit, formula_text, unescaped,
+};
 use crate::site::{Page, PageKind, Site};
 
 /// The content between two headings.
@@ -49,21 +50,12 @@ pub(crate) fn sections(site: &Site, page: &Page) -> Vec<Section> {
         intro.repeats = true;
         return vec![intro];
     };
-    let mut collector = Collector {
-        document,
-        done: Vec::new(),
-        open: intro,
-        line: String::new(),
-        families: Vec::new(),
-        beside_lessons,
-        in_heading: false,
-    };
+    let mut collector =
+        Collector { document, done: Vec::new(), open: intro, line: String::new(), repeats: beside_lessons };
     for field in &document.metadata {
         collector.line(&format!("{} {}", field.label, field.value));
     }
-    for piece in &document.pieces() {
-        collector.piece(piece);
-    }
+    collector.nodes(&document.body());
     without_unsearchable(collector.finish(), document)
 }
 
@@ -107,77 +99,80 @@ struct Collector<'a> {
     done: Vec<Section>,
     open: Section,
     line: String,
-    /// The kinds of the enclosing lesson sections, such as a quiz or takeaways, outermost first.
-    families: Vec<SectionKind>,
-    beside_lessons: bool,
-    in_heading: bool,
+    /// Whether the page or the current lesson section only repeats material, as a quiz does.
+    repeats: bool,
 }
 
-impl Collector<'_> {
-    fn piece(&mut self, piece: &Piece) {
-        match piece {
-            Piece::HeadingStart(index) => self.heading(*index),
-            Piece::HeadingEnd(_) => {
-                self.line.clear();
-                self.in_heading = false;
+impl<'a> Collector<'a> {
+    fn nodes(&mut self, nodes: &[Node]) {
+        for node in nodes {
+            self.node(node);
+        }
+    }
+
+    fn node(&mut self, node: &Node) {
+        let children = &node.children;
+        match &node.kind {
+            Kind::Text(_) | Kind::Code(_) | Kind::Address(_) | Kind::Word(_) | Kind::SoftBreak => {
+                self.line.push_str(node.own_text())
             }
-            // Skip the heading's content, because its text has already been taken from the document's list of headings.
-            _ if self.in_heading => {}
-            Piece::Markdown(event) => self.event(event),
-            Piece::CaptionStart(index) => {
+            Kind::HtmlText(text) => self.line.push_str(&unescaped(text)),
+            Kind::Raw(html) => self.html(html),
+            Kind::Math(formula) => self.line.push_str(&formula_text(&formula.mathml)),
+            Kind::Image(image) => self.line.push_str(&image.alternative),
+            // A footnote marker may be the only separator between two words.
+            Kind::NoteReference { .. } | Kind::NoteBacklinks { .. } => self.line.push(' '),
+            Kind::Task(_) | Kind::FootnoteReference(_) => {}
+            Kind::Emphasis | Kind::Strong | Kind::Strikethrough => self.nodes(children),
+            Kind::Link { index, .. } => {
+                self.line.push_str(self.document.reference_text(*index));
+                self.nodes(children);
+            }
+            Kind::Element(element) => self.element(element, children),
+
+            // The heading's text is taken from the document's list of headings.
+            Kind::Heading(index) => self.heading(*index),
+            Kind::Fence(index) => self.fence(*index),
+            Kind::TableCell => {
+                self.nodes(children);
+                self.line.push_str(" · ");
+            }
+            Kind::Caption(index) => {
                 self.end_line();
                 self.line = format!("{}. ", self.document.captions[*index].name);
+                self.nodes(children);
             }
-            Piece::Html(html) => self.html(html),
-            Piece::LinkStart(index) => self.line.push_str(self.document.reference_text(*index)),
-            Piece::Image { alternative, .. } => self.line.push_str(alternative),
-            Piece::Fence(index) => self.fence(self.document, *index),
-            Piece::Address(text) | Piece::Word(text) => self.line.push_str(text),
-            Piece::Math { mathml, .. } => self.line.push_str(&formula_text(mathml)),
-            Piece::TableStart { .. }
-            | Piece::FigureStart(_)
-            | Piece::FigureEnd
-            | Piece::AlertStart(_)
-            | Piece::AlertEnd
-            | Piece::TabsStart
-            | Piece::TabStart
-            | Piece::TabTitleEnd
-            | Piece::TabEnd
-            | Piece::TabsEnd => self.end_line(),
-            Piece::LinkEnd | Piece::Media { .. } => {}
-            Piece::Structure(mark) => self.mark(*mark),
+            Kind::Section(family, _) => {
+                let outside = self.repeats;
+                self.repeats |= repeats(*family);
+                self.nodes(children);
+                self.repeats = outside;
+            }
+            _ => self.block(children),
         }
     }
 
-    fn mark(&mut self, mark: Mark) {
-        match mark {
-            Mark::SectionStart(family, _) => self.families.push(family),
-            Mark::SectionEnd => drop(self.families.pop()),
-            // Insert a space, because a footnote marker may be the only separator between two words.
-            Mark::NoteReference(..) | Mark::NoteBack(..) => self.line.push(' '),
-            Mark::QuestionStart(_)
-            | Mark::AskStart(_)
-            | Mark::QuestionEnd
-            | Mark::QuestionItem(_)
-            | Mark::Answer
-            | Mark::NotesStart
-            | Mark::NoteStart(_)
-            | Mark::NoteEnd
-            | Mark::NotesEnd => self.end_line(),
-        }
+    /// Adds nodes that share no line with the text around them.
+    fn block(&mut self, nodes: &[Node]) {
+        self.end_line();
+        self.nodes(nodes);
+        self.end_line();
     }
 
-    fn event(&mut self, event: &Event<'_>) {
-        match event {
-            Event::Text(text) | Event::Code(text) => self.line.push_str(text),
-            Event::SoftBreak => self.line.push(' '),
-            Event::HardBreak | Event::Rule => self.end_line(),
-            Event::Start(tag) if !is_inline(tag) => self.end_line(),
-            Event::End(TagEnd::TableCell) => self.line.push_str(" · "),
-            Event::End(TagEnd::TableRow | TagEnd::TableHead | TagEnd::Paragraph | TagEnd::Item) => {
-                self.end_line()
-            }
-            Event::Html(html) | Event::InlineHtml(html) => self.html(html),
+    fn element(&mut self, element: &Element, children: &[Node]) {
+        if element.name == "table" && element.trusted.is_none() {
+            return self.block(children);
+        }
+        self.tag(&element.name);
+        self.nodes(children);
+        self.tag(&element.name);
+    }
+
+    /// Adds the separator that an element's start or end tag stands for.
+    fn tag(&mut self, name: &str) {
+        match name {
+            "p" | "li" | "ol" | "ul" | "summary" | "details" | "div" | "br" | "tr" => self.end_line(),
+            "td" | "th" => self.line.push(' '),
             _ => {}
         }
     }
@@ -189,16 +184,16 @@ impl Collector<'_> {
             heading: heading.text.clone(),
             level: heading.level,
             anchor: heading.id.clone(),
-            repeats: self.beside_lessons || self.families.iter().any(|family| repeats(*family)),
+            repeats: self.repeats,
             is_term: self.document.definitions.binary_search_by_key(&index, |it| it.heading).is_ok(),
             lines: Vec::new(),
         };
         self.done.push(std::mem::replace(&mut self.open, next));
-        self.in_heading = true;
     }
 
-    fn fence(&mut self, document: &Document, index: usize) {
+    fn fence(&mut self, index: usize) {
         self.end_line();
+        let document = self.document;
         let fence = &document.fences[index];
         let number = fence.caption.map(|caption| format!("{}. ", document.captions[caption].name));
         if let Some((fence, demo)) = fence.shown_demo() {
@@ -224,16 +219,18 @@ impl Collector<'_> {
 
     /// Adds an exercise's title and its task. Hints and the solution are omitted, so that search results
     /// don't reveal them.
-    fn exercise(&mut self, exercise: &Exercise) {
+    fn exercise(&mut self, exercise: &'a Exercise) {
         self.line(&exercise.title);
-        for piece in exercise.task.pieces() {
-            match piece {
-                Piece::Markdown(event) => self.event(&event),
-                Piece::Fence(index) => self.fence(&exercise.task, index),
-                _ => {}
+        let page = std::mem::replace(&mut self.document, &exercise.task);
+        // A heading of the task is no section of the page.
+        let mut task = exercise.task.body();
+        edit(&mut task, &mut |node| {
+            if let Kind::Heading(_) = node.kind {
+                node.kind = Kind::Paragraph;
             }
-        }
-        self.end_line();
+        });
+        self.block(&task);
+        self.document = page;
     }
 
     /// Adds a demo's static text: its title, caption and prediction question, and the summary and narration of its
@@ -256,13 +253,7 @@ impl Collector<'_> {
             self.line.push_str(&unescaped(text));
             let (tag, after) = tag.split_once('>').unwrap_or((tag, ""));
             let name = tag.trim_start_matches('/').split(|c: char| !c.is_ascii_alphanumeric()).next();
-            match name {
-                Some("p" | "li" | "ol" | "ul" | "summary" | "details" | "div" | "br" | "tr") => {
-                    self.end_line()
-                }
-                Some("td" | "th") => self.line.push(' '),
-                _ => {}
-            }
+            self.tag(name.unwrap_or_default());
             rest = after;
         }
         self.line.push_str(&unescaped(rest));
@@ -325,13 +316,6 @@ fn tidy(line: &str) -> String {
     }
     text.truncate(text.trim_end_matches([' ', '·']).len());
     text
-}
-
-fn is_inline(tag: &Tag<'_>) -> bool {
-    matches!(
-        tag,
-        Tag::Emphasis | Tag::Strong | Tag::Strikethrough | Tag::Superscript | Tag::Subscript | Tag::TableCell
-    )
 }
 
 #[cfg(test)]

@@ -2,13 +2,11 @@
 
 use std::sync::Arc;
 
-use pulldown_cmark::Event;
-
 use super::Config;
 use super::progress_key::{first_page, is_front, site_name, summary_of};
 use crate::Diagnostic;
 use crate::base::locale::language;
-use crate::markdown::{Document, Piece, with_emoji};
+use crate::markdown::{Document, Kind, descendants, with_emoji};
 use crate::site::is_draft;
 use crate::site::pages::titles::is_generic;
 
@@ -97,11 +95,12 @@ fn main_letters(page: &Document) -> String {
         return if page.words == 0 { String::new() } else { page.title.clone() };
     }
 
-    let pieces = page.pieces();
-    let texts = page.title_pieces.iter().chain(&pieces).filter_map(|piece| match piece {
-        Piece::Markdown(Event::Text(text)) => Some(text.chars()),
-        _ => None,
-    });
+    let body = page.body();
+    let texts =
+        descendants(&page.title_nodes).chain(descendants(&body)).filter_map(|node| match &node.kind {
+            Kind::Text(text) => Some(text.chars()),
+            _ => None,
+        });
     let letters = texts.flatten().filter(|c| c.is_alphabetic());
     let (ascii, other): (String, String) = letters.partition(char::is_ascii);
     // Compare bytes, so that a Chinese character counts as three letters.

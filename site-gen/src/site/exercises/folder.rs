@@ -4,7 +4,6 @@ use std::io;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use pulldown_cmark::Event;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
@@ -15,7 +14,7 @@ use crate::base::diagnostic::{Place, alternatives};
 use crate::base::execution::guard;
 use crate::base::files::path::SourcePath;
 use crate::base::formats::text::{self, ReadError};
-use crate::markdown::{self, Document, EXERCISE, Mark, ParseOptions, Piece, WIDGET};
+use crate::markdown::{self, Document, EXERCISE, Kind, ParseOptions, WIDGET, descendants};
 use crate::{Diagnostic, Severity};
 
 /// The keys of `exercise.toml`.
@@ -267,11 +266,11 @@ fn page_only_content(document: &Document) -> Option<(&'static str, Range<usize>)
     {
         return Some(("a demo, a widget, or an exercise", fence.label_span.clone()));
     }
-    let (what, marker) = document.pieces().iter().find_map(|piece| match piece {
-        Piece::TabsStart => Some(("tabs", "")),
-        Piece::Markdown(Event::TaskListMarker(_)) => Some(("a task list", "- [")),
-        Piece::Structure(Mark::NoteReference(..) | Mark::NotesStart) => Some(("a footnote", "[^")),
-        Piece::Structure(Mark::Answer) => Some(("a question", "<details")),
+    let (what, marker) = descendants(&document.body()).find_map(|node| match node.kind {
+        Kind::Tabs(_) => Some(("tabs", "")),
+        Kind::Task(_) => Some(("a task list", "- [")),
+        Kind::NoteReference { .. } | Kind::Notes => Some(("a footnote", "[^")),
+        _ if node.is_answer() => Some(("a question", "<details")),
         _ => None,
     })?;
     Some((what, document.text.find(marker).map_or(0..0, |start| start..start + marker.len())))

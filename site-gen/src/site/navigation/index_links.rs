@@ -3,11 +3,10 @@
 use std::cmp::Reverse;
 
 use foldhash::{HashMap, HashSet};
-use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::base::files::path::{SourcePath, linked_path};
 use crate::base::web::url::is_address;
-use crate::markdown::Piece;
+use crate::markdown::{Kind, Node};
 use crate::site::languages::Placed;
 use crate::site::{Site, join, links};
 
@@ -33,7 +32,7 @@ pub(super) struct Positions<'a> {
 impl IndexLinks {
     /// Reads the links of the index page of `folder`.
     pub(in crate::site) fn of(site: &Site, index: &Placed, folder: &str) -> Self {
-        let entries = std::cell::LazyCell::new(|| entries(&index.document.pieces()));
+        let entries = std::cell::LazyCell::new(|| entries(&index.document.body()));
         let links = index.document.links.iter().enumerate().filter(|(_, link)| {
             // Other generators may resolve `/` and `../` against URLs instead of files.
             let is_path = !site.settings.is_migrated || links::first_segment(&link.destination).is_some();
@@ -119,43 +118,45 @@ impl IndexLinks {
 
 /// Maps the index of each link in a list or table to the number of that list, counted from 1. Links that are in a
 /// heading, or that no words precede in their block, form list 0.
-fn entries(pieces: &[Piece]) -> HashMap<usize, usize> {
-    let mut entries = HashMap::default();
-    let mut lists = 0;
-    let mut depth = 0usize;
-    let mut is_heading = false;
-    let mut is_linked = false;
-    let mut follows_words = false;
+fn entries(body: &[Node]) -> HashMap<usize, usize> {
+    let mut finder = EntryFinder::default();
+    finder.search(body, None);
+    finder.entries
+}
 
-    for piece in pieces {
-        match piece {
-            Piece::Markdown(Event::Start(Tag::List(_))) | Piece::TableStart { .. } => {
-                lists += usize::from(depth == 0)
-            }
-            Piece::Markdown(Event::Start(Tag::Item | Tag::TableCell)) => depth += 1,
-            Piece::Markdown(Event::End(TagEnd::Item | TagEnd::TableCell)) => depth = depth.saturating_sub(1),
-            Piece::HeadingStart(_) => is_heading = true,
-            Piece::HeadingEnd(_) => is_heading = false,
-            Piece::Markdown(Event::Start(Tag::Paragraph | Tag::DefinitionListTitle) | Event::HardBreak) => {
-                follows_words = false;
-            }
-            Piece::Html(html) if ["<li", "<td", "<br"].iter().any(|tag| html.contains(tag)) => {
-                follows_words = false
-            }
-            Piece::Markdown(Event::Text(text)) => {
-                follows_words |= !is_linked && text.contains(char::is_alphabetic)
-            }
-            Piece::LinkStart(link) => {
-                is_linked = true;
-                if depth > 0 {
-                    entries.insert(*link, lists);
-                } else if is_heading || !follows_words {
-                    entries.insert(*link, 0);
+#[derive(Default)]
+struct EntryFinder {
+    entries: HashMap<usize, usize>,
+    list_count: usize,
+    /// Whether the current line has had words outside links.
+    follows_words: bool,
+}
+
+impl EntryFinder {
+    /// `list` is the number of the list that the links among `nodes` are entries of, if they are.
+    fn search(&mut self, nodes: &[Node], list: Option<usize>) {
+        for node in nodes {
+            let mut inner_list = list;
+            match &node.kind {
+                Kind::List(_) | Kind::Table(_) if list.is_none() => {
+                    self.list_count += 1;
+                    inner_list = Some(self.list_count);
                 }
+                Kind::Heading(_) => inner_list = list.or(Some(0)),
+                Kind::Paragraph | Kind::Term | Kind::HardBreak => self.follows_words = false,
+                Kind::Element(element) if matches!(element.name.as_str(), "li" | "td" | "br") => {
+                    self.follows_words = false
+                }
+                Kind::Text(text) => self.follows_words |= text.contains(char::is_alphabetic),
+                Kind::Link { index, .. } => {
+                    if let Some(list) = list.or((!self.follows_words).then_some(0)) {
+                        self.entries.insert(*index, list);
+                    }
+                    continue;
+                }
+                _ => {}
             }
-            Piece::LinkEnd => is_linked = false,
-            _ => {}
+            self.search(&node.children, inner_list);
         }
     }
-    entries
 }

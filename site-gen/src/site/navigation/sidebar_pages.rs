@@ -3,11 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use pulldown_cmark::{Event, Tag, TagEnd};
-
 use super::{Contents, MISSING_ENTRIES, MISSING_HINT, MISSING_MAX, UnlistedPages};
 use crate::base::files::path::normal;
-use crate::markdown::{Document, Piece};
+use crate::markdown::{Document, Kind, Node};
 use crate::site::{join, parent};
 
 /// Removes the docsify sidebar pages from `documents` and combines them into one navigation, outermost folder first.
@@ -43,24 +41,22 @@ pub(super) fn take_sidebars(documents: &mut Vec<Arc<Document>>) -> Option<Conten
     Some(contents)
 }
 
+fn has_text_outside_lists(nodes: &[Node]) -> bool {
+    nodes.iter().any(|node| match node.kind {
+        Kind::Text(_) => true,
+        Kind::List(_) => false,
+        _ => has_text_outside_lists(&node.children),
+    })
+}
+
 /// Whether a page is a sidebar. A page that merely describes sidebars is not one, because it also has a title or prose.
 fn is_sidebar(document: &Document) -> bool {
-    let mut lists = 0usize;
-    let is_of_list = |piece: &Piece| {
-        match piece {
-            Piece::Markdown(Event::Start(Tag::List(_))) => lists += 1,
-            Piece::Markdown(Event::End(TagEnd::List(_))) => lists = lists.saturating_sub(1),
-            Piece::Markdown(Event::Text(_)) => return lists > 0,
-            _ => {}
-        }
-        true
-    };
     match document.path.name() {
         "_sidebar.md" => true,
         "sidebar.md" => {
             document.title_id.is_empty()
                 && document.fences.is_empty()
-                && document.pieces().iter().all(is_of_list)
+                && !has_text_outside_lists(&document.body())
         }
         _ => false,
     }

@@ -1,11 +1,9 @@
 //! A navigation that is written as a page with a list of links, such as `SUMMARY.md`.
 
-use pulldown_cmark::{Event, Tag, TagEnd};
-
 use super::{Contents, Entry, Role};
 use crate::base::files::path::normal;
 use crate::base::web::url::{decoded, is_address};
-use crate::markdown::{Document, Link, Piece};
+use crate::markdown::{Document, Kind, Link, Node, Step, descendants, walk};
 
 impl Contents {
     /// Parses a `SUMMARY.md` into a navigation. Returns `None` for any other page, or if the summary has no links to
@@ -36,34 +34,44 @@ impl Contents {
 
     /// Adds the links, headings and plain list items of a page. `find` returns the path that a link refers to.
     pub(super) fn add_list(&mut self, document: &Document, mut find: impl FnMut(&Link, &str) -> String) {
-        let mut open: Option<(usize, String)> = None;
         let mut lists = 0usize;
         let mut is_below_list = false;
         self.has_bare_names = true;
 
-        let pieces = with_first_part(document);
-        for (place, piece) in pieces.iter().enumerate() {
-            match (piece, &mut open) {
-                (Piece::Markdown(Event::Start(Tag::Item)), _) => {
-                    if let Some(name) = group_label(&pieces[place + 1..]) {
+        let body = document.body();
+        let title = first_part(document, &body);
+        let mut steps = Vec::from_iter(walk(&body));
+        if let Some((position, heading)) = &title {
+            steps.insert(*position, Step::Enter(heading));
+        }
+
+        for step in steps {
+            let node = match step {
+                Step::Enter(node) => node,
+                Step::Leave(Node { kind: Kind::List(_), .. }) => {
+                    lists -= 1;
+                    is_below_list = lists == 0;
+                    continue;
+                }
+                Step::Leave(_) => continue,
+            };
+
+            match &node.kind {
+                Kind::Item(_) => {
+                    if let Some(name) = group_label(node) {
                         self.add(String::new(), Some(name), lists.saturating_sub(1));
                     }
                 }
-                (Piece::Markdown(Event::Start(Tag::List(_))), _) => {
+                Kind::List(_) => {
                     lists += 1;
                     is_below_list = false;
                 }
-                (Piece::Markdown(Event::End(TagEnd::List(_))), _) => {
-                    lists = lists.saturating_sub(1);
-                    is_below_list = lists == 0;
-                }
-                (Piece::HeadingStart(part), _) => {
+                Kind::Heading(part) => {
                     let name = Some(document.headings[*part].text.clone());
                     self.entries.push(Entry { name, role: Role::Part, ..Entry::default() });
                     is_below_list = false;
                 }
-                (Piece::LinkStart(link), _) => open = Some((*link, String::new())),
-                (Piece::LinkEnd, Some((link, name))) => {
+                Kind::Link { index: link, .. } => {
                     let path = document.links[*link].destination.split('#').next().unwrap_or_default();
                     let is_path = !path.is_empty() && !is_address(path);
                     let path = match path {
@@ -77,72 +85,62 @@ impl Contents {
                     };
 
                     let count = self.entries.len();
-                    self.add(path, Some(std::mem::take(name)), lists.saturating_sub(1));
+                    self.add(
+                        path,
+                        Some(node.subtree().filter_map(label_text).collect()),
+                        lists.saturating_sub(1),
+                    );
                     if let Some(entry) = self.entries.get_mut(count) {
                         entry.role = if is_below_list { Role::Suffix } else { Role::Chapter };
                         entry.destination = is_path.then(|| document.links[*link].destination.clone());
                     }
-                    open = None;
                 }
-                (piece, Some((_, name))) => name.extend(label_text(piece)),
                 _ => {}
             }
         }
     }
 }
 
-/// Returns what a piece adds to a label. As in a heading, a formula is represented by its source.
-fn label_text(piece: &Piece) -> Option<&str> {
-    match piece {
-        Piece::Markdown(Event::Text(text) | Event::Code(text)) => Some(text),
-        Piece::Markdown(Event::SoftBreak) => Some(" "),
-        Piece::Math { tex, .. } => Some(tex),
-        _ => None,
-    }
+/// Returns what a node adds to a label. As in a heading, a formula is represented by its source.
+fn label_text(node: &Node) -> Option<&str> {
+    matches!(node.kind, Kind::Text(_) | Kind::Code(_) | Kind::SoftBreak | Kind::Math(_))
+        .then(|| node.own_text())
 }
 
-/// Returns the label of a list item that has only text above a nested list. `item` starts with the item's content.
-fn group_label(item: &[Piece]) -> Option<String> {
+/// Returns the label of a list item that has only text above a nested list.
+fn group_label(item: &Node) -> Option<String> {
     let mut label = String::new();
-    for piece in item {
-        match piece {
-            Piece::Markdown(Event::Start(Tag::List(_))) if !label.is_empty() => return Some(label),
-            Piece::Markdown(
-                Event::Start(Tag::Paragraph | Tag::Strong | Tag::Emphasis)
-                | Event::End(TagEnd::Paragraph | TagEnd::Strong | TagEnd::Emphasis),
-            ) => {}
-            _ => label.push_str(label_text(piece)?),
+    for node in descendants(&item.children) {
+        match node.kind {
+            Kind::List(_) if !label.is_empty() => return Some(label),
+            Kind::Paragraph | Kind::Strong | Kind::Emphasis => {}
+            _ => label.push_str(label_text(node)?),
         }
     }
     None
 }
 
-/// Returns the body of a summary. A heading that was parsed as the title is put back if it follows a link to a page.
-fn with_first_part(document: &Document) -> Vec<Piece> {
-    let mut pieces = document.pieces();
-    let title = document.headings.iter().position(|heading| heading.id == document.title_id);
-    let Some(title) = title.filter(|title| !pieces.contains(&Piece::HeadingStart(*title))) else {
-        return pieces;
-    };
-
+/// A heading that was parsed as a summary's title is its first part if it follows a link to a page. Returns that heading,
+/// after the number of steps of the body's walk that precede it.
+fn first_part(document: &Document, body: &[Node]) -> Option<(usize, Node)> {
+    let title = document.headings.iter().position(|heading| heading.id == document.title_id)?;
     let is_above = |link: &Link| link.span.start < document.headings[title].span.start;
     let is_page = |link: &Link| !link.is_image && !is_address(&link.destination);
-    let last = pieces
-        .iter()
-        .rposition(|piece| matches!(piece, Piece::LinkStart(link) if is_above(&document.links[*link])));
-    let Some(last) = last.filter(|_| document.links.iter().any(|link| is_above(link) && is_page(link)))
-    else {
-        return pieces;
-    };
+    if descendants(body).any(|node| node.kind == Kind::Heading(title))
+        || !document.links.iter().any(|link| is_above(link) && is_page(link))
+    {
+        return None;
+    }
 
-    let next = (last + 1..pieces.len()).find(|place| {
-        matches!(
-            pieces[*place],
-            Piece::LinkStart(_) | Piece::HeadingStart(_) | Piece::Markdown(Event::Start(Tag::List(_)))
-        )
-    });
-    pieces.insert(next.unwrap_or(pieces.len()), Piece::HeadingStart(title));
-    pieces
+    let entered = Vec::from_iter(
+        walk(body).map(|step| if let Step::Enter(node) = step { Some(&node.kind) } else { None }),
+    );
+    let last = entered.iter().rposition(
+        |kind| matches!(kind, Some(Kind::Link { index, .. }) if is_above(&document.links[*index])),
+    )?;
+    let next = (last + 1..entered.len())
+        .find(|at| matches!(entered[*at], Some(Kind::Link { .. } | Kind::Heading(_) | Kind::List(_))));
+    Some((next.unwrap_or(entered.len()), Kind::Heading(title).into()))
 }
 
 #[cfg(test)]

@@ -1,25 +1,20 @@
 //! Finds a question's choices, and the ones that its answer names by number, letter or text.
 
-use std::ops::Range;
-
-use pulldown_cmark::{Event, Tag};
-
 use super::Ungraded;
 use super::cursor::{AND, Cursor, EXPLANATION, OR};
-use super::runs::{self, BOLD_EDGE, flattened};
+use super::runs::{self, BOLD_EDGE, Extent, flattened};
 use crate::base::locale::words::{Words, say};
-use crate::markdown::Piece;
-use crate::markdown::structure::blocks::{Block, text};
+use crate::markdown::tree::text;
+use crate::markdown::{Kind, Node};
 
 const ALPHABETS: [&str; 2] = ["abcdefghij", "абвгде"];
 
-/// Where a choice is among a page's pieces.
+/// Where a choice is in a page's tree.
 #[derive(Debug, Clone)]
-pub(crate) enum ChoicePlace {
-    /// The piece that starts a list item.
-    Item(usize),
+pub(crate) enum ChoicePlace<'a> {
+    Item(&'a Node),
     /// Lines of a paragraph, such as `B) Three`.
-    Lines(Range<usize>),
+    Lines(Extent<'a>),
 }
 
 /// The correct choices of a question.
@@ -51,132 +46,139 @@ pub(super) enum Style {
     Bulleted,
 }
 
-pub(super) struct Choice {
-    pub(super) place: ChoicePlace,
+pub(super) struct Choice<'a> {
+    pub(super) place: ChoicePlace<'a>,
     /// The text without the choice's letter, in the form that [`normalized`] returns.
     pub(super) text: String,
     is_checked: bool,
 }
 
-pub(super) struct Choices {
-    pub(super) items: Vec<Choice>,
+pub(super) struct Choices<'a> {
+    pub(super) items: Vec<Choice<'a>>,
     pub(super) style: Style,
     /// The number that the author gave to the first item of a numbered list, and otherwise 1.
     pub(super) first_number: u64,
-    /// The range of their pieces.
-    pub(super) range: Range<usize>,
+    pub(super) extent: Extent<'a>,
     /// The last text with a question mark outside the choices, in lowercase.
     pub(super) question: String,
     /// Whether that text follows the choices. After a bulleted list, any text counts.
     pub(super) precedes_question: bool,
 }
 
-impl Choices {
+impl<'a> Choices<'a> {
     /// Returns the lettered lines in a question, or else its last list. A bulleted list is the last resort.
-    pub(super) fn find(pieces: &[Piece], prompt: &[Block]) -> Option<Self> {
+    pub(super) fn find(prompt: &'a [Node]) -> Option<Self> {
         // A list with one item is the numbered question itself.
-        let mut unwrapped: Vec<Block> = Vec::new();
-        for block in prompt.iter().filter(|block| !block.is_details(pieces)) {
-            match block.items(pieces).as_slice() {
-                [only] => unwrapped.extend(only.inside(pieces)),
-                _ => unwrapped.push(block.clone()),
+        let mut blocks: Vec<&Node> = Vec::new();
+        for block in prompt.iter().filter(|block| !block.is_details()) {
+            match (&block.kind, &block.children[..]) {
+                (Kind::List(_), [only]) => blocks.extend(&only.children),
+                _ => blocks.push(block),
             }
         }
-        let prompt = unwrapped;
 
         let lists = || {
-            let lists = prompt.iter().filter_map(|block| Self::of_list(pieces, block));
+            let lists = blocks.iter().filter_map(|block| Self::of_list(block));
             // Among equal keys, `max_by_key` returns the last.
             lists.max_by_key(|list| list.style != Style::Bulleted)
         };
-        let mut choices = Self::of_lines(pieces, &prompt).or_else(lists)?;
+        let mut choices = Self::of_lines(&blocks).or_else(lists)?;
 
-        let Range { start, end } = choices.range;
-        let outside = prompt.iter().filter(|block| block.start < start || block.start >= end);
-        for block in outside.rev() {
-            let text = block.text(pieces).to_lowercase();
-            if text.contains(['?', '？']) {
-                choices.precedes_question = block.start >= end;
-                choices.question = text;
-                break;
-            }
-        }
+        // A paragraph that has choices in it starts before them.
+        let Extent { first, last } = choices.extent;
+        let holder = blocks.iter().position(|block| block.contains(first))?;
+        let before = &blocks[..holder + usize::from(!blocks[holder].is(first))];
+        let after = &blocks[blocks.iter().position(|block| block.contains(last))? + 1..];
 
-        let is_followed =
-            prompt.iter().any(|block| block.start >= end && !block.text(pieces).trim().is_empty());
-        choices.precedes_question |= is_followed && choices.style == Style::Bulleted;
+        let last_question = |blocks: &[&Node]| {
+            blocks
+                .iter()
+                .rev()
+                .map(|block| block.text().to_lowercase())
+                .find(|text| text.contains(['?', '？']))
+        };
+        let later_question = last_question(after);
+        let is_followed = after.iter().any(|block| !block.text().trim().is_empty());
+        choices.precedes_question =
+            later_question.is_some() || is_followed && choices.style == Style::Bulleted;
+        choices.question = later_question.or_else(|| last_question(before)).unwrap_or_default();
         Some(choices)
     }
 
     /// Returns the choices, if there are at least two.
-    fn new(items: Vec<Choice>, style: Style, range: Range<usize>) -> Option<Self> {
+    fn new(items: Vec<Choice<'a>>, style: Style, extent: Extent<'a>) -> Option<Self> {
         if items.len() < 2 {
             return None;
         }
-        Some(Self { items, style, first_number: 1, range, question: String::new(), precedes_question: false })
+        Some(Self {
+            items,
+            style,
+            first_number: 1,
+            extent,
+            question: String::new(),
+            precedes_question: false,
+        })
     }
 
     /// Reads a list's items as choices. They are lettered only if their letters run from the first one without a gap.
-    fn of_list(pieces: &[Piece], list: &Block) -> Option<Self> {
-        let items = list.items(pieces);
-        let texts = Vec::from_iter(items.iter().map(|item| flattened(&pieces[item.start..item.end])));
-        let checkbox = |item: &Block| {
-            pieces[item.start..item.end].iter().take(3).find_map(|piece| match piece {
-                Piece::Markdown(Event::TaskListMarker(is_checked)) => Some(*is_checked),
-                _ => None,
-            })
-        };
+    fn of_list(list: &'a Node) -> Option<Self> {
+        let Kind::List(first_number) = list.kind else { return None };
+        let items = &list.children;
+        let texts = Vec::from_iter(items.iter().map(flattened));
 
         let is_lettered = texts
             .iter()
             .enumerate()
             .all(|(at, text)| lettered(text).is_some_and(|(position, _)| position == at));
-        let style = match pieces[list.start] {
+        let style = match first_number {
             _ if is_lettered => Style::Lettered,
-            Piece::Markdown(Event::Start(Tag::List(Some(_)))) => Style::Numbered,
-            _ if items.iter().all(|item| checkbox(item).is_some()) => Style::Tasks,
-            _ => Style::Bulleted,
+            Some(_) => Style::Numbered,
+            None if items.iter().all(|item| item.checkbox().is_some()) => Style::Tasks,
+            None => Style::Bulleted,
         };
 
         let choices = items.iter().zip(&texts).map(|(item, text)| Choice {
-            place: ChoicePlace::Item(item.start),
+            place: ChoicePlace::Item(item),
             text: normalized(match lettered(text) {
                 Some((_, rest)) if is_lettered => rest,
                 _ => text.as_str(),
             }),
-            is_checked: checkbox(item) == Some(true),
+            is_checked: item.checkbox() == Some(true),
         });
-        let mut choices = Self::new(choices.collect(), style, list.start..list.end)?;
-        if let Piece::Markdown(Event::Start(Tag::List(Some(first)))) = pieces[list.start] {
-            choices.first_number = first;
-        }
-        Some(choices)
+        let choices = Self::new(choices.collect(), style, Extent { first: list, last: list })?;
+        Some(Self { first_number: first_number.unwrap_or(1), ..choices })
     }
 
     /// Reads paragraph lines such as `A) Two` and `B) Three` as choices. A line without the next letter continues the
     /// previous choice in its paragraph.
-    fn of_lines(pieces: &[Piece], prompt: &[Block]) -> Option<Self> {
-        let mut ranges: Vec<Range<usize>> = Vec::new();
-        for run in runs::paragraphs(pieces, prompt) {
-            let earlier = ranges.len();
-            for line in run.lines(pieces) {
-                let next_position = ranges.len();
-                let has_next_letter =
-                    lettered(&text(&pieces[line.clone()])).is_some_and(|(at, _)| at == next_position);
-                if has_next_letter {
-                    ranges.push(line);
-                } else if let Some(wrapped) = ranges[earlier..].last_mut() {
-                    wrapped.end = line.end;
+    fn of_lines(blocks: &[&'a Node]) -> Option<Self> {
+        // The extent and the text of each choice.
+        let mut found: Vec<(Extent<'a>, String)> = Vec::new();
+        for run in runs::paragraphs(blocks) {
+            let earlier = found.len();
+            for line in run.nodes().split(|node| runs::is_break(node)) {
+                let (Some(&first), Some(&last)) = (line.first(), line.last()) else { continue };
+                let marked_text = String::from_iter(line.iter().map(|node| flattened(node)));
+
+                if lettered(&text(line.iter().copied())).is_some_and(|(at, _)| at == found.len()) {
+                    found.push((Extent { first, last }, marked_text));
+                } else if let Some((wrapped, text)) = found[earlier..].last_mut() {
+                    wrapped.last = last;
+                    text.extend(["\n", &marked_text]);
                 }
             }
         }
 
-        let choices = ranges.iter().map(|range| Choice {
-            place: ChoicePlace::Lines(range.clone()),
-            text: normalized(lettered(&flattened(&pieces[range.clone()])).map_or("", |(_, text)| text)),
+        let choices = found.iter().map(|(extent, text)| Choice {
+            place: ChoicePlace::Lines(*extent),
+            text: normalized(lettered(text).map_or("", |(_, text)| text)),
             is_checked: false,
         });
-        Self::new(choices.collect(), Style::Lettered, ranges.first()?.start..ranges.last()?.end)
+        Self::new(
+            choices.collect(),
+            Style::Lettered,
+            Extent { first: found.first()?.0.first, last: found.last()?.0.last },
+        )
     }
 
     /// Whether the items are questions themselves, and so are the parts of an open-ended question.
@@ -331,7 +333,7 @@ impl Choices {
         }
     }
 
-    fn positions(&self, is_wanted: impl Fn(&Choice) -> bool) -> Vec<usize> {
+    fn positions(&self, is_wanted: impl Fn(&Choice<'_>) -> bool) -> Vec<usize> {
         (0..self.items.len()).filter(|at| is_wanted(&self.items[*at])).collect()
     }
 }

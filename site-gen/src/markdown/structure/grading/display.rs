@@ -1,21 +1,18 @@
 //! Finds the choices that plain Markdown would display badly: on one line, or with the answer already checked.
 
-use foldhash::HashSet;
-use pulldown_cmark::{Event, Tag, TagEnd};
-
 use super::choices::{ChoicePlace, Choices};
-use super::{prompts_and_answers, range_of_choices};
-use crate::markdown::Piece;
-use crate::markdown::structure::{Mark, SectionKind};
+use super::{extent_of_choices, prompt_and_answer};
+use crate::markdown::structure::SectionKind;
+use crate::markdown::tree::{Step, descendants, walk};
+use crate::markdown::{Kind, Node};
 
-/// Returns the index of the soft line break before each lettered choice, such as `B) Three`.
-pub(crate) fn choice_breaks(pieces: &[Piece]) -> Vec<usize> {
-    let choices = prompts_and_answers(pieces).filter_map(|(prompt, _)| Choices::find(pieces, &prompt));
-    let preceding = choices.flat_map(|choices| choices.items).filter_map(|choice| match choice.place {
-        ChoicePlace::Lines(lines) => lines.start.checked_sub(1),
-        ChoicePlace::Item(_) => None,
-    });
-    preceding.filter(|at| pieces[*at] == Piece::Markdown(Event::SoftBreak)).collect()
+/// Returns the first node of each of a question's lettered choices, such as `B) Three`. Each needs a line of its own.
+pub(crate) fn choice_lines(question: &Node) -> Vec<&Node> {
+    let choices = prompt_and_answer(question).and_then(|(prompt, _)| Choices::find(prompt));
+    let places = choices.into_iter().flat_map(|choices| choices.items).map(|choice| choice.place);
+    places
+        .filter_map(|place| if let ChoicePlace::Lines(lines) = place { Some(lines.first) } else { None })
+        .collect()
 }
 
 /// A checked task in a quiz that is neither a question's choice nor part of its answer.
@@ -27,39 +24,47 @@ pub(crate) struct RevealedAnswer {
 }
 
 /// Returns the first revealed answer of each list.
-pub(crate) fn revealed_answers(pieces: &[Piece]) -> Vec<RevealedAnswer> {
-    if !pieces.contains(&Piece::Markdown(Event::TaskListMarker(true))) {
-        return Vec::new();
-    }
-    let concealed = HashSet::from_iter(prompts_and_answers(pieces).flat_map(|(prompt, details)| {
-        range_of_choices(pieces, &prompt).unwrap_or_default().chain(details.start..details.end)
-    }));
-
+pub(crate) fn revealed_answers(body: &[Node]) -> Vec<RevealedAnswer> {
     let mut found = Vec::new();
-    let mut heading = 0;
-    let mut earlier_tasks = 0;
-    let mut is_in_quiz = false;
-    let mut is_list_reported = false;
-    for (at, piece) in pieces.iter().enumerate() {
-        match piece {
-            Piece::Structure(Mark::SectionStart(SectionKind::Quiz, _)) => is_in_quiz = true,
-            Piece::Structure(Mark::SectionEnd) => is_in_quiz = false,
-            Piece::HeadingStart(index) => {
-                heading = *index;
-                earlier_tasks = 0;
-            }
-            Piece::Markdown(Event::Start(Tag::List(_)) | Event::End(TagEnd::List(_))) => {
-                is_list_reported = false
-            }
-            Piece::Markdown(Event::TaskListMarker(true)) => {
-                if is_in_quiz && !is_list_reported && !concealed.contains(&at) {
-                    found.push(RevealedAnswer { heading, earlier_tasks });
-                    is_list_reported = true;
+    for quiz in body.iter().filter(|block| matches!(block.kind, Kind::Section(SectionKind::Quiz, _))) {
+        let (mut heading, mut earlier_tasks) = (0, 0);
+        let mut is_list_reported = false;
+        // The checked tasks of the latest question's choices and answer.
+        let mut concealed = Vec::new();
+
+        for step in walk(&quiz.children) {
+            match step {
+                Step::Enter(node) if node.question().is_some() => concealed = concealed_tasks(node),
+                Step::Enter(Node { kind: Kind::Heading(index), .. }) => {
+                    (heading, earlier_tasks) = (*index, 0)
                 }
-                earlier_tasks += 1;
+                Step::Enter(Node { kind: Kind::List(_), .. })
+                | Step::Leave(Node { kind: Kind::List(_), .. }) => {
+                    is_list_reported = false;
+                }
+                Step::Enter(task) if is_checked(task) => {
+                    if !is_list_reported && !concealed.iter().any(|other| task.is(other)) {
+                        found.push(RevealedAnswer { heading, earlier_tasks });
+                        is_list_reported = true;
+                    }
+                    earlier_tasks += 1;
+                }
+                _ => {}
             }
-            _ => {}
         }
     }
     found
+}
+
+fn is_checked(node: &Node) -> bool {
+    node.kind == Kind::Task(true)
+}
+
+fn concealed_tasks(question: &Node) -> Vec<&Node> {
+    let Some((prompt, details)) = prompt_and_answer(question) else { return Vec::new() };
+    if !descendants(&question.children).any(is_checked) {
+        return Vec::new();
+    }
+    let choices = extent_of_choices(prompt).into_iter().flat_map(|choices| choices.nodes_in(prompt));
+    choices.chain(details.subtree()).filter(|node| is_checked(node)).collect()
 }

@@ -13,24 +13,18 @@ mod statement;
 #[cfg(test)]
 mod tests;
 
-use std::ops::Range;
-
-use pulldown_cmark::{Event, Tag};
-
 pub(crate) use self::choices::ChoicePlace;
 use self::choices::{Choices, Selection, Style};
-pub(crate) use self::display::{choice_breaks, revealed_answers};
+pub(crate) use self::display::{choice_lines, revealed_answers};
 use self::numbers::Accepted;
 use self::reasons::Reason;
-pub(crate) use self::runs::Position;
 use self::runs::Run;
+pub(crate) use self::runs::{Extent, Position};
 use self::second_reading::Context;
 pub(crate) use self::second_reading::SecondReading;
 use self::statement::{Statement, admits_another};
-use super::Mark;
-use super::blocks::{Block, blocks, end_of_question, text};
 use crate::base::locale::words::Words;
-use crate::markdown::Piece;
+use crate::markdown::{Kind, Node, Step, descendants, walk};
 
 /// The language of a page.
 #[derive(Debug, Clone, Copy)]
@@ -42,17 +36,17 @@ pub(crate) struct Locale<'a> {
 
 /// A question that states its correct answer, or that looks as if it should.
 #[derive(Debug)]
-pub(crate) struct Question {
-    /// The index of the piece that opens the answer's `<details>`.
-    pub(crate) details: usize,
+pub(crate) struct Question<'a> {
+    /// The answer's `<details>`.
+    pub(crate) details: &'a Node,
     /// The label before the answer, such as `Correct answer`. Empty if there is none.
     pub(crate) label: String,
     /// The first line of the answer.
     pub(crate) answer: String,
-    pub(crate) key: Result<Key, Ungraded>,
+    pub(crate) key: Result<Key<'a>, Ungraded>,
 }
 
-impl Question {
+impl Question<'_> {
     /// Whether the author marked an answer as correct, even if it can't be graded.
     pub(crate) fn is_stated(&self) -> bool {
         !matches!(self.key, Err(Ungraded::Unlabeled))
@@ -61,8 +55,8 @@ impl Question {
 
 /// The responses that are correct.
 #[derive(Debug)]
-pub(crate) enum Key {
-    Choices { places: Vec<ChoicePlace>, correct: Selection, reasons: Vec<Reason> },
+pub(crate) enum Key<'a> {
+    Choices { places: Vec<ChoicePlace<'a>>, correct: Selection, reasons: Vec<Reason<'a>> },
     Number(Accepted),
 }
 
@@ -89,92 +83,82 @@ pub(crate) enum Ungraded {
     Doubtful(SecondReading),
 }
 
-/// Returns the questions among a page's pieces that are not open-ended.
-pub(crate) fn questions(pieces: &[Piece], locale: Locale<'_>) -> Vec<Question> {
-    prompts_and_answers(pieces)
-        .filter_map(|(prompt, details)| read(pieces, &prompt, &details, locale))
-        .collect()
+/// Returns the questions in a page's body that are not open-ended.
+pub(crate) fn questions<'a>(body: &'a [Node], locale: Locale<'_>) -> Vec<Question<'a>> {
+    descendants(body).filter_map(|node| question(node, locale)).collect()
 }
 
-/// Removes the marks of a course's sections, and of the questions that don't state their answer. On a reference page, such
-/// a question is more likely to be an ordinary collapsible section.
-pub(crate) fn keep_only_stated_questions(pieces: &mut Vec<Piece>, locale: Locale<'_>) {
-    let is_start = |piece: &Piece| matches!(piece, Piece::Structure(mark) if mark.question().is_some());
-    let stated = questions(pieces, locale).into_iter().filter(Question::is_stated);
-    let starts =
-        Vec::from_iter(stated.filter_map(|question| pieces[..question.details].iter().rposition(is_start)));
+/// Reads a node, if it is a question that is not open-ended.
+pub(crate) fn question<'a>(node: &'a Node, locale: Locale<'_>) -> Option<Question<'a>> {
+    let (prompt, details) = prompt_and_answer(node)?;
+    read(prompt, details, locale)
+}
 
-    let mut at = 0;
-    let mut is_in_stated = false;
-    pieces.retain(|piece| {
-        if is_start(piece) {
-            is_in_stated = starts.contains(&at);
+/// Dissolves a course's sections, and the questions that don't state their answer. On a reference page, such a question is
+/// more likely to be an ordinary collapsible section.
+pub(crate) fn keep_only_stated_questions(nodes: &mut Vec<Node>, locale: Locale<'_>) {
+    for mut node in std::mem::take(nodes) {
+        if question(&node, locale).is_some_and(|question| question.is_stated()) {
+            nodes.push(node);
+            continue;
         }
-        at += 1;
-        match piece {
-            Piece::Structure(Mark::SectionStart(..) | Mark::SectionEnd) => false,
-            Piece::Structure(mark) if mark.is_for_course() => is_in_stated,
-            _ => true,
+
+        keep_only_stated_questions(&mut node.children, locale);
+        match &mut node.kind {
+            Kind::Section(..) | Kind::Question(_) => {
+                nodes.append(&mut node.children);
+                continue;
+            }
+            Kind::Item(question) => *question = None,
+            Kind::Details(details) => details.is_answer = false,
+            _ => {}
         }
-    });
-}
-
-/// Returns the blocks before each question's answer, and the answer's `<details>`.
-fn prompts_and_answers(pieces: &[Piece]) -> impl Iterator<Item = (Vec<Block>, Block)> {
-    let is_start = |piece: &Piece| matches!(piece, Piece::Structure(mark) if mark.question().is_some());
-    let starts = (1..pieces.len()).filter(move |start| is_start(&pieces[start - 1]));
-    starts.filter_map(|start| prompt_and_answer(pieces, start))
-}
-
-/// Returns those blocks for the question that begins at `start`.
-pub(super) fn prompt_and_answer(pieces: &[Piece], start: usize) -> Option<(Vec<Block>, Block)> {
-    let mut parts = blocks(pieces, start..end_of_question(pieces, start));
-    if matches!(pieces[start], Piece::Markdown(Event::Start(Tag::Item))) {
-        parts = parts.first()?.inside(pieces);
+        nodes.push(node);
     }
-    let mark = parts.iter().position(|block| pieces[block.start] == Piece::Structure(Mark::Answer))?;
-    Some((parts[..mark].to_vec(), parts.get(mark + 1)?.clone()))
 }
 
-/// Returns a graded question's correct responses as a text that doesn't depend on the order of its choices, and the
-/// range of the choices' pieces.
-pub(super) fn key_as_text(
-    pieces: &[Piece],
-    prompt: &[Block],
-    details: &Block,
-) -> Option<(String, Range<usize>)> {
-    match read(pieces, prompt, details, Locale { language: "en", words: &Words::new() })?.key.ok()? {
-        Key::Number(Accepted { min, max, unit, .. }) => Some((format!("{min} to {max} {unit}"), 0..0)),
+/// Returns the blocks before a question's answer, and the answer's `<details>`. `None` if the node is no question.
+pub(super) fn prompt_and_answer(question: &Node) -> Option<(&[Node], &Node)> {
+    question.question()?;
+    let answer = question.children.iter().position(Node::is_answer)?;
+    Some((&question.children[..answer], &question.children[answer]))
+}
+
+/// Returns a graded question's correct responses as a text that doesn't depend on the order of its choices, and where
+/// those choices are.
+pub(super) fn key_as_text<'a>(prompt: &'a [Node], details: &'a Node) -> Option<(String, Option<Extent<'a>>)> {
+    match read(prompt, details, Locale { language: "en", words: &Words::new() })?.key.ok()? {
+        Key::Number(Accepted { min, max, unit, .. }) => Some((format!("{min} to {max} {unit}"), None)),
         Key::Choices { correct, .. } => {
-            let Choices { items, range, .. } = Choices::find(pieces, prompt)?;
+            let Choices { items, extent, .. } = Choices::find(prompt)?;
             let mut texts = Vec::from_iter(correct.choices.iter().map(|choice| items[*choice].text.as_str()));
             texts.sort_unstable();
-            Some((texts.join(";"), range))
+            Some((texts.join(";"), Some(extent)))
         }
     }
 }
 
 /// Whether the blocks of a `prompt` and their `details` state a correct answer, using a built-in label.
-pub(super) fn states_answer(pieces: &[Piece], prompt: &[Block], details: &Block) -> bool {
-    let question = read(pieces, prompt, details, Locale { language: "en", words: &Words::new() });
+pub(super) fn states_answer(prompt: &[Node], details: &Node) -> bool {
+    let question = read(prompt, details, Locale { language: "en", words: &Words::new() });
     question.is_some_and(|question| question.is_stated())
 }
 
 /// Whether an answer has a built-in label, such as `Correct answer:`.
-pub(super) fn has_label(pieces: &[Piece], details: &Block) -> bool {
-    !Statement::all(&runs::nested(pieces, &details.inside(pieces)), &Words::new()).is_empty()
+pub(super) fn has_label(details: &Node) -> bool {
+    !Statement::all(&runs::nested(&details.children), &Words::new()).is_empty()
 }
 
-/// Returns the range of the pieces of the choices among some blocks.
-pub(super) fn range_of_choices(pieces: &[Piece], prompt: &[Block]) -> Option<Range<usize>> {
-    Choices::find(pieces, prompt).map(|choices| choices.range)
+/// Finds the choices among some blocks.
+pub(super) fn extent_of_choices(prompt: &[Node]) -> Option<Extent<'_>> {
+    Choices::find(prompt).map(|choices| choices.extent)
 }
 
-fn read(pieces: &[Piece], prompt: &[Block], details: &Block, locale: Locale<'_>) -> Option<Question> {
-    let runs = runs::nested(pieces, &details.inside(pieces));
+fn read<'a>(prompt: &'a [Node], details: &'a Node, locale: Locale<'_>) -> Option<Question<'a>> {
+    let runs = runs::nested(&details.children);
     let statements = Statement::all(&runs, locale.words);
-    let choices = Choices::find(pieces, prompt);
-    let reasons = choices.as_ref().map_or_else(Vec::new, |_| reasons::find(pieces, &runs, locale.words));
+    let choices = Choices::find(prompt);
+    let reasons = choices.as_ref().map_or_else(Vec::new, |_| reasons::find(&runs, locale.words));
     let checked = choices.as_ref().and_then(Choices::checked);
     let is_explained = |choice: usize| reasons.iter().any(|reason| reason.choice == choice);
     let interpret = |statement: &Statement| response(statement, choices.as_ref(), &is_explained, locale);
@@ -202,8 +186,7 @@ fn read(pieces: &[Piece], prompt: &[Block], details: &Block, locale: Locale<'_>)
     // positions under which readers' answers are saved.
     let response = response.and_then(|response| {
         let Some(statement) = statement.as_ref().filter(|_| !is_checked) else { return Ok(response) };
-        let context =
-            Context { prompt: prompt_text(pieces, prompt, choices.as_ref()), statement, answer: &runs };
+        let context = Context { prompt: prompt_text(prompt, choices.as_ref()), statement, answer: &runs };
         let reading = match &response {
             Response::Number(key) => context.of_number(key),
             Response::Choices(key) => choices.as_ref().and_then(|choices| {
@@ -221,14 +204,15 @@ fn read(pieces: &[Piece], prompt: &[Block], details: &Block, locale: Locale<'_>)
         }
     });
     let (label, answer) = statement.map(|it| (it.label.clone(), it.first_line())).unwrap_or_default();
-    Some(Question { details: details.start, label, answer, key })
+    Some(Question { details, label, answer, key })
 }
 
 /// Returns the lowercase text of a question without its choices, with a line for each block.
-fn prompt_text(pieces: &[Piece], prompt: &[Block], choices: Option<&Choices>) -> String {
-    let is_outside = |at: &usize| choices.is_none_or(|choices| !choices.range.contains(at));
+fn prompt_text(prompt: &[Node], choices: Option<&Choices<'_>>) -> String {
+    let mut is_in_choices = Extent::tracker(choices.map(|choices| choices.extent));
     let lines = prompt.iter().map(|block| {
-        let parts = (block.start..block.end).filter(is_outside).map(|at| text(&pieces[at..=at]));
+        let outside = walk(std::slice::from_ref(block)).filter(|step| !is_in_choices(*step));
+        let parts = outside.map(|step| if let Step::Enter(node) = step { node.own_text() } else { "" });
         String::from_iter(parts).to_lowercase()
     });
     Vec::from_iter(lines).join("\n")
@@ -273,7 +257,7 @@ fn combined(
 }
 
 /// Rejects a single correct response if the explanation admits another.
-fn unique(response: Response, runs: &[Run]) -> Result<Response, Ungraded> {
+fn unique(response: Response, runs: &[Run<'_>]) -> Result<Response, Ungraded> {
     let is_single = match &response {
         Response::Choices(selection) => selection.choices.len() == 1,
         Response::Number(accepted) => accepted.min == accepted.max,
@@ -286,7 +270,7 @@ fn unique(response: Response, runs: &[Run]) -> Result<Response, Ungraded> {
 }
 
 /// Whether a question without a clear label could be graded with one: it has choices, or its answer is a number.
-fn is_closed(statement: &Statement, choices: Option<&Choices>, locale: Locale<'_>) -> bool {
+fn is_closed(statement: &Statement, choices: Option<&Choices<'_>>, locale: Locale<'_>) -> bool {
     let value = statement.value.as_str();
     choices.is_some_and(|choices| {
         choices.are_unmistakable()
@@ -297,7 +281,7 @@ fn is_closed(statement: &Statement, choices: Option<&Choices>, locale: Locale<'_
 /// Interprets a stated answer. A list in the question usually has its choices, but may have the facts for a calculation.
 fn response(
     statement: &Statement,
-    choices: Option<&Choices>,
+    choices: Option<&Choices<'_>>,
     is_explained: &dyn Fn(usize) -> bool,
     locale: Locale<'_>,
 ) -> Result<Response, Ungraded> {

@@ -6,21 +6,21 @@ use super::choices::name;
 use super::cursor::Cursor;
 use super::runs::{BOLD_EDGE, Position, Run};
 use crate::base::locale::words::{Words, say};
-use crate::markdown::Piece;
 
 /// The explanation of one choice.
 #[derive(Debug)]
-pub(crate) struct Reason {
+pub(crate) struct Reason<'a> {
     /// The choice's 0-based position.
     pub(crate) choice: usize,
-    pub(crate) range: Range<Position>,
+    pub(crate) range: Range<Position<'a>>,
     /// The number of words in an opening such as "Option 2 is wrong because", which the reader already knows.
     pub(crate) opening_words: usize,
 }
 
-pub(super) fn find(pieces: &[Piece], runs: &[Run], words: &Words) -> Vec<Reason> {
-    let mut reasons: Vec<Reason> = Vec::new();
+pub(super) fn find<'a>(runs: &[Run<'a>], words: &Words) -> Vec<Reason<'a>> {
+    let mut reasons: Vec<Reason<'a>> = Vec::new();
     for run in runs {
+        let Some(end) = run.end() else { continue };
         let earlier = reasons.len();
         let labels = ["Option", "Choice", say(words, "Option")].into_iter().filter(|label| !label.is_empty());
         let mut starts = Vec::from_iter(labels.flat_map(|label| run.text.match_indices(label)));
@@ -33,12 +33,12 @@ pub(super) fn find(pieces: &[Piece], runs: &[Run], words: &Words) -> Vec<Reason>
             let starts_sentence =
                 before.is_empty() || before.ends_with(['.', '!', '?', '…', '。']) || starts_line;
             let choice = name(&mut Cursor(&run.text[at + label.len()..])).filter(|_| starts_sentence);
-            let Some((choice, start)) = choice.zip(run.position(pieces, at)) else { continue };
+            let Some((choice, start)) = choice.zip(run.position(at)) else { continue };
             if let Some(previous) = reasons[earlier..].last_mut() {
                 previous.range.end = start;
             }
             let opening_words = opening_words(&run.text[at..], words);
-            reasons.push(Reason { choice, range: start..run.end(), opening_words });
+            reasons.push(Reason { choice, range: start..end, opening_words });
         }
     }
     reasons

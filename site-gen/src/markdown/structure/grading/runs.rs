@@ -1,14 +1,7 @@
-//! Runs of inline content, such as a paragraph's, as plain text that maps back to the pieces.
+//! Runs of inline content, such as a paragraph's, as plain text that maps back to the nodes.
 
-use std::ops::Range;
-
-use pulldown_cmark::{Event, Tag, TagEnd};
-
-use crate::markdown::Piece;
 use crate::markdown::html::unescaped;
-use crate::markdown::structure::Mark;
-use crate::markdown::structure::blocks::{Block, text};
-use crate::markdown::structure::layout::is_inline;
+use crate::markdown::{Kind, Node, Step, walk};
 
 /// Stands for the start or end of bold text. It is whitespace, so it matters only where it is looked for.
 pub(super) const BOLD_EDGE: char = '\t';
@@ -16,82 +9,112 @@ pub(super) const BOLD_EDGE: char = '\t';
 /// The number of nested lists, items and quotes that are searched for text.
 const MAX_DEPTH: usize = 4;
 
-/// A place in a page's pieces.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Position {
-    pub(crate) piece: usize,
-    /// The byte offset in a piece of text. It is 0 for any other piece.
-    pub(crate) offset: usize,
+/// A place in a page's tree.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Position<'a> {
+    Before(&'a Node),
+    /// A byte offset in a [`Kind::Text`].
+    Within(&'a Node, usize),
+    After(&'a Node),
 }
 
-impl Position {
-    pub(crate) fn before(piece: usize) -> Self {
-        Self { piece, offset: 0 }
+/// Everything from the start of one node to the end of another, in document order.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Extent<'a> {
+    pub(crate) first: &'a Node,
+    pub(crate) last: &'a Node,
+}
+
+impl<'a> Extent<'a> {
+    /// Returns a function that takes the steps of a walk, in order, and returns whether each is in the extent.
+    pub(in crate::markdown::structure) fn tracker(extent: Option<Self>) -> impl FnMut(Step<'_>) -> bool {
+        let mut is_inside = false;
+        move |step| match (step, extent) {
+            (Step::Enter(node), Some(extent)) if node.is(extent.first) => {
+                is_inside = true;
+                true
+            }
+            (Step::Leave(node), Some(extent)) if node.is(extent.last) => std::mem::take(&mut is_inside),
+            _ => is_inside,
+        }
+    }
+
+    /// The nodes among `blocks` and their descendants that start in the extent.
+    pub(super) fn nodes_in(self, blocks: &'a [Node]) -> impl Iterator<Item = &'a Node> {
+        let mut is_inside = Self::tracker(Some(self));
+        let steps = walk(blocks).filter(move |step| is_inside(*step));
+        steps.filter_map(|step| if let Step::Enter(node) = step { Some(node) } else { None })
     }
 }
 
-/// Consecutive inline blocks.
-pub(super) struct Run {
+/// Consecutive inline nodes.
+pub(super) struct Run<'a> {
     pub(super) text: String,
-    /// Each block, with the offset of its text.
-    parts: Vec<(usize, Block)>,
+    /// Each node, with the offset of its text.
+    parts: Vec<(usize, &'a Node)>,
 }
 
-impl Run {
-    fn of(pieces: &[Piece], blocks: &[Block]) -> Self {
+impl<'a> Run<'a> {
+    fn of(nodes: impl IntoIterator<Item = &'a Node>) -> Self {
         let mut run = Self { text: String::new(), parts: Vec::new() };
-        for block in blocks {
-            run.parts.push((run.text.len(), block.clone()));
-            run.text += &flattened(&pieces[block.start..block.end]);
+        for node in nodes {
+            run.parts.push((run.text.len(), node));
+            run.text += &flattened(node);
         }
         run
     }
 
     /// Returns the position of an offset in the text, unless it is in the middle of an inline element.
-    pub(super) fn position(&self, pieces: &[Piece], offset: usize) -> Option<Position> {
-        let (start, block) =
-            self.parts[..self.parts.partition_point(|(start, _)| *start <= offset)].last()?;
-        match pieces[block.start] {
-            Piece::Markdown(Event::Text(_)) => Some(Position { piece: block.start, offset: offset - start }),
-            _ => self.text[*start..offset].trim().is_empty().then(|| Position::before(block.start)),
+    pub(super) fn position(&self, offset: usize) -> Option<Position<'a>> {
+        let (start, node) =
+            *self.parts[..self.parts.partition_point(|(start, _)| *start <= offset)].last()?;
+        match node.kind {
+            Kind::Text(_) => Some(Position::Within(node, offset - start)),
+            _ => self.text[start..offset].trim().is_empty().then_some(Position::Before(node)),
         }
     }
 
-    pub(super) fn end(&self) -> Position {
-        Position::before(self.parts.last().map_or(0, |(_, block)| block.end))
+    pub(super) fn end(&self) -> Option<Position<'a>> {
+        self.parts.last().map(|(_, node)| Position::After(node))
     }
 
-    /// Returns the range of pieces of each line.
-    pub(super) fn lines(&self, pieces: &[Piece]) -> Vec<Range<usize>> {
-        let lines = self.parts.split(|(_, block)| is_break(&pieces[block.start]));
-        lines.filter_map(|line| Some(line.first()?.1.start..line.last()?.1.end)).collect()
+    /// The nodes, including the line breaks.
+    pub(super) fn nodes(&self) -> Vec<&'a Node> {
+        self.parts.iter().map(|(_, node)| *node).collect()
     }
 }
 
 /// Returns the runs in some blocks, including those in lists and quotes.
-pub(super) fn nested(pieces: &[Piece], blocks: &[Block]) -> Vec<Run> {
-    down_to(MAX_DEPTH, pieces, blocks)
+pub(super) fn nested(blocks: &[Node]) -> Vec<Run<'_>> {
+    down_to(MAX_DEPTH, &Vec::from_iter(blocks))
 }
 
 /// Returns the runs in some blocks, without those in lists and quotes.
-pub(super) fn paragraphs(pieces: &[Piece], blocks: &[Block]) -> Vec<Run> {
-    down_to(0, pieces, blocks)
+pub(super) fn paragraphs<'a>(blocks: &[&'a Node]) -> Vec<Run<'a>> {
+    down_to(0, blocks)
 }
 
-fn down_to(depth: usize, pieces: &[Piece], blocks: &[Block]) -> Vec<Run> {
-    let is_text = |block: &Block| {
-        is_inline(&pieces[block.start])
-            || matches!(pieces[block.start], Piece::Structure(Mark::NoteReference(..)))
-    };
+fn down_to<'a>(depth: usize, blocks: &[&'a Node]) -> Vec<Run<'a>> {
+    let is_text = |block: &Node| block.is_inline() || matches!(block.kind, Kind::NoteReference { .. });
     let mut runs = Vec::new();
     for group in blocks.chunk_by(|one, next| is_text(one) && is_text(next)) {
-        let inside = || group[0].inside(pieces);
-        match &pieces[group[0].start] {
-            _ if is_text(&group[0]) => runs.push(Run::of(pieces, group)),
-            Piece::Markdown(Event::Start(Tag::Paragraph)) => runs.push(Run::of(pieces, &inside())),
-            Piece::Html(tag) if tag == "<p>" => runs.push(Run::of(pieces, &inside())),
-            Piece::Markdown(Event::Start(_)) | Piece::HeadingStart(_) if depth > 0 => {
-                runs.extend(down_to(depth - 1, pieces, &inside()));
+        let inside = &group[0].children;
+        match &group[0].kind {
+            _ if is_text(group[0]) => runs.push(Run::of(group.iter().copied())),
+            Kind::Paragraph => runs.push(Run::of(inside)),
+            Kind::Element(element) if element.name == "p" && element.attributes.is_empty() => {
+                runs.push(Run::of(inside))
+            }
+            Kind::Heading(_)
+            | Kind::Quote
+            | Kind::List(_)
+            | Kind::Item(_)
+            | Kind::DefinitionList
+            | Kind::Term
+            | Kind::Definition
+                if depth > 0 =>
+            {
+                runs.extend(down_to(depth - 1, &Vec::from_iter(inside)));
             }
             _ => {}
         }
@@ -100,27 +123,21 @@ fn down_to(depth: usize, pieces: &[Piece], blocks: &[Block]) -> Vec<Run> {
     runs
 }
 
-fn is_break(piece: &Piece) -> bool {
-    matches!(piece, Piece::Markdown(Event::SoftBreak | Event::HardBreak))
-        || matches!(piece, Piece::Html(tag) if tag.starts_with("<br"))
+pub(super) fn is_break(node: &Node) -> bool {
+    matches!(node.kind, Kind::SoftBreak | Kind::HardBreak) || node.element_name() == "br"
 }
 
-/// Returns the text of pieces, with line breaks, [`BOLD_EDGE`]s, and a `^` before each superscript.
-pub(super) fn flattened(pieces: &[Piece]) -> String {
-    let parts = pieces.iter().map(|piece| match piece {
-        _ if is_break(piece) => "\n".to_owned(),
-        Piece::Markdown(Event::Start(Tag::Strong) | Event::End(TagEnd::Strong)) => BOLD_EDGE.to_string(),
-        Piece::Markdown(Event::Start(Tag::Superscript)) => "^".to_owned(),
-        Piece::Html(html) => match html.as_str() {
-            "<strong>" | "</strong>" | "<b>" | "</b>" => BOLD_EDGE.to_string(),
-            "<sup>" => "^".to_owned(),
-            _ if html.contains('<') => String::new(),
-            _ => unescaped(html),
-        },
-        Piece::Math { tex, .. } => plain_formula(tex),
-        _ => text(std::slice::from_ref(piece)).replace(BOLD_EDGE, " "),
-    });
-    parts.collect()
+/// Returns the text of a node, with line breaks, [`BOLD_EDGE`]s, and a `^` before each superscript.
+pub(super) fn flattened(node: &Node) -> String {
+    let inside = || String::from_iter(node.children.iter().map(flattened));
+    match (&node.kind, node.element_name()) {
+        _ if is_break(node) => "\n".to_owned(),
+        (Kind::Strong, _) | (_, "strong" | "b") => format!("{BOLD_EDGE}{}{BOLD_EDGE}", inside()),
+        (_, "sup") => format!("^{}", inside()),
+        (Kind::HtmlText(text), _) => unescaped(text),
+        (Kind::Math(formula), _) => plain_formula(&formula.tex),
+        _ => node.own_text().replace(BOLD_EDGE, " ") + &inside(),
+    }
 }
 
 /// Rewrites the TeX that is common in a number as plain text.

@@ -39,7 +39,7 @@ pub(super) struct Context<'a> {
     /// The question without its choices, in lowercase.
     pub(super) prompt: String,
     pub(super) statement: &'a Statement,
-    pub(super) answer: &'a [Run],
+    pub(super) answer: &'a [Run<'a>],
 }
 
 impl Context<'_> {
@@ -47,7 +47,7 @@ impl Context<'_> {
     pub(super) fn of_choices(
         &self,
         key: &Selection,
-        choices: &Choices,
+        choices: &Choices<'_>,
         is_explained: bool,
     ) -> Option<SecondReading> {
         if self.has_parts(key.choices.len()) && !key.is_by_text
@@ -152,7 +152,7 @@ impl Context<'_> {
     }
 
     /// Whether the list that starts with the key continues with another choice, on the same line or the next ones.
-    fn lists_another(&self, key: &Selection, choices: &Choices) -> bool {
+    fn lists_another(&self, key: &Selection, choices: &Choices<'_>) -> bool {
         let line = self.first_line();
         let is_another = |text: &str| {
             reference(text, choices).is_some_and(|(choice, rest)| {
@@ -198,7 +198,7 @@ impl Context<'_> {
 
     /// Whether the answer goes on to the name and text of another choice in a script that needs no space before it, as in
     /// `A. 北、C. 南`.
-    fn lists_another_unspaced(&self, key: &Selection, choices: &Choices) -> bool {
+    fn lists_another_unspaced(&self, key: &Selection, choices: &Choices<'_>) -> bool {
         let line = self.first_line();
         let sentence = before(&line, "。");
         sentence.match_indices(|character: char| character >= FIRST_CJK).any(|(at, previous)| {
@@ -211,7 +211,7 @@ impl Context<'_> {
         })
     }
 
-    fn asks_for_another_task(&self, key: &Selection, choices: &Choices) -> bool {
+    fn asks_for_another_task(&self, key: &Selection, choices: &Choices<'_>) -> bool {
         const SELECT: &[&str] = &["choose", "select", "pick"];
 
         let picks = if key.is_any { 1 } else { key.choices.len() };
@@ -242,7 +242,7 @@ impl Context<'_> {
     }
 
     /// Whether the number or letter that was read as a position may mean something else.
-    fn may_be_value(&self, key: &Selection, choices: &Choices, is_explained: bool) -> bool {
+    fn may_be_value(&self, key: &Selection, choices: &Choices<'_>, is_explained: bool) -> bool {
         let line = self.first_line();
         let written = words(&line).next().unwrap_or_default();
         let is_numeric = written.starts_with(char::is_numeric);
@@ -280,7 +280,7 @@ impl Context<'_> {
         is_in_another || counts_items || is_result
     }
 
-    fn contradicts(&self, key: &Selection, choices: &Choices) -> bool {
+    fn contradicts(&self, key: &Selection, choices: &Choices<'_>) -> bool {
         // In "Which is false?", or with "All of the above", a true statement can be a wrong choice.
         let is_negative =
             words(&choices.question).any(|it| ["not", "false", "incorrect", "wrong", "except"].contains(&it));
@@ -366,7 +366,7 @@ fn after_acceptance(sentence: &str) -> Option<&str> {
 }
 
 /// Returns the choice whose name or text starts a lowercase text, and the rest of that text.
-fn reference<'a>(text: &'a str, choices: &Choices) -> Option<(usize, &'a str)> {
+fn reference<'a>(text: &'a str, choices: &Choices<'_>) -> Option<(usize, &'a str)> {
     let text = text.trim_start();
     let is_end =
         |rest: &str| ends_name(rest) || verdict(rest).is_some() || Cursor(rest).sees(&["→", "->", "too"]);

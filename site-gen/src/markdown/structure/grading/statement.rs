@@ -43,7 +43,7 @@ pub(super) struct Statement {
 
 impl Statement {
     /// Returns the statements that start a line of an answer, the explicit ones first.
-    pub(super) fn all(runs: &[Run], words: &Words) -> Vec<Self> {
+    pub(super) fn all(runs: &[Run<'_>], words: &Words) -> Vec<Self> {
         let translated = words.get("Correct answer").map(|label| label.to_lowercase());
         let mut statements = Vec::new();
         for (index, run) in runs.iter().enumerate() {
@@ -51,7 +51,7 @@ impl Statement {
             for start in starts {
                 let text = limited(&run.text[start..]);
                 let Some(mut statement) = Self::parse(text, translated.as_deref()) else { continue };
-                let mut items: &[Run] = &[];
+                let mut items: &[Run<'_>] = &[];
                 if statement.value.is_empty() && statement.is_explicit {
                     let Some(next) = runs.get(index + 1) else { continue };
                     statement.value = limited(&next.text).trim().to_owned();
@@ -70,7 +70,7 @@ impl Statement {
     }
 
     /// Treats the start of an answer as a statement without a label.
-    pub(super) fn unlabeled(run: &Run) -> Self {
+    pub(super) fn unlabeled(run: &Run<'_>) -> Self {
         let value = limited(&run.text).trim().to_owned();
         Self {
             label: String::new(),

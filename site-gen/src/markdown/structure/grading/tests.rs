@@ -8,9 +8,9 @@ const NUMBERED: &str = "Which one?\n\n1. Two\n2. Three\n3. Four, at least";
 fn key_in(language: &str, prompt: &str, answer: &str) -> String {
     let page =
         format!("## Quiz\n\n{prompt}\n\n<details>\n<summary>Answer</summary>\n\n{answer}\n\n</details>\n");
-    let pieces = parse(&SourcePath::new("a.md"), &page, ParseOptions::default()).pieces();
+    let body = parse(&SourcePath::new("a.md"), &page, ParseOptions::default()).body();
     let words = Words::from([("Correct answer".to_owned(), "Oikea vastaus".to_owned())]);
-    match questions(&pieces, Locale { language, words: &words }).pop().map(|question| question.key) {
+    match questions(&body, Locale { language, words: &words }).pop().map(|question| question.key) {
         None => "open".to_owned(),
         Some(Err(reason)) => format!("{reason:?}"),
         Some(Ok(Key::Number(Accepted { min, max, unit, .. }))) => {
@@ -125,8 +125,8 @@ fn a_checklist_above_a_collapsible_section_is_not_a_question() {
         let page = format!(
             "{prompt}\n\n- [x] Back up\n- [ ] Restore\n\n<details><summary>More</summary>\n\nLog\n\n</details>\n"
         );
-        let pieces = parse(&SourcePath::new("a.md"), &page, ParseOptions::default()).pieces();
-        questions(&pieces, Locale { language: "en", words: &Words::new() }).len()
+        let body = parse(&SourcePath::new("a.md"), &page, ParseOptions::default()).body();
+        questions(&body, Locale { language: "en", words: &Words::new() }).len()
     };
     assert_eq!((count("## Checklist"), count("What comes first?")), (0, 1));
 }

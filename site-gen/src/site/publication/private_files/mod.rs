@@ -10,8 +10,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
-use pulldown_cmark::Event;
-
 use self::mentions::{FileIndex, Files, Scan};
 use super::host_files::is_host_file;
 use super::public_folder::PUBLIC;
@@ -20,7 +18,7 @@ use super::{Selection, Verdict};
 use crate::Diagnostic;
 use crate::base::files::path::SourcePath;
 use crate::base::web::url::{decoded, is_address};
-use crate::markdown::{Document, Link, Piece};
+use crate::markdown::{Document, Kind, Link, Node, Step, walk};
 use crate::site::config::Config;
 use crate::site::links::missing_targets::DEPTH_MAX;
 use crate::site::source::{SourceTree, Theme, is_built_in};
@@ -275,15 +273,19 @@ fn longest_word(file: &str) -> &str {
 fn labels(document: &Document) -> String {
     let mut labels = String::new();
     let mut is_in_label = false;
-    for piece in document.pieces() {
-        match piece {
-            Piece::LinkStart(link) => {
-                is_in_label = !path_of(&document.links[link]).is_empty();
+    for step in walk(&document.body()) {
+        match step {
+            Step::Enter(Node { kind: Kind::Link { index, .. }, .. }) => {
+                is_in_label = !path_of(&document.links[*index]).is_empty();
                 labels.push('\n');
             }
-            Piece::LinkEnd => is_in_label = false,
-            Piece::Markdown(Event::Text(text) | Event::Code(text)) if is_in_label => labels.push_str(&text),
-            Piece::Image { alternative, .. } => labels.extend(["\n", alternative.as_str(), "\n"]),
+            Step::Leave(Node { kind: Kind::Link { .. }, .. }) => is_in_label = false,
+            Step::Enter(Node { kind: Kind::Text(text) | Kind::Code(text), .. }) if is_in_label => {
+                labels.push_str(text)
+            }
+            Step::Enter(Node { kind: Kind::Image(image), .. }) => {
+                labels.extend(["\n", &image.alternative, "\n"])
+            }
             _ => {}
         }
     }
