@@ -7,11 +7,16 @@ use crate::book::book;
 use crate::{fixture, fixture_path, text};
 
 const VERSION_1: &str = "progress.json";
-const LATEST: &str = "567dd30d/progress.json";
+const LATEST: &str = "0ba2a7e9/progress.json";
 /// The `localStorage` of the browser that saved [`LATEST`].
-const LATEST_STORAGE: &str = "567dd30d/progress-storage.json";
-const VERSION_2: [&str; 4] =
-    ["0a2a2671/progress.json", "bbd4cd05/progress.json", "1a235731/progress.json", LATEST];
+const LATEST_STORAGE: &str = "0ba2a7e9/progress-storage.json";
+const VERSION_2: [&str; 5] = [
+    "0a2a2671/progress.json",
+    "bbd4cd05/progress.json",
+    "1a235731/progress.json",
+    "567dd30d/progress.json",
+    LATEST,
+];
 
 fn released(name: &str) -> Value {
     serde_json::from_str(&fixture(name)).unwrap()
