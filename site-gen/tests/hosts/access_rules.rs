@@ -33,7 +33,7 @@ const RULES: [(&str, &str); 17] = [
     ("static/.htaccess", "RewriteEngine On\nRewriteRule ^@/ - [F,L]\n"),
     (
         "static/.htaccess",
-        "RewriteCond %{REQUEST_URI} ^/other [OR]\nRewriteCond %{REQUEST_URI} ^/@ [NC]\nRewriteRule .* - [F]\n",
+        "RewriteEngine On\nRewriteCond %{REQUEST_URI} ^/other [OR]\nRewriteCond %{REQUEST_URI} ^/@ [NC]\nRewriteRule .* - [F]\n",
     ),
     ("static/.htaccess", "RedirectMatch 403 ^/@/\n"),
 ];
@@ -100,7 +100,7 @@ fn a_rule_for_the_whole_site_or_for_no_page_changes_nothing() {
         ("static/.htaccess", "AuthType Basic\nRequire valid-user\n"),
         (
             "static/.htaccess",
-            "<FilesMatch \"^\\.|\\.(bak|sql)$\">\nRequire all denied\n</FilesMatch>\nRewriteRule (^|/)\\. - [F]\n",
+            "<FilesMatch \"^\\.|\\.(bak|sql)$\">\nRequire all denied\n</FilesMatch>\nRewriteEngine On\nRewriteRule (^|/)\\. - [F]\n",
         ),
         ("static/.htaccess", "<LimitExcept GET HEAD>\nRequire all denied\n</LimitExcept>\n"),
     ] {
@@ -121,7 +121,7 @@ fn a_stricter_rule_inside_a_protected_site_still_counts() {
         ("static/_redirects", "/* /404.html 404! Country=aq\n/staff/* /404.html 404!\n"),
         (
             "static/.htaccess",
-            "RewriteCond %{HTTP_USER_AGENT} bot\nRewriteRule .* - [F]\nRedirect 403 /staff\n",
+            "RewriteEngine On\nRewriteCond %{HTTP_USER_AGENT} bot\nRewriteRule .* - [F]\nRedirect 403 /staff\n",
         ),
     ] {
         assert_confined(&build_strictly(&NATIVE, &[rules]), "staff/");

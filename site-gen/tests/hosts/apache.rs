@@ -18,12 +18,12 @@ const PASSWORD: &str = "AuthType Basic\nAuthUserFile /srv/passwords\nRequire val
 #[cfg_attr(not(slow_tests), ignore = "slow")]
 fn every_way_to_refuse_a_folder_is_an_access_rule() {
     for rule in [
-        (ROOT, "RewriteRule ^staff - [redirect=404]"),
-        (ROOT, "RewriteRule ^staff - [R=503]"),
-        (ROOT, "RewriteRule ^staff/ https://login.example/ [R,L]"),
-        (ROOT, "RewriteRule '^staff/' \\\r\n  - [F]"),
-        (ROOT, "RewriteCond %{THE_REQUEST} /staff/\nRewriteRule .* - [F]"),
-        (ROOT, "RewriteCond %{THE_REQUEST} /staff/.*HTTP\nRewriteRule ^staff - [F]"),
+        (ROOT, "RewriteEngine On\nRewriteRule ^staff - [redirect=404]"),
+        (ROOT, "RewriteEngine On\nRewriteRule ^staff - [R=503]"),
+        (ROOT, "RewriteEngine On\nRewriteRule ^staff/ https://login.example/ [R,L]"),
+        (ROOT, "RewriteEngine On\nRewriteRule '^staff/' \\\r\n  - [F]"),
+        (ROOT, "RewriteEngine On\nRewriteCond %{THE_REQUEST} /staff/\nRewriteRule .* - [F]"),
+        (ROOT, "RewriteEngine On\nRewriteCond %{THE_REQUEST} /staff/.*HTTP\nRewriteRule ^staff - [F]"),
         (ROOT, "RedirectMatch ^/staff/ /index.html"),
         (ROOT, "Redirect 503 /staff"),
         (STAFF, "Redirect 403"),
@@ -44,9 +44,9 @@ fn every_way_to_exempt_assets_keeps_text_out_of_the_search_index() {
         ("Deny from all\n<FilesMatch \\.js$>\nAllow from all\n</FilesMatch>", ""),
         ("Require valid-user", "Satisfy any"),
         ("Require valid-user", "Require ip 10.0.0.0/8"),
-        ("RewriteRule ^assets/ - [L]\nRewriteRule .* - [F]", ""),
-        ("RewriteRule .* - [F]", "RewriteEngine Off"),
-        ("RewriteRule .* - [F]", "RewriteRule ^a$ b"),
+        ("RewriteEngine On\nRewriteRule ^assets/ - [L]\nRewriteRule .* - [F]", ""),
+        ("RewriteEngine On\nRewriteRule .* - [F]", "RewriteEngine Off"),
+        ("RewriteEngine On\nRewriteRule .* - [F]", "RewriteRule ^a$ b"),
     ] {
         let site = build_strictly(&NATIVE, &[(ROOT, root), (ASSETS, assets)]);
         let files = site.files_with("zzsecret");
@@ -63,9 +63,15 @@ fn rules_that_refuse_no_page_are_not_access_rules() {
     for rule in [
         (STAFF, "Order deny,allow\nAllow from 10.0.0.0/8"),
         (STAFF, "Order deny,allow\nDeny from all\nAllow from all"),
-        (ROOT, "RewriteRule ^staff/ /team/ [R=301,L]\nRewriteRule ^staff/(.*) /team/$1 [R,L]"),
-        (ROOT, "RewriteCond %{REQUEST_FILENAME} !-f\nRewriteRule ^staff/ /index.html [R,L]"),
-        (ROOT, "RewriteCond %{REQUEST_URI} ^/$\nRewriteRule ^(.*)$ /staff/ [R,L]"),
+        (
+            ROOT,
+            "RewriteEngine On\nRewriteRule ^staff/ /team/ [R=301,L]\nRewriteRule ^staff/(.*) /team/$1 [R,L]",
+        ),
+        (
+            ROOT,
+            "RewriteEngine On\nRewriteCond %{REQUEST_FILENAME} !-f\nRewriteRule ^staff/ /index.html [R,L]",
+        ),
+        (ROOT, "RewriteEngine On\nRewriteCond %{REQUEST_URI} ^/$\nRewriteRule ^(.*)$ /staff/ [R,L]"),
         (ROOT, "RedirectMatch ^/staff/*$ /"),
     ] {
         assert!(!build_strictly(&NATIVE, &[rule]).reports(&["access-rule"]), "{rule:?}");

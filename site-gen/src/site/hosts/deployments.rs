@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::access::{AccessRules, Audiences, RULE};
+use super::netlify::Reader;
 use super::rules::{List, Rule, leads_to_sign_in};
 use super::{DEPLOYMENT, HostFile};
 use crate::Diagnostic;
@@ -87,6 +88,22 @@ impl Host {
         let lines = file.text.lines().filter(|line| !line.trim_start().starts_with('#'));
         let code = String::from_iter(lines.flat_map(|line| ["\n", line]));
         self.commands.iter().any(|command| code.contains(command))
+    }
+}
+
+/// Returns the host that reads a project's `_redirects`.
+pub(super) fn redirects_reader(files: &[HostFile]) -> Reader {
+    let deploys_to = |name: &str| {
+        let mut evidence = files.iter().filter(|file| file.url == DEPLOYMENT);
+        evidence.any(|file| HOSTS.iter().any(|host| host.name == name && host.is_named_by(file)))
+    };
+
+    if files.iter().any(|file| file.url == "netlify.toml") {
+        Reader::Netlify
+    } else if deploys_to("Cloudflare") && !deploys_to("Netlify") {
+        Reader::Cloudflare
+    } else {
+        Reader::Either
     }
 }
 

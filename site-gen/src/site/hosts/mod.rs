@@ -56,16 +56,18 @@ pub(crate) struct HostFile {
 }
 
 impl HostFile {
-    fn rules(&self, is_netlify: bool) -> Vec<Rule<'_>> {
+    /// Parses the file. `all` are the project's files for its hosts.
+    fn rules(&self, all: &[HostFile]) -> Vec<Rule<'_>> {
         match self.url.as_str() {
             "_headers" => netlify::headers(self),
-            "_redirects" => netlify::redirects(self, is_netlify),
+            "_redirects" => netlify::redirects(self, deployments::redirects_reader(all)),
             "netlify.toml" => netlify::configuration(self),
             "vercel.json" => vercel::rules(self),
             AZURE => azure::rules(self),
-            url => {
-                url.strip_suffix(".htaccess").map(|folder| apache::rules(self, folder)).unwrap_or_default()
-            }
+            url => url
+                .strip_suffix(".htaccess")
+                .map(|folder| apache::rules(self, folder, all))
+                .unwrap_or_default(),
         }
     }
 
@@ -89,7 +91,7 @@ fn applies_to_get(route: &Value) -> bool {
 /// Returns the old URL of each redirect that Netlify performs only if the site has no file at that URL.
 pub(super) fn redirected_by_host(config: &Config) -> BTreeSet<String> {
     let files = config.project.host_files.iter().filter(|file| file.is_deployed);
-    let rules = files.flat_map(|file| file.rules(false));
+    let rules = files.flat_map(|file| file.rules(&[]));
     let redirects = rules.filter(|rule| rule.list == rules::List::Netlify && rule.redirect().is_some());
     redirects.map(|rule| rule.name).collect()
 }

@@ -9,6 +9,61 @@ use super::{HostFile, items};
 use crate::base::formats::values::{self, Format};
 use crate::base::web::url::is_address;
 
+/// The host that reads `_redirects`, as far as the project shows.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reader {
+    Netlify,
+    Cloudflare,
+    Either,
+}
+
+/// The numbers of rules that Cloudflare reads. A rule is dynamic if it, or any rule before it, has a placeholder.
+const STATIC_RULES_MAX: usize = 2_000;
+const DYNAMIC_RULES_MAX: usize = 100;
+
+/// Follows Cloudflare's parser through the lines of `_redirects`.
+#[derive(Default)]
+struct CloudflareParser {
+    static_rules: usize,
+    dynamic_rules: usize,
+}
+
+impl CloudflareParser {
+    /// Reads the words of a line, and returns why Cloudflare discards it, if it does.
+    fn discards(&mut self, words: &[&str]) -> Option<Reach> {
+        let nothing = |cause, remedy| Some(Reach::Nothing { cause, remedy });
+        let (&[from, target] | &[from, target, _]) = words else {
+            return nothing(
+                "Cloudflare discards a line with a condition",
+                "keep only the two paths and the status",
+            );
+        };
+
+        let is_static = self.dynamic_rules == 0 && !from.contains(['*', ':']);
+        *if is_static { &mut self.static_rules } else { &mut self.dynamic_rules } += 1;
+        if self.dynamic_rules > DYNAMIC_RULES_MAX || is_static && self.static_rules > STATIC_RULES_MAX {
+            let cause = "Cloudflare reads only 2,000 static rules, and 100 from the first one with `*` or a placeholder";
+            return nothing(
+                cause,
+                "move the rules without placeholders to the top, and this one directly below them",
+            );
+        }
+
+        if words.get(2).is_some_and(|status| status.ends_with('!')) {
+            return nothing("Cloudflare discards a status with `!`", "remove the `!`");
+        }
+        let leads_to_index =
+            (target.ends_with("/index.html") || target.ends_with("/index")) && !is_address(target);
+        if leads_to_index && (from.ends_with("/*") || from.ends_with('/')) {
+            return nothing(
+                "Cloudflare takes a redirect to `index.html` for a loop",
+                "end the target with its folder's `/`",
+            );
+        }
+        None
+    }
+}
+
 /// A redirect in either syntax.
 struct Entry<'a> {
     from: &'a str,
@@ -20,10 +75,19 @@ struct Entry<'a> {
 }
 
 impl Entry<'_> {
-    fn into_rule(mut self, file: &HostFile, is_netlify: bool) -> Option<Rule<'_>> {
+    fn into_rule(mut self, file: &HostFile, reader: Reader) -> Option<Rule<'_>> {
         let Response { precedence, .. } = self.response;
-        let may_be_applied = precedence == Precedence::DependsOnHost && !is_netlify && self.roles.is_empty();
-        let reach = if precedence == Precedence::Rule {
+        let may_be_applied =
+            precedence == Precedence::DependsOnHost && reader != Reader::Netlify && self.roles.is_empty();
+        let has_inner_wildcard = self.from.trim_end_matches(['*', '/']).contains('*');
+        let reach = if may_be_applied && reader == Reader::Cloudflare {
+            Reach::Scope
+        } else if has_inner_wildcard && !may_be_applied {
+            Reach::Nothing {
+                cause: "Netlify allows `*` only at the end of a path",
+                remedy: "end the path with `/*`",
+            }
+        } else if precedence == Precedence::Rule {
             Reach::Scope
         } else {
             Reach::MissingFiles { may_be_applied }
@@ -54,16 +118,21 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     lines.filter_map(|line| Some((text.substr_range(line)?.start, line)))
 }
 
-/// Parses `_redirects`. `is_netlify` says that Netlify is probably the host.
-pub(super) fn redirects(file: &HostFile, is_netlify: bool) -> Vec<Rule<'_>> {
+/// Parses `_redirects`.
+pub(super) fn redirects(file: &HostFile, reader: Reader) -> Vec<Rule<'_>> {
+    let is_netlify = reader == Reader::Netlify;
+    let mut cloudflare = CloudflareParser::default();
     let rules = lines(&file.text).filter_map(|(offset, line)| {
         let mut words = line.split_whitespace().take_while(|word| !word.starts_with('#'));
+        let discarded =
+            cloudflare.discards(&Vec::from_iter(words.clone())).filter(|_| reader == Reader::Cloudflare);
         let from = words.next()?;
         let is_url = |word: &&str| word.starts_with('/') || is_address(word);
         let (conditions, others): (Vec<_>, Vec<_>) =
             words.partition(|word| word.contains('=') && !is_url(word));
         let code = |word: &str| word.trim_end_matches('!').parse::<u64>().ok();
-        let status = others.iter().find_map(|word| code(word)).unwrap_or(301);
+        // Cloudflare's default is temporary, as a redirect to a sign-in page is.
+        let status = others.iter().find_map(|word| code(word)).unwrap_or(if is_netlify { 301 } else { 302 });
         let is_forced = others.iter().any(|word| word.ends_with('!') && code(word).is_some());
         let precedence = match status {
             _ if is_forced => Precedence::Rule,
@@ -81,7 +150,14 @@ pub(super) fn redirects(file: &HostFile, is_netlify: bool) -> Vec<Rule<'_>> {
             condition: (!conditions.is_empty()).then(|| conditions.join(" ")),
         };
         // Netlify reads this file before `netlify.toml`.
-        Some(Rule { offset: Some(offset), rank: 1, ..entry.into_rule(file, is_netlify)? })
+        let rule = Rule { offset: Some(offset), rank: 1, ..entry.into_rule(file, reader)? };
+        match discarded {
+            // It exempts nothing, either.
+            Some(_) if rule.audience.is_none() => None,
+            // `deployments` reports the responses that Cloudflare doesn't have.
+            Some(reach) if rule.redirect().is_some() => Some(Rule { reach, ..rule }),
+            _ => Some(rule),
+        }
     });
     rules.collect()
 }
@@ -127,7 +203,7 @@ pub(super) fn configuration(file: &HostFile) -> Vec<Rule<'_>> {
         let is_conditional = tests.iter().any(|test| test.as_object().is_some_and(|it| !it.is_empty()));
         let condition = is_conditional.then(|| format!("{tests:?}"));
         Entry { from, response, roles: roles.filter_map(Value::as_str).collect(), condition }
-            .into_rule(file, true)
+            .into_rule(file, Reader::Netlify)
     });
     let headers = items(&settings["headers"]).flat_map(|entry| {
         let values = entry["values"].as_object().into_iter().flatten();

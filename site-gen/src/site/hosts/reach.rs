@@ -19,6 +19,12 @@ pub(super) enum Reach {
         /// Whether the host may be Cloudflare Pages, which applies the rule to files too.
         may_be_applied: bool,
     },
+    /// None of it, because the host ignores the rule, or lets another directive override it.
+    Nothing {
+        /// Completes the sentence "The rule has no effect, because …".
+        cause: &'static str,
+        remedy: &'static str,
+    },
     /// The URLs that match a pattern exactly, with or without their trailing slash.
     Urls {
         /// `None` if the host doesn't support the pattern.
@@ -65,6 +71,7 @@ impl HostRules<'_> {
                     .any(|root| pattern.matches_exactly(&format!("{root}{url}")))
             }),
             Reach::Scope | Reach::MissingFiles { .. } => true,
+            Reach::Nothing { .. } => false,
         });
         positions
     }
@@ -104,7 +111,7 @@ impl Site {
                 for (audience, position) in access.in_list(rules.enforced(list, &path)) {
                     let urls = match &rules.all[position].reach {
                         Reach::Scope => continue,
-                        Reach::MissingFiles { .. } => vec![path.as_str()],
+                        Reach::MissingFiles { .. } | Reach::Nothing { .. } => vec![path.as_str()],
                         Reach::Urls { forms, .. } => forms.of(&path),
                     };
                     if let Some(url) =
@@ -138,8 +145,17 @@ fn report(rule: &Rule<'_>, url: &str) -> Option<Diagnostic> {
                 Some(response) => format!("write the status as `{}!`", response.status),
                 None => "add `!` to the rule's status, as in `200!`".to_owned(),
             };
-            if *may_be_applied { error(message, remedy).note() } else { error(message, remedy) }
+            if *may_be_applied {
+                error(message, format!("only if you use Netlify, {remedy}, which Cloudflare would discard"))
+                    .note()
+            } else {
+                error(message, remedy)
+            }
         }
+        Reach::Nothing { cause, remedy } => error(
+            format!("the access rule for `{name}` would not restrict `{url}`, because {cause}"),
+            (*remedy).to_owned(),
+        ),
         Reach::Urls { pattern: None, suggestion, .. } => error(
             format!("the host does not support the pattern `{name}`, so it would not restrict `{url}`"),
             format!("write `{suggestion}`"),

@@ -228,7 +228,7 @@ impl<'a> HostRules<'a> {
         roots.sort_by_key(|root| std::cmp::Reverse(root.len()));
         roots.dedup();
 
-        let mut all = Vec::from_iter(files.iter().flat_map(|file| file.rules(is_netlify)));
+        let mut all = Vec::from_iter(files.iter().flat_map(|file| file.rules(&config.project.host_files)));
         // A redirect for another domain doesn't affect this site, but a password or a role may.
         all.retain(|rule| {
             let origin = &rule.name[..rule.name.len() - without_origin(&rule.name).len()];

@@ -47,7 +47,10 @@ pub(super) fn rules(file: &HostFile) -> Vec<Rule<'_>> {
             let target =
                 values::member(&entry["headers"], "Location").unwrap_or(either("dest", "destination"));
             match (target.as_str(), either("status", "statusCode").as_u64()) {
-                (None, None) => Some(rule),
+                // The firewall denies or challenges the visitors that the route matches.
+                _ if !entry["mitigate"].is_null() => respond(rule, entry, "", 403),
+                (None, None) if entry["has"].is_null() && entry["missing"].is_null() => Some(rule),
+                (None, None) => None,
                 (target, status) => respond(rule, entry, target.unwrap_or_default(), status.unwrap_or(200)),
             }
         });

@@ -7,12 +7,13 @@ mod authorization;
 mod rewrite;
 mod syntax;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use self::rewrite::Rewrite;
 use self::syntax::{Condition, directives, matches_one_page, path_matches, section, words};
 use super::HostFile;
 use super::pattern::{Pattern, escaped};
+use super::reach::Reach;
 use super::rules::{List, NOBODY, Rule};
 
 /// The maximum number of nested sections, and of conditions for one `RewriteRule`, that are evaluated.
@@ -21,12 +22,26 @@ const CONDITIONS_MAX: usize = 50;
 /// Added to the rank of a section's authorization, so that it exceeds the rank of any folder.
 const SECTION_RANK: usize = 1 << 16;
 
+const OVERRIDDEN: Reach = Reach::Nothing {
+    cause: "`Require all granted` beside it admits everyone",
+    remedy: "remove `Require all granted`",
+};
+
+const SWITCHED_OFF: Reach = Reach::Nothing {
+    cause: "Apache ignores a `RewriteRule` unless `RewriteEngine` is on",
+    remedy: "add `RewriteEngine On` to this file",
+};
+
 /// The directives about authorization in one section, or outside all sections.
 struct Block {
     /// The offset of the first directive.
     offset: usize,
     scope: Vec<Condition>,
     directives: Vec<String>,
+    /// The innermost section around each `Require all granted` that admits everyone by itself.
+    grants: Vec<Option<usize>>,
+    /// The sections around the other `Require` directives. `None` is the file.
+    restricted: BTreeSet<Option<usize>>,
 }
 
 struct Parser<'a> {
@@ -45,8 +60,8 @@ struct Parser<'a> {
     has_path_variables: bool,
 }
 
-/// Parses the file in `folder`, which is empty or ends with a slash.
-pub(super) fn rules<'a>(file: &'a HostFile, folder: &str) -> Vec<Rule<'a>> {
+/// Parses the file in `folder`, which is empty or ends with a slash. `all` includes the files of the folders above it.
+pub(super) fn rules<'a>(file: &'a HostFile, folder: &str, all: &[HostFile]) -> Vec<Rule<'a>> {
     let find = |words: &[&str]| {
         let mut lines = directives(&file.text).map(|(_, line)| line);
         lines.find(|line| words.iter().all(|word| line.to_lowercase().contains(word)))
@@ -64,10 +79,13 @@ pub(super) fn rules<'a>(file: &'a HostFile, folder: &str) -> Vec<Rule<'a>> {
         has_path_variables: find(&["setenvif", "request_uri"]).is_some(),
     };
 
+    let is_rewriting = is_rewriting(folder, all);
     let mut rules = Vec::new();
     for (offset, line) in directives(&file.text) {
         if let Some(rule) = parser.directive(offset, line) {
-            rules.push(Rule { offset: Some(offset), ..rule });
+            let reach =
+                if rule.list == List::Rewrites && !is_rewriting { SWITCHED_OFF } else { Reach::Scope };
+            rules.push(Rule { offset: Some(offset), reach, ..rule });
         }
     }
 
@@ -78,6 +96,24 @@ pub(super) fn rules<'a>(file: &'a HostFile, folder: &str) -> Vec<Rule<'a>> {
     }
     rules.extend(parser.authorization_rules(find(&["authuserfile"]).unwrap_or_default()));
     rules
+}
+
+/// Whether `RewriteEngine` is on in `folder`. The last setting in the nearest file that has one applies.
+fn is_rewriting(folder: &str, files: &[HostFile]) -> bool {
+    let mut above = Vec::from_iter(
+        files
+            .iter()
+            .filter(|file| file.url.strip_suffix(".htaccess").is_some_and(|own| folder.starts_with(own))),
+    );
+    above.sort_by_key(|file| file.url.len());
+
+    let mut is_on = false;
+    for (_, line) in above.into_iter().flat_map(|file| directives(&file.text)) {
+        if let ["rewriteengine", state, ..] = words(&line.to_lowercase())[..] {
+            is_on = state == "on";
+        }
+    }
+    is_on
 }
 
 /// Whether a redirect from `pattern` to `target` sends several pages to one.
@@ -164,12 +200,32 @@ impl<'a> Parser<'a> {
         let section =
             self.sections.iter().take(CONDITIONS_MAX).rfind(|(_, condition)| *condition != Condition::Always);
         let block = self.authorization.entry(section.map(|(start, _)| *start));
-        let block = block.or_insert(Block { offset, scope: Vec::new(), directives: Vec::new() });
+        let block = block.or_insert(Block {
+            offset,
+            scope: Vec::new(),
+            directives: Vec::new(),
+            grants: Vec::new(),
+            restricted: BTreeSet::new(),
+        });
 
         // If one directive depends on the URL in an unknown way, so does the whole block. A block's directives share
         // their sections' conditions, so such a directive has the longest scope: it adds `Condition::Unknown`.
         if scope.len() > block.scope.len() {
             block.scope = scope;
+        }
+
+        // Outside `<RequireAll>`, a visitor needs to satisfy only one `Require`.
+        let is_named = |start: usize, name: &str| {
+            self.file.text.get(start..start + name.len()).is_some_and(|tag| tag.eq_ignore_ascii_case(name))
+        };
+        let starts = self.sections.iter().take(CONDITIONS_MAX).map(|(start, _)| *start);
+        let mut around = starts.filter(|start| !is_named(*start, "<RequireAny"));
+        if directive != "require all granted" {
+            block
+                .restricted
+                .extend(around.map(Some).chain([None]).filter(|_| directive.starts_with("require")));
+        } else if !around.clone().any(|start| is_named(start, "<Require")) {
+            block.grants.push(around.next_back());
         }
         block.directives.push(directive);
     }
@@ -178,10 +234,13 @@ impl<'a> Parser<'a> {
     /// later section comes first, because it overrides an earlier one. `accounts` is the `AuthUserFile` line, or empty.
     fn authorization_rules(&self, accounts: &str) -> Vec<Rule<'a>> {
         let mut rules = Vec::new();
-        for Block { offset, scope, directives } in self.authorization.values() {
+        for Block { offset, scope, directives, grants, restricted } in self.authorization.values() {
+            let is_open = grants.iter().any(|section| restricted.contains(section));
             for (list, audience) in authorization::audiences(directives, accounts) {
                 if let Some(rule) = self.rule(list, scope) {
-                    rules.push(Rule { offset: Some(*offset), audience, ..rule });
+                    let reach =
+                        if is_open && list == List::Authorization { OVERRIDDEN } else { Reach::Scope };
+                    rules.push(Rule { offset: Some(*offset), audience, reach, ..rule });
                 }
             }
         }
